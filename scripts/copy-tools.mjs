@@ -30,7 +30,7 @@ export async function copyTools(root, outdir) {
     [toolFiles["esbuild-wasm"]]: await read("esbuild-wasm/lib/main.js", {
       // The original starts the `node` on the PATH, and there may be none.
       "var esbuildCommandAndArgs = () => {": `var esbuildCommandAndArgs = () =>
-  [process.execPath, [path2.join(__dirname, "vendor.esbuild-service.cjs")]];
+  [globalThis[Symbol.for("landform.executable")]?.file ?? process.execPath, [path2.join(__dirname, "vendor.esbuild-service.cjs")]];
 var unusedCommandAndArgs = () => {`,
     }),
     "vendor.esbuild-service.cjs": await esbuildService(root, read),

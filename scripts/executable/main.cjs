@@ -12,10 +12,13 @@ const build = readAsset("build").toString();
 const bundles = { dist: path.join(process.execPath, "dist"), read: (name) => readAsset(`dist/${name}`).toString() };
 
 let unpacked;
-// packages/system/src/installation.ts reads this.
-globalThis[Symbol.for("landform.executable")] = { unpackLibrary: () => (unpacked ??= unpackLibrary(build)) };
+// packages/system/src/installation.ts and scripts/copy-tools.mjs read this.
+globalThis[Symbol.for("landform.executable")] = {
+  file: process.execPath,
+  unpackLibrary: () => (unpacked ??= unpackLibrary(build)),
+};
 
-// As in `node SCRIPT`, for the two scripts that landform starts with `process.execPath`.
+// As in `node SCRIPT`, for the two scripts that landform starts with its own program.
 const script = path.isAbsolute(process.argv[2] ?? "") ? process.argv[2].replaceAll(path.sep, "/") : "";
 if (script.endsWith("/dist/vendor.esbuild-service.cjs")) {
   process.argv.splice(1, 1);

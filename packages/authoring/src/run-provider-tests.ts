@@ -1,8 +1,7 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
-import { type Environment, installationProblems, runProgram } from "@landform/system";
+import { type Environment, installationProblems, ownProgram, runProgram } from "@landform/system";
 import { resolveOwnEntry } from "./installation.js";
 
 export interface ProviderTestOptions {
@@ -27,7 +26,7 @@ export async function runProviderTests(options: ProviderTestOptions): Promise<re
   const failures: string[] = [];
   for (const file of files) {
     const decoder = new TextDecoder();
-    const result = await runProgram(process.execPath, [runner, file], {
+    const result = await runProgram(ownProgram(), [runner, file], {
       // The single executable takes Node's options only in this way.
       env: { ...env, NODE_OPTIONS: `${env.NODE_OPTIONS ?? ""} --test-reporter=spec` },
       directory,

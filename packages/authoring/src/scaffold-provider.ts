@@ -3,7 +3,7 @@ import path from "node:path";
 import process from "node:process";
 import { formatProvider, type Provider } from "@landform/addrs";
 import { type Diagnostic, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
-import { isSingleExecutable, replaceFile } from "@landform/system";
+import { isSingleExecutable, ownProgram, replaceFile } from "@landform/system";
 import { resolveOwnEntry } from "./installation.js";
 import { scaffoldFiles } from "./scaffold-files.js";
 import { writeFiles } from "./write-files.js";
@@ -36,7 +36,7 @@ async function linkInstallation(directory: string): Promise<readonly Diagnostic[
     await replaceFile(path.join(modules, "landform", "package.json"), JSON.stringify(linkManifest));
     await symlink(path.dirname(resolveOwnEntry("landform")), path.join(modules, "landform", "lib"), "junction");
     const command = isSingleExecutable()
-      ? process.execPath
+      ? ownProgram()
       : path.join(path.dirname(resolveOwnEntry("landform/package.json")), "bin", "landform");
     if (process.platform !== "win32") await symlink(command, path.join(modules, ".bin", "landform"));
     return [];

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { userCacheDirectory } from "@landform/installer";
-import { installationUrl, nodeProgram } from "@landform/system";
+import { exposeNodeProgram, installationUrl } from "@landform/system";
 import { createLoader, type Loader, type LoaderOptions } from "@landform/typescript";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -18,7 +18,7 @@ export function openLoader(env: Environment, options: LoaderOptions = {}): Promi
     ...options,
     modules: { ...modules, ...options.modules },
     installationUrl,
-    execPath: nodeProgram(env),
+    execPath: exposeNodeProgram(env),
     cacheDirectory: path.join(userCacheDirectory(env), "typescript"),
   });
 }

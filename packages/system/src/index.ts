@@ -7,7 +7,13 @@ export { readWhole } from "./files/read-whole.js";
 export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";
 export { writeInPlace } from "./files/write-in-place.js";
 export { homeDirectory, profileDirectory } from "./home-directory.js";
-export { installationProblems, installationUrl, isSingleExecutable, nodeProgram } from "./installation.js";
+export {
+  exposeNodeProgram,
+  installationProblems,
+  installationUrl,
+  isSingleExecutable,
+  ownProgram,
+} from "./installation.js";
 export { comparablePath, resolveAsStored, storedName } from "./letter-case.js";
 export { located } from "./located.js";
 export { normalizeNames } from "./normalize-names.js";

@@ -5,18 +5,25 @@ import { type Diagnostic, fileProblem, isRecord } from "@landform/diagnostics";
 import type { Environment } from "./environment.js";
 import { findProgram } from "./programs/find-program.js";
 
-/** Whether this process is landform's single executable, so that `process.execPath` is the command itself. */
+/** Whether this process is landform's single executable, so that `ownProgram` is the command itself. */
 export function isSingleExecutable(): boolean {
   return executable() !== undefined;
 }
 
+/** The program that this process runs. Use it for `process.execPath`, which `exposeNodeProgram` may have changed. */
+export function ownProgram(): string {
+  const file = executable()?.file;
+  return typeof file === "string" ? file : process.execPath;
+}
+
 /**
- * The program that runs JavaScript files: this one or, for the executable, the Node in the `PATH` of `env`. Without one,
- * a path that cannot exist, because packages read it when they load and seldom start it.
+ * Make `process.execPath`, and with it `fork`, start Node, and return it. Providers and their packages share our `process`.
+ * Only the executable's process is changed.
  */
-export function nodeProgram(env: Environment): string {
-  if (!isSingleExecutable()) return process.execPath;
-  return findProgram("node", { env }) ?? path.join(process.execPath, "node");
+export function exposeNodeProgram(env: Environment): string {
+  // Without a Node, a path that cannot exist, because packages read it when they load and seldom start it.
+  if (isSingleExecutable()) process.execPath = findProgram("node", { env }) ?? path.join(ownProgram(), "node");
+  return process.execPath;
 }
 
 /**
@@ -32,7 +39,7 @@ export function installationUrl(moduleUrl: string): string {
 /** An error if `installationUrl` would throw. */
 export function installationProblems(): readonly Diagnostic[] {
   try {
-    installationUrl(pathToFileURL(process.execPath).href);
+    installationUrl(pathToFileURL(ownProgram()).href);
     return [];
   } catch (error) {
     const detail = `This command needs the library that the executable contains: ${fileProblem(error)}. Set XDG_CACHE_HOME or TMPDIR to a directory that you own and can write.`;

@@ -86,6 +86,30 @@ describe.skipIf(!canRelease)("a release (slow: needs CI to be set, unzip, and a 
     expect(await newUser(command, files).run("plan", 1)).toMatch(/Put\s+node\s+on\s+the\s+PATH/);
   });
 
+  it("gives the packages of a provider that Node too", async () => {
+    const files = {
+      "child.cjs": 'process.send("forked", () => process.disconnect());',
+      "package.json": '{ "landform": { "providers": { "example.com/acme/notes": "./provider.ts" } } }',
+      "node_modules/forks/index.js":
+        'exports.ask = () => new Promise((resolve) => require("child_process").fork("child.cjs").on("message", resolve));',
+      "provider.ts": `
+        import { ask } from "forks";
+        import { attr, defineDataSource, defineProvider } from "landform/provider-sdk";
+        const schema = { text: attr.string({ computed: true }) };
+        const answer = defineDataSource({ type: "notes_answer", schema, read: async () => ({ text: await ask() }) });
+        export default defineProvider({ name: "notes", version: "1.0.0", dataSources: [answer] });`,
+      "main.tf": `
+        terraform {
+          required_providers { notes = { source = "example.com/acme/notes" } }
+        }
+        data "notes_answer" "a" {}
+        output "a" { value = data.notes_answer.a.text }`,
+    };
+    const { run } = newUser(command, files, { PATH: path.dirname(process.execPath) });
+    await run("init");
+    expect(await run("plan")).toContain('a = "forked"');
+  });
+
   it("unpacks its library without a home directory, restores a missing file, and reports when it cannot", async () => {
     const temporary = path.join(scratch, "temporary");
     mkdirSync(temporary);

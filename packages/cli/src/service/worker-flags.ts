@@ -5,7 +5,7 @@ import process from "node:process";
 import { hasErrors } from "@landform/diagnostics";
 import { loadCliConfig } from "@landform/installer";
 import { defaultUserRange, passedEnvironment, SetupError, type WorkerSettings } from "@landform/server";
-import { isSingleExecutable } from "@landform/system";
+import { isSingleExecutable, ownProgram } from "@landform/system";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import type { CommandContext } from "../command.js";
@@ -56,8 +56,8 @@ export const workerOptions: readonly OptionHelp[] = [
 
 /** The command line that runs one of this program's commands in another process. */
 export function ownCommand(name: string): readonly [string, ...string[]] {
-  if (isSingleExecutable()) return [process.execPath, name];
-  return [process.execPath, realpathSync(process.argv[1] ?? "landform"), name];
+  if (isSingleExecutable()) return [ownProgram(), name];
+  return [ownProgram(), realpathSync(process.argv[1] ?? "landform"), name];
 }
 
 export async function workerSettings(
