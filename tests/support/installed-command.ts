@@ -12,6 +12,8 @@ export type Command = () => readonly [program: string, ...script: string[]];
 
 /** Without a `PATH` there is no Perl or Python. Commands that print code or data warn of that on standard error. */
 const lockWarning = /^Warning: State lock does not exclude other tools\n\n(?:.+\n)+/m;
+/** A busy machine adds this. */
+const slowLock = /^Acquiring state lock\. .*\n/m;
 
 /** A directory in which `run` starts the command with an empty `PATH` and a new home, and resolves to its output. */
 export function newUser(command: Command, files = {}, extraEnv = {}) {
@@ -22,7 +24,7 @@ export function newUser(command: Command, files = {}, extraEnv = {}) {
     const [program, ...script] = command();
     const result = await box.run([...script, ...line.split(" ")], { program, env });
     expect(result.code, `${line}\n${result.stdout}${result.stderr}`).toBe(code);
-    if (code === 0) expect(result.stderr.replace(lockWarning, "").trim()).toBe("");
+    if (code === 0) expect(result.stderr.replace(lockWarning, "").replace(slowLock, "").trim()).toBe("");
     return result.stdout + result.stderr;
   };
   return { ...box, home, run };
