@@ -37,6 +37,9 @@ export interface Reply {
   readonly body?: unknown;
 }
 
+/** Leaves the request waiting. */
+export const noAnswer: Reply = { status: 0 };
+
 export interface Resource {
   readonly id?: string;
   readonly attributes?: Record<string, unknown>;
@@ -76,6 +79,7 @@ export class TfeServer {
   async start(): Promise<this> {
     this.#server.on("request", async (request, response) => {
       const { status, body } = this.#answer(request, await buffer(request));
+      if (status === noAnswer.status) return;
       const type = request.url?.startsWith("/api/") ? "application/vnd.api+json" : "application/json";
       response.writeHead(status, { ...this.headers, "Content-Type": type });
       response.end(typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body));

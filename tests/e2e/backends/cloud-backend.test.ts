@@ -4,7 +4,7 @@ import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest"
 import { runInProcess } from "../../run-tofu.js";
 import { certificate } from "../../support/provider-registry.js";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
-import { refusal, signature, TfeServer, token } from "../../support/tfe-server.js";
+import { noAnswer, refusal, signature, TfeServer, token } from "../../support/tfe-server.js";
 
 const startDirectory = process.cwd();
 let server: TfeServer;
@@ -319,7 +319,7 @@ describe("faults", () => {
     "keeps the state and the lock, and shows no secret, when an upload gets $status",
     async (fault) => {
       await initialized();
-      env = { ...env, TF_LOG: "trace", TF_LOG_PATH: "log", LANDFORM_BACKEND_TIMEOUT: fault.status === 500 ? "10" : "" };
+      env = { ...env, TF_LOG: "trace", TF_LOG_PATH: "log", LANDFORM_BACKEND_TIMEOUT: fault.status === 500 ? "5" : "" };
       Object.assign(server.headers, { "Retry-After": "0", Location: "/api/v2/ping" });
       refuseUploadsAfterFirst(fault);
       const output = await fails(apply);
@@ -333,6 +333,13 @@ describe("faults", () => {
       await succeeds("plan -detailed-exitcode");
     },
   );
+
+  it("keeps the lock when an upload gets no answer", async () => {
+    await initialized();
+    env = { ...env, LANDFORM_BACKEND_TIMEOUT: "3" };
+    server.intercept = (request, handle) => (/^PUT.*state$/.test(request) ? noAnswer : handle());
+    expect(await fails(apply)).toContain('Run "force-unlock acme/app"');
+  });
 
   it.each([
     { path: "current-state-version", reply: refusal(404, "not found"), want: "the token may not read it" },

@@ -49,8 +49,10 @@ export class TfeStateStore implements StateStore {
 
   async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
     invariant(details !== undefined, "state versions are written through a state manager");
+    // Set first, because the run may give up on an upload that never ends.
+    this.locking.isStateOutdated = details.isDispensable !== true;
     const diagnostics = await this.#write(snapshot, details);
-    this.locking.isStateOutdated = hasErrors(diagnostics) && details.isDispensable !== true;
+    if (!hasErrors(diagnostics)) this.locking.isStateOutdated = false;
     return diagnostics;
   }
 

@@ -10,7 +10,7 @@ const pendingDelaysMs = [200, 500, 1000, 2000, 4000, 8000, 15_000, 30_000];
 
 /** The lock of a workspace. Its ID is `ORGANIZATION/WORKSPACE`, whoever holds it. */
 export class WorkspaceLock implements StateLocking {
-  /** Set after a failed upload: the lock then stays, so that nobody plans from an outdated state. */
+  /** Set during an upload and after a failed one: the lock then stays, so that nobody plans from an outdated state. */
   isStateOutdated = false;
   readonly hidesHolder = true;
   readonly #connection: TfeConnection;
