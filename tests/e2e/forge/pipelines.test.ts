@@ -105,7 +105,13 @@ describe("the action", () => {
     git(box, "init", "-q");
     const base = commit("main", []);
     box.write({
-      "infra/main.tf": 'resource "terraform_data" "a" {\n provisioner "local-exec" { command = "env >seen" }\n}',
+      "infra/main.tf": `
+        terraform {
+          backend "local" { path = "${sandbox().directory}/state" }
+        }
+        resource "terraform_data" "a" {
+          provisioner "local-exec" { command = "env >seen" }
+        }`,
     });
     const head = commit("change", [base]);
     const inputs = { directory: "infra", "review-key": "k".repeat(32) };
