@@ -38,7 +38,7 @@ const manage = () => import("../groups/manage.js");
 const account = () => import("../groups/account.js");
 const author = () => import("../groups/author.js");
 const serve = () => import("../groups/serve.js");
-const ci = () => import("../groups/ci.js");
+const ci = () => import("../groups/all-roots.js");
 const text = () => import("../groups/text.js");
 
 function entry(summary: string, load: () => Promise<Command>, primary = false): CommandEntry {
@@ -153,7 +153,7 @@ export const commands: CommandTable = {
     isUnlisted: true,
   },
   "worker-job": {
-    ...entry("Execute one plan or apply for a worker", async () => (await import("../groups/job.js")).workerJob),
+    ...entry("Execute one plan or apply for a worker", async () => (await import("../groups/manage.js")).workerJob),
     isUnlisted: true,
   },
   version: entry("Show the current version", async () => (await import("./version.js")).version),

@@ -1,2 +1,3 @@
-/** The commands with `-all`. */
+/** The commands with `-all`, and those for pull requests, which need nearly the same code. */
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
+export { ciApply, ciDrift, ciPlan } from "../commands/ci.js";

@@ -1,4 +1,4 @@
-/** All other commands that work on a configuration or its state. */
+/** All other commands that work on a configuration or its state, and the process of one remote plan or apply. */
 export { console } from "../commands/console.js";
 export { forceUnlock } from "../commands/force-unlock.js";
 export { get } from "../commands/get.js";
@@ -22,4 +22,5 @@ export { taint, untaint } from "../commands/taint.js";
 export { test } from "../commands/test.js";
 export { synth, types } from "../commands/typescript.js";
 export { why } from "../commands/why.js";
+export { workerJob } from "../commands/worker-job.js";
 export { workspaceDelete, workspaceList, workspaceNew, workspaceSelect, workspaceShow } from "../commands/workspace.js";

@@ -1,2 +1,0 @@
-/** The commands for pull requests. */
-export { ciApply, ciDrift, ciPlan } from "../commands/ci.js";
