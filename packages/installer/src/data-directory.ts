@@ -1,4 +1,5 @@
 import path from "node:path";
+import { type Environment, normalizeNames } from "@landform/system";
 
 /** Where a working directory keeps what `init` made: `.terraform`, or what `TF_DATA_DIR` says. */
 export interface DataDirectory {
@@ -16,11 +17,12 @@ export interface DataDirectory {
   readonly pluginPath: string;
 }
 
-export function dataDirectoryOf(
-  workingDirectory: string,
-  env: Readonly<Record<string, string | undefined>>,
-): DataDirectory {
-  const name = env.TF_DATA_DIR || ".terraform";
+export function dataDirectoryName(env: Environment): string {
+  return normalizeNames(env.TF_DATA_DIR || ".terraform");
+}
+
+export function dataDirectoryOf(workingDirectory: string, env: Environment): DataDirectory {
+  const name = dataDirectoryName(env);
   const directory = path.resolve(workingDirectory, name);
   return {
     name,

@@ -1,7 +1,7 @@
 export { type CliConfig, type CliConfigProblems, type DevOverride, emptyCliConfig } from "./cli-config/cli-config.js";
 export { impliedMirrors, userCacheDirectory } from "./cli-config/cli-config-locations.js";
 export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-config.js";
-export { type DataDirectory, dataDirectoryOf } from "./data-directory.js";
+export { type DataDirectory, dataDirectoryName, dataDirectoryOf } from "./data-directory.js";
 export { findPlugin, userPluginDirectories } from "./find-plugin.js";
 export { copyPackage } from "./modules/copy-package.js";
 export type { ModuleEvent } from "./modules/module-events.js";

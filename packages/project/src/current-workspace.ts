@@ -1,5 +1,6 @@
 import path from "node:path";
 import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { dataDirectoryName } from "@landform/installer";
 import { decodeText, type Environment, readWhole } from "@landform/system";
 
 /** The selected workspace: `TF_WORKSPACE`, else the content of `.terraform/environment`, else `default`. */
@@ -11,7 +12,7 @@ export async function currentWorkspace(env: Environment, directory = "."): Promi
 export async function readWorkspace(env: Environment, directory: string): Promise<WithDiagnostics<string>> {
   const named = env.TF_WORKSPACE ?? "";
   if (named !== "") return { value: named, diagnostics: [] };
-  const file = path.join(env.TF_DATA_DIR || ".terraform", "environment");
+  const file = path.join(dataDirectoryName(env), "environment");
   try {
     const text = decodeText(await readWhole(path.resolve(directory, file)));
     return { value: text.trim() || "default", diagnostics: [] };

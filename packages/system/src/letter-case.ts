@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
+import { normalizeNames } from "./normalize-names.js";
 
 /** The file systems of Windows and macOS ignore letter case unless they are told otherwise. */
 const ignoresCase = process.platform === "win32" || process.platform === "darwin";
@@ -23,7 +24,7 @@ export function storedName(directory: string, name: string): string {
 
 /** Like `path.resolve`, with the steps that lead away from `directory` spelled as they are stored. */
 export function resolveAsStored(directory: string, given: string): string {
-  const target = path.resolve(directory, given);
+  const target = normalizeNames(path.resolve(directory, given));
   const steps = ignoresCase ? path.relative(directory, target) : target;
   if (path.isAbsolute(steps)) return target;
   return steps.split(path.sep).reduce((parent, step) => path.resolve(parent, storedName(parent, step)), directory);

@@ -8,3 +8,10 @@ export function normalizeNames(file: string, platform = process.platform): strin
   if (platform !== "win32" || /^[/\\]{2}\?/.test(file)) return file;
   return file.replaceAll(/(?<=[^./\\:])\.(?=[/\\])|(?<=[^. /\\:])[. ]+$/g, "");
 }
+
+/** Throw for a path that only Node could open again once it has been written. */
+export function refuseUnusualName(file: string): void {
+  const usual = normalizeNames(file);
+  if (usual !== file)
+    throw new Error(`Windows drops a dot or space at the end of a name, so write "${file}" as "${usual}"`);
+}

@@ -153,6 +153,21 @@ output "heredoc" {
     expect(JSON.parse(box.read(".terraform/modules/modules.json")).Modules.map(({ Key }) => Key)).toEqual(["", "vpc"]);
   });
 
+  it("reads a name that ends in a dot or space without it, and writes none", () => {
+    const box = windows.directory("dots", {
+      "main.tf": 'module "m" { source = "./mod." }\noutput "o" { value = module.m.o }\n',
+      "mod/main.tf": 'output "o" { value = 1 }\n',
+    });
+    const env = { TF_DATA_DIR: "data." };
+    box.landform(["init"], env);
+    box.landform([...apply, "-state=states.\\dev.tfstate. "], env);
+    expect(outputsIn(box.read("states/dev.tfstate"))).toEqual({ o: 1 });
+    const refusal = { code: 1, output: expect.stringContaining("Windows drops") };
+    expect(box.start(["plan", "-no-color", "-out=tfplan."], env)).toEqual(refusal);
+    expect(box.start(["workspace", "new", "dev."], env)).toEqual(refusal);
+    expect(readdirSync(box.path).sort()).toEqual(["data", "main.tf", "mod", "states"]);
+  });
+
   it("looks for an AWS single sign-on token below USERPROFILE, whatever HOME is", () => {
     const portal = "https://portal.test";
     const token = `.aws/sso/cache/${createHash("sha1").update(portal).digest("hex")}.json`;

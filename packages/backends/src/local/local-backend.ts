@@ -4,7 +4,7 @@ import { asString, attributeOf, compareStrings, string, type Value } from "@land
 import { codeOf, type Diagnostic, fileProblem, type Log, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { StateStore } from "@landform/state";
-import { located, storedName } from "@landform/system";
+import { located, normalizeNames, storedName } from "@landform/system";
 import { type Backend, type BackendType, defaultWorkspace } from "../backend.js";
 import { type LocalStatePaths, LocalStateStore } from "./local-state-store.js";
 
@@ -60,6 +60,7 @@ export class LocalBackend implements Backend {
   }
 
   async open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>> {
+    if (normalizeNames(workspace) !== workspace) return { value: undefined, diagnostics: [unusualName(workspace)] };
     const stored = workspace === defaultWorkspace ? workspace : storedName(this.#workspaceDirectory, workspace);
     if (stored !== workspace) return { value: undefined, diagnostics: [sharedDirectory(workspace, stored)] };
     try {
@@ -151,6 +152,11 @@ function textOf(config: Value, name: string): string | undefined {
 function sharedDirectory(workspace: string, other: string): Diagnostic {
   const detail = `This file system ignores letter case, so workspace "${workspace}" would use the state of workspace "${other}". Select "${other}", or choose another name.`;
   return { severity: "error", summary: "Workspace names differ only in letter case", detail };
+}
+
+function unusualName(workspace: string): Diagnostic {
+  const detail = `Windows drops the dot at the end of "${workspace}", so other programs would use the state of "${normalizeNames(workspace)}". Choose another name.`;
+  return { severity: "error", summary: "Invalid workspace name", detail };
 }
 
 function isMissing(error: unknown): boolean {

@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, openSync } from "node:fs";
 import { readdir, realpath } from "node:fs/promises";
 import { limits } from "@landform/diagnostics";
-import { readBounded, storedPath } from "@landform/system";
+import { normalizeNames, readBounded, storedPath } from "@landform/system";
 import type { ConfigFiles } from "./config-files.js";
 
 /**
@@ -10,7 +10,7 @@ import type { ConfigFiles } from "./config-files.js";
  */
 export const nodeConfigFiles: ConfigFiles = {
   async list(directory) {
-    const entries = await readdir(directory, { withFileTypes: true }).catch(() => undefined);
+    const entries = await readdir(normalizeNames(directory), { withFileTypes: true }).catch(() => undefined);
     return entries?.filter((entry) => !entry.isDirectory()).map((entry) => entry.name);
   },
   async read(path) {
@@ -26,5 +26,5 @@ export const nodeConfigFiles: ConfigFiles = {
       return undefined;
     }
   },
-  realPath: (directory) => realpath(directory).catch(() => undefined),
+  realPath: (directory) => realpath(normalizeNames(directory)).catch(() => undefined),
 };

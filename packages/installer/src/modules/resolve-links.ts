@@ -1,7 +1,7 @@
 import { lstat, readlink, realpath } from "node:fs/promises";
 import path from "node:path";
 import { cleanPath } from "@landform/addrs";
-import { joinablePath } from "@landform/system";
+import { joinablePath, normalizeNames } from "@landform/system";
 
 /**
  * A directory without links on the way to it, still relative where no link leads to an absolute path; or the first step
@@ -10,7 +10,7 @@ import { joinablePath } from "@landform/system";
 export async function resolveLinks(
   directory: string,
 ): Promise<{ readonly directory: string } | { readonly missing: string }> {
-  const clean = cleanPath(directory);
+  const clean = normalizeNames(cleanPath(directory));
   const real = await realpath(clean).catch(() => undefined);
   return real === path.resolve(clean) ? { directory: clean } : followSteps(clean, mostLinks);
 }

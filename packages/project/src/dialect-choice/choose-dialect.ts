@@ -1,6 +1,7 @@
 import path from "node:path";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { compareReleases, type Dialect, dialectNamed, dialects, type Tool } from "@landform/dialect";
+import { dataDirectoryName } from "@landform/installer";
 import { decodeText, type Environment } from "@landform/system";
 import { allConstraints, constraintsAgainst, isAllowed, meetsAll } from "./constraints.js";
 import { attempt, directoriesUpwards, type MemoryContents, namesIn, readIfPresent } from "./evidence-files.js";
@@ -119,7 +120,7 @@ interface Evidence {
 
 function gatherEvidence({ directory: given, env, workspace, memory, state, fallback }: ChooseDialectOptions): Evidence {
   const directory = path.resolve(given);
-  const dataDirectory = env.TF_DATA_DIR || ".terraform";
+  const dataDirectory = dataDirectoryName(env);
   let found: Promise<FoundWriter | undefined> | undefined;
   return {
     modules: locateModules(directory, dataDirectory, memory),

@@ -2,11 +2,13 @@ import { constants } from "node:fs";
 import { access, open, stat } from "node:fs/promises";
 import path from "node:path";
 import { codeOf } from "@landform/diagnostics";
+import { refuseUnusualName } from "../normalize-names.js";
 import { exclusiveDescriptor } from "./exclusive-file.js";
 import { isWindowsNull, writeTargetOf } from "./write-target.js";
 
 /** Throw what writing `file` would throw for lack of permission, counting missing directories as creatable. Changes nothing. */
 export async function checkWritable(file: string): Promise<void> {
+  refuseUnusualName(file);
   if (exclusiveDescriptor(file) !== undefined || (await isStream(file))) return;
   try {
     await (await open(file, constants.O_WRONLY)).close();

@@ -1,5 +1,6 @@
 import { closeSync, openSync, writeSync } from "node:fs";
 import { codeOf } from "@landform/diagnostics";
+import { refuseUnusualName } from "../normalize-names.js";
 import { isWindowsNull, sharedDescriptor, writeTargetOf } from "./write-target.js";
 
 /** A file that is written bit by bit, such as a log. The methods throw what `node:fs` throws. */
@@ -18,6 +19,7 @@ export interface OutputOptions {
 
 /** Open a file, pipe or device for writing. Throws what `node:fs` throws. */
 export function openOutput(file: string, { append = false, mode = 0o666 }: OutputOptions = {}): OutputFile {
+  refuseUnusualName(file);
   if (isWindowsNull(file)) return { write() {}, close() {} };
   const shared = sharedDescriptor(writeTargetOf(file));
   const descriptor = shared ?? openSync(file, append ? "a" : "w", mode);

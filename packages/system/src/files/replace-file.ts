@@ -3,6 +3,7 @@ import { constants, type Stats } from "node:fs";
 import { access, chmod, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { codeOf } from "@landform/diagnostics";
+import { refuseUnusualName } from "../normalize-names.js";
 import { isRefusedByDirectory, isStream } from "./check-writable.js";
 import { writeInPlace } from "./write-in-place.js";
 import { writeTargetOf } from "./write-target.js";
@@ -23,6 +24,7 @@ export async function replaceFile(
   content: string | Uint8Array,
   { mode }: ReplaceOptions = {},
 ): Promise<void> {
+  refuseUnusualName(file);
   if (await isStream(file)) return writeInPlace(file, content);
   const target = writeTargetOf(file).file;
   const before = await stat(target).catch((error: unknown) => {

@@ -1,5 +1,6 @@
 import { fsyncSync, ftruncateSync, writeSync } from "node:fs";
 import { open, writeFile } from "node:fs/promises";
+import { refuseUnusualName } from "../normalize-names.js";
 import { exclusiveDescriptor } from "./exclusive-file.js";
 import { writeToDescriptor } from "./open-output.js";
 import { isWindowsNull, sharedDescriptor, writeTargetOf } from "./write-target.js";
@@ -22,6 +23,7 @@ export async function writeInPlace(
   content: string | Uint8Array,
   { mode = 0o666, mustBeNew = false, isDurable = false }: InPlaceOptions = {},
 ): Promise<void> {
+  refuseUnusualName(file);
   if (isWindowsNull(file)) return;
   const shared = mustBeNew ? undefined : sharedDescriptor(writeTargetOf(file));
   if (shared !== undefined) return writeToDescriptor(shared, content);
