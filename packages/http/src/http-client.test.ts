@@ -103,17 +103,20 @@ describe("HttpClient", () => {
 
   it("does not wait for ever", async () => {
     const url = new URL(await serve(() => undefined));
-    expect(await textOf(await newClient().client.send({ url, timeoutMs: 50 }))).toBe(
+    const problem = await newClient().client.send({ url, timeoutMs: 50 });
+    expect(problem).toMatchObject({ failure: "timeout" });
+    expect(await textOf(problem)).toBe(
       `Get "${url.href}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
     );
   });
 
   it.each([
-    { url: "http://127.0.0.1:1/x", want: "dial tcp 127.0.0.1:1: connect: connection refused" },
-    { url: "http://nowhere.invalid/", want: "dial tcp: lookup nowhere.invalid: no such host" },
+    { url: "http://127.0.0.1:1/x", want: "dial tcp 127.0.0.1:1: connect: connection refused", failure: "refused" },
+    { url: "http://nowhere.invalid/", want: "dial tcp: lookup nowhere.invalid: no such host", failure: "unknownHost" },
     { url: "ftp://example.com/", want: 'unsupported protocol scheme "ftp"' },
-  ])("says why $url gives no answer", async ({ url, want }) => {
-    expect(await textOf(await newClient().client.send({ url: new URL(url) }))).toBe(`Get "${url}": ${want}`);
+  ])("says why $url gives no answer", async ({ url, want, failure }) => {
+    const problem = await newClient().client.send({ url: new URL(url) });
+    expect([await textOf(problem), problem.failure]).toEqual([`Get "${url}": ${want}`, failure]);
   });
 
   it("goes through the user's proxy, with the password for it", async () => {

@@ -9,7 +9,20 @@ export interface HttpProblem {
   readonly attempts: number;
   /** Asking once more may help. */
   readonly isTemporary: boolean;
+  /** Why the connection failed, if that is known. Unlike `message`, it names no address. */
+  readonly failure?: ConnectionFailure;
 }
+
+export type ConnectionFailure =
+  | "unknownHost"
+  | "refused"
+  | "unreachable"
+  | "timeout"
+  | "closed"
+  | "notTls"
+  | "unknownAuthority"
+  | "expiredCertificate"
+  | "wrongCertificateName";
 
 export function isHttpProblem(value: unknown): value is HttpProblem {
   return typeof value === "object" && value !== null && "kind" in value && value.kind === "httpProblem";
@@ -19,7 +32,8 @@ export function isHttpProblem(value: unknown): value is HttpProblem {
 export function requestProblem(method: string, url: URL, error: unknown): HttpProblem {
   const verb = `${method.slice(0, 1)}${method.slice(1).toLowerCase()}`;
   const message = `${verb} "${withoutPassword(url)}": ${causeOf(error, url)}`;
-  return { kind: "httpProblem", message, attempts: 1, isTemporary: !message.includes("x509: ") };
+  const [isTemporary, failure] = [!message.includes("x509: "), failureOf(error)];
+  return { kind: "httpProblem", message, attempts: 1, isTemporary, ...(failure && { failure }) };
 }
 
 /** An address for people to see, as Go's programs show it. */
@@ -36,13 +50,40 @@ function causeOf(error: unknown, url: URL): string {
   if (error instanceof AggregateError && error.errors.length > 0) return causeOf(error.errors.at(-1), url);
   if (error.name === "TimeoutError")
     return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
-  // OpenSSL's failure arrives as EPROTO if a write was pending.
-  const code = error.message.includes("wrong version number") ? "ERR_SSL_WRONG_VERSION_NUMBER" : codeOf(error);
+  const code = networkCodeOf(error);
   const known = causes[code]?.(error, url);
   if (known !== undefined) return known;
   if (unknownAuthority.has(code)) return certificateWords("certificate signed by unknown authority");
   return error.cause instanceof Error ? causeOf(error.cause, url) : error.message;
 }
+
+function failureOf(error: unknown): ConnectionFailure | undefined {
+  if (!(error instanceof Error)) return undefined;
+  if (error instanceof AggregateError && error.errors.length > 0) return failureOf(error.errors.at(-1));
+  if (error.name === "TimeoutError") return "timeout";
+  const code = networkCodeOf(error);
+  return unknownAuthority.has(code) ? "unknownAuthority" : (failures[code] ?? failureOf(error.cause));
+}
+
+/** OpenSSL's failure arrives as EPROTO if a write was pending. */
+function networkCodeOf(error: Error): string {
+  return error.message.includes("wrong version number") ? "ERR_SSL_WRONG_VERSION_NUMBER" : codeOf(error);
+}
+
+const failures: Readonly<Record<string, ConnectionFailure>> = {
+  ENOTFOUND: "unknownHost",
+  EAI_AGAIN: "unknownHost",
+  ECONNREFUSED: "refused",
+  EHOSTUNREACH: "unreachable",
+  ENETUNREACH: "unreachable",
+  ETIMEDOUT: "timeout",
+  ECONNRESET: "closed",
+  EPIPE: "closed",
+  ERR_SSL_WRONG_VERSION_NUMBER: "notTls",
+  CERT_HAS_EXPIRED: "expiredCertificate",
+  CERT_NOT_YET_VALID: "expiredCertificate",
+  ERR_TLS_CERT_ALTNAME_INVALID: "wrongCertificateName",
+};
 
 const causes: Readonly<Record<string, (error: Error, url: URL) => string>> = {
   ENOTFOUND: (error, url) => `dial tcp: lookup ${hostIn(error, url)}: no such host`,

@@ -26,7 +26,7 @@ export {
   type HttpRequest,
   type TlsSettings,
 } from "./http-client.js";
-export { type HttpProblem, isHttpProblem, withoutPassword } from "./http-problem.js";
+export { type ConnectionFailure, type HttpProblem, isHttpProblem, withoutPassword } from "./http-problem.js";
 export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-url.js";
 export { proxyFor } from "./proxy-for.js";
 export {
