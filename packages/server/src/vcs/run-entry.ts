@@ -1,4 +1,6 @@
+import type { Diagnostic } from "@landform/diagnostics";
 import { detailsOf, isOfPolicy, type ReportEntry, type ReportOutcome, type StoredReview } from "@landform/forge";
+import { createSecretMasker } from "@landform/plan";
 import type { Store } from "../database/database.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents } from "../store/run-events.js";
@@ -13,7 +15,7 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   const stored = await readArtifact(store, id, "review");
   const review: StoredReview | undefined = stored && JSON.parse(stored.toString());
   const plan = review?.plan && (await detailsOf(review.plan));
-  const diagnostics = review?.findings ?? [];
+  const diagnostics = review?.plan ? review.findings : withoutKeys(review?.findings ?? []);
   const entry = (outcome: ReportOutcome, ...notes: readonly string[]): RunEntry => ({
     outcome,
     plan,
@@ -40,12 +42,28 @@ export function hasResult({ endedAt, status }: Run): boolean {
   return endedAt !== null || status === "planned";
 }
 
+const quotedKey = /\["((?:[^"\\]|\\.)*)"\]/g;
+
+/** Only a plan shows which instance keys are derived from a secret, so without one all are hidden. */
+export function withoutKeys(findings: readonly Diagnostic[]): readonly Diagnostic[] {
+  const keys = findings.flatMap(({ address = "" }) => [...address.matchAll(quotedKey)].map(([, key = ""]) => key));
+  // A provider's summary can quote the key outside of an address.
+  const { maskMessage } = createSecretMasker(keys);
+  const hide = (text: string): string => text.replaceAll(quotedKey, "[...]");
+  return findings.map((each) => ({
+    ...each,
+    summary: maskMessage(hide(each.summary)),
+    detail: maskMessage(hide(each.detail)),
+    ...(each.address !== undefined && { address: hide(each.address) }),
+  }));
+}
+
 /** Without instance keys, which can hold secrets. The run's page has them. */
 function linesOf(reason: string | null): readonly string[] {
   if (reason === null) return [];
   return [
     reason
-      .replaceAll(/\["(?:[^"\\]|\\.)*"\]/g, "[...]")
+      .replaceAll(quotedKey, "[...]")
       .replaceAll(/\s*\n\s*(?:- )?/g, " ")
       .trim(),
   ];
