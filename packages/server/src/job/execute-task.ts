@@ -11,7 +11,7 @@ import {
 } from "./continuation.js";
 import { debugLogs } from "./debug-logs.js";
 import { packWork, prepareDirectory } from "./job-directory.js";
-import type { ArtifactName, Outcome, RunOptions, Task } from "./protocol.js";
+import type { ArtifactName, Outcome, RunOptions, StoredReach, Task } from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -49,6 +49,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
     const project = await withCachedProviders(prepared.directory, task, channel, () =>
       open({ ...options, init: task.cliArguments.init ?? {}, signal }),
     );
+    if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
 }
@@ -69,6 +70,14 @@ async function execute(
   // The saved plan lacks the ephemeral variables.
   await job.project.apply(approved, { signal, variableFiles, parallelism: task.cliArguments.parallelism });
   return { kind: "applied" };
+}
+
+async function keepReach(directory: string, { workingDirectory }: Task, channel: WorkerChannel): Promise<void> {
+  const { downloadsMayLeave } = await import("./downloaded-modules.js");
+  // A file that cannot be read leaves the doubt, and must not fail the run.
+  const mayLeave = await downloadsMayLeave(directory).catch(() => true);
+  const reach: StoredReach = { version: 1, workingDirectory, downloadsMayLeave: mayLeave };
+  await channel.request({ kind: "writeArtifact", name: "reach" }, Buffer.from(JSON.stringify(reach)));
 }
 
 async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> {

@@ -74,8 +74,24 @@ export interface Task {
   readonly credentials: Readonly<Record<string, { readonly token: string }>>;
 }
 
-export const artifactNames = ["plan", "directory", "html", "json", "redacted-json", "review", "changes"] as const;
+export const artifactNames = [
+  "plan",
+  "directory",
+  "html",
+  "json",
+  "redacted-json",
+  "review",
+  "changes",
+  "reach",
+] as const;
 export type ArtifactName = (typeof artifactNames)[number];
+
+/** The artifact `reach`: whether the modules that a run has downloaded may read files outside of its working directory. */
+export interface StoredReach {
+  readonly version: 1;
+  readonly workingDirectory: string;
+  readonly downloadsMayLeave: boolean;
+}
 
 export type Outcome =
   | {

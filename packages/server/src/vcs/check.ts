@@ -1,9 +1,13 @@
 import type { Forge } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
+import type { StoredReach } from "../job/protocol.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
+import { currentConfiguration } from "../store/configurations.js";
 import type { ForgeConnection } from "../store/forge-connections.js";
 import { holdsRepository, type Repository } from "../store/repositories.js";
 import type { RepositoryLink } from "../store/repository-links.js";
+import { readArtifact } from "../store/run-artifacts.js";
+import { findRun } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Origin } from "./commit-runs.js";
 import { type Snapshot, takeSnapshot } from "./snapshot.js";
@@ -79,7 +83,9 @@ export class Check {
   async affects(workspace: Workspace, files: readonly string[] | undefined, snapshot: Snapshot): Promise<boolean> {
     const values = (await effectiveVariables(this.database, workspace)).map(({ value }) => value);
     const index = snapshot.kind === "files" ? snapshot.index : undefined;
-    return isAffected(triggersOf(workspace), { files, index, values });
+    const [triggers, change] = [triggersOf(workspace), { files, index, values }];
+    if (isAffected(triggers, { ...change, downloadsStayInside: true })) return true;
+    return isAffected(triggers, change) && !(await downloadsStayInside(this.database, workspace));
   }
 
   /** A transaction that commits only while this worker has the repository. `work` must be idempotent. */
@@ -89,4 +95,14 @@ export class Check {
       return work(transaction);
     });
   }
+}
+
+/** False unless the newest run has been planned with the workspace's present configuration and directory. */
+async function downloadsStayInside(database: Database, workspace: Workspace): Promise<boolean> {
+  const run = await findRun(database, workspace.latestRunId);
+  if (run === undefined || run.configurationId !== (await currentConfiguration(database, workspace.id))?.id)
+    return false;
+  const stored = await readArtifact(database, run.id, "reach");
+  const reach: StoredReach | undefined = stored && JSON.parse(stored.toString());
+  return reach?.workingDirectory === workspace.workingDirectory && !reach.downloadsMayLeave;
 }

@@ -75,7 +75,7 @@ export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory"
   const triggers = { ...triggersOf(workspace), "file-triggers-enabled": true };
   const reads = (file: string): boolean => isAffected(triggers, { files: [file], index, values: [] });
   const refuse = (reason: string): Snapshot => ({ commit, kind: "refused", reason });
-  const absent = missing.find((file) => !/(?:^|\/)\.git|\.md$/.test(file) && reads(file));
+  const absent = missing.find(reads);
   if (absent !== undefined)
     return refuse(
       `the forge's archive lacks ${JSON.stringify(absent)}, which is a submodule or is marked export-ignore. Call a module by its Git address, remove the mark, or set trigger-patterns if the workspace does not read it`,

@@ -13,10 +13,11 @@ const tree = {
   "envs/prod/main.tf": call("../../modules/app"),
   "envs/test/main.tf": "",
   "modules/app/main.tf.json": JSON.stringify({ module: { net: { source: "../net/" } } }),
-  "modules/net/main.tf": call("hashicorp/subnets/cidr"),
+  "modules/net/main.tf": "",
   "modules/other/main.tf": "",
 };
 const extra = (text) => ({ "modules/net/main.tf": text });
+const downloading = extra(call("hashicorp/subnets/cidr"));
 const patterns = { "trigger-patterns": ["/envs/prod/*.tf", "config/**/*.yaml"] };
 const prefixes = { "trigger-prefixes": ["/config/"] };
 
@@ -31,6 +32,10 @@ describe("isAffected", () => {
     { file: "modules/network/main.tf", want: false },
     { file: "envs/test/terraform.tfvars", want: false },
     { file: "README.md", want: false },
+    ...["README.md", "a.hcl", "a.tfvars", "envs/test/main.tf", ".gitignore"].flatMap((file) => [
+      { file, files: downloading, want: true },
+      { file, files: downloading, downloadsStayInside: true, want: false },
+    ]),
     { file: "README.md", notes: { "file-triggers-enabled": false }, want: true },
     { file: "README.md", directory: "", want: true },
     { file: "envs/prod/a.tf", directory: "./envs/prod/", want: true },
@@ -39,8 +44,7 @@ describe("isAffected", () => {
     { file: "a.yaml", files: extra('locals { a = file("../../a.yaml") }'), want: true },
     { file: "a.yaml", files: extra("locals { a = dirname(path.cwd) }"), want: true },
     { file: "a.yaml", files: extra('data "external" "a" {}'), want: true },
-    { file: "a.yaml", want: true },
-    { file: "a.yaml", files: extra(""), want: false },
+    { file: "a.yaml", want: false },
     { file: "README.md", files: extra("locals { a = abspath(path.root) }"), want: true },
     { file: "a.yaml", files: extra("locals { a = max([1]...) }"), want: false },
     { file: "a.yaml", files: extra('module "m" { source = var.place }'), want: true },
@@ -63,7 +67,8 @@ describe("isAffected", () => {
   ])("$file with $files $notes $directory: $want", async (row) => {
     const { index } = await snapshotOf({ ...tree, ...row.files });
     const triggers = triggersOf({ notes: row.notes ?? {}, workingDirectory: row.directory ?? "envs/prod" });
-    expect(isAffected(triggers, { files: [row.file], index, values: row.values ?? [] })).toBe(row.want);
+    const { values = [], downloadsStayInside } = row;
+    expect(isAffected(triggers, { files: [row.file], index, values, downloadsStayInside })).toBe(row.want);
   });
 
   it("plans if the changed files are not known", async () => {
@@ -113,9 +118,10 @@ describe("the files of a run", () => {
   it("are refused if the archive lacks one that the workspace reads", async () => {
     const given = await snapshot({ "a/main.tf": call("../vendor/m/net"), "b/main.tf": "" }, [
       "vendor/m",
-      "b/README.md",
+      "c/README.md",
     ]);
     expect([reasonFor("a", given), reasonFor("b", given)]).toEqual([expect.stringContaining('"vendor/m"'), undefined]);
+    expect(reasonFor("c", given)).toContain('"c/README.md"');
   });
 });
 

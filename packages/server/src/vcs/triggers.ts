@@ -25,16 +25,15 @@ export interface Change {
   readonly index: FileIndex | undefined;
   /** Those of the workspace's variables, which can name files. */
   readonly values: readonly string[];
+  /** A run has shown that the modules from elsewhere read nothing outside of the working directory. */
+  readonly downloadsStayInside?: boolean;
 }
-
-/** Documents, and the files of Git and of the tools themselves. */
-const notData = /\.(?:md|tfvars|hcl)$|^\.git/;
 
 /**
  * Whether a change needs a run. Patterns and prefixes replace the doubt about what else the configuration reads, but the
  * modules that it calls count even so.
  */
-export function isAffected(triggers: Triggers, { files, index, values }: Change): boolean {
+export function isAffected(triggers: Triggers, { files, index, values, downloadsStayInside }: Change): boolean {
   const { directory, "trigger-patterns": patterns, "trigger-prefixes": prefixes } = triggers;
   if (!triggers["file-triggers-enabled"] || files === undefined) return true;
   if (files.length === 0) return false;
@@ -58,7 +57,7 @@ export function isAffected(triggers: Triggers, { files, index, values }: Change)
   const pins = pinsOf(directory);
   if (files.some((file) => pins.includes(file))) return true;
   if (patterns.length + prefixes.length > 0) return !isComplete && files.some((file) => configurationFile.test(file));
-  if (downloads && files.some((file) => !configurationFile.test(file) && !notData.test(file))) return true;
+  if (downloads && !downloadsStayInside) return true;
   return !isComplete || mayLeave || values.some((value) => wayOut.test(value));
 }
 
