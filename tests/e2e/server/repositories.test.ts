@@ -1,12 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { createHmac } from "node:crypto";
+import { createHash, createHmac } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync, symlinkSync } from "node:fs";
+import { createServer } from "node:http";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
 import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
-import { resource, useRunServer } from "../../support/run-server.js";
+import { archiveOf, resource, useRunServer } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
 /** Each run is a process or two, so by default only the main scenarios run. */
@@ -60,8 +62,9 @@ describe.skipIf(!havePostgres || !haveGitea)(
     const forge = (method: string, route: string, json?: unknown) =>
       gitea.admin.api(method, repository.route + route, json);
     const runsOf = (name: string) => server.api("GET", `/workspaces/${workspaces[name].id}/runs`);
-    const status = async (commit: string, name = context) =>
-      (await forge("GET", `/commits/${commit}/status`)).statuses?.find((each) => each.context === name)?.status;
+    const statusOf = async (commit: string, name: string) =>
+      (await forge("GET", `/commits/${commit}/status`)).statuses?.find((each) => each.context === name);
+    const status = async (commit: string, name = context) => (await statusOf(commit, name))?.status;
     const refusal = (method: string, route: string, body?: unknown) => server.api(method, route, body).catch(String);
     /** What the schedule does every minute. */
     const checkNow = async () => {
@@ -186,7 +189,13 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(await server.settled(direct.id)).toMatchObject({
         "hold-reason": "No pull request has shown these changes.",
       });
+      await until(async () => (await statusOf(pushed, `${context}/apply`))?.description.startsWith("Waiting for"));
+      expect(await statusOf(pushed, `${context}/apply`)).toMatchObject({
+        status: "pending",
+        target_url: `${server.url}/app/default/test/runs/${direct.id}`,
+      });
       await decide("test", "discard");
+      await until(async () => (await status(pushed, `${context}/apply`)) === "failure");
 
       const merged = await repository.merge(pull);
       expect(await commentOn(pull, "Waiting for a person", merged)).toMatch(/changes differ.*terraform_data\.pushed/);
@@ -298,6 +307,67 @@ describe.skipIf(!havePostgres || !haveGitea)(
         expect(log).not.toContain(bot.token);
       },
     );
+
+    thorough(`keeps a key that is derived from a secret out of a failed plan's comment ${onRequest}`, async () => {
+      const failing = `resource "terraform_data" "failing" {
+        for_each = toset([sha1(var.password)])
+        lifecycle {
+          precondition {
+            condition     = each.key == ""
+            error_message = "No."
+          }
+        }
+      }
+      data "terraform_remote_state" "failing" {
+        for_each = toset([sha1(var.password)])
+        backend  = "local"
+        config   = { path = each.key }
+      }`;
+      const { pull, commit } = await propose("failing", { "envs/prod/failing.tf": failing });
+      const body = await commentOn(pull, "Failed", commit);
+      expect(body).not.toContain(createHash("sha1").update(password).digest("hex"));
+      expect(body).toContain("failing[...]");
+      await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
+    });
+
+    thorough(`plans for any file only if a downloaded module may read it ${onRequest}`, async () => {
+      const files = {
+        "quiet/main.tf": note("quiet"),
+        "reader/main.tf": 'resource "terraform_data" "a" { input = file("${path.root}/../../docs/motd.md") }',
+      };
+      const modules = createServer(async (_, response) => response.end(await archiveOf(files))).listen(0, "127.0.0.1");
+      await once(modules, "listening");
+      onTestFinished(() => modules.close());
+      const call = (name) => `module "m" { source = "http://127.0.0.1:${modules.address().port}/m.tar.gz//${name}" }`;
+      const roots = { "envs/quiet/main.tf": call("quiet"), "envs/reader/main.tf": call("reader") };
+      await repository.commit("downloads", { ...roots, "docs/motd.md": "Old" }, { from: "main" });
+      const target = { identifier: repository.fullName, "oauth-token-id": connection.id, branch: "downloads" };
+      for (const name of ["quiet", "reader"]) {
+        const settings = { name, "working-directory": `envs/${name}`, "queue-all-runs": true, "vcs-repo": target };
+        workspaces[name] = await server.workspace(settings);
+        expect(await server.settled((await runsOf(name))[0].id)).toMatchObject({ status: "planned" });
+      }
+      const pushed = await repository.commit("downloads", { "docs/motd.md": "New" });
+      await checkNow();
+      await until(() => server.sql(`SELECT count(*) FROM repository_links WHERE seen_commit = '${pushed}'`) === "2");
+      expect([(await runsOf("quiet")).length, (await runsOf("reader")).length]).toEqual([1, 2]);
+    });
+
+    thorough(`gives a merge commit another status when it is pushed to a second branch ${onRequest}`, async () => {
+      const { pull, commit } = await propose("promoted", { "envs/quiet/main.tf": note("promoted") });
+      await commentOn(pull, "Nothing is affected", commit);
+      const merged = await repository.merge(pull);
+      await commentOn(pull, "Nothing is affected", merged);
+      const clone = sharedDirectory().path;
+      for (const args of [
+        ["clone", repository.cloneUrl(), "."],
+        ["push", "--force", "origin", `${merged}:refs/heads/downloads`],
+      ])
+        execFileSync("git", args, { cwd: clone, stdio: "pipe" });
+      await checkNow();
+      await until(async () => (await status(merged, `${context}/push`)) === "pending");
+      expect(await status(merged, `${context}/apply`)).toBe("success");
+    });
 
     it("refuses what it cannot honour, and neither shows nor stores the token", async () => {
       const create = (attributes) =>

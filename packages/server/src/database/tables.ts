@@ -234,6 +234,10 @@ export interface Tables {
     isPrimary: Generated<boolean>;
     creatorId: string | null;
   };
+  unreportedCommits: {
+    repositoryId: string;
+    commitId: string;
+  };
   usedKeys: {
     id: string;
   };

@@ -89,6 +89,16 @@ export async function unsettlePulls(store: Store, repositoryId: string, commits:
     .execute();
 }
 
+/** The base branches of the pull requests that `commit` has merged. */
+export async function branchesMergedBy(store: Store, repositoryId: string, commit: string): Promise<readonly string[]> {
+  const pulls = await store.query
+    .selectFrom("pullRequests")
+    .select("baseBranch")
+    .where((eb) => eb.and({ repositoryId, mergeCommit: commit }))
+    .execute();
+  return pulls.map(({ baseBranch }) => baseBranch);
+}
+
 export function listPullPlans(store: Store, key: PullKey): Promise<readonly PullPlan[]> {
   return store.query
     .selectFrom("pullPlans")

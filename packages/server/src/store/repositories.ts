@@ -87,8 +87,8 @@ export async function deleteUnusedRepository({ query }: Transaction, id: string)
 
 // A hint makes a repository due. It is a new row, so that a transaction that has locked a workspace waits for no other lock.
 
-export async function hintRepository(store: Store, repositoryId: string): Promise<void> {
-  await store.query.insertInto("repositoryHints").values({ repositoryId }).execute();
+export async function hintRepository(store: Store, repositoryId: string, commitId?: string): Promise<void> {
+  await store.query.insertInto("repositoryHints").values({ repositoryId, commitId }).execute();
 }
 
 /** Hint at the workspace's repository, if it has one. With a configuration, only if that comes from a commit. */

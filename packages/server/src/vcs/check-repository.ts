@@ -13,11 +13,13 @@ import {
 } from "../store/repositories.js";
 import { listLinks } from "../store/repository-links.js";
 import { publishedUrl } from "../store/settings.js";
+import { addUnreported, listUnreported } from "../store/unreported-commits.js";
 import { findWorkspaces } from "../store/workspaces.js";
 import { Check, CheckOvertaken } from "./check.js";
 import { followBranch } from "./follow-branch.js";
 import { describeFailure, openForge } from "./open-forge.js";
 import { reportPulls } from "./report-pulls.js";
+import { reportPush } from "./report-push.js";
 import { followUp, planPull, trackPull } from "./track-pulls.js";
 
 /** Resolves to false if `work` fails, and records why. One failure must not hold up the rest of a repository. */
@@ -51,9 +53,11 @@ export async function checkRepository(
       },
     );
   await attempt(repository.identifier, async () => {
-    await database.transaction(async (transaction) =>
-      unsettlePulls(transaction, repository.id, await takeHints(transaction, repository.id)),
-    );
+    await database.transaction(async (transaction) => {
+      const commits = await takeHints(transaction, repository.id);
+      await unsettlePulls(transaction, repository.id, commits);
+      await addUnreported(transaction, repository.id, commits);
+    });
     const connection = await findConnection(database, repository.connectionId);
     if (connection === undefined) return;
     const forge = await openForge(database, connection, repository.identifier, signal);
@@ -90,6 +94,8 @@ async function catchUp(check: Check, attempt: Attempt): Promise<void> {
       : check.branches.includes(baseBranch) && !unclear.has(baseBranch),
   );
   await reportPulls(check, reported, (pull, work) => attempt(`#${pull.number}`, work));
+  for (const commit of await listUnreported(database, repository.id))
+    await attempt(commit.slice(0, 10), () => reportPush(check, commit));
 }
 
 async function keepWebhook({ database, forge, repository }: Check): Promise<void> {

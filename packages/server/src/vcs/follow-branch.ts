@@ -4,6 +4,7 @@ import { RequestError } from "../errors.js";
 import { hasApplyRun } from "../store/commit-runs.js";
 import { currentConfiguration } from "../store/configurations.js";
 import { mergedPlans, unsettledPulls } from "../store/pull-requests.js";
+import { hintRepository } from "../store/repositories.js";
 import { findLink, recordSeenCommit } from "../store/repository-links.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check, Follower } from "./check.js";
@@ -84,6 +85,8 @@ async function advance(
       ? await startRun(transaction, check, workspace, usableBy(workspace, snapshot), branch)
       : null;
     await recordSeenCommit(transaction, id, { seenCommit: commit, problem });
+    // There is no run whose hint would have the commit's status set.
+    if (problem !== null) await hintRepository(transaction, link.repositoryId, commit);
   });
 }
 

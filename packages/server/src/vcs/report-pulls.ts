@@ -1,22 +1,14 @@
 import { createHash } from "node:crypto";
-import { keepComment, type Report, type ReportEntry, renderReport, roomOf, type StatusState } from "@landform/forge";
-import { runPath } from "../runs/notify.js";
+import { keepComment, type Report, renderReport, roomOf, type StatusState } from "@landform/forge";
 import { runsOfCommit } from "../store/commit-runs.js";
 import { listPullPlans, markShown, type Pull, updatePull } from "../store/pull-requests.js";
 import { findLink } from "../store/repository-links.js";
-import { findRuns, type Run } from "../store/runs.js";
+import { findRuns } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
-import type { Workspace } from "../store/workspaces.js";
 import { type Check, CheckOvertaken } from "./check.js";
-import { hasResult, runEntry } from "./run-entry.js";
+import { hasResult } from "./run-entry.js";
+import { reportOf, type Standing } from "./standings.js";
 import { commentDigestOf, isCurrent } from "./track-pulls.js";
-
-/** Where a pull request stands in one workspace. With neither a run nor a refusal, that is not decided yet. */
-interface Standing {
-  readonly workspace: Workspace;
-  readonly run?: Run;
-  readonly refusal?: string;
-}
 
 interface Subject {
   readonly pull: Pull;
@@ -114,10 +106,11 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
   const { forge, context } = check;
   const statuses = [];
   for (const subject of subjects) {
-    const report = await reportOf(check, subject, serverUrl);
+    const { pull, standings } = subject;
+    const report = await reportOf(check, pull.mergeCommit ?? pull.headCommit, standings, serverUrl);
     const { body, state, description } = renderReport(report, roomOf(forge, context));
-    const comment = await keepComment(forge, subject.pull.number, context, body);
-    await check.write((store) => updatePull(store, subject.pull, { commentDigest: commentDigestOf(comment) }));
+    const comment = await keepComment(forge, pull.number, context, body);
+    await check.write((store) => updatePull(store, pull, { commentDigest: commentDigestOf(comment) }));
     await recordShown(check, subject, report);
     const [first, second] = report.entries;
     statuses.push({
@@ -140,26 +133,4 @@ async function recordShown(check: Check, { pull, standings }: Subject, { entries
   const ids = standings.flatMap(({ run }, index) => (run && entries[index]?.outcome === "planned" ? run.id : []));
   if (ids.length > 0 && (await check.forge.pullRequest(pull.number)).state === "open")
     await check.write((transaction) => markShown(transaction, ids, true));
-}
-
-async function reportOf({ database }: Check, { pull, standings }: Subject, serverUrl: string): Promise<Report> {
-  const entries: ReportEntry[] = [];
-  for (const { workspace, run, refusal } of standings) {
-    const { name } = workspace;
-    if (run !== undefined)
-      entries.push({ name, url: serverUrl + runPath(workspace, run.id), ...(await runEntry(database, run)) });
-    else if (refusal !== undefined) entries.push({ name, outcome: "skipped", notes: [refusal], diagnostics: [] });
-    else entries.push({ name, outcome: "pending", diagnostics: [] });
-  }
-  const waits =
-    standings.some(({ run }) => run?.status === "planned") &&
-    !entries.some(({ outcome }) => outcome === "failed" || outcome === "denied");
-  return {
-    commit: pull.mergeCommit ?? pull.headCommit,
-    entries,
-    ...(waits && {
-      verdict: { state: "pending", title: "Waiting for a person" },
-      paragraphs: ["Follow the link of each pending workspace, and approve or discard its plan there."],
-    }),
-  };
 }

@@ -1,0 +1,54 @@
+import { ForgeError, renderReport, roomOf } from "@landform/forge";
+import { runsOfCommit } from "../store/commit-runs.js";
+import { branchesMergedBy } from "../store/pull-requests.js";
+import { publishedUrl } from "../store/settings.js";
+import { addUnreported, removeUnreported } from "../store/unreported-commits.js";
+import { type Check, CheckOvertaken } from "./check.js";
+import { reportOf, type Standing } from "./standings.js";
+
+/** Bring the status of a commit up to date, for the branches that it has reached without a pull request. */
+export async function reportPush(check: Check, commit: string): Promise<void> {
+  const { database, repository } = check;
+  await publish(check, commit).catch((error: unknown) => {
+    // A forced push has dropped the commit.
+    if (!(error instanceof ForgeError && error.reason === "not-found")) throw error;
+  });
+  try {
+    await check.write((transaction) => removeUnreported(transaction, repository.id, commit));
+  } catch (error) {
+    // This worker may just have overwritten the status of its successor.
+    if (error instanceof CheckOvertaken) await addUnreported(database, repository.id, [commit]);
+    throw error;
+  }
+}
+
+async function publish(check: Check, commit: string): Promise<void> {
+  const { database, forge, repository } = check;
+  const merged = await branchesMergedBy(database, repository.id, commit);
+  const pushed = check.branches.filter((branch) => !merged.includes(branch));
+  const standings = await standingsOf(check, commit, pushed);
+  if (standings.length === 0) return;
+  // The status of a pull request's merge commit must not be replaced.
+  const context = `${check.context}/${merged.length === 0 ? "apply" : "push"}`;
+  const report = await reportOf(check, commit, standings, await publishedUrl(database));
+  const { state, description: title } = renderReport(report, roomOf(forge, context));
+  const description = [title, ...standings.flatMap(({ refusal }) => refusal ?? []).slice(0, 1)].join(". ");
+  const entry =
+    report.entries.find((_, index) => standings[index]?.run?.status === "planned") ??
+    report.entries.find(({ outcome, url }) => outcome !== "applied" && url !== undefined);
+  // Forges limit the statuses of a commit, and most changes of a run leave the status as it is.
+  const last = (await forge.statuses(commit)).find((each) => each.context === context);
+  if (last?.state === state && last.description === description) return;
+  await forge.setStatus(commit, { context, state, description, url: (entry ?? report.entries[0])?.url });
+}
+
+async function standingsOf(check: Check, commit: string, branches: readonly string[]): Promise<readonly Standing[]> {
+  const followers = branches.flatMap((branch) => check.followersOf(branch));
+  const ids = followers.map(({ workspace }) => workspace.id);
+  const runs = new Map((await runsOfCommit(check.database, ids, commit)).map((run) => [run.workspaceId, run]));
+  return followers.flatMap(({ workspace, link }): readonly Standing[] => {
+    const run = runs.get(workspace.id);
+    if (run !== undefined) return [{ workspace, run }];
+    return link.seenCommit === commit && link.problem !== null ? [{ workspace, refusal: link.problem }] : [];
+  });
+}
