@@ -56,7 +56,8 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
     database,
     url,
     identityProvider,
-    trail: { members: [], links: [], result: [] },
+    trail: { members: [], links: [], result: [], warnings: [] },
+    log,
   });
   const forwarded = new WeakMap<Request, Token>();
   const callApi: CallApi = async ({ http, token }, endpoint, body) => {

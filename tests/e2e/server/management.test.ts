@@ -1,7 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import { json } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { createCertificate } from "../../../packages/server/src/dev/certificate.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 
@@ -49,6 +51,8 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     ["POST", "WS/vars", { key: "a", value: "[1, secret", hcl: true }, "not an HCL expression"],
     ["POST", "WS/vars", { key: "a", value: "1\nsecret = 2", hcl: true }, "not an HCL expression"],
     ["POST", "WS/notification-configurations", { name: "a", "destination-type": "email" }, "destination-type"],
+    ["GET", "/organizations/default/workspaces?TagBindings=a", undefined, "TagBindings"],
+    ["GET", "WS/notification-configurations?SubscribableChoice[Workspace][ID]=ws-a", undefined, "ws-a"],
     ["GET", "WS?include=readme", undefined, "include parameter readme"],
     ["GET", "WS/runs?filter[timeframe]=2025", undefined, "does not support filter[timeframe]"],
     ["GET", "/organizations/default/workspaces?sort=size", undefined, "sort"],
@@ -247,13 +251,104 @@ resource "terraform_data" "x" {
 
   it("says of a new organization what the server really does", async () => {
     const asked = { name: "hopeful", "cost-estimation-enabled": true, "stacks-enabled": true };
-    expect((await server.api("POST", "/organizations", resource(asked))).attributes).toMatchObject({
+    const sent = { token: server.token, body: resource(asked) };
+    const { json, headers } = await server.send("POST", "/api/v2/organizations", sent);
+    const [event] = await server.api("GET", "/organizations/hopeful/audit-events");
+    await until(() => server.output.includes("hopeful"));
+    for (const text of [JSON.stringify(json.meta), headers.warning, event.attributes.members.join(), server.output])
+      expect(text).toMatch(/cost-estimation-enabled.{1,2}not turned on.*stacks-enabled.{1,2}not turned on/s);
+    expect(json.data.attributes).toMatchObject({
       "cost-estimation-enabled": false,
       "stacks-enabled": false,
       "aggregated-commit-status-enabled": true,
       "send-passing-statuses-for-untriggered-speculative-plans": false,
       "speculative-plan-management-enabled": true,
     });
+  });
+
+  it("names the rights that concern a missing feature", async () => {
+    const post = (route, ...given) =>
+      server.send("POST", `/api/v2${route}`, { token: server.token, body: resource(...given) });
+    const rights = { "manage-modules": true, "manage-providers": false, "read-workspaces": true };
+    const team = await post("/organizations/default/teams", { name: "hopeful", "organization-access": rights });
+    const links = { team: team.json.data.id, workspace: (await server.workspace()).id };
+    const access = await post("/team-workspaces", { access: "custom", runs: "plan", "run-tasks": true }, links);
+    const named = [team, access].map(({ json }) => json.meta.warnings.map(({ attribute }) => attribute));
+    expect(named).toEqual([["manage-modules"], ["run-tasks"]]);
+    expect((await post("/organizations/default/teams", { name: "plain" })).headers.warning).toBeUndefined();
+  });
+
+  it("refuses a relationship that contradicts the path", async () => {
+    const [{ id }, other] = [await server.workspace(), await server.workspace()];
+    const hook = { name: "a", url: "http://127.0.0.1:9" };
+    for (const owner of [`/workspaces/${id}`, "/organizations/default"])
+      await expect(create(`${owner}/notification-configurations`, hook, { subscribable: other.id })).rejects.toThrow(
+        /422.*subscribable/,
+      );
+    const team = await create("/organizations/default/teams", { name: "settled" });
+    const access = await create("/team-workspaces", { access: "read" }, { team, workspace: id });
+    const moved = server.api("PATCH", `/team-workspaces/${access}`, resource({}, { workspace: other.id }));
+    await expect(moved).rejects.toThrow(/422.*cannot be changed/);
+  });
+
+  it("keeps a key out of two global sets of the same priority, and warns of what an older database has", async () => {
+    await create("/organizations", { name: "global" });
+    const [a, b, c, first] = await Promise.all(
+      [{ global: true }, { global: true }, {}, { global: true, priority: true }].map((flags, index) =>
+        create("/organizations/global/varsets", { name: `set${index}`, ...flags }),
+      ),
+    );
+    const add = (set, key, category = "env") => create(`/varsets/${set}/relationships/vars`, { key, category });
+    const patch = (route, attributes) => server.api("PATCH", `/varsets/${route}`, resource(attributes));
+    const [, other, copy] = [await add(a, "K"), await add(b, "K", "terraform"), await add(c, "K")];
+    await add(first, "K");
+    for (const change of [
+      () => add(b, "K"),
+      () => patch(`${b}/relationships/vars/${other}`, { category: "env" }),
+      () => patch(c, { global: true }),
+      () => patch(first, { priority: false }),
+    ])
+      await expect(change()).rejects.toThrow(/422.*set0.*env variable K/);
+    const raced = await Promise.allSettled([add(a, "RACE"), add(b, "RACE")]);
+    expect(raced.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
+
+    const workspace = await server.workspace({ "terraform-version": "1.9.8" }, "global");
+    server.sql(`UPDATE variable_sets SET is_global = true, has_priority = false WHERE id IN ('${c}', '${first}');
+      UPDATE workspaces SET pins_release = false WHERE id = '${workspace.id}'`);
+    await patch(c, { name: "set2b", global: true });
+    await patch(`${c}/relationships/vars/${copy}`, { key: "K", value: "new" });
+    const run = await server.startRun(workspace, "", { "plan-only": true });
+    await server.settled(run);
+    expect(await server.log(run, "plan")).toMatch(/set0 and set2b.*env variable K.*terraform-version.*1\.9\.8/s);
+  });
+
+  it("says why a notification got no answer", async () => {
+    const listener = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
+    const closed = createServer().listen(0, "127.0.0.1");
+    const { certificate: cert, key } = createCertificate("127.0.0.1");
+    const untrusted = createTlsServer({ cert, key }).listen(0, "127.0.0.1");
+    const servers = [listener, closed, untrusted];
+    await Promise.all(servers.map((each) => once(each, "listening")));
+    onTestFinished(() => servers.forEach((each) => void each.close()));
+    const [open, free, secure] = servers.map((each) => `127.0.0.1:${each.address().port}`);
+    closed.close();
+    const { id } = await server.workspace();
+    const results = [`http://${free}`, `http://${open}`, `https://${open}`, `https://${secure}`].map(
+      async (url, index) => {
+        const hook = await create(`/workspaces/${id}/notification-configurations`, { name: `n${index}`, url });
+        const route = `/notification-configurations/${hook}`;
+        await server.api("POST", `${route}/actions/verify`);
+        const result = await until(async () => (await server.api("GET", route)).attributes["last-delivery"]);
+        await server.api("DELETE", route);
+        return result.replace(/^\S+ /, "");
+      },
+    );
+    expect(await Promise.all(results)).toEqual([
+      "no answer: the connection was refused",
+      "no answer: the connection was closed",
+      "no answer: the address does not speak HTTPS",
+      "no answer: the certificate is not from an authority that the worker trusts",
+    ]);
   });
 
   it("keeps a speculative plan from becoming the current run", async () => {

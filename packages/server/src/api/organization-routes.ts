@@ -38,8 +38,13 @@ const attributes = {
   "registry-monorepo-support-enabled": only(false),
 };
 
-/** The helpers of go-tfe's tests ask for these features in every new organization. The answer says that they are off. */
-const newAttributes = { ...attributes, "cost-estimation-enabled": switchable, "stacks-enabled": switchable };
+/**
+ * Nearly all of go-tfe's tests create an organization with these features, so that request gets a warning and not a 422.
+ * The `tfe` provider sets them in an update, which is refused.
+ */
+const missingFeatures = { "cost-estimation-enabled": switchable, "stacks-enabled": switchable };
+
+const newAttributes = { ...attributes, ...missingFeatures };
 
 const path = "/organizations/:organization";
 
@@ -53,6 +58,9 @@ export const organizationRoutes: readonly Route[] = [
     const given = await readResource(request, { attributes: newAttributes, relationships: {} });
     const record = await createOrganization(request.database, named(given.name, "An organization"), settingsOf(given));
     request.trail.organization = record.name;
+    for (const [attribute, isAsked] of Object.entries(pick(given, missingFeatures)))
+      if (isAsked)
+        request.trail.warnings.push({ attribute, outcome: "not turned on", reason: "this server lacks that feature" });
     return send(request, organizationResource(record, request.token), 201);
   }),
   route(`GET ${path}`, "read", organizationMember, (request) =>

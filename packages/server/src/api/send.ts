@@ -1,6 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import { noteResult } from "../http/audit-trail.js";
+import { formatWarning, noteResult } from "../http/audit-trail.js";
 import { pageRequest } from "../http/input.js";
 import type { AuthenticatedRequest, IncomingRequest } from "../http/route.js";
 import { formatExactly } from "../store/exact-numbers.js";
@@ -20,7 +20,9 @@ export async function send(
   const result = await resource;
   const { data, included } = await withIncluded(request, [result]);
   noteResult(request.trail, result.id, result.attributes);
-  return sendDocument(request, { data: data[0], included }, status);
+  const warnings = request.trail.warnings.map((each) => ({ attribute: each.attribute, detail: formatWarning(each) }));
+  for (const { detail } of warnings) request.http.header("Warning", `299 - "${detail}"`, { append: true });
+  return sendDocument(request, { data: data[0], included, ...(warnings.length > 0 && { meta: { warnings } }) }, status);
 }
 
 export function sendNothing({ http }: IncomingRequest, status: 202 | 204 = 204): Response {

@@ -122,7 +122,13 @@ function byOutput(request: AuthenticatedRequest): ReturnType<typeof inStateVersi
 /** Without the state in the request, the version waits for an upload. */
 async function create(request: AuthenticatedRequest & InWorkspace): Promise<Response> {
   const { database, token, workspace } = request;
-  const { serial, md5, lineage, force, state } = await readResource(request, newVersion, limits.stateBytes);
+  const { serial, md5, lineage, force, state, run } = await readResource(request, newVersion, limits.stateBytes);
+  if (run !== undefined)
+    request.trail.warnings.push({
+      attribute: "run",
+      outcome: "not stored",
+      reason: "only a state that a run has written belongs to it",
+    });
   const announced = { id: newId("sv"), workspaceId: workspace.id, serial, md5, lineage, isForced: force };
   const version =
     state === undefined

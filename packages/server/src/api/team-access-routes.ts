@@ -1,9 +1,17 @@
 import { z } from "zod";
 import { RequestError } from "../errors.js";
+import { noteUnusedRights } from "../http/audit-trail.js";
 import { inProject, inTeam, withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, param, type Route, route } from "../http/route.js";
 import { organizationOf, type Scope } from "../security/access.js";
-import { type AccessLevel, accessLevels, type Permission, type Right, valuesOfRight } from "../security/permissions.js";
+import {
+  type AccessLevel,
+  accessLevels,
+  type Permission,
+  permitsNothing,
+  type Right,
+  valuesOfRight,
+} from "../security/permissions.js";
 import {
   createTeamAccess,
   deleteTeamAccess,
@@ -90,7 +98,10 @@ export const teamAccessRoutes: readonly Route[] = kinds.flatMap((kind) => {
     }),
     route(`GET /${type}/:access`, toRead, byId, (request) => send(request, accessResource(kind, request.found))),
     route(`PATCH /${type}/:access`, toChange, byId, async (request) => {
-      const changes = accessOf(await readAccess(request, kind), request.found);
+      const [given, { found }] = [await readAccess(request, kind), request];
+      if ((given.teamId || found.teamId) !== found.teamId || (given.placeId || found[column]) !== found[column])
+        throw new RequestError(422, `The team and the ${place} of an access cannot be changed. Create another.`);
+      const changes = accessOf(given, found);
       return send(request, accessResource(kind, await updateTeamAccess(request.database, request.found, changes)));
     }),
     route(`DELETE /${type}/:access`, toChange, byId, (request) =>
@@ -102,6 +113,7 @@ export const teamAccessRoutes: readonly Route[] = kinds.flatMap((kind) => {
 interface Given {
   readonly level: AccessLevel | undefined;
   readonly rights: Partial<TeamAccess["rights"]>;
+  /** This and `placeId` are empty if the request has no such relationship. */
   readonly teamId: string;
   readonly placeId: string;
 }
@@ -123,11 +135,16 @@ async function readAccess(request: AuthenticatedRequest, { levels, rights, group
   const valuesIn = (names: RightNames, holder: unknown) =>
     Object.entries(holder ?? {}).flatMap(([name, value]) => (names[name] === undefined ? [] : [[names[name], value]]));
   const grouped = Object.entries(groups).flatMap(([group, names]) => valuesIn(names, given[group]));
+  const asked: Given["rights"] = Object.fromEntries([...valuesIn(rights, given), ...grouped]);
+  noteUnusedRights(
+    request.trail,
+    Object.values(common).filter((right) => permitsNothing(right) && asked[right] && asked[right] !== "none"),
+  );
   return {
     level: levels.find((level) => level === given.access),
-    rights: Object.fromEntries([...valuesIn(rights, given), ...grouped]),
-    teamId: `${given.team}`,
-    placeId: `${given[place]}`,
+    rights: asked,
+    teamId: `${given.team ?? ""}`,
+    placeId: `${given[place] ?? ""}`,
   };
 }
 

@@ -1,5 +1,7 @@
 import { z } from "zod";
 import type { AuthenticatedRequest } from "../http/route.js";
+import { refuseGlobalConflict } from "../store/global-variables.js";
+import type { VariableSet } from "../store/variable-sets.js";
 import { createVariable, updateVariable, type Variable, type VariableOwner } from "../store/variables.js";
 import { readResource, switchable } from "./read-document.js";
 import { link, type Resource } from "./resource.js";
@@ -22,21 +24,29 @@ const changedAttributes = {
   sensitive: switchable,
 };
 
-export async function createRequestedVariable(request: AuthenticatedRequest, owner: VariableOwner): Promise<Resource> {
+/** A route below a variable set has that as its subject. */
+type VariableCall = AuthenticatedRequest & { readonly set?: VariableSet };
+
+export async function createRequestedVariable(request: VariableCall, owner: VariableOwner): Promise<Resource> {
   const { hcl, sensitive, ...rest } = await readResource(request, {
     attributes: variableAttributes,
     relationships: {},
   });
-  return variableResource(
-    await createVariable(request.database, owner, { ...rest, isHcl: hcl, isSensitive: sensitive }),
-  );
+  return request.database.transaction(async (transaction) => {
+    const variable = await createVariable(transaction, owner, { ...rest, isHcl: hcl, isSensitive: sensitive });
+    if (request.set) await refuseGlobalConflict(transaction, request.set, variable);
+    return variableResource(variable);
+  });
 }
 
-export async function updateRequestedVariable(request: AuthenticatedRequest, before: Variable): Promise<Resource> {
+export async function updateRequestedVariable(request: VariableCall, before: Variable): Promise<Resource> {
   const { hcl, sensitive, ...rest } = await readResource(request, { attributes: changedAttributes, relationships: {} });
-  return variableResource(
-    await updateVariable(request.database, before, { ...rest, isHcl: hcl, isSensitive: sensitive }),
-  );
+  return request.database.transaction(async (transaction) => {
+    const variable = await updateVariable(transaction, before, { ...rest, isHcl: hcl, isSensitive: sensitive });
+    const isRenamed = variable.key !== before.key || variable.category !== before.category;
+    if (request.set && isRenamed) await refuseGlobalConflict(transaction, request.set, variable);
+    return variableResource(variable);
+  });
 }
 
 export function variableResource(variable: Variable): Resource {

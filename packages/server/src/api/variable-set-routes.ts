@@ -4,6 +4,7 @@ import { RequestError } from "../errors.js";
 import { inProject, inVariableSet, inWorkspace, organizationMember } from "../http/finders.js";
 import { type AuthenticatedRequest, demand, existing, matchesSearch, param, type Route, route } from "../http/route.js";
 import { may } from "../security/access.js";
+import { refuseGlobalConflict } from "../store/global-variables.js";
 import { listProjects } from "../store/projects.js";
 import {
   addUses,
@@ -134,7 +135,8 @@ function save(
 ): Promise<Resource> {
   const { name, description, global: isGlobal, priority: hasPriority } = given;
   return request.database.transaction(async (store) => {
-    const set = await updateVariableSet(store, await obtain(store), { name, description, isGlobal, hasPriority });
+    const before = await obtain(store);
+    const set = await updateVariableSet(store, before, { name, description, isGlobal, hasPriority });
     if (set.isGlobal && set.projectId !== null)
       throw new RequestError(422, "A set that a project owns cannot be global. Apply it to that project instead.");
     for (const [relationship, column] of useColumns) {
@@ -143,6 +145,8 @@ function save(
       await removeUses(store, set, column, set[`${column}s`]);
       await use(request, store, set, column, ids);
     }
+    if (set.isGlobal && (!before.isGlobal || set.hasPriority !== before.hasPriority))
+      await refuseGlobalConflict(store, set);
     return setResource(request, existing(await findVariableSet(store, set.id)));
   });
 }

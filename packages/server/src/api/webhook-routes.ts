@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { triggers, webhookFormats } from "../database/schema.js";
+import { RequestError } from "../errors.js";
 import { inWorkspace, wholeOrganization, withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, demand, existing, param, type Route, route } from "../http/route.js";
 import { notifyOfTest } from "../runs/notify.js";
@@ -85,6 +86,7 @@ export const webhookRoutes: readonly Route[] = [
 /** This list has pages only if the client asks for one. */
 async function list(request: AuthenticatedRequest & { readonly owner: Owner }): Promise<Response> {
   const { database, http, owner } = request;
+  checkSubscribable(owner, http.req.query("SubscribableChoice[Workspace][ID]"));
   const own = (await listWebhooks(database, owner)).filter(({ workspaceId }) => workspaceId === owner.workspaceId);
   const resourcesOf = (items: readonly Webhook[]) => Promise.all(items.map((each) => webhookResource(request, each)));
   const isPaged = (http.req.query("page[number]") ?? http.req.query("page[size]")) !== undefined;
@@ -92,12 +94,18 @@ async function list(request: AuthenticatedRequest & { readonly owner: Owner }): 
 }
 
 async function create(request: AuthenticatedRequest & { readonly owner: Owner }): Promise<Response> {
-  // Clients repeat the workspace of the path.
   const given = await readResource(request, { attributes, relationships: { subscribable: linkedId.optional() } });
+  checkSubscribable(request.owner, given.subscribable);
   const { name, enabled: isEnabled, "destination-type": format } = given;
   const settings = { ...request.owner, name, isEnabled, format, triggers: given.triggers };
   const webhook = await createWebhook(request.database, settings, { url: given.url, secret: given.token });
   return send(request, webhookResource(request, webhook), 201);
+}
+
+/** Clients repeat the owner of the path. */
+function checkSubscribable({ organization, workspaceId }: Owner, id: string | undefined): void {
+  if (id && id !== (workspaceId ?? organization))
+    throw new RequestError(422, `The subscribable ${id} is not the one in the path. Use the route below that one.`);
 }
 
 /** Only administrators get this, so it has the URL, which clients compare with theirs. */

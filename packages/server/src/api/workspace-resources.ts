@@ -103,7 +103,7 @@ function attributesOf(workspace: Workspace): object {
     "resource-count": workspace.resourceCount,
     "workspace-kpis-runs-count": workspace.runCount,
     "structured-run-output-enabled": workspace.hasStructuredLogs,
-    "inherits-project-auto-destroy": true,
+    "inherits-project-auto-destroy": workspace.notes["inherits-project-auto-destroy"] ?? true,
     locked: lockHolder !== null,
     "locked-by": lockHolder,
     "locked-reason": workspace.lockReason,

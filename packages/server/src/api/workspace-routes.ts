@@ -84,6 +84,8 @@ function filterOf(request: AuthenticatedRequest): WorkspaceFilter {
   const { req } = request.http;
   const { sort: order, "filter[drifted]": drifted } = validated(choices, req.query());
   const tagged = taggedIn(req.query());
+  if (tagged.length === 0 && req.query("TagBindings"))
+    throw new RequestError(422, "TagBindings filters nothing. Give filter[tagged][N][key].");
   return {
     namePart: req.query("search[name]"),
     namePattern: req.query("search[wildcard-name]"),

@@ -15,10 +15,12 @@ export const executionMode = z
 
 const paths = z.array(z.string().max(1000)).max(100).optional();
 
-/** The first two only describe. The others say which commits of a connected repository start runs. */
+/** The first three only describe. The others say which commits of a connected repository start runs. */
 const notes = {
   "source-name": z.string().max(1000).optional(),
   "source-url": z.string().max(1000).optional(),
+  // No project has a time to destroy, so both values hold.
+  "inherits-project-auto-destroy": switchable,
   "file-triggers-enabled": switchable,
   "queue-all-runs": switchable,
   "speculative-enabled": switchable,
@@ -45,8 +47,6 @@ export const workspaceAttributes = {
   "structured-run-output-enabled": switchable,
   "project-remote-state": switchable,
   "hyok-enabled": only(false),
-  // No project has a time to destroy, so there is nothing to inherit.
-  "inherits-project-auto-destroy": switchable,
   "auto-apply": z.boolean().optional(),
   "working-directory": z
     .string()

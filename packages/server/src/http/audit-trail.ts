@@ -12,6 +12,31 @@ export interface AuditTrail {
   result: readonly string[];
   /** Set if the route's scope does not say whose log the change belongs in. */
   organization?: string | undefined;
+  /** The answer and the server's log have these too. */
+  readonly warnings: Warning[];
+}
+
+/** An attribute or relationship that is accepted, because clients depend on that, and does not take effect. */
+export interface Warning {
+  readonly attribute: string;
+  readonly outcome: "not turned on" | "not stored" | "without effect";
+  /** A clause that has no text from the request. */
+  readonly reason: string;
+}
+
+export function formatWarning({ attribute, outcome, reason }: Warning): string {
+  return `${attribute}: ${outcome}, because ${reason}`;
+}
+
+export function noteUnusedRights(trail: AuditTrail, names: readonly string[]): void {
+  for (const attribute of names)
+    trail.warnings.push({ attribute, outcome: "without effect", reason: "this server lacks that feature" });
+}
+
+/** The names of a request's members for the audit log, each with its warning. */
+export function membersOf({ members, warnings }: AuditTrail): readonly string[] {
+  const plain = members.filter((name) => !warnings.some(({ attribute }) => attribute === name));
+  return [...plain, ...warnings.map(({ attribute, outcome }) => `${attribute} (${outcome})`)];
 }
 
 /** These say what an object is, and are never secret. */

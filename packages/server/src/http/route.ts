@@ -1,12 +1,12 @@
 import type { Context } from "hono";
 import type { Database } from "../database/database.js";
-import { RequestError } from "../errors.js";
+import { type Log, RequestError } from "../errors.js";
 import { decideAccess, organizationOf, type Scope } from "../security/access.js";
 import { type Permission, permissionsOfRole, roles } from "../security/permissions.js";
 import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
-import type { AuditTrail } from "./audit-trail.js";
+import { type AuditTrail, formatWarning, membersOf } from "./audit-trail.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {
@@ -17,6 +17,7 @@ export interface IncomingRequest {
   /** Undefined without single sign-on. */
   readonly identityProvider: IdentityProvider | undefined;
   readonly trail: AuditTrail;
+  readonly log: Log;
 }
 
 /** A request with a valid token. */
@@ -100,12 +101,16 @@ async function audited(
   const end = (status: number): Promise<void> =>
     endAuditEvent(database, id, {
       status,
-      members: trail.members,
+      members: status < 400 ? membersOf(trail) : trail.members,
       subject: [...new Set([...names, ...trail.result, ...trail.links])].join(" "),
       ...(trail.organization !== undefined && { organization: trail.organization }),
     }).catch(() => undefined);
   try {
     const response = await answer();
+    for (const warning of trail.warnings)
+      request.log(
+        `${http.req.method} ${new URL(http.req.url).pathname} (${trail.result[0]}): ${formatWarning(warning)}`,
+      );
     await end(response.status);
     return response;
   } catch (error) {

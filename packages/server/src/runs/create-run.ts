@@ -12,6 +12,7 @@ import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 import { freezeVariables } from "./frozen-variables.js";
+import { runWarnings } from "./run-warnings.js";
 
 export interface RunRequest extends Pick<Run, "kind" | "source" | "autoApply" | "message"> {
   readonly configuration: Configuration;
@@ -65,6 +66,8 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   );
   await freezeVariables(transaction, run.id, workspace);
   const change = new RunChange(transaction, workspace, run);
+  const warnings = await runWarnings(transaction, workspace, options);
+  if (warnings !== "") await change.log(warnings);
   // A proposal's plan says nothing about the workspace, so it does not become the current run.
   if (kind === "apply" || kind === "saved") await change.updateWorkspace({ latestRunId: run.id });
   await change.announce({ actor: token });

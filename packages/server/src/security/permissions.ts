@@ -103,6 +103,11 @@ export function valuesOfRight(right: Right): readonly (string | boolean)[] {
   );
 }
 
+/** Whether a right concerns a feature that this server lacks. */
+export function permitsNothing(right: Right): boolean {
+  return Object.values(rightValues[right]).every((granted) => granted.length === 0);
+}
+
 const least: Rights = {
   runs: "read",
   variables: "none",
