@@ -113,7 +113,7 @@ export async function planProject(
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
   const origin = {
     ...storedVersion(session),
-    marks: session.marks,
+    marks: session.marks.text,
     sources: project.sources,
     inputs: options.variables,
   };

@@ -41,7 +41,7 @@ export async function saveMarks(
 ): Promise<void> {
   const { stored } = session.manager;
   if (otherStates?.marks === undefined || stored === undefined || abandon?.aborted) return;
-  const warnings = await session.saveMarks(otherStates.marks.afterApply({ ...outcome, root, stored }));
+  const warnings = await session.marks.save(otherStates.marks.afterApply({ ...outcome, root, stored }));
   if (warnings.length > 0) hooks.report(warnings, "apply");
 }
 

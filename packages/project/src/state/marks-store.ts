@@ -75,6 +75,6 @@ async function writeBytes(
 }
 
 function warning(action: "read" | "saved", reason: string): Diagnostic {
-  const detail = `The record of which values come from other roots' secrets cannot be ${action} (${reason}). Until an apply saves it, plans hide all old values that are in doubt, but only while this root depends on a secret.`;
+  const detail = `The record of which values come from other roots' secrets cannot be ${action} (${reason}). Until an apply saves it, plans hide all old values that are in doubt.`;
   return { severity: "warning", summary: `Marks of secrets are not ${action}`, detail };
 }

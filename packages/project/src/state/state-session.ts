@@ -17,7 +17,7 @@ import { HeldLock, lockLost } from "./held-lock.js";
 import { unreadJournal } from "./interrupted-run.js";
 import { type BatchList, batchesIn, listBatches, listSideObjects } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
-import { type MarksPlaces, marksFile, readMarks, writeMarks } from "./marks-store.js";
+import { marksFile } from "./marks-store.js";
 import { type OpenedStore, openStore, type StoreOptions, usableEncryption } from "./open-store.js";
 import {
   hasRemoteJournal,
@@ -30,6 +30,7 @@ import {
 import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
+import { SessionMarks } from "./session-marks.js";
 import { SnapshotWriter } from "./snapshot-writer.js";
 
 export { type FoundLocking, findLocking } from "./find-locking.js";
@@ -79,6 +80,8 @@ interface SessionParts extends OpenedStore {
  */
 export class StateSession {
   readonly manager: StateManager;
+  /** They are read only for a project with `otherStates`. */
+  readonly marks: SessionMarks;
   readonly #parts: SessionParts;
   readonly #store: StateStore;
   readonly #snapshots: SnapshotWriter;
@@ -90,7 +93,6 @@ export class StateSession {
   #journal: RunJournal | undefined;
   /** The side objects can be listed, so a later run would find a journal in them. */
   #hasSideObjects = false;
-  #marks: string | undefined;
   #recovery: RecoveredState | undefined;
   /** The journal of another run that this session has not recovered. */
   #unreadJournal: "none" | "active" | "abandoned" = "none";
@@ -100,7 +102,7 @@ export class StateSession {
   #isClosed = false;
 
   private constructor(parts: SessionParts, notices: Diagnostic[]) {
-    const { project, options, settings, encryption, store } = parts;
+    const { project, options, settings, encryption, store, target } = parts;
     const { dialect, log } = project;
     this.#parts = parts;
     this.#notices = notices;
@@ -113,6 +115,7 @@ export class StateSession {
     };
     this.#store = store.writesUnchanged ? store : overrideStore(store, { write });
     this.manager = new StateManager(this.#store, dialect, log, encryption.state);
+    this.marks = new SessionMarks({ target, encryption: encryption.state }, settings.remoteJournal === "auto");
     this.#snapshots = new SnapshotWriter(this.manager, this.#store, {
       dialect,
       settings,
@@ -142,7 +145,7 @@ export class StateSession {
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
       return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
-    project.otherStates?.marks?.onRead(session.#marks, session.manager.stored);
+    project.otherStates?.marks?.onRead(session.marks.text, session.manager.stored);
     return {
       value: session,
       diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
@@ -162,18 +165,6 @@ export class StateSession {
   /** Set if the state, as it was opened, is the recovery of an interrupted run and nothing else. */
   get recovery(): RecoveredState | undefined {
     return this.#recovery;
-  }
-
-  /** The text of the state's `StateMarks`. It is read only for a project with `otherStates`. */
-  get marks(): string | undefined {
-    return this.#marks;
-  }
-
-  /** Replace that text, or delete it. A failure is a warning. */
-  async saveMarks(text: string | undefined): Promise<readonly Diagnostic[]> {
-    if (text === this.#marks) return [];
-    this.#marks = text;
-    return writeMarks(this.#marksPlaces(this.#parts.settings.remoteJournal === "auto", []), text);
   }
 
   /** Where the journals of this state are now. */
@@ -301,7 +292,8 @@ export class StateSession {
       if (mismatch.length > 0) return mismatch;
     }
     this.#hasSideObjects = batches.kind === "done";
-    if (project.otherStates?.marks) await this.#readMarks(listed.kind === "done" ? listed.value : []);
+    if (project.otherStates?.marks)
+      for (const warning of await this.marks.read(this.#store.sideObjects, listed)) this.#notify(warning);
     const status = target === undefined ? "none" : journalStatus(target, project.dialect);
     if (status === "active") this.#unreadJournal = status;
     if (options.recovers === false) return problems;
@@ -320,17 +312,6 @@ export class StateSession {
     const reminders = await readReminders({ ...places, target: status === "reminder" ? target : undefined });
     this.#journalWarnings = [...unread, ...reminders];
     return problems;
-  }
-
-  async #readMarks(listed: readonly string[]): Promise<void> {
-    const { value, diagnostics } = await readMarks(this.#marksPlaces(true, listed));
-    for (const warning of diagnostics) this.#notify(warning);
-    this.#marks = value;
-  }
-
-  #marksPlaces(usesSideObjects: boolean, listed: readonly string[]): MarksPlaces {
-    const sideObjects = usesSideObjects && this.#hasSideObjects ? this.#store.sideObjects : undefined;
-    return { sideObjects, listed, target: this.#parts.target, encryption: this.#parts.encryption.state };
   }
 
   async #recover(places: Recovery): Promise<WithDiagnostics<RecoveredState | undefined>> {
