@@ -20,6 +20,7 @@ import { planSecrets } from "../plan/plan-secrets.js";
 import type { Project } from "../project.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { causeSteps } from "./cause-steps.js";
+import { checkFindings } from "./check-findings.js";
 import { maskDocument } from "./mask-document.js";
 import { diffSettings, shownDocument } from "./plan-text.js";
 import type { ReviewOptions } from "./review-views.js";
@@ -53,7 +54,10 @@ export async function reviewedPlan(
       ...(hint === undefined ? [] : [hint]),
       ...notes,
     ],
-    findings: findings.map((finding) => ({ ...finding, detail: masker.maskMessage(finding.detail) })),
+    findings: [...findings, ...checkFindings(planned.plan, findings)].map((finding) => ({
+      ...finding,
+      detail: masker.maskMessage(finding.detail),
+    })),
     details: planDetails(planned, schemas, maskDocument(document, masker), given),
   };
   if (!withGraph) return reviewed;
