@@ -62,7 +62,7 @@ async function runCommand(
   help: boolean,
   context: CommandContext,
 ): Promise<number> {
-  const all = await allRootsCommand(name, args, context.dialect);
+  const all = await allRootsCommand(name, args);
   const command = all ?? withSharedOptions(await entry.load(), name, context.dialect);
   const asksHelp = help || args.some((argument) => /^--?(help|h)$/.test(argument));
   if (asksHelp) {

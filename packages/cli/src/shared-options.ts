@@ -28,15 +28,11 @@ export function withSharedOptions(command: Command, name: string, dialect: Diale
 }
 
 /** With `-all` in `args`, the command for many roots. The bundle of the usual command is then not loaded. */
-export async function allRootsCommand(
-  name: string,
-  args: readonly string[],
-  dialect: Dialect,
-): Promise<Command | undefined> {
+export async function allRootsCommand(name: string, args: readonly string[]): Promise<Command | undefined> {
   if (!withAllRoots.test(name) || takeSwitch(args, "all").value !== true) return undefined;
   const { usage, run } = (await import("./groups/all-roots.js")).commandForAllRoots(name);
   const plain = allRoots.wrap(run, name);
-  return { usage, run: showSensitive.appliesTo(name, dialect) ? showSensitive.wrap(plain, name) : plain };
+  return { usage, run: showingValues.test(name) ? showSensitive.wrap(plain, name) : plain };
 }
 
 const withAllRoots = /^(?:init|validate|plan|apply|destroy|output|graph|show|why)$/;
@@ -48,13 +44,14 @@ const allRoots: SharedOption = {
   wrap: (run) => (context, argv) => run(context, takeSwitch(argv, "all").rest),
 };
 
+/** With `-all` and in Terragrunt units landform hides more than the dialect does, so there these always take `-show-sensitive`. */
+export const showingValues = /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/;
+
 const showSensitive: SharedOption = {
   help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],
-  appliesTo: (command, dialect) =>
-    hasFeature(dialect, "showSensitiveOption") &&
-    /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/.test(command),
+  appliesTo: (command, dialect) => hasFeature(dialect, "showSensitiveOption") && showingValues.test(command),
   wrap: (run) => (context, argv) => {
-    const { value = false, rest } = takeSwitch(argv, "show-sensitive");
+    const { value = context.showSensitive, rest } = takeSwitch(argv, "show-sensitive");
     return run({ ...context, showSensitive: value }, rest);
   },
 };

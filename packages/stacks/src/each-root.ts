@@ -15,10 +15,13 @@ import {
   withConcealedOutputs,
 } from "@landform/project";
 import { backendOfRoot, recordBackendArguments } from "./backend-arguments.js";
+import { hiddenInState } from "./doubtful-marks.js";
 import { type Outputs, readOutputs } from "./load-root.js";
+import { knownTexts } from "./ordinary-texts.js";
 import type { Root, RootSet, RootsRun } from "./root.js";
 import { downloadsBelow } from "./root-downloads.js";
 import { type RootSelection, selectNames } from "./select-roots.js";
+import { TreeSecrets } from "./tree-secrets.js";
 import { initUnit, inRoot, type RootResult } from "./units/unit-runs.js";
 
 export type InitRootsOptions = Pick<
@@ -84,21 +87,36 @@ export function validateRoots(set: RootSet, selection: RootSelection, run: Roots
   );
 }
 
-export function outputsOfRoots(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<Outputs>> {
-  return eachRoot(
+/** With `hidesDoubtful`, the outputs that may be former secrets are concealed too, and a warning says so. */
+export async function outputsOfRoots(
+  set: RootSet,
+  selection: RootSelection,
+  run: RootsRun,
+  { hidesDoubtful = false } = {},
+): Promise<ByRoot<Outputs>> {
+  const tree = new TreeSecrets(set.directory);
+  const doubtful: string[] = [];
+  const outputs = await eachRoot(
     set,
     selection,
     run,
-    inRoot<Outputs>(async ({ name, options, backendConfig = [] }) => {
+    inRoot<Outputs>(async (root) => {
+      const { name, options, backendConfig = [], unit } = root;
       const { value: project } = await openProject(options);
       const { rootErrors, lookup: sources } = project;
       if (rootErrors.length > 0) return { value: undefined, diagnostics: rootErrors, sources };
       const backend = await backendOfRoot(project, backendConfig);
       if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics, sources };
-      const { value, diagnostics } = await readOutputs({ name, project }, run);
+      const inputs = [...(unit?.described?.inputs?.values() ?? [])];
+      const doubt = { exposure: tree.ofRoot(root), knownTexts: () => knownTexts(inputs, project.sources) };
+      const { value, isInDoubt, diagnostics } = await readOutputs({ name, project }, run, hidesDoubtful ? doubt : {});
+      if (hidesDoubtful && isInDoubt?.()) doubtful.push(name);
       return { value: value && withConcealedOutputs(value, project), diagnostics, sources };
     }),
   );
+  const place = doubtful.length > 5 ? `${doubtful.length} roots` : doubtful.sort().join(", ");
+  if (place !== "") run.report(undefined, [hiddenInState(place)]);
+  return outputs;
 }
 
 async function eachRoot<T>(

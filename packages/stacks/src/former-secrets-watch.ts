@@ -1,15 +1,16 @@
 import type { EngineEvent } from "@landform/engine";
-import { keysOf, sensitiveTexts } from "@landform/plan";
+import { keysOf, type Plan, sensitiveTexts } from "@landform/plan";
 import type { State } from "@landform/state";
-import { mayBeFormerSecret } from "./former-secrets.js";
+import { mayBeFormerSecret, showsValues, withPossibleLinks } from "./former-secrets.js";
 import type { LinkedRoot, LinkedRoots } from "./link-roots.js";
+import type { MarksKeeper } from "./marks-keeper.js";
 import { readerPlace } from "./remote-states.js";
 import type { RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
 import { keyBlocksOf } from "./secret-keys.js";
 import { redactingRun, type Secrets, withKeys } from "./secrets.js";
 import type { HiddenPlan } from "./shown-plan.js";
-import { hasMarks, type StoredMarks } from "./stored-marks.js";
+import { hasMarks } from "./stored-marks.js";
 import { type StoredRead, storedReads } from "./stored-reads.js";
 import type { Upstream } from "./upstream.js";
 import type { UpstreamRoots } from "./upstream-roots.js";
@@ -30,7 +31,8 @@ export class FormerSecretsWatch {
   readonly #receivesSecrets: boolean;
   readonly #held: EngineEvent[] = [];
   #reads: readonly FormerRead[] = [];
-  #marks: StoredMarks | undefined;
+  #marks: MarksKeeper | undefined;
+  #state: State | undefined;
 
   constructor(root: LinkedRoot, set: LinkedRoots, offers: ReadonlyMap<string, Upstream>, receivesSecrets: boolean) {
     this.#root = root;
@@ -40,10 +42,11 @@ export class FormerSecretsWatch {
   }
 
   /** Call this with the root's state before it is planned. */
-  noteState(state: State, marks: StoredMarks): void {
+  noteState(state: State, marks: MarksKeeper): void {
     const { name, reads, project, inputs } = this.#root;
     const declared = new Map(reads.map(({ address, root }) => [address, root]));
     this.#marks = marks;
+    this.#state = state;
     this.#reads = storedReads(state).flatMap((read) => {
       const { address, reader, attribute } = read;
       const isDeclared = declared.has(address);
@@ -51,7 +54,9 @@ export class FormerSecretsWatch {
       const root = this.#set.roots.get(declared.get(address) ?? (location && this.#set.rootAt(location)) ?? "");
       if (root === undefined || root.name === name) return [];
       const offered = this.#offers.get(root.name)?.outputs;
-      const lostOutputs = marks.isCurrent ? [] : outputsRead(read).filter((output) => offered?.has(output) !== true);
+      const lostOutputs = marks.stored.isCurrent
+        ? []
+        : outputsRead(read).filter((output) => offered?.has(output) !== true);
       return isDeclared && lostOutputs.length === 0 ? [] : { address, root, isDeclared, lostOutputs };
     });
   }
@@ -62,7 +67,7 @@ export class FormerSecretsWatch {
       const [marks, receivesSecrets] = [this.#marks, this.#receivesSecrets];
       if (!("address" in event) || marks === undefined) return false;
       return (
-        this.#reads.length > 0 || mayBeFormerSecret(this.#root.project.root, event.address, { marks, receivesSecrets })
+        this.#reads.length > 0 || mayBeFormerSecret(this.#root.project.root, event.address, marks, receivesSecrets)
       );
     };
     return { ...run, onEvent: (name, event) => (isHeld(event) ? this.#held.push(event) : run.onEvent?.(name, event)) };
@@ -74,7 +79,7 @@ export class FormerSecretsWatch {
     const { name, project } = this.#root;
     const blocks = keyBlocksOf(project.root, links);
     const hasSecrets =
-      this.#receivesSecrets || blocks !== undefined || (this.#marks !== undefined && hasMarks(this.#marks));
+      this.#receivesSecrets || blocks !== undefined || (this.#marks !== undefined && hasMarks(this.#marks.stored));
     const texts = hasSecrets && hidden ? sensitiveTexts(hidden.shown, () => undefined, []) : [];
     // Without a whole plan, any key may be a former secret.
     const isWhole = hidden !== undefined && !hidden.shown.errored;
@@ -85,9 +90,14 @@ export class FormerSecretsWatch {
 
   /**
    * The links that the plan has found, and one for each former read of a root that has secrets. An output that even the
-   * state of its root has lost counts as one, because nothing says any more whether it was sensitive.
+   * state of its root has lost counts as one, because nothing says any more whether it was sensitive. Without current
+   marks, the possible links count too, unless the plan shows no values.
    */
-  async withFormerLinks(links: readonly RootLink[], upstreams: UpstreamRoots): Promise<readonly RootLink[]> {
+  async withFormerLinks(
+    links: readonly RootLink[],
+    plan: Plan | undefined,
+    upstreams: UpstreamRoots,
+  ): Promise<readonly RootLink[]> {
     const all = [...links];
     for (const { address, root, isDeclared, lostOutputs } of this.#reads) {
       const index = all.findIndex((link) => link.kind === "remoteState" && link.address === address);
@@ -102,7 +112,8 @@ export class FormerSecretsWatch {
       if (link) all[index] = { ...link, secretOutputs };
       else all.push({ kind: "remoteState", address, root: root.name, secretOutputs, isFormer: true });
     }
-    return all;
+    if (this.#state === undefined || this.#marks?.stored.isCurrent || (plan && !showsValues(plan))) return all;
+    return withPossibleLinks(all, this.#state, upstreams.tree.ofRoot(this.#root));
   }
 }
 

@@ -1,13 +1,15 @@
 import { type AbsResourceInstance, formatAbsResource } from "@landform/addrs";
 import { declaresResource, type ModuleNode } from "@landform/config";
-import { isPlainWord, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { isApplyable, isPlainWord, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import type { ProjectPlan } from "@landform/project";
-import type { StoredObject } from "@landform/state";
+import type { State, StoredObject } from "@landform/state";
 import { storedAddresses, stringKeys } from "./instance-keys.js";
 import { isLeaving, ordinaryTexts } from "./ordinary-texts.js";
 import { blockOf, offeredSecrets, receivedSecrets } from "./received-secrets.js";
-import type { RootLink } from "./roots-plan.js";
+import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { decodeMarks, hasMarks, isMarkedKey, markedPaths, type StoredMarks } from "./stored-marks.js";
+import { storedReads } from "./stored-reads.js";
+import type { Exposure } from "./tree-secrets.js";
 
 // Marks on values follow today's configuration, and a state has none for another root's secrets. The stored marks say
 // where the last apply has put them. Where these are missing or outdated, whatever a secret could have reached is hidden.
@@ -32,11 +34,28 @@ export function involvesSecrets({ origin }: ProjectPlan, links: readonly RootLin
   return origin.marks !== undefined || links.some(({ secretOutputs }) => secretOutputs !== undefined);
 }
 
+/** `links`, and one for each way by which a secret may have entered a state that has no current marks. */
+export function withPossibleLinks(links: readonly RootLink[], state: State, exposure: Exposure): readonly RootLink[] {
+  const way = exposure(state);
+  if (way !== "reads") return way ? [...links, offeredSecrets] : links;
+  // As in `offeredSecrets`, the empty name stands for an output that may have been a secret.
+  const secretOutputs = [""];
+  const linked = remoteStateSources(links);
+  const former = storedReads(state).flatMap(({ address }): RootLink[] =>
+    linked.has(address) ? [] : [{ kind: "remoteState", address, root: "", secretOutputs, isFormer: true }],
+  );
+  return [...links.map((link) => (link.kind === "remoteState" ? { secretOutputs, ...link } : link)), ...former];
+}
+
+export function showsValues(plan: Plan): boolean {
+  return isApplyable(plan) || plan.errored || plan.drift.length + plan.deferred.length > 0;
+}
+
 export function formerSecrets(plan: ProjectPlan, root: ModuleNode, links: readonly RootLink[]): FormerSecrets {
   const marks = decodeMarks(plan.origin.marks, plan.origin);
   const received = receivedSecrets(links);
   const planned = [...plan.changes, ...plan.deferred.map(({ change }) => change)];
-  const ordinary = ordinaryTexts(plan, root, links);
+  const ordinary = ordinaryTexts(plan, root, links, marks);
   const formerReads = new Set(
     links.flatMap((link) =>
       link.kind === "remoteState" && link.isFormer && !marks.isCurrent ? blockOf(link.address) : [],
@@ -85,9 +104,10 @@ export function formerSecrets(plan: ProjectPlan, root: ModuleNode, links: readon
 export function mayBeFormerSecret(
   root: ModuleNode,
   address: AbsResourceInstance,
-  { marks, receivesSecrets }: { readonly marks: StoredMarks; readonly receivesSecrets: boolean },
+  { stored: marks, isInDoubt }: { readonly stored: StoredMarks; readonly isInDoubt: boolean },
+  receivesSecrets: boolean,
 ): boolean {
-  if (!receivesSecrets && !hasMarks(marks)) return false;
+  if (!isInDoubt && !receivesSecrets && !hasMarks(marks)) return false;
   return (
     !marks.isCurrent ||
     markedPaths(marks, address).length > 0 ||

@@ -26,6 +26,7 @@ import {
 } from "@landform/plan";
 import type { ProjectPlan } from "@landform/project";
 import { type FormerSecrets, storedObject } from "./former-secrets.js";
+import { scalarText } from "./ordinary-texts.js";
 import { markedPaths, type StoredMarks } from "./stored-marks.js";
 
 const sensitive: ReadonlySet<string> = new Set(["sensitive"]);
@@ -75,6 +76,11 @@ export function hideDoubtful(plan: ProjectPlan, former: FormerSecrets): ProjectP
     keysOf(value).some((key) => !isOrdinary(key) && !isName(key));
   const isUnexplained = (value: Value): boolean =>
     !isOrdinary(textOf(value)) || hasOddKey(value, (key) => isPlainWord(key) || isAttributeName(key, value));
+  // No search finds these, so they are marked, which hides the new value too.
+  const isUnsearchable = (value: Value): boolean => {
+    const text = scalarText(value);
+    return !isOrdinary(text) && (textOf(value) === "" || /^(?:true|false|null)$/.test(text));
+  };
   const hidden = mapChanges(plan, (planned, isDrift) => {
     const { change } = planned;
     const hide = (value: Value): Value => (isDoubtful(planned) ? hideParts(value, isUnexplained) : value);
@@ -82,13 +88,14 @@ export function hideDoubtful(plan: ProjectPlan, former: FormerSecrets): ProjectP
     if (!isUnrecorded(planned) || !(isDrift || hasEffect(planned))) return { ...change, before, after };
     // No search finds a key that is a plain word, so its map is hidden.
     const anyType = attributesOfAnyType(storedObject(plan, planned)?.attributesJson);
-    const dropsKey = (part: Value, attribute: string): boolean =>
-      hasOddKey(part, (key) => !anyType.has(attribute) && isAttributeName(key, part));
-    return { ...change, before: hideParts(before, dropsKey), after };
+    const isLost = (part: Value, attribute: string): boolean =>
+      isUnsearchable(part) || hasOddKey(part, (key) => !anyType.has(attribute) && isAttributeName(key, part));
+    return { ...change, before: hideParts(before, isLost), after };
   });
   const outputChanges = plan.outputChanges.map((each) => {
-    const dropsKey = hasUnrecordedOutputs && somePart(each.before, (part) => hasOddKey(part, () => false));
-    const isHidden = dropsKey || (isDoubtfulOutput(each) && somePart(each.before, isUnexplained));
+    const isLost =
+      hasUnrecordedOutputs && somePart(each.before, (part) => isUnsearchable(part) || hasOddKey(part, () => false));
+    const isHidden = isLost || (isDoubtfulOutput(each) && somePart(each.before, isUnexplained));
     return isHidden ? { ...each, sensitive: true } : each;
   });
   return withMaskedTexts({ ...hidden, outputChanges }, former);
@@ -108,6 +115,17 @@ export function withMaskedTexts(plan: ProjectPlan, former: FormerSecrets): Proje
   const outputs = hasUnrecordedOutputs ? plan.outputChanges.filter((each) => !each.sensitive) : [];
   const texts = [...inObjects, ...outputs.flatMap(({ before, after }) => dropped(textsIn(before), after))];
   return texts.length === 0 ? plan : { ...plan, maskedTexts: [...new Set(texts)] };
+}
+
+/** Whether a plan has old values that no current marks vouch for. */
+export function hasUnrecordedValues(plan: ProjectPlan, former: FormerSecrets): boolean {
+  const planned = [...plan.changes, ...plan.deferred.map(({ change }) => change)].filter(hasEffect);
+  const drift = plan.mode === "refresh-only" || planned.length > 0 ? plan.drift : [];
+  return (
+    [...planned, ...drift].some((each) => each.change.before.kind !== "null" && former.isUnrecorded(each)) ||
+    (former.hasUnrecordedOutputs &&
+      plan.outputChanges.some(({ action, before }) => action !== "no-op" && before.kind !== "null"))
+  );
 }
 
 function mapChanges(

@@ -14,7 +14,7 @@ export interface LinkedRoot extends LoadedRoot {
 }
 
 /** Loaded roots with their dependencies, which may have cycles. */
-export interface LinkedRoots {
+export interface LinkedRoots extends Pick<RootSet, "directory"> {
   readonly roots: ReadonlyMap<string, LinkedRoot>;
   readonly graph: Graph<string>;
   /** The root whose state is at `location`. */
@@ -44,7 +44,9 @@ export async function linkRoots(
   const inFile = loaded.flatMap(({ settings }) => [...(settings.variables?.keys() ?? [])]);
   const problems = unusedVariables(new Set([...names, ...inFile]), loaded);
   run.report(undefined, problems, set.sources);
-  return hasErrors(problems) ? undefined : { roots, graph, rootAt: states.rootAt, duplicates: states.duplicates };
+  return hasErrors(problems)
+    ? undefined
+    : { directory: set.directory, roots, graph, rootAt: states.rootAt, duplicates: states.duplicates };
 }
 
 export function graphOf(names: readonly string[], dependenciesOf: (name: string) => readonly string[]): Graph<string> {

@@ -5,7 +5,7 @@ import type { InputValues } from "@landform/engine";
 import { collectInputs, openProject, type Project, StateSession, withBackend } from "@landform/project";
 import type { OutputState } from "@landform/state";
 import { backendOfRoot } from "./backend-arguments.js";
-import { MarksKeeper } from "./marks-keeper.js";
+import { type KeeperOptions, MarksKeeper } from "./marks-keeper.js";
 import { withOtherStates } from "./other-states.js";
 import type { Root, RootSet, RootsRun } from "./root.js";
 import { copiedSecrets } from "./secrets.js";
@@ -95,8 +95,9 @@ export type Outputs = ReadonlyMap<string, OutputState>;
 export async function readOutputs(
   { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
+  options: KeeperOptions = {},
 ): Promise<StoredOutputs> {
-  const marks = new MarksKeeper([]);
+  const marks = new MarksKeeper([], options);
   const { value: session, diagnostics } = await StateSession.open(withOtherStates(project, [], marks), {
     onNotice: (warning) => run.report(name, [warning]),
   });
@@ -107,10 +108,13 @@ export async function readOutputs(
     ([key, each]) => [key, marks.hasOutput(key) ? { ...each, concealed: true } : each] as const,
   );
   const value = hasErrors(found) ? undefined : new Map(outputs);
-  return { value, copiedSecrets: copiedSecrets(state), diagnostics: [...found, ...(await session.close())] };
+  const isInDoubt = (): boolean => state.outputs.size > 0 && marks.isInDoubt;
+  return { value, copiedSecrets: copiedSecrets(state), isInDoubt, diagnostics: [...found, ...(await session.close())] };
 }
 
 export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
   /** The secrets of the state's objects, if an output that is not sensitive has a copy of one. */
   readonly copiedSecrets?: readonly string[];
+  /** Whether they may hold former secrets that no marks name. The first call may search the tree. */
+  readonly isInDoubt?: () => boolean;
 }

@@ -3,10 +3,11 @@ import { attributeStep, type Path, plainKey } from "@landform/cty";
 import { isRecord } from "@landform/diagnostics";
 import { concealedPaths, copyConcealer, type Plan, type ResourceInstanceChange, sensitiveTexts } from "@landform/plan";
 import type { AppliedState, StateMarks } from "@landform/project";
-import type { InstanceState, State, StateFile, StoredObject } from "@landform/state";
+import { emptyState, type InstanceState, type State, type StateFile, type StoredObject } from "@landform/state";
+import { withDoubtful } from "./doubtful-marks.js";
 import { isUnchangedAt } from "./former-values.js";
 import { storedAddresses, stringKeys } from "./instance-keys.js";
-import { receivedSecrets } from "./received-secrets.js";
+import { receivedSecrets, unrecordedRoots } from "./received-secrets.js";
 import type { RootLink } from "./roots-plan.js";
 import { keyBlocksOf, maskedKeys } from "./secret-keys.js";
 import { createKeyMask } from "./secrets.js";
@@ -20,19 +21,31 @@ import {
   type StoredMarks,
 } from "./stored-marks.js";
 import { storedReads } from "./stored-reads.js";
+import type { Exposure } from "./tree-secrets.js";
 
 const noState = { lineage: "", serial: 0 };
+
+export interface KeeperOptions {
+  readonly exposure?: Exposure;
+  /** `false`: the run does not know the secrets that data sources read from other states. */
+  readonly followsReads?: boolean;
+  /** The texts that are no secrets. With them, views of a state that is in doubt hide all others. */
+  readonly knownTexts?: () => ReadonlySet<string>;
+}
 
 /** Holds the marks of a root's state during a run, and brings them up to date after its apply. */
 export class MarksKeeper implements StateMarks {
   readonly #links: readonly RootLink[];
-  readonly #followsReads: boolean;
+  readonly #options: KeeperOptions;
   #stored = decodeMarks(undefined, noState);
+  #state: State | undefined;
+  #shown: StoredMarks | undefined;
+  #isInDoubt: boolean | undefined;
+  #hasHiddenDoubtful = false;
 
-  /** Without `followsReads`, the run does not know the secrets that data sources read from other states. */
-  constructor(links: readonly RootLink[], followsReads = true) {
+  constructor(links: readonly RootLink[], options: KeeperOptions = {}) {
     this.#links = links;
-    this.#followsReads = followsReads;
+    this.#options = options;
   }
 
   /** Empty until the state has been opened. */
@@ -40,22 +53,40 @@ export class MarksKeeper implements StateMarks {
     return this.#stored;
   }
 
+  /** Whether the state may hold secrets of other roots in places that its marks do not name. */
+  get isInDoubt(): boolean {
+    if (this.#stored.isCurrent || this.#state === undefined) return false;
+    this.#isInDoubt ??= hasMarks(this.#stored) || this.#mayReceive(this.#state);
+    return this.#isInDoubt;
+  }
+
+  /** Whether the marks for views name the places that are only in doubt. */
+  get hasHiddenDoubtful(): boolean {
+    return this.#hasHiddenDoubtful;
+  }
+
   onRead(text: string | undefined, stored: StateFile | undefined): void {
     this.#stored = decodeMarks(text, stored ?? noState);
+    this.#state = stored?.state ?? emptyState;
+    this.#shown = undefined;
+    this.#isInDoubt = undefined;
   }
 
   hasOutput(name: string): boolean {
-    return this.#stored.outputs.has(name);
+    return this.#shownMarks().outputs.has(name);
   }
 
   hide(state: State): State {
-    if (!hasMarks(this.#stored)) return state;
+    // A state file that is shown by its name has not been opened, and has no marks.
+    if (this.#state === undefined) [this.#state, this.#stored] = [state, { ...this.#stored, isCurrent: false }];
+    const marks = this.#shownMarks();
+    if (!hasMarks(marks)) return state;
     const outputs = [...state.outputs].map(
       ([name, each]) => [name, this.hasOutput(name) ? { ...each, sensitive: true } : each] as const,
     );
     const resources = [...state.resources].map(([address, each]) => {
       const instances = [...each.instances].map(
-        ([key, instance]) => [key, withSensitive(instance, markedPaths(this.#stored, { ...each, key }))] as const,
+        ([key, instance]) => [key, withSensitive(instance, markedPaths(marks, { ...each, key }))] as const,
       );
       return [address, { ...each, instances: new Map(instances) }] as const;
     });
@@ -65,11 +96,11 @@ export class MarksKeeper implements StateMarks {
   afterApply({ root, plan, stored, hasFailed }: AppliedState): string | undefined {
     const old = this.#stored;
     const { state } = stored;
-    const remaining = this.#links.filter((link) => link.kind !== "remoteState" || link.isFormer !== true);
-    const receives = receivedSecrets(remaining) !== undefined;
-    if (state.resources.size + state.outputs.size === 0 || !(receives || hasMarks(old))) return undefined;
+    if (state.resources.size + state.outputs.size === 0) return undefined;
+    const receives = this.#mayReceive(state);
+    if (!receives && !hasMarks(old)) return undefined;
     const isWhole = !hasFailed && coversAll(plan);
-    const replacesMarks = isWhole && (this.#followsReads || storedReads(state).length === 0);
+    const replacesMarks = isWhole && (this.#options.followsReads !== false || storedReads(state).length === 0);
     const addresses = storedAddresses(state);
     const texts = sensitiveTexts(plan, () => undefined, []);
     const concealCopies = copyConcealer(texts);
@@ -94,14 +125,33 @@ export class MarksKeeper implements StateMarks {
       return concealed || (old.outputs.has(name) && (!replacesMarks || action === "no-op"));
     };
     const marks: StoredMarks = {
-      isCurrent: isWhole || old.isCurrent,
+      isCurrent: (isWhole || old.isCurrent) && unrecordedRoots(this.#links).length === 0,
       objects: new Map(objects),
       keys: new Set(
         addresses.flatMap(stringKeys).flatMap((key) => (keys.has(key) || isMarkedKey(old, key) ? digestOf(key) : [])),
       ),
       outputs: new Set([...state.outputs.keys()].filter(isSecretOutput)),
     };
+    // The outputs of a whole apply are those of its plan, which has shown them. A failed one shows none.
+    this.#shown = isWhole || hasFailed ? marks : this.#withDoubtful(marks, state);
     return receives || hasMarks(marks) ? encodeMarks(marks, stored) : undefined;
+  }
+
+  #mayReceive(state: State): boolean {
+    const remaining = this.#links.filter((link) => link.kind !== "remoteState" || link.isFormer !== true);
+    return receivedSecrets(remaining) !== undefined || this.#options.exposure?.(state) !== undefined;
+  }
+
+  #shownMarks(): StoredMarks {
+    this.#shown ??= this.#withDoubtful(this.#stored, this.#state ?? emptyState);
+    return this.#shown;
+  }
+
+  #withDoubtful(marks: StoredMarks, state: State): StoredMarks {
+    const { knownTexts } = this.#options;
+    if (knownTexts === undefined || !this.isInDoubt) return marks;
+    this.#hasHiddenDoubtful = true;
+    return withDoubtful(marks, state, knownTexts());
   }
 }
 

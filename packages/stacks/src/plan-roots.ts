@@ -20,6 +20,7 @@ import type { LinkedRoot } from "./link-roots.js";
 import { changesObjects, replacesObjects } from "./lookups.js";
 import { MarksKeeper } from "./marks-keeper.js";
 import { withOtherStates } from "./other-states.js";
+import { linkToUnrecorded, unrecordedRoots } from "./received-secrets.js";
 import type { RootsRun } from "./root.js";
 import { ownAddresses } from "./root-addresses.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
@@ -29,7 +30,6 @@ import { redactDiagnostics, redactingRun, withKeys } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
-import type { StoredMarks } from "./stored-marks.js";
 import { planWithUnits } from "./units/unit-runs.js";
 import { linksBeforePlan, plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
 import { UpstreamRoots } from "./upstream-roots.js";
@@ -51,7 +51,7 @@ interface Planning {
   /** For each planned root, the roots at or above it that change objects. */
   readonly changing: Map<string, readonly string[]>;
   /** Receives the state of the root that is about to be planned. */
-  readonly onState?: (state: State, marks: StoredMarks) => void;
+  readonly onState?: (state: State, marks: MarksKeeper) => void;
 }
 
 /**
@@ -136,7 +136,7 @@ async function planRoot(
   const { attempt, awaited, policies } = await attemptPlan(root, before, { upstreams, changing }, watched);
   const { project, diags, result, postponed } = attempt;
   const { plan } = result;
-  const links = await watch.withFormerLinks(attempt.links, planning.upstreams);
+  const links = await watch.withFormerLinks(attempt.links, plan, planning.upstreams);
   const hidden = plan && hideReceived({ project, plan }, links, received);
   watch.release(planning.run, links, received, hidden);
   const isHiddenKey = hidden?.keys.length ? withKeys(keyBlocks, hidden.keys) : keyBlocks;
@@ -179,18 +179,28 @@ async function attemptPlan(
   // The plan of a root that waits is only a preview, so policies check it in the round that applies it.
   const preview = { ...planning, policies: noPolicies };
   const first = awaited.length > 0 ? preview : planning;
-  const attempt = await startRun(root, { upstreams, postponesLookups: changing.length > 0 }, first);
+  const known = { upstreams, unrecorded: unrecordedAbove(root, before, upstreams) };
+  const attempt = await startRun(root, { ...known, postponesLookups: changing.length > 0 }, first);
   const { plan } = attempt.result;
   if (attempt.postponed.length === 0 || plan === undefined || plan.errored || !replacesObjects(plan))
     return { attempt, awaited, policies: first.policies };
   // Nothing is replaced only because a lookup is unknown. Today's answers give the better preview, if there are any.
-  const current = await startRun(root, { upstreams, postponesLookups: false }, preview);
+  const current = await startRun(root, { ...known, postponesLookups: false }, preview);
   const causes = changing.length > 0 ? changing : before.map(({ name }) => name);
   return {
     attempt: current.diags.hasErrors ? attempt : current,
     awaited: [...new Set([...awaited, ...causes])],
     policies: noPolicies,
   };
+}
+
+/** The roots whose stored outputs are in doubt, and reach this one. A unit's own links name those of its dependencies. */
+function unrecordedAbove(root: LinkedRoot, before: readonly RootPlan[], upstreams: Foresight["upstreams"]) {
+  const read = [...root.reads, ...root.settings.inputs].map((link) => link.root);
+  return [
+    ...read.filter((name) => upstreams.get(name)?.isInDoubt?.()),
+    ...before.flatMap(({ links }) => unrecordedRoots(links)),
+  ];
 }
 
 /** A refresh-only plan cannot postpone a read until its apply, so dependents wait until changed outputs are stored. */
@@ -225,18 +235,19 @@ interface Attempt extends Foresight {
 /** Run a root up to the pause before its apply. */
 async function startRun(
   root: LinkedRoot,
-  known: Pick<Foresight, "upstreams" | "postponesLookups">,
-  { set, selected, run, mode, policies, onState }: Planning,
+  known: Pick<Foresight, "upstreams" | "postponesLookups"> & { readonly unrecorded: readonly string[] },
+  { set, selected, run, mode, policies, onState, upstreams: { tree } }: Planning,
 ): Promise<Attempt> {
-  const { upstreams, postponesLookups } = known;
-  const foresight: Foresight = { ...known, links: variableLinks(root, upstreams), postponed: [] };
+  const { upstreams, postponesLookups, unrecorded } = known;
+  const links = [...variableLinks(root, upstreams), ...linkToUnrecorded(unrecorded)];
+  const foresight: Foresight = { upstreams, postponesLookups, links, postponed: [] };
   const hasUnknowns = [...upstreams.values()].some(
     ({ outputs, isChanging }) =>
       isChanging &&
       (root.settings.dependsOn.length > 0 || [...outputs.values()].some(({ value }) => !isWhollyKnown(value))),
   );
-  const marks = new MarksKeeper(foresight.links);
-  const linked = withOtherStates(root.project, foresight.links, marks);
+  const marks = new MarksKeeper(links, { exposure: tree.ofRoot(root) });
+  const linked = withOtherStates(root.project, links, marks);
   const project = hasUnknowns || postponesLookups ? withDeferringProviders(linked) : linked;
   const [diags, findings] = [new DiagnosticList(), new DiagnosticList()];
   const isDestroy = mode === "destroy";
@@ -245,7 +256,7 @@ async function startRun(
   const variables = wiredInputs(root, upstreams, { isPlanned, mayBeMissing: isDestroy }, diags);
   const foreseeRead = foreseeReads(root, set, foresight, diags);
   const acceptsState = (state: State): boolean => {
-    onState?.(state, marks.stored);
+    onState?.(state, marks);
     return true;
   };
   const result: RunResult = diags.hasErrors

@@ -16,6 +16,16 @@ export const offeredSecrets = {
   secretOutputs: [""],
 } as const satisfies RootLink;
 
+/** The link that names the roots whose stored outputs are in doubt, if there are any. */
+export function linkToUnrecorded(roots: readonly string[]): readonly RootLink[] {
+  if (roots.length === 0) return [];
+  return [{ kind: "variable", variable: "", root: "", output: "", unrecordedRoots: [...new Set(roots)].sort() }];
+}
+
+export function unrecordedRoots(links: readonly RootLink[]): readonly string[] {
+  return [...new Set(links.flatMap((link) => (link.kind === "variable" && link.unrecordedRoots) || []))];
+}
+
 /** Undefined if no link carries a secret. */
 export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | undefined {
   const variables = new Set<string>();

@@ -59,6 +59,8 @@ export type RootLink = {
       readonly output: string;
       /** Only some elements of the value are secret, and its keys are not. */
       readonly hasPlainKeys?: boolean;
+      /** In a link without a variable: the roots whose stored outputs may be former secrets, for all that their marks tell. */
+      readonly unrecordedRoots?: readonly string[];
     }
 );
 

@@ -17,9 +17,11 @@ import { withDeferringProviders } from "./deferring-providers.js";
 import { formerSecrets } from "./former-secrets.js";
 import { withMaskedTexts } from "./former-values.js";
 import { sharedVariableNames } from "./load-root.js";
+import { MarksKeeper } from "./marks-keeper.js";
 import { withOtherStates } from "./other-states.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "./root.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
+import { TreeSecrets } from "./tree-secrets.js";
 
 const format = "landform-roots-plan";
 /** This is not stored as `version`, which would make the file look like an empty state to commands without `-all`. */
@@ -79,13 +81,14 @@ export async function openRootsPlan(
     return undefined;
   }
   const explicit = await sharedVariableNames(set);
+  const tree = new TreeSecrets(set.directory);
   const limiter = new Limiter(run.rootParallelism);
   const opened = document.roots.map(async (saved) => {
     const root = set.roots.get(saved.name);
     if (root === undefined) return undefined;
     // Once a unit is prepared, its environment also holds its inputs.
     const given = { explicit, env: root.options.env ?? {} };
-    return limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, given, run));
+    return limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, { given, tree }, run));
   });
   const roots = (await Promise.all(opened)).filter((root) => root !== undefined);
   return roots.length === opened.length ? { ...document, roots } : undefined;
@@ -99,7 +102,7 @@ async function openRoot(
   saved: SavedRoot,
   root: Root,
   use: "show" | "apply",
-  given: GivenVariables,
+  { given, tree }: { readonly given: GivenVariables; readonly tree: TreeSecrets },
   run: RootsRun,
 ): Promise<RootPlan | undefined> {
   const { unit } = root;
@@ -116,7 +119,11 @@ async function openRoot(
     hasFailed ||= value === undefined || hasErrors(problems);
     if (value === undefined || inputs === undefined) return value;
     const { plan } = value;
-    const project = withOtherStates(value.project, saved.links);
+    const project = withOtherStates(
+      value.project,
+      saved.links,
+      new MarksKeeper(saved.links, { exposure: tree.ofRoot(root) }),
+    );
     return {
       project: plan.deferred.length > 0 ? withDeferringProviders(project) : project,
       plan: { ...plan, origin: { ...plan.origin, inputs: inputs.value } },
@@ -237,5 +244,10 @@ function isLink(value: unknown): value is RootLink {
   const isTyped = (output: unknown): boolean => isRecord(output) && isText(output.name);
   if (!isListOf(value.secretOutputs ?? [], isText) || !isListOf(value.nullOutputs ?? [], isTyped)) return false;
   if (value.kind === "remoteState") return isText(value.address);
-  return value.kind === "variable" && isText(value.variable) && isText(value.output);
+  return (
+    value.kind === "variable" &&
+    isText(value.variable) &&
+    isText(value.output) &&
+    isListOf(value.unrecordedRoots ?? [], isText)
+  );
 }

@@ -14,9 +14,10 @@ import {
   textsIn,
 } from "@landform/plan";
 import type { PlanToReview, ProjectPlan } from "@landform/project";
-import { formerSecrets, involvesSecrets } from "./former-secrets.js";
-import { hideDoubtful, hideMarked } from "./former-values.js";
+import { formerSecrets, involvesSecrets, showsValues } from "./former-secrets.js";
+import { hasUnrecordedValues, hideDoubtful, hideMarked } from "./former-values.js";
 import type { Outputs } from "./load-root.js";
+import { unrecordedRoots } from "./received-secrets.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { keyBlocksOf, maskedKeys } from "./secret-keys.js";
 import { createKeyMask, isPartOf, type Secrets, secretsOf } from "./secrets.js";
@@ -40,8 +41,9 @@ export function hideReceived(
   links: readonly RootLink[],
   received: Secrets,
 ): HiddenPlan {
-  if (received.size === 0 && !involvesSecrets(plan, links))
-    return { shown: plan, secrets: received, keys: [], notes: [] };
+  const unrecorded = showsValues(plan) ? unrecordedRoots(links) : [];
+  const notes = unrecorded.length === 0 ? [] : [storedOutputsNote(unrecorded)];
+  if (received.size === 0 && !involvesSecrets(plan, links)) return { shown: plan, secrets: received, keys: [], notes };
   const isSecret = (root: string, output: string): boolean =>
     links.some((link) => link.root === root && link.secretOutputs?.includes(output));
   const former = formerSecrets(plan, project.root, links);
@@ -51,12 +53,16 @@ export function hideReceived(
   const keys = maskedKeys(plan, createKeyMask([...received], keyBlocksOf(project.root, links)));
   const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived, ...keys]);
   const shown = hideDoubtful(hideSecrets(marked, secrets, links, isSecret), former);
-  const isInDoubt = !former.marks.isCurrent && (shown.maskedTexts !== undefined || former.keys.length > 0);
-  return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote] : [] };
+  const isInDoubt = !former.marks.isCurrent && (hasUnrecordedValues(plan, former) || former.keys.length > 0);
+  return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote, ...notes] : notes };
 }
 
 const doubtNote =
-  "Old values are hidden, because the last write of this state did not record which of them come from another root's secret. -show-sensitive shows them, and the next apply records it.";
+  "Old values are hidden unless the configuration or the plan has them too, because the state has no current record of other roots' secrets. -show-sensitive shows them, and apply -all writes the record.";
+
+function storedOutputsNote(roots: readonly string[]): string {
+  return `The stored outputs of ${roots.join(" and ")} are shown although no record says that they hold no former secret of another root. Plan these roots too, or write their records with apply -all.`;
+}
 
 function hideSecrets(
   plan: ProjectPlan,

@@ -26,6 +26,8 @@ export interface Upstream {
   readonly nullOutputs: readonly { readonly name: string; readonly type: unknown }[];
   /** The root's own secrets, old and new, and those that it has received from other roots. */
   readonly secrets: Secrets;
+  /** Set for stored outputs: whether they may hold former secrets that no marks name. */
+  readonly isInDoubt?: (() => boolean) | undefined;
 }
 
 /** `shown` is the plan as reviewers see it. */

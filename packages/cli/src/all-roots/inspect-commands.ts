@@ -96,7 +96,7 @@ export const output = rootsCommand({
   mostArguments: 0,
   printsDocument: () => true,
   async run({ context, set, selection, run, flags }) {
-    const results = await outputsOfRoots(set, selection, run);
+    const results = await outputsOfRoots(set, selection, run, { hidesDoubtful: !flags.json && !context.showSensitive });
     if (results === undefined) return 1;
     const read = [...results].flatMap(([name, outputs]) => (outputs ? [{ name, outputs }] : []));
     const document = () => Object.fromEntries(read.map(({ name, outputs }) => [name, outputsDocument(outputs)]));

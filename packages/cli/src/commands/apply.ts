@@ -227,9 +227,11 @@ function showResult(context: CommandContext, command: CommandName, { project, pl
   }
   if (destroying) return;
   jsonLog?.line(outputsLine(outputs));
+  // A refresh or a targeted apply leaves outputs as they are, which may be former secrets of other roots.
+  const { outputs: shown } = project.otherStates?.marks?.hide(state) ?? state;
   if (showsText(context) && outputs.size > 0)
     terminal.out(
-      `${heading("Outputs:")}\n${outputLines(outputs, context, [...planSecrets(plan, project.root), ...stateSecrets(state)])}`,
+      `${heading("Outputs:")}\n${outputLines(shown, context, [...planSecrets(plan, project.root), ...stateSecrets(state)])}`,
     );
 }
 

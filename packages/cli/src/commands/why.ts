@@ -12,7 +12,7 @@ import {
   type ResourceInstanceChange,
   unreadNote,
 } from "@landform/plan";
-import { type Explainer, explainPlan, openPlanFile, type Project } from "@landform/project";
+import { type Explainer, explainPlan, openPlanFile, type Project, type ProjectPlan } from "@landform/project";
 import { type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planArguments } from "../arguments/plan-arguments.js";
 import { planRequestFlags } from "../arguments/request-flags.js";
@@ -53,8 +53,8 @@ export const why: Command = {
     if (args.misuse.length > 0) return usageDiagnostic(context, why.usage, ...args.misuse);
     diags.addAll(args.diagnostics);
     if (report(context, diags.items, { sources: args.sources }) || address === undefined) return 1;
-    const explain = (project: Project, plan: Plan) =>
-      showExplanation(context, project, plan, address, parsed.flags.json);
+    const explain = (project: Project, plan: ProjectPlan) =>
+      showExplanation(context, project, context.shownPlan?.(plan) ?? plan, address, parsed.flags.json);
     if (file !== undefined) return explainSavedPlan({ ...context, variables: args.variables }, file, explain);
     const interrupts = watchInterrupts(context);
     try {
@@ -91,7 +91,7 @@ function withoutProgress(context: CommandContext): CommandContext {
   return { ...context, concise: true, terminal: { ...context.terminal, out: () => undefined } };
 }
 
-type Explain = (project: Project, plan: Plan) => Promise<number>;
+type Explain = (project: Project, plan: ProjectPlan) => Promise<number>;
 
 async function explainSavedPlan(context: CommandContext, file: string, explain: Explain): Promise<number> {
   const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));

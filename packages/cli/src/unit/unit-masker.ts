@@ -29,6 +29,11 @@ export function createUnitMasker(unit: OpenUnit, { out: print, err }: Pick<Termi
   const maskKey = createKeyMask(unit.secrets, (block, key) => planKeys.has(key) || unit.isSecretKey(block, key));
   const mask = (text: string): string =>
     hasSecretsInPlan || unit.hasSecrets() ? maskKeys(maskMessage(text), maskKey).replace(idInProgress, maskId) : text;
+  const printed = new Set<string>();
+  const printOnce = (note: string): void => {
+    if (!printed.has(note)) err(`\n${note}\n`);
+    printed.add(note);
+  };
   const held: string[] = [];
   const flush = (): void => {
     const maskAll = createKeyMask([], () => true);
@@ -46,7 +51,7 @@ export function createUnitMasker(unit: OpenUnit, { out: print, err }: Pick<Termi
     },
     shownPlan(plan) {
       const { shown, keys, notes } = unit.hide(plan);
-      if (shown === plan && !unit.hasSecrets()) return plan;
+      if (shown === plan && notes.length === 0 && !unit.hasSecrets()) return plan;
       hasSecretsInPlan = true;
       for (const key of keys) planKeys.add(key);
       // Findings and errors can have a key outside an address.
@@ -54,7 +59,7 @@ export function createUnitMasker(unit: OpenUnit, { out: print, err }: Pick<Termi
       maskId = idMasker(sensitiveTexts(shown, () => undefined, []));
       if (plan.errored) flush();
       for (const line of held.splice(0)) print(mask(line));
-      for (const note of notes) err(`\n${note}\n`);
+      for (const note of notes) printOnce(note);
       return shown;
     },
   };

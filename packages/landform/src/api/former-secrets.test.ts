@@ -83,7 +83,8 @@ describe("an argument that stops using another root's secret", { timeout: 120_00
     expect(text).toContain('"small" -> "large"');
     expect(text).toContain('terraform_data.k["rehto"] will be created');
     expect(shown).not.toMatch(/hsifdrows/i);
-    expect(filesIn(directory, /\.marks$/)).toEqual([]);
+    for (const file of filesIn(directory, /\.marks$/))
+      expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ objects: [], keys: [], outputs: [] });
   });
 
   it.each(links)("is hidden with all other old values if $link has no marks", async ({ linked }) => {
@@ -91,6 +92,58 @@ describe("an argument that stops using another root's secret", { timeout: 120_00
     expect(text).toMatch(/size = "\(sensitive value \d\)" -> "large"/);
     expect(shown).toContain("Old values are hidden");
     expect(shown).not.toMatch(/hsifdrows/i);
+  });
+
+  it.each(links.slice(1))("is hidden without marks after $link is removed, even if it is short", async ({ linked }) => {
+    const short = (value) => `resource "terraform_data" "n" { input = ${value} }`;
+    const before = { ...plainSecret, ...linked(usesSecret + short("length(local.s) * 41")) };
+    const unlinked = Object.keys(linked("")).map((name) => [name, name === "b/main.tf" ? usesNone + short(1) : ""]);
+    const { directory, text, shown } = await edited(before, Object.fromEntries(unlinked), dropMarks);
+    expect(text).toMatch(/size = "\(sensitive value \d\)" -> "large"/);
+    expect(shown).toContain("Old values are hidden");
+    expect(shown).not.toMatch(/hsifdrows| 369 /i);
+    expect(filesIn(directory, /^b.*\.marks$/)).toHaveLength(1);
+  });
+
+  it.each([
+    ["no root has a sensitive output", {}, '"small" -> "large"'],
+    ["a state is elsewhere", { "root.hcl": 'remote_state { backend = "s3" }' }, '"(sensitive value 1)" -> "large"'],
+    ["a source is elsewhere", { "root.hcl": 'terraform { source = "tfr:///a/b/c" }' }, '"(sensitive value 1)" -> '],
+  ])("shows a unit's old values only if its tree has no secret, when %s", async (_, files, want) => {
+    const sized = (size) => ({ "b/main.tf": `resource "terraform_data" "x" { input = "${size}" }` });
+    const before = { ...files, "a/main.tf": 'output "p" { value = 1 }', "b/terragrunt.hcl": "", ...sized("small") };
+    expect((await edited(before, sized("large"), dropMarks)).text).toContain(want);
+  });
+
+  describe("in a root further down, without marks", () => {
+    const middle = (value) => `output "v" { value = ${value} }`;
+    const before = {
+      ...plainSecret,
+      "m/main.tf": reads + middle("strrev(local.s)"),
+      "b/main.tf": `${reads.replace("../a", "../m")}resource "terraform_data" "x" { input = upper(local.s) }`,
+    };
+    const after = { "m/main.tf": middle('"other"') };
+
+    it("is hidden after the root between has been applied", async () => {
+      const { text, shown } = await edited(before, after, async (directory) => {
+        await (await openAll({ directory, env: quietEnv })).apply({ roots: ["m"] });
+        dropMarks(directory);
+      });
+      expect(text).toContain('"(sensitive value 1)" -> "OTHER"');
+      expect(shown).not.toMatch(/hsifdrows/i);
+    });
+
+    it("stays in doubt, with a note, while the root between is left out", async () => {
+      const more = `${before["b/main.tf"]}\nresource "terraform_data" "more" {}`;
+      const { shown } = await edited(before, { ...after, "b/main.tf": more }, async (directory) => {
+        dropMarks(directory);
+        const roots = await openAll({ directory, env: quietEnv });
+        const plan = await roots.plan({ roots: ["b"] });
+        expect(await plan.markdown()).toContain("The stored outputs of m are shown");
+        await roots.apply(await roots.loadPlan(await plan.bytes()));
+      });
+      expect(shown).not.toMatch(/hsifdrows/i);
+    });
   });
 
   it.each([

@@ -1,8 +1,8 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { openProject, type Project, type ProjectPlan } from "@landform/project";
-import type { Unit } from "@landform/terragrunt";
-import { mayBeFormerSecret } from "../former-secrets.js";
+import { hiddenInState } from "../doubtful-marks.js";
+import { mayBeFormerSecret, showsValues, withPossibleLinks } from "../former-secrets.js";
 import { MarksKeeper } from "../marks-keeper.js";
 import { knownTexts } from "../ordinary-texts.js";
 import { withOtherStates } from "../other-states.js";
@@ -10,7 +10,7 @@ import { rootError } from "../root.js";
 import type { RootLink } from "../roots-plan.js";
 import { keyBlocksOf } from "../secret-keys.js";
 import { type HiddenPlan, hideReceived } from "../shown-plan.js";
-import { hasMarks, isMarkedKey } from "../stored-marks.js";
+import { decodeMarks, hasMarks, isMarkedKey } from "../stored-marks.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -24,6 +24,8 @@ export interface UnitNeeds {
   readonly inputs: "real" | "mocked" | "none";
   /** It shows stored values to people, so it needs to know which inputs are secrets. */
   readonly showsState?: boolean;
+  /** It shows stored addresses. The marks tell which keys are secrets, so it reads no other state. */
+  readonly showsKeys?: boolean;
   readonly destroys: boolean;
   /** Called with the working directory as soon as it is known. `false` stops the command. */
   readonly onDirectory: (directory: string) => Promise<boolean>;
@@ -37,6 +39,8 @@ export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"
   readonly secrets: readonly string[];
   /** Whether there is anything to hide. That can turn true when the command opens the state. */
   readonly hasSecrets: () => boolean;
+  /** Call this after the command: the warning that it has hidden stored values, if it has. */
+  readonly warnings: () => readonly Diagnostic[];
   /** Whether an instance key of `TYPE.NAME` or `module.NAME` is derived from a secret. */
   readonly isSecretKey: (block: string, key: string) => boolean;
   /** Hide those secrets in a plan that is only shown. */
@@ -100,9 +104,15 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const overrides = command === "init" ? (prepared.settings.backend?.overrides ?? []) : [];
   const marked = (needs.showsState && (await outputs.withStoredSecrets(file))) || prepared.unit;
   const links = secretLinks(marked);
-  const marks = new MarksKeeper(links, false);
+  const allLinks = [...links, ...outputs.linkToUnrecorded(marked)];
+  const exposure = outputs.tree.ofUnit(marked);
+  let texts: ReadonlySet<string> | undefined;
+  const known = () => (texts ??= knownTexts([...(marked.inputs?.values() ?? [])], project.sources));
+  // An apply ends with the stored outputs.
+  const showsStored = needs.showsState === true || needs.inputs === "real";
+  const marks = new MarksKeeper(allLinks, { exposure, followsReads: false, ...(showsStored && { knownTexts: known }) });
   const { otherStates } = withOtherStates(project, links, marks);
-  const isFormerKey = needs.showsState ? formerKeyTest(project, marked, links, marks) : undefined;
+  const isFormerKey = needs.showsState || needs.showsKeys ? formerKeyTest(project, links, marks, known) : undefined;
   const keyBlocks = keyBlocksOf(project.root, links);
   const secrets = [...outputs.secrets, ...secretTexts(marked)];
   const value: OpenUnit = {
@@ -113,13 +123,18 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
     secrets,
-    hasSecrets: () => secrets.length + links.length > 0 || hasMarks(marks.stored),
+    hasSecrets: () => secrets.length + links.length > 0 || hasMarks(marks.stored) || marks.isInDoubt,
+    warnings: () => (marks.hasHiddenDoubtful ? [hiddenInState("this state")] : []),
     isSecretKey: (block, key) => keyBlocks?.(block, key) === true || isFormerKey?.(block, key) === true,
-    hide: (plan) => hideReceived({ project, plan }, links, new Set(secrets)),
+    hide(plan) {
+      const { origin, previousRunState } = plan;
+      const isInDoubt = showsValues(plan) && !decodeMarks(origin.marks, origin).isCurrent;
+      const possible = isInDoubt ? withPossibleLinks(allLinks, previousRunState, exposure) : allLinks;
+      return hideReceived({ project, plan }, possible, new Set(secrets));
+    },
     awaitsPlan(text) {
       const address = parseAbsResourceInstance(text);
-      const known = { marks: marks.stored, receivesSecrets: links.length > 0 };
-      return address !== undefined && mayBeFormerSecret(project.root, address, known);
+      return address !== undefined && mayBeFormerSecret(project.root, address, marks, links.length > 0);
     },
     async run(attempt, signal) {
       const { exitCode, failure } = await withRetries(prepared, attempt, (result) => result.failure, signal);
@@ -139,16 +154,16 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
  * Recognizes the stored keys that an earlier `for_each` has derived from a secret. Without current marks, that may be any
  * key which neither the module nor the unit's inputs spell out.
  */
-function formerKeyTest({ root, sources }: Project, { inputs }: Unit, links: readonly RootLink[], keeper: MarksKeeper) {
+function formerKeyTest(
+  { root }: Project,
+  links: readonly RootLink[],
+  keeper: MarksKeeper,
+  known: () => ReadonlySet<string>,
+) {
   const isOfSecretMap = keyBlocksOf(root, links, "withPlainWords");
-  let known: ReadonlySet<string> | undefined;
   return (block: string, key: string): boolean => {
-    const { stored: marks } = keeper;
     // The plain words among those stay visible while they are in use.
     if (isOfSecretMap?.(block, key)) return false;
-    if (isMarkedKey(marks, key)) return true;
-    if (marks.isCurrent || (links.length === 0 && !hasMarks(marks))) return false;
-    known ??= knownTexts([...(inputs?.values() ?? [])], sources);
-    return !known.has(key);
+    return isMarkedKey(keeper.stored, key) || (keeper.isInDoubt && !known().has(key));
   };
 }

@@ -22,9 +22,11 @@ import {
 import { openProject, type Project } from "@landform/project";
 import { membersOf, type OutputsOf, type Unit } from "@landform/terragrunt";
 import { type Outputs, readOutputs } from "../load-root.js";
-import { receivedSecrets } from "../received-secrets.js";
+import { linkToUnrecorded, receivedSecrets } from "../received-secrets.js";
 import { rootError } from "../root.js";
+import type { RootLink } from "../roots-plan.js";
 import { secretsOf } from "../secrets.js";
+import { TreeSecrets } from "../tree-secrets.js";
 import { hasHooks, runBeforeHooks } from "./unit-hooks.js";
 import { type UnitRunner, withCurrentWorkspace } from "./unit-runner.js";
 import { secretLinks } from "./unit-secrets.js";
@@ -43,13 +45,16 @@ const missingOutput = withMark(dynamicUnknown, "missing");
 export class UnitOutputs {
   /** The texts of the sensitive outputs that have been read from states. */
   readonly secrets = new Set<string>();
+  readonly tree: TreeSecrets;
   readonly #runner: UnitRunner;
+  readonly #isInDoubt = new Map<string, () => boolean>();
   readonly #stored = new Map<string, Promise<WithDiagnostics<Outputs | undefined>>>();
 
   /** The units whose outputs each unit is waiting for, to find cycles. */
   readonly #waits = new Map<string, Set<string>>();
 
   constructor(runner: UnitRunner) {
+    this.tree = new TreeSecrets(runner.options.startDirectory);
     this.#runner = runner;
   }
 
@@ -113,6 +118,14 @@ export class UnitOutputs {
     return value === undefined || value.settings ? value : this.resolve(file, { allowsMocks: true }, diags);
   }
 
+  /** The link to the dependencies whose stored outputs a unit has read, if those may hold former secrets. */
+  linkToUnrecorded({ file, directory }: Unit, current?: OutputSources["current"]): readonly RootLink[] {
+    const stored = [...(this.#waits.get(file) ?? [])].filter((other) => current?.(other) === undefined);
+    const base = this.#runner.options.startDirectory ?? directory;
+    const nameOf = (other: string): string => path.relative(base, path.dirname(other)).replaceAll(path.sep, "/") || ".";
+    return linkToUnrecorded(stored.filter((other) => this.#isInDoubt.get(other)?.()).map(nameOf));
+  }
+
   #storedOutputs(file: string, reader: string): Promise<WithDiagnostics<Outputs | undefined>> {
     this.#waits.set(reader, (this.#waits.get(reader) ?? new Set<string>()).add(file));
     const reached = new Set([file]);
@@ -141,8 +154,14 @@ export class UnitOutputs {
     const {
       value,
       copiedSecrets = [],
+      isInDoubt,
       diagnostics,
-    } = await readOutputs({ name: file, project }, { report: (_, found) => diags.addAll(found) });
+    } = await readOutputs(
+      { name: file, project },
+      { report: (_, found) => diags.addAll(found) },
+      unit ? { exposure: this.tree.ofUnit(unit) } : {},
+    );
+    if (isInDoubt) this.#isInDoubt.set(file, isInDoubt);
     diags.addAll(diagnostics);
     if (value === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics: diags.items };
     for (const text of [...secretsOf(value), ...copiedSecrets]) this.secrets.add(text);

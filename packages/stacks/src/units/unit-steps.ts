@@ -149,7 +149,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       const root = stale ? await loadRoot(stale, shared) : linked;
       if (root !== linked) diags.addAll(root.diagnostics.filter(({ severity }) => severity === "error"));
       const isKnown = [...unit.inputs.values()].every(isWhollyKnown);
-      const links = secretLinks(unit);
+      const links = [...secretLinks(unit), ...outputs.linkToUnrecorded(unit, current)];
       const { project } = root;
       return {
         root: {
