@@ -1,7 +1,7 @@
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, fileProblem, groupBy } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, fileProblem, groupBy } from "@landform/diagnostics";
 import type { ModuleScanner } from "./module-scanner.js";
 import { isAtOrBelow, matchesPattern } from "./path-patterns.js";
 import { rootError } from "./root.js";
@@ -18,6 +18,8 @@ const libraries = /^_?modules?$/;
 export interface FoundRoots {
   /** The paths of the root modules from the base directory, sorted. */
   readonly paths: readonly string[];
+  /** Errors by path, for those of them that may as well be modules. */
+  readonly doubts: ReadonlyMap<string, Diagnostic>;
   /** All that were searched. */
   readonly directories: readonly Directory[];
 }
@@ -48,7 +50,7 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
     .filter(({ hasConfiguration, hasTerragruntFile }) => hasConfiguration || hasTerragruntFile);
   const names = modules.map(({ name }) => name);
   for (const pattern of unusedExclusions) checkLetterCase(pattern, names, diags);
-  if (file.roots !== undefined) return { paths: listed(file.roots, names, diags), directories };
+  if (file.roots !== undefined) return { paths: listed(file.roots, names, diags), doubts: new Map(), directories };
   const hasStep = (name: string, pattern: RegExp): boolean => name.split("/").some((step) => pattern.test(step));
   const real = modules.filter(({ name }) => !hasStep(name, samples));
   const isCalled = isAmong(real.flatMap(({ name }) => scanner.modulesOf(path.join(base, name))));
@@ -56,9 +58,15 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
     real.flatMap((each) => (each.links.length > 0 && each.hasBackend() ? linkTargets(base, each) : [])),
   );
   const labelled = labelledPaths(file, names);
+  const doubts = new Map(
+    real
+      .filter(({ name, hasTerragruntFile }) => !labelled.has(name) && !hasTerragruntFile)
+      .filter(({ name, hasOwnState }) => isCalled(path.join(base, name)) && hasOwnState())
+      .map(({ name }) => [name, rootOrModule(name)]),
+  );
   const isRoot = (module: (typeof modules)[number]): boolean => {
     const { name, hasBackend, hasTerragruntFile } = module;
-    if (labelled.has(name) || hasTerragruntFile) return true;
+    if (labelled.has(name) || hasTerragruntFile || doubts.has(name)) return true;
     if (isCalled(path.join(base, name))) return false;
     if (linked.size > 0 && onlySharesFiles(base, module, linked) && !hasBackend()) return false;
     if (!hasStep(name, samples) && !hasStep(name, libraries)) return true;
@@ -66,7 +74,13 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
     return !hasStep(name.replace(/\/test(?=\/|$)|^test$/, ""), samples) && hasBackend();
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
-  return { paths: paths.sort(compareStrings), directories };
+  return { paths: paths.sort(compareStrings), doubts, directories };
+}
+
+/** Left out, its state would go stale. Taken for a root, it might create its objects a second time. */
+function rootOrModule(name: string): Diagnostic {
+  const detail = `${name} has a backend or a state, but another directory calls it as a module. If it is a root too, write root "${name}" {} in ${rootsFileName}. Otherwise add it to exclude there.`;
+  return rootError("Directory may be a root or a module", detail);
 }
 
 /** An exclusion may name what is gone. One in another letter case looks right on Windows and macOS, but excludes nothing. */

@@ -14,6 +14,8 @@ interface ScannedModule {
   readonly hasTerragruntFile: boolean;
   /** This reads the files again, so call it only where the result matters. */
   hasBackend(): boolean;
+  /** It has a backend or a local state. */
+  hasOwnState(): boolean;
   /** The absolute paths of the local modules that it calls. */
   readonly calls: readonly string[];
 }
@@ -45,13 +47,15 @@ function scanModule(directory: string, names: readonly string[]): ScannedModule 
       const bytes = attempt(() => readBounded(path.join(directory, name), limits.sourceFileBytes));
       return bytes !== undefined && mayContain(bytes, name, keyword) ? [parseFile(bytes, name).value] : [];
     });
+  const hasBackend = (): boolean =>
+    bodiesWith("terraform")
+      .flatMap((body) => blocksOf(body, "terraform"))
+      .some(({ body }) => blocksOf(body, "backend", "type").length + blocksOf(body, "cloud").length > 0);
   return {
     hasConfiguration: primary.length + programs.length > 0,
     hasTerragruntFile: names.some((name) => terragruntFiles.test(name)),
-    hasBackend: () =>
-      bodiesWith("terraform")
-        .flatMap((body) => blocksOf(body, "terraform"))
-        .some(({ body }) => blocksOf(body, "backend", "type").length + blocksOf(body, "cloud").length > 0),
+    hasBackend,
+    hasOwnState: () => names.some((name) => /^terraform\.tfstate(?:\.d)?$/.test(name)) || hasBackend(),
     calls: bodiesWith("module")
       .flatMap((body) => blocksOf(body, "module", "name"))
       .flatMap(localSource)

@@ -44,8 +44,12 @@ export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<
   const file = readRootsFile(directory, diags);
   const sources = new Map(file.sources);
   const scanner = new ModuleScanner();
-  const { paths: found, directories } = diags.hasErrors
-    ? { paths: [], directories: [] }
+  const {
+    paths: found,
+    doubts,
+    directories,
+  } = diags.hasErrors
+    ? { paths: [], doubts: undefined, directories: [] }
     : findRoots(path.resolve(directory), file, scanner, diags);
   const { plain, units } = await findUnits(found, file, options, scanner, diags);
   const paths = [...plain, ...units.map(({ name }) => name)];
@@ -59,12 +63,13 @@ export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<
   const ordered = <Each extends RootInstance & Pick<Root, "problems">>(root: Each): Each => {
     const stack = order.get(pathOf(root));
     const settings = names.resolve(root, stack?.after ?? [], diags);
-    if (stack === undefined) return { ...root, settings, problems: [] };
+    const problems = [doubts?.get(pathOf(root)) ?? []].flat();
+    if (stack === undefined) return { ...root, settings, problems };
     const filesRead = [...(settings.filesRead ?? []), ...stack.watched];
     return {
       ...root,
       settings: { ...settings, filesRead, wants: names.inDirectories(stack.wants, root) },
-      problems: [...stack.problems, ...unsharedInputs(stack.inputs, root.settings)],
+      problems: [...problems, ...stack.problems, ...unsharedInputs(stack.inputs, root.settings)],
     };
   };
   const resolved = diags.hasErrors ? [] : instances.map(ordered);

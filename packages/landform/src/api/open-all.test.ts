@@ -83,6 +83,21 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect(roots.names).toEqual(["app", "envs/test"]);
   });
 
+  it("asks whether a called directory with a backend is a root", async () => {
+    const files = {
+      "copy/main.tf": 'module "m" { source = "../prod" }',
+      "prod/main.tf": 'terraform {\n backend "local" {}\n}',
+    };
+    const planned = async (text, options) => {
+      const { roots } = await setUp({ ...files, "landform.roots.hcl": text });
+      return (await roots.plan(options)).roots.map(({ name }) => name);
+    };
+    await expect(planned("")).rejects.toThrow("Directory may be a root or a module");
+    expect(await planned("", { roots: ["copy"] })).toEqual(["copy"]);
+    expect(await planned('exclude = ["prod"]')).toEqual(["copy"]);
+    expect(await planned('root "prod" {}')).toEqual(["copy", "prod"]);
+  });
+
   it.each([
     { file: "main.tf", content: Buffer.from('\ufeffmodule "m" { source = "../shared" }\n', "utf16le") },
     { file: "main.tf.json", content: '{ "\\u006dodule": { "m": { "source": "../shared" } } }' },

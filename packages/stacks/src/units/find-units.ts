@@ -63,16 +63,11 @@ export async function findUnits(
   const others = names.filter((name) => !configured.has(path.join(base, name)) && !modules.has(path.join(base, name)));
   const doubtful = file.roots
     ? []
-    : others.filter((name) => !labelled.has(name) && !hasOwnState(path.join(base, name), scanner));
+    : others.filter((name) => !labelled.has(name) && !scanner.scan(path.join(base, name)).hasOwnState());
   if (doubtful.length > 0) {
     const listed = doubtful.length > 5 ? [...doubtful.slice(0, 5), `and ${doubtful.length - 5} more`] : doubtful;
     const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${listed.join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
     diags.add({ severity: "warning", summary: "Modules are not taken for roots", detail });
   }
   return { plain: others.filter((name) => !doubtful.includes(name)), units };
-}
-
-function hasOwnState(directory: string, scanner: ModuleScanner): boolean {
-  const traces = ["terraform.tfstate", "terraform.tfstate.d"];
-  return traces.some((each) => existsSync(path.join(directory, each))) || scanner.scan(directory).hasBackend();
 }
