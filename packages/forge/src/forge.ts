@@ -123,7 +123,7 @@ export interface Forge {
    * this body. Undefined if the forge cannot tell, as Gitea never can.
    */
   editedByOthers(pull: number, comment: Comment): Promise<boolean | undefined>;
-  /** Whether the comment has not been edited since the second in which it was written. Only where editors have no names. */
+  /** Whether the forge proves that a short comment has the text that its author gave it. Only where editors have no names. */
   isUnedited?(comment: Comment): Promise<boolean>;
 
   setStatus(commit: string, status: NewStatus): Promise<void>;

@@ -33,8 +33,9 @@ export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
     expect(pull).toMatchObject({ author: "reader", fromFork: true });
     const comment = await forge.createComment(pull.number, "0");
     expect(await forge.isUnedited(comment)).toBe(true);
-    const edit = () => forge.updateComment(pull.number, comment.id, String(Date.now()));
-    await expect.poll(async () => forge.isUnedited(await edit()), { interval: 500, timeout: 60_000 }).toBe(false);
+    // Most often within the same second, so that the times stay equal.
+    const { id } = await forge.createComment(pull.number, "Hello");
+    expect(await forge.isUnedited(await forge.updateComment(pull.number, id, "Edited"))).toBe(false);
   });
 
   it("gets signed deliveries, and lets a job of Gitea Actions comment and unblock the merge", async () => {
@@ -65,6 +66,17 @@ export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
     expect(await forge.createComment(pull, "A plan")).toMatchObject({ author: "gitea-actions" });
     const [comment] = await forge.comments(pull);
     expect(await forge.updateComment(pull, comment.id, "Another")).toMatchObject({ author, body: "Another" });
+    // This token does not see the activity of a private repository, so only the author's reaction proves a text.
+    const approval = await admin.createComment(pull, "Approved");
+    const isProvenBy = async (user) => {
+      const route = `${repository.route}/issues/comments/${approval.id}/reactions`;
+      await user.api("POST", route, { content: "+1" });
+      const isProven = await forge.isUnedited(approval);
+      await user.api("DELETE", route, { content: "+1" });
+      return isProven;
+    };
+    await expect.poll(() => isProvenBy(users[approval.author]), { interval: 500, timeout: 60_000 }).toBe(true);
+    expect(await isProvenBy(users.reader)).toBe(false);
     const issue = await forge.createIssue("Drift", "a");
     expect(await forge.ownIssues()).toEqual([issue]);
     expect(await forge.updateIssue(issue.number, { open: false })).toMatchObject({ open: false });

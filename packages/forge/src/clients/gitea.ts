@@ -5,6 +5,7 @@ import type { ForgeClient } from "./forge-client.js";
 import { decodeCommit, decodePull, decodeStatuses } from "./gitea-answers.js";
 import { GiteaApi } from "./gitea-api.js";
 import { changedFiles, filesOf } from "./gitea-changes.js";
+import { isUnedited } from "./gitea-edits.js";
 import { mayWrite } from "./gitea-permissions.js";
 import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
 
@@ -46,11 +47,7 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
       const current = await unlessMissing(api.get(`issues/comments/${comment.id}`));
       return current !== undefined && isSameBody(decodeComment(current).body, comment.body) ? undefined : true;
     },
-    async isUnedited({ id }) {
-      const json = await unlessMissing(api.get(`issues/comments/${id}`));
-      const times = json === undefined ? undefined : decode(timesSchema, json);
-      return times !== undefined && times.created_at === times.updated_at;
-    },
+    isUnedited: (comment) => isUnedited(api, comment),
 
     async setStatus(commit, { url: target_url, ...status }) {
       await api.send("POST", `statuses/${segment(commit)}`, { ...status, target_url }, true);
@@ -85,7 +82,6 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
 const segment = encodeURIComponent;
 
 const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
-const timesSchema = z.object({ created_at: z.string(), updated_at: z.string() });
 const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.string() }) });
 
 /** Gitea reports the present tip of the head branch, which may have moved on since the merge. */

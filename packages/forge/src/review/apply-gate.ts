@@ -32,8 +32,10 @@ export async function judge(job: CiJob, roots: readonly RootChanges[], evidence:
   // Without a key, the digests of secrets are empty and prove nothing.
   if (differences.length === 0 && code !== undefined) return { kind: "accepted", started: started ?? start() };
   if (code !== undefined && approvals.includes(code)) return { kind: "accepted", started: start() };
-  const approver = code && (await findApprover(job, reviews, code));
-  return approver ? { kind: "accepted", started: start(), approver } : { kind: "refused", differences, reviews, code };
+  const { approver, unproven } = code ? await findApprover(job, reviews, code) : { approver: undefined, unproven: [] };
+  if (approver !== undefined) return { kind: "accepted", started: start(), approver };
+  const needsReaction = (await job.forge.account()) === "gitea-actions";
+  return { kind: "refused", differences, reviews, code, unproven, needsReaction };
 }
 
 async function differencesOf(
