@@ -30,12 +30,23 @@ async function progressAt(job: CiJob, branch: string, commit: string) {
   const account = await job.forge.account();
   const own = (await job.forge.statuses(commit)).filter(({ author }) => author === account);
   const find = (kind: "apply" | "next") => own.find(({ context }) => context === statusName(job, kind, branch));
-  return { status: find("apply"), next: find("next")?.description.split(" ").at(-1) };
+  return { status: find("apply"), next: decodeNext(commit, find("next")) };
+}
+
+const encodeNext = (commit: string): string => `Continued by ${commit} (format 1)`;
+
+/** The commit that a `next` status names. One without a format is of the first. */
+function decodeNext(commit: string, status: Status | undefined): string | undefined {
+  if (status === undefined) return undefined;
+  const [, next] = /^Continued by ([\da-f]+)(?: \(format 1\))?$/.exec(status.description) ?? [];
+  if (next !== undefined) return next;
+  const detail = `The status ${status.context} of ${commit} is not in format 1, so it is not known how far the branch has been applied. Use the newer release of landform that wrote it.`;
+  throw new CiFailure("Unsupported status format", detail);
 }
 
 /** Record that this job continues from `commit`. A forced push back to that commit would otherwise look applied. */
 export function markContinued(job: CiJob, branch: string, commit: string): Promise<void> {
-  const [context, description] = [statusName(job, "next", branch), `Continued by ${job.checkout.head}`];
+  const [context, description] = [statusName(job, "next", branch), encodeNext(job.checkout.head)];
   return job.forge.setStatus(commit, { context, state: "success", description, url: job.runUrl });
 }
 
