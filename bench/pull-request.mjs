@@ -77,10 +77,12 @@ function rootFiles(index, asUnit, value = "1") {
   };
 }
 
+/** The elapsed time of a command, and its CPU time with that of its children. */
 function seconds(cwd, ...args) {
   const start = performance.now();
-  run(cwd, process.execPath, landform, ...args);
-  return (performance.now() - start) / 1000;
+  const times = run(cwd, "sh", "-ec", '"$@" >/dev/null; times', "sh", process.execPath, landform, ...args);
+  const parts = Array.from(times.matchAll(/(\d+)m([\d.]+)s/g), ([, minutes, rest]) => 60 * minutes + Number(rest));
+  return { elapsed: (performance.now() - start) / 1000, CPU: parts.reduce((sum, part) => sum + part) };
 }
 
 async function measure(name, asUnit) {
@@ -110,10 +112,13 @@ async function measure(name, asUnit) {
     const forge = ["-forge=gitea", `-url=${url}`, `-repository=bench/${name}`, "-pull=1"];
     return { ci: seconds(clone, "ci", "plan", ...forge), byName: seconds(work, "plan", "-all", ...named) };
   });
-  const { ci, byName } = pairs.sort((a, b) => a.ci / a.byName - b.ci / b.byName)[Math.floor(runs / 2)];
-  console.log(
-    `${count} ${name}: ci plan ${ci.toFixed(2)} s, by name ${byName.toFixed(2)} s (target ${(2 * byName + 2).toFixed(2)} s)`,
-  );
+  for (const kind of ["elapsed", "CPU"]) {
+    const times = pairs.map(({ ci, byName }) => [ci[kind], byName[kind]]);
+    const [ci, byName] = times.sort((a, b) => a[0] / a[1] - b[0] / b[1])[Math.floor(runs / 2)];
+    console.log(
+      `${count} ${name}, ${kind}: ci plan ${ci.toFixed(2)} s, by name ${byName.toFixed(2)} s (target ${(2 * byName + 2).toFixed(2)} s)`,
+    );
+  }
 }
 
 const gitea = spawn("gitea", ["-c", configuration, "web"], { env, stdio: "ignore" });

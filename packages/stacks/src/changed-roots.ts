@@ -4,6 +4,7 @@ import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { ChangeIndex } from "./changes/change-index.js";
 import { FileTree, isWithin } from "./changes/file-tree.js";
 import { type GitChanges, GitFailure, gitChanges } from "./changes/git-changes.js";
+import type { Reads } from "./changes/reads.js";
 import { configurationFiles, removedRoots } from "./changes/removed-roots.js";
 import { readsOf, settingsFiles } from "./changes/root-reads.js";
 import { pathOf } from "./path-patterns.js";
@@ -21,6 +22,8 @@ export interface ChangedRoots {
   readonly uninstalled?: readonly string[];
   /** The roots that read a file which Git ignores, and which may have been built from a changed one. */
   readonly withBuiltFiles?: readonly string[];
+  /** What each root can read, if any file has changed. */
+  readonly searched?: ReadonlyMap<string, Reads>;
 }
 
 /**
@@ -86,9 +89,10 @@ async function findReaders(set: RootSet, changes: GitChanges) {
   return {
     names,
     doubts,
+    searched: new Map(readers.map(({ root, reads }) => [root.name, reads])),
     unread: [...unread],
     // The relative paths of a unit start in its working copy.
-    uninstalled: namesWhere(({ root, reads }) => reads.lacksModule && !root.unit),
+    uninstalled: namesWhere(({ root, reads }) => reads.missingModules.length > 0 && !root.unit),
     withBuiltFiles: namesWhere(({ reads }) => changes.ignored.length > 0 && ignored.readBy(reads, []).length > 0),
   };
 }

@@ -4,9 +4,11 @@
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { applyRoots, type RootOutcome, type RootsProgress, type RootsResult, type RootsReview } from "./apply-roots.js";
 export { checkPolicies } from "./check-roots.js";
+export type { ChangeDefinitions } from "./definitions/change-definitions.js";
 export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-root.js";
 export { initUsableRoots } from "./init-usable-roots.js";
 export type { Outputs } from "./load-root.js";
+export { changeDefinitions, filesReadBy } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
 export { type PlanRootsOptions, planRoots } from "./plan-roots.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./review-roots.js";

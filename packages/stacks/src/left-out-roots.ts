@@ -1,7 +1,11 @@
 import type { SelectedRoots } from "./select-roots.js";
 
 /** Notes on the roots that a change of the outputs of `name` does not reach in this run. */
-export function staleNotes(name: string, { roots }: SelectedRoots, selected: ReadonlySet<string>): readonly string[] {
+export function staleNotes(
+  name: string,
+  { roots, unlinked = [] }: SelectedRoots,
+  selected: ReadonlySet<string>,
+): readonly string[] {
   const users = [...roots.values()].filter(
     (each) => each.dependsOn.includes(name) || each.reads.some(({ root }) => root === name),
   );
@@ -9,7 +13,10 @@ export function staleNotes(name: string, { roots }: SelectedRoots, selected: Rea
     .filter((each) => selected.has(each.name) && !each.dependsOn.includes(name))
     .map((each) => each.name);
   const others = users.filter((each) => !selected.has(each.name)).map((each) => each.name);
+  const unknown = unlinked.filter((each) => !others.includes(each));
+  const doubt = `Its outputs change, and these roots may read them but are not selected, because their links could not be resolved: ${someNames(unknown)}. Initialize them, or name their dependencies in depends_on.`;
   return [
+    ...(unknown.length > 0 ? [doubt] : []),
     ...note("Its outputs change, but these dependents are not selected", others),
     ...note("Its outputs change, but these roots ignore that dependency, so plan them again afterwards", ignoring),
   ];
@@ -31,6 +38,10 @@ export function survivorNotes(
     "It is destroyed, but these dependents are not selected",
     [...reached].filter((each) => !selected.has(each)),
   );
+}
+
+export function someNames(names: readonly string[]): string {
+  return (names.length > 20 ? [...names.slice(0, 20), `and ${names.length - 20} more`] : names).join(", ");
 }
 
 function note(text: string, names: readonly string[]): readonly string[] {

@@ -2,7 +2,7 @@ import { type Graph, GraphDraft, Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { type LoadedRoot, loadRoot, type Purpose, sharedVariableNames } from "./load-root.js";
 import { type RemoteState, remoteStatesOf } from "./remote-states.js";
-import { type RootSet, type RootsRun, rootError } from "./root.js";
+import { type Root, type RootSet, type RootsRun, rootError } from "./root.js";
 import { rootsFileName } from "./roots-file.js";
 import { isSameLocation, type StateLocation } from "./state-location.js";
 
@@ -11,6 +11,10 @@ export interface LinkedRoot extends LoadedRoot {
   readonly dependsOn: readonly string[];
   /** The data blocks that read another root. */
   readonly reads: readonly { readonly address: string; readonly root: string }[];
+  /** It may read further roots, because a module is missing or the location of a state is not known yet. */
+  readonly hasUnknownLinks: boolean;
+  /** It reads a state that matches no root. */
+  readonly readsOtherStates: boolean;
 }
 
 /** Loaded roots with their dependencies, which may have cycles. */
@@ -37,16 +41,25 @@ export async function linkRoots(
   const loaded = await Promise.all(
     [...set.roots.values()].map((root) => limiter.run(() => loadRoot(root, names, purpose))),
   );
-  const states = indexStates(loaded);
-  const byName = new Map(loaded.map((root) => [root.name, root]));
-  const roots = new Map(loaded.map((root) => [root.name, link(root, byName, states, purpose)]));
+  const { roots, ...states } = linkLoaded(loaded, purpose);
   const graph = graphOf([...roots.keys()], (name) => roots.get(name)?.dependsOn ?? []);
   const inFile = loaded.flatMap(({ settings }) => [...(settings.variables?.keys() ?? [])]);
   const problems = unusedVariables(new Set([...names, ...inFile]), loaded);
   run.report(undefined, problems, set.sources);
-  return hasErrors(problems)
-    ? undefined
-    : { directory: set.directory, roots, graph, rootAt: states.rootAt, duplicates: states.duplicates };
+  return hasErrors(problems) ? undefined : { directory: set.directory, roots, graph, ...states };
+}
+
+/** Connect loaded roots. They may declare dependencies on roots that are not among them. */
+export function linkLoaded(loaded: readonly LoadedRoot[], purpose: Purpose): Omit<LinkedRoots, "directory" | "graph"> {
+  const states = indexStates(loaded);
+  const byName = new Map(loaded.map((root) => [root.name, root]));
+  const roots = new Map(loaded.map((root) => [root.name, link(root, byName, states, purpose)]));
+  return { roots, rootAt: states.rootAt, duplicates: states.duplicates };
+}
+
+/** The dependencies that are known without loading a root. */
+export function declaredDependencies({ settings: { dependsOn, ignored, inputs } }: Root): readonly string[] {
+  return [...dependsOn.filter((other) => !ignored?.includes(other)), ...inputs.map((input) => input.root)];
 }
 
 export function graphOf(names: readonly string[], dependenciesOf: (name: string) => readonly string[]): Graph<string> {
@@ -95,18 +108,18 @@ function link(
     const other = location && states.rootAt(location);
     return other === undefined ? [] : [{ address, root: other }];
   });
-  const ordered = [...settings.dependsOn, ...foreign.flatMap(candidatesOf)].filter(
-    (other) => !settings.ignored?.includes(other),
-  );
-  const dependsOn = new Set([...ordered, ...settings.inputs.map((input) => input.root)]);
-  const unmatched = purpose === "graph" ? found.filter((read) => read.location && candidatesOf(read).length === 0) : [];
+  const ordered = foreign.flatMap(candidatesOf).filter((other) => !settings.ignored?.includes(other));
+  const dependsOn = new Set([...declaredDependencies(root), ...ordered]);
+  const unmatched = found.filter((read) => read.location && candidatesOf(read).length === 0);
   const diagnostics = [
     ...root.diagnostics,
     ...unresolvedWarnings(name, found),
-    ...unmatchedWarnings(unmatched),
+    ...unmatchedWarnings(purpose === "graph" ? unmatched : []),
     ...wiringErrors(root, roots),
   ];
-  return { ...root, reads, dependsOn: [...dependsOn].sort(), diagnostics };
+  const hasUnknownLinks = root.isPartial === true || found.some(({ location }) => location === undefined);
+  const readsOtherStates = unmatched.length > 0;
+  return { ...root, reads, dependsOn: [...dependsOn].sort(), hasUnknownLinks, readsOtherStates, diagnostics };
 }
 
 function unresolvedWarnings(name: string, reads: readonly RemoteState[]): readonly Diagnostic[] {

@@ -5,6 +5,7 @@ import type { InputValues } from "@landform/engine";
 import { collectInputs, openProject, type Project, StateSession, withBackend } from "@landform/project";
 import type { OutputState } from "@landform/state";
 import { backendOfRoot } from "./backend-arguments.js";
+import type { RemoteModules } from "./changes/remote-modules.js";
 import { type KeeperOptions, MarksKeeper } from "./marks-keeper.js";
 import { withOtherStates } from "./other-states.js";
 import type { Root, RootSet, RootsRun } from "./root.js";
@@ -21,6 +22,8 @@ export interface LoadedRoot extends Root {
   readonly isLoaded: boolean;
   /** It is a unit that is not prepared, and `project` has been loaded from the files that its working copy would have. */
   readonly isSketch?: boolean;
+  /** Some of its configuration could not be loaded. */
+  readonly isPartial?: boolean;
   /** Undefined if it is not known. */
   readonly location: StateLocation | undefined;
   readonly diagnostics: readonly Diagnostic[];
@@ -39,20 +42,25 @@ export type Purpose = "run" | "graph";
 
 /**
  * Load a root to run it. If that fails, or for a graph, its sketch still gives its edges. It ignores the variables in
- * `shared` that it does not declare.
+ * `shared` that it does not declare. With `remote`, a sketch has the modules that are not installed.
  */
-export async function loadRoot(root: Root, shared: ReadonlySet<string>, purpose: Purpose = "run"): Promise<LoadedRoot> {
+export async function loadRoot(
+  root: Root,
+  shared: ReadonlySet<string>,
+  purpose: Purpose = "run",
+  remote?: RemoteModules,
+): Promise<LoadedRoot> {
   const { unit } = root;
   if (purpose === "graph" && unit?.unprepared && unit.sketch) {
-    const { gaps, ...sketch } = await unit.sketch(root);
+    const { gaps, ...sketch } = await unit.sketch(root, remote);
     return { ...root, ...sketch, isLoaded: false, isSketch: true, diagnostics: [...unit.unprepared, ...gaps] };
   }
   const opened = purpose === "run" || unit ? await openInitialized(root) : undefined;
-  const loaded = opened && (opened.isLoaded || unit) ? opened : await sketched(root, opened?.diagnostics);
+  const loaded = opened && (opened.isLoaded || unit) ? opened : await sketched(root, opened?.diagnostics, remote);
   return { ...root, ...loaded, opened: undefined, inputs: await readInputs(root, loaded.project, shared) };
 }
 
-type Loaded = Pick<LoadedRoot, "project" | "isLoaded" | "location" | "diagnostics">;
+type Loaded = Pick<LoadedRoot, "project" | "isLoaded" | "isPartial" | "location" | "diagnostics">;
 
 async function openInitialized(root: Root): Promise<Loaded> {
   const { options, unit, problems = [], backendConfig = [] } = root;
@@ -70,9 +78,13 @@ async function openInitialized(root: Root): Promise<Loaded> {
 }
 
 /** `errors` are those that keep the root from running. */
-async function sketched(root: Root, errors: readonly Diagnostic[] | undefined): Promise<Loaded> {
-  const { project, location, hasBackend, gaps } = await sketchRoot(root);
-  return { project, location, isLoaded: hasBackend, diagnostics: errors ?? gaps };
+async function sketched(
+  root: Root,
+  errors: readonly Diagnostic[] | undefined,
+  remote?: RemoteModules,
+): Promise<Loaded> {
+  const { project, location, hasBackend, isPartial, gaps } = await sketchRoot(root, remote);
+  return { project, location, isPartial, isLoaded: hasBackend, diagnostics: errors ?? gaps };
 }
 
 async function readInputs({ options, settings }: Root, project: Project, shared: ReadonlySet<string>) {

@@ -68,6 +68,7 @@ function blocksIn({ module }: ModuleNode): readonly ResourceConfig[] {
   return [...module.dataResources.values()].filter(({ type }) => stateReaders.has(type));
 }
 
-function readsState(node: ModuleNode): boolean {
+/** Whether a module, or one below it, has a data source that reads a state. */
+export function readsState(node: ModuleNode): boolean {
   return blocksIn(node).length > 0 || [...node.children.values()].some(readsState);
 }

@@ -1,6 +1,7 @@
 import { reachable } from "@landform/dag";
 import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { ChangedRoots } from "./changed-roots.js";
+import { someNames } from "./left-out-roots.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "./link-roots.js";
 import type { Purpose } from "./load-root.js";
 import { isAtOrBelow, matchesRoot } from "./path-patterns.js";
@@ -29,6 +30,8 @@ export interface SelectedRoots extends LinkedRoots {
   readonly selected: readonly string[];
   /** The roots that have been removed since the revision of `changedSince`. */
   readonly removed?: readonly string[];
+  /** The roots that are left out and whose links could not be resolved, if the selection follows changes. */
+  readonly unlinked?: readonly string[];
 }
 
 /**
@@ -41,7 +44,7 @@ export async function selectRoots(
   run: RootsRun,
   purpose: Purpose = "run",
 ): Promise<SelectedRoots | undefined> {
-  const { names: matched, removed = [] } = (await matchRoots(set, selection, run)) ?? {};
+  const { names: matched, removed = [], uninstalled = [] } = (await matchRoots(set, selection, run)) ?? {};
   if (matched === undefined) return undefined;
   const needed = followsEdges(selection) ? set.roots.keys() : matched;
   const linked = await linkRoots(await withPreparedUnits(set, needed, run), run, purpose);
@@ -65,12 +68,17 @@ export async function selectRoots(
   }
   report(undefined, [
     ...ignoredWarnings([...roots.values()].filter(({ name }) => !chosen.has(name))),
+    ...unsearchedWarnings(uninstalled.filter((name) => !chosen.has(name))),
     ...conflictsIn(linked, chosen),
     ...(purpose === "run" ? sharedPrograms([...roots.values()].filter(({ name }) => chosen.has(name))) : []),
     ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));
-  return hasFailed ? undefined : { ...linked, selected, removed };
+  const followsChanges = selection.changedSince !== undefined || selection.withDependents === true;
+  const unlinked = [...roots.values()].flatMap(({ name, hasUnknownLinks }) =>
+    followsChanges && hasUnknownLinks && !chosen.has(name) ? name : [],
+  );
+  return hasFailed ? undefined : { ...linked, selected, removed, unlinked };
 }
 
 function withFallback(own: SourceLookup, other: SourceLookup): SourceLookup {
@@ -87,22 +95,21 @@ export async function selectNames(set: RootSet, selection: RootSelection, run: R
 
 /**
  * The roots that have changed since a revision, or all without one, with those of `also` that exist and with their
- * dependents. Nothing is initialized or prepared for this. Undefined after errors, which have been reported.
+ * dependents. No root is initialized or prepared for this. Undefined after errors, which have been reported.
  */
 export async function affectedRoots(
   set: RootSet,
   changedSince: string | undefined,
   also: readonly string[],
   run: RootsRun,
-): Promise<ChangedRoots | undefined> {
+): Promise<(ChangedRoots & Pick<SelectedRoots, "unlinked">) | undefined> {
   const changed = await matchRoots(set, { changedSince }, run);
   const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name))];
   if (changed === undefined || changedSince === undefined || start.length === 0) return changed;
-  const linked = await linkRoots(set, run, "graph");
-  if (linked === undefined) return undefined;
-  const names = [...new Set([...start, ...reachable(linked.graph, start, "dependents")])];
+  const { findDependents } = await import("./changes/find-dependents.js");
+  const { names, unlinked } = await findDependents(set, start, changed.searched, run);
   const matched = await matchRoots(set, { names }, run);
-  return matched && { ...changed, names: matched.names };
+  return matched && { ...changed, names: matched.names, unlinked };
 }
 
 export function followsEdges({ withDependencies, withDependents }: RootSelection): boolean {
@@ -138,6 +145,12 @@ async function matchRoots(
     .flatMap((name) => set.roots.get(name) ?? [])
     .filter((root) => root.unit?.isExcluded !== true && isTargeted(root, run.options));
   return { ...changed.value, names: matched.map(({ name }) => name) };
+}
+
+function unsearchedWarnings(names: readonly string[]): readonly Diagnostic[] {
+  if (names.length === 0) return [];
+  const detail = `These are not selected, but call modules that are not installed and could read a changed file: ${someNames(names)}. Run init -all to include them.`;
+  return [{ severity: "warning", summary: "Modules are not searched", detail }];
 }
 
 /** The files of a root that is merely not initialized still show its state and its edges. */

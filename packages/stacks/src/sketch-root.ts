@@ -3,6 +3,7 @@ import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import { declaredBackend, openProject, type Project, withBackend, withLocalModules } from "@landform/project";
 import { backendOfRoot } from "./backend-arguments.js";
+import type { RemoteModules } from "./changes/remote-modules.js";
 import type { Root } from "./root.js";
 import { rootsFileName } from "./roots-file.js";
 import { missingArguments, type StateLocation, stateLocation } from "./state-location.js";
@@ -15,11 +16,14 @@ export interface RootSketch {
   readonly hasBackend: boolean;
   /** Warnings about what could not be resolved. */
   readonly gaps: readonly Diagnostic[];
+  /** A module is missing or has errors, so it may read states that are not known. */
+  readonly isPartial: boolean;
 }
 
-export async function sketchRoot(root: Root): Promise<RootSketch> {
+/** With `remote`, the modules that are not installed are fetched. */
+export async function sketchRoot(root: Root, remote?: RemoteModules): Promise<RootSketch> {
   const { backendConfig = [], problems = [] } = root;
-  const { project, diagnostics, uninstalled } = await openUninitialized(root);
+  const { project, diagnostics, uninstalled } = await openUninitialized(root, remote);
   const recorded = (await backendOfRoot(project, backendConfig)).value;
   const declared = recorded ? undefined : await declaredBackend(project, backendConfig);
   // A file that does not parse may hide a backend block.
@@ -37,6 +41,7 @@ export async function sketchRoot(root: Root): Promise<RootSketch> {
     project: backend && hasBackend ? withBackend(project, { ...backend, kind: "resolved" }) : project,
     location,
     hasBackend,
+    isPartial: uninstalled.length > 0 || project.rootErrors.length > 0,
     gaps: [
       ...(error ? [incompleteWarning(error)] : []),
       ...(missing.length > 0 && root.unit === undefined ? [locationWarning(missing)] : []),
@@ -46,15 +51,15 @@ export async function sketchRoot(root: Root): Promise<RootSketch> {
 }
 
 /** Load the root with its local modules, and with those that happen to be installed. */
-async function openUninitialized({ options }: Root) {
+async function openUninitialized({ options }: Root, remote: RemoteModules | undefined) {
   const { directory, dialect, env = {} } = options;
   const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
   const resolveInstalled = resolveInstalledModules(manifest.value.values(), { dialect });
   const uninstalled: string[] = [];
-  const resolveModule: ResolveModule = withLocalModules((request: Parameters<ResolveModule>[0]) => {
-    const found = resolveInstalled(request, new DiagnosticList());
+  const resolveModule: ResolveModule = withLocalModules(async (request: Parameters<ResolveModule>[0]) => {
+    const found = resolveInstalled(request, new DiagnosticList()) ?? (await remote?.resolve(request, options));
     if (found === undefined) uninstalled.push(`module.${request.path.join(".module.")}`);
-    return found;
+    return found === "unrelated" ? undefined : found;
   });
   const { value: project, diagnostics } = await openProject({ ...options, resolveModule, forOperation: true });
   return { project, diagnostics, uninstalled: uninstalled.sort() };

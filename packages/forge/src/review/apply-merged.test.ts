@@ -51,7 +51,7 @@ describe("applyMerged", () => {
     repo.editComment(repo.addComment(1, "Hello", "maintainer").id, approval, "stranger");
     expect((await repo.apply()).result).toBe(false);
     repo.state.knowsEditors = false;
-    expect((await repo.apply()).result).toBe(false);
+    expect((await repo.apply()).log).toContain("The approval of `maintainer` does not count");
     repo.addComment(1, approval, "maintainer");
     repo.push("main", root("a", object("x", "2"), object("z", "4")));
     expect((await repo.apply()).result).toBe(false);
@@ -131,6 +131,41 @@ describe("applyMerged", () => {
     });
   });
 
+  it("refuses equal plans whose provisioners, hooks, settings, files or unknown values differ", async () => {
+    const runs = (command) => `provisioner "local-exec" { command = "${command}" }`;
+    const unit = (name, text) => ({ ...root(name, object("x", "1")), [`${name}/terragrunt.hcl`]: text });
+    const hook = (word) => `terraform {\n after_hook "h" {\n commands = ["apply"]\n execute = ["echo", ${word}]\n}\n}`;
+    const files = (n) => ({
+      ...root("command", object("x", "1", runs(`echo ${n}`))),
+      ...root("variable", 'variable "v" {}', object("x", "1", runs("echo ${self.id} ${var.v}"))),
+      "variable/terraform.tfvars": `v = ${n}`,
+      ...root("script", object("x", "1", runs("sh ${path.module}/run.sh ${self.id}"))),
+      "script/run.sh": `echo ${n}`,
+      ...root("file", object("x", '"../assets"')),
+      "assets/code.js": `${n}`,
+      ...root("unknown", `locals { v = "\${timestamp()}${n}" }`, 'module "m" {\n source = "./m"\n v = local.v\n}'),
+      "unknown/m/main.tf": `variable "v" {}\n${object("x", "var.v")}`,
+      ...unit("hook", `locals { n = "${n}" }\n${hook("local.n")}`),
+      ...unit("hook-of-job", hook(`get_env("TF_VAR_role"), "${n}"`)),
+      // Neither what the job supplies, nor the place of the checkout, nor another instance makes a difference.
+      ...unit("same-unit", `${hook('get_env("TF_VAR_role")')}\ninputs = { n = ${n} }`),
+      ...root(
+        "same",
+        `variable "role" {}\nlocals { all = { a = 1, b = ${n} } }`,
+        object(
+          "x",
+          '"${timestamp()}${local.all[each.key]}"',
+          `for_each = { a = 1 }\n${runs("echo ${var.role} ${path.cwd}")}`,
+        ),
+      ),
+    });
+    const repo = await merged(files(1), { TF_VAR_role: "reader" });
+    repo.push("main", files(2));
+    const { log } = await repo.apply({ env: { TF_VAR_role: "writer" } });
+    const differing = Array.from(log.matchAll(/^- Differs from the review: .* in `(.*)`/gm), ([, name]) => name);
+    expect(differing).toEqual(["command", "file", "hook", "hook-of-job", "script", "unknown", "variable"]);
+  });
+
   it("refuses equal changes to another state", async () => {
     const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
     const repo = await merged({ "a/main.tf": backend + object("x", "1") }, { TF_WORKSPACE: "dev" });
@@ -153,6 +188,10 @@ describe("applyMerged", () => {
     expect((await repo.apply()).log).toBe("This commit has already been applied.");
     reset(later);
     expect((await repo.apply()).log).toContain("Not reviewed: `terraform_data.y` in `b`");
+    const next = repo.state.statuses.find(({ commit, context }) => commit === later && context === "landform/next");
+    expect(next.description).toBe(`Continued by ${earlier} (format 1)`);
+    next.description = next.description.replace("format 1", "format 2");
+    expect((await repo.apply()).log).toContain("Unsupported status format");
   });
 
   it("does not sign an edited record by refusing it", async () => {
@@ -189,6 +228,20 @@ describe("applyMerged", () => {
       expect(repo.comment(1).body).toContain("## Planned up to the next round");
       expect(await repo.apply()).toMatchObject({ result: true });
       expect(repo.inputs("b")).toEqual({ n0: "known", n1: "known" });
+    });
+
+    it("compares the expressions of the outputs that wait", async () => {
+      const app = (n) =>
+        root(
+          "b",
+          reads("a"),
+          object("n", "1", `count = length(${id})`),
+          `output "o" { value = "\${terraform_data.n[0].id}${n}" }`,
+        );
+      const last = (n) => root("c", reads("b"), `output "o" { value = ${n} }`);
+      const repo = await merged({ ...net, ...app(1), ...last(1) });
+      repo.push("main", last(2));
+      expect((await repo.apply()).log).toContain("Differs from the review: `outputs` in `c`");
     });
 
     it("asks before a later round destroys what no plan has shown", async () => {

@@ -1,6 +1,13 @@
 import { markdownCode as code } from "@landform/plan-view/review";
 import type { Policies } from "@landform/project";
-import { applyRoots, isUnplanned, type RootsPlan, type RootsResult, type RootsReview } from "@landform/stacks";
+import {
+  applyRoots,
+  hasChanges,
+  isUnplanned,
+  type RootsPlan,
+  type RootsResult,
+  type RootsReview,
+} from "@landform/stacks";
 import type { StatusState } from "../forge.js";
 import { renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
@@ -134,7 +141,7 @@ class MergedApply {
       await job.showPlan(plan);
       this.#rounds.push(await entriesOf(plan));
     };
-    if (!first.roots.some(isUnplanned) && (await changesOf(first)).length === 0) {
+    if (!first.roots.some(isUnplanned) && !first.roots.some(hasChanges)) {
       await onPlan(first);
       this.#isSuperseded = await isSuperseded(job, this.#branch);
       return { status: job.run.signal.aborted ? "failed" : "complete", roots: [] };
@@ -159,7 +166,7 @@ class MergedApply {
     if (this.#isSuperseded) return false;
     // The job of an earlier commit may have started while this one planned.
     if (round === 1) await this.#readReviews();
-    const judgement = await judge(job, await changesOf(plan), {
+    const judgement = await judge(job, await changesOf(plan, job.checkout), {
       branch: this.#branch,
       backlog: this.#backlog,
       reviews: this.#reviews,

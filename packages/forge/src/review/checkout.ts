@@ -49,30 +49,35 @@ export class Checkout {
 
   /** The roots that a sparse checkout lacks would count as unchanged. */
   async checkComplete(): Promise<void> {
-    const listed = outputOf(await git(this.directory, ["ls-files", "-t", "-z"], this.#env), "list the files");
-    const absent = Array.from(listed.matchAll(/(?:^|\0)S ([^\0]+)/g), ([, name = ""]) => name).find(
-      (name) => !existsSync(path.join(this.directory, name)),
-    );
+    const [absent] = await this.skippedFiles(this.directory);
     if (absent === undefined) return;
-    const detail = `It lacks ${absent}, so some roots could be missed. Check out everything below the job's directory.`;
+    const detail = `It lacks ${path.relative(this.directory, absent)}, so some roots could be missed. Check out everything below the job's directory.`;
     throw new CiFailure("Checkout is sparse", detail);
   }
 
-  /** The absolute paths of the submodules that are not checked out. */
-  async emptySubmodules(): Promise<readonly string[]> {
-    if (!this.#hasSubmodules()) return [];
-    const listed = outputOf(await this.#git(["ls-files", "--stage", "-z"]), "list the files");
-    return Array.from(listed.matchAll(/(?:^|\0)160000 [^\t]+\t([^\0]+)/g), ([, name = ""]) =>
-      path.join(this.top, name),
-    ).filter((directory) => !existsSync(path.join(directory, ".git")));
+  /** The absolute paths of the files below `directory` that a sparse checkout has left out. */
+  async skippedFiles(directory: string): Promise<readonly string[]> {
+    return (await this.#listFiles(directory, ["-t"], /^S /)).filter((file) => !existsSync(file));
   }
 
-  /** The absolute paths of the files that are kept in Git LFS. */
-  async largeFiles(): Promise<readonly string[]> {
-    const listed = await this.#git(["ls-files", "-z", "--", ":(attr:filter=lfs)"]);
-    return outputOf(listed, "list the files")
-      .split("\0")
-      .flatMap((name) => (name === "" ? [] : path.join(this.top, name)));
+  /** The absolute paths of the submodules that are not checked out, at any depth. */
+  async emptySubmodules(): Promise<readonly string[]> {
+    return (await this.#submodules(this.top)).filter((directory) => !isRepository(directory));
+  }
+
+  /** The absolute paths of the files that are kept in Git LFS, also by submodules. */
+  largeFiles(): Promise<readonly string[]> {
+    return this.#trackedFiles(":(attr:filter=lfs)");
+  }
+
+  /** The absolute paths of the tracked files, without those that a filter such as git-crypt may have decrypted. */
+  async plainFiles(): Promise<readonly string[]> {
+    return [...(await this.#trackedFiles(":(attr:!filter)")), ...(await this.largeFiles())];
+  }
+
+  async #trackedFiles(pathspec: string): Promise<readonly string[]> {
+    const tops = [this.top, ...(await this.#submodules(this.top)).filter(isRepository)];
+    return (await Promise.all(tops.map((top) => this.#listFiles(top, ["--", pathspec])))).flat();
   }
 
   /** Whether one of `paths` differs from `commit`, and matches the pattern on either side. */
@@ -139,8 +144,20 @@ export class Checkout {
     throw new CiFailure("Pull request has no merge base", "It shares no history with its base branch. Rebase it.");
   }
 
-  #hasSubmodules(): boolean {
-    return existsSync(path.join(this.top, ".gitmodules"));
+  /** The files of the entries that start with `prefix`. */
+  async #listFiles(directory: string, options: readonly string[], prefix = /^/): Promise<readonly string[]> {
+    return outputOf(await git(directory, ["ls-files", "-z", ...options], this.#env), "list the files")
+      .split("\0")
+      .flatMap((entry) => (entry !== "" && prefix.test(entry) ? path.join(directory, entry.replace(prefix, "")) : []));
+  }
+
+  async #submodules(top: string): Promise<readonly string[]> {
+    const own = this.#hasSubmodules(top) ? await this.#listFiles(top, ["--stage"], /^160000 [^\t]+\t/) : [];
+    return [...own, ...(await Promise.all(own.filter(isRepository).map((each) => this.#submodules(each)))).flat()];
+  }
+
+  #hasSubmodules(top = this.top): boolean {
+    return existsSync(path.join(top, ".gitmodules"));
   }
 
   async #isShallow(): Promise<boolean> {
@@ -172,6 +189,10 @@ export class Checkout {
   #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
     return git(this.top, args, mergeEnvironments(this.#env, env));
   }
+}
+
+function isRepository(directory: string): boolean {
+  return existsSync(path.join(directory, ".git"));
 }
 
 async function git(directory: string, args: readonly string[], env: Environment): Promise<FinishedProgram> {

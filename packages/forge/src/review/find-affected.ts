@@ -1,8 +1,5 @@
-import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { affectedRoots, fetchModules, type Root, type RootSet, type RootsRun } from "@landform/stacks";
-import { isLfsPointer } from "../lfs-pointer.js";
-import { CiFailure } from "./ci-failure.js";
 import type { CiJob } from "./ci-job.js";
 
 const pipelineFiles = [".github/workflows", ".gitea/workflows", ".forgejo/workflows", ".gitlab-ci.yml", ".gitlab"];
@@ -42,31 +39,4 @@ async function readersAmong(names: readonly string[], set: RootSet, since: strin
 
 export function directoryOf({ unit, options }: Root): string {
   return path.resolve(unit?.described?.directory ?? options.directory);
-}
-
-const mostPointerBytes = 1024;
-
-/** Most CI systems check out only the pointers of Git LFS, which a plan would take for the files. */
-export async function checkLargeFiles({ checkout }: CiJob, roots: readonly Root[]): Promise<void> {
-  const used = [...new Set(roots.flatMap((root) => [directoryOf(root), ...root.modules]))];
-  const pointer = (await checkout.largeFiles())
-    .filter((file) => used.some((directory) => file.startsWith(directory + path.sep)))
-    .find((file) => {
-      const found = statSync(file, { throwIfNoEntry: false });
-      return found?.isFile() && found.size <= mostPointerBytes && isLfsPointer(readFileSync(file));
-    });
-  if (pointer === undefined) return;
-  const detail = `${path.relative(checkout.top, pointer)} holds only its pointer. Run git lfs pull first, or set lfs: true in actions/checkout.`;
-  throw new CiFailure("Git LFS file is not checked out", detail);
-}
-
-/** An empty directory is a valid module, and its plan would destroy all that the real one has. */
-export async function checkSubmodules({ checkout }: CiJob, roots: readonly Root[]): Promise<void> {
-  const used = new Set(roots.flatMap(({ modules }) => modules));
-  const empty = (await checkout.emptySubmodules()).find((submodule) =>
-    [...used].some((module) => (module + path.sep).startsWith(submodule + path.sep)),
-  );
-  if (empty === undefined) return;
-  const detail = `A root calls a module in ${path.relative(checkout.top, empty)}, which is empty. Run git submodule update --init --recursive first.`;
-  throw new CiFailure("Submodule is not checked out", detail);
 }

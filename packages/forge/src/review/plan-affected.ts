@@ -14,7 +14,8 @@ import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
 import { isFinding, isOfCheckBlock } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
 import { checkPolicyPlaces } from "./committed-policies.js";
-import { checkLargeFiles, checkSubmodules, directoryOf, findAffected } from "./find-affected.js";
+import { directoryOf, findAffected } from "./find-affected.js";
+import { checkMissingFiles, findMissingFiles } from "./missing-files.js";
 import { checkStatesLast } from "./root-state.js";
 
 /** A run that also keeps the errors that it reports, by root, for the comment. */
@@ -44,6 +45,8 @@ export interface AffectedPlan {
   readonly first: RootsPlan;
   /** The changed configuration files that no root reads. */
   readonly unread: readonly string[];
+  /** How many roots are not planned. */
+  readonly others: number;
   readonly replan: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
 }
 
@@ -59,11 +62,11 @@ export async function planAffected(
   if (hasErrors(diagnostics)) return undefined;
   const affected = await findAffected(job, set, since, also, run);
   if (affected === undefined) return undefined;
-  const { names, removed, unread = [] } = affected;
+  const { names, removed, unread = [], unlinked = [] } = affected;
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
-  await checkSubmodules(job, roots);
-  await checkLargeFiles(job, roots);
+  const missing = await findMissingFiles(job.checkout);
+  await checkMissingFiles(missing, roots);
   if (!isDriftCheck) checkPolicyPlaces(job, roots.map(directoryOf));
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
   const linked = await (isDriftCheck
@@ -71,11 +74,12 @@ export async function planAffected(
     : run.errors.size === 0 && selectRoots(set, { names }, run));
   if (!linked) return undefined;
   const replan: AffectedPlan["replan"] = async (selected, applied) => {
-    const plan = await planRoots({ ...linked, selected, removed }, { policies, applied }, run);
+    const plan = await planRoots({ ...linked, selected, removed, unlinked }, { policies, applied }, run);
+    await checkMissingFiles(missing, roots, plan.roots);
     if (!isDriftCheck) await checkStatesLast(job, plan);
     return plan;
   };
-  return { first: await replan(linked.selected, []), unread, replan };
+  return { first: await replan(linked.selected, []), unread, others: set.roots.size - names.length, replan };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

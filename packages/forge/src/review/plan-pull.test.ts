@@ -6,6 +6,8 @@ import { object, reads, repository, root } from "./testdata/repository.js";
 
 const policy = (test: string) => `import { definePolicy } from "landform/policy";
 export default definePolicy({ name: "p", check({ changes, deny }) { for (const change of changes) if (${test}) deny(change, "No."); } });`;
+const pointer = "version https://git-lfs.github.com/spec/v1\noid sha256:0\n";
+const large = { ".gitattributes": "*.zip filter=lfs\n", "assets/x.zip": pointer };
 const secret = 'variable "secret" { sensitive = true }';
 
 describe("planPull", () => {
@@ -19,6 +21,7 @@ describe("planPull", () => {
     expect([result, repo.status("pull-1")]).toEqual([true, "success"]);
     expect(log).toContain("Planning 2 of 4 roots: app, net");
     expect(repo.comment(pull).body).toContain("**Not planned,** because no root reads them: `examples/main.tf`.");
+    expect(repo.comment(pull).body).toMatch(/2 roots are not affected .* such as to a CI variable/);
     expect(repo.comment(pull).body).toContain("### 2 plans: 2 to add, 0 to change, 0 to destroy.");
   });
 
@@ -87,6 +90,36 @@ describe("planPull", () => {
     expect((await repo.plan(repo.open(workflow(2)))).log).toContain("Planning 2 of 2 roots");
   });
 
+  it("ignores a pointer of Git LFS that no planned root can name", async () => {
+    const repo = repository({ ...large, ...root("a"), ...root("b", object("x", 'file("../assets/x.zip")')) });
+    expect((await repo.plan(repo.open(root("a", object("x", '"../assets/y.zip"'))))).result).toBe(true);
+  });
+
+  it("finds the dependents that read a state in a downloaded module, and names those that it cannot fetch", async () => {
+    const net = (cidr) => root("net", `output "cidr" { value = ${cidr} }`);
+    const modules = repository({
+      "plain/main.tf": "",
+      "outer/main.tf": 'variable "state" {}\nmodule "inner" {\n source = "../inner"\n state = var.state\n}',
+      "inner/main.tf": `variable "state" {}\n${reads("net").replace('"STATES/net.tfstate"', "var.state")}`,
+    });
+    const source = (name) => `source = "git::file://${modules.top}/origin//${name}"`;
+    const call = (name, state) =>
+      `module "m" {\n ${source(name)}\n ${state ? `state = "STATES/${state}.tfstate"` : ""}\n}`;
+    const repo = repository({
+      ...net(1),
+      ...root("app", call("outer", "net")),
+      ...root("other", call("outer", "plain")),
+      ...root("plain", call("plain")),
+      ...root("lost", call("absent")),
+      "unit/backend.tf": root("unit")["unit/main.tf"],
+      "unit/terragrunt.hcl": `terraform { ${source("outer")} }\ninputs = { state = "STATES/net.tfstate" }`,
+      "unrelated/terragrunt.hcl": `terraform { ${source("plain")} }`,
+    });
+    const { result, log } = await repo.plan(repo.open(net(2)));
+    expect([result, log]).toEqual([true, expect.stringContaining("Planning 3 of 7 roots: app, net, unit")]);
+    expect(repo.comment(1).body).toContain("their links could not be resolved: lost.");
+  });
+
   it("plans a submodule as the merge has it, and refuses an empty one", async () => {
     const module = repository({ "main.tf": object("old", "1") });
     const repo = repository(root("a", 'module "m" { source = "../modules/m" }'));
@@ -97,6 +130,8 @@ describe("planPull", () => {
     repo.git(path.join(repo.top, "origin/modules/m"), "pull");
     repo.push("main", {});
     expect((await repo.plan(pull, { isShallow: true })).log).toContain("Submodule is not checked out");
+    const listing = repo.open(root("b", object("x", 'fileset("../modules/m", "*")')));
+    expect((await repo.plan(listing)).log).toContain('The root "b" uses modules/m, which is empty.');
     await repo.plan(pull, { isShallow: true, prepare: (clone) => repo.git(clone, "submodule", "update", "--init") });
     expect(repo.comment(pull).body).toContain("module.m.terraform_data.new");
   });
@@ -156,11 +191,15 @@ describe("planPull", () => {
     { problem: "State would be lost", files: { "a/main.tf": object("x", "1") } },
     {
       problem: "Git LFS file is not checked out",
-      base: {
-        ".gitattributes": "*.zip filter=lfs\n",
-        "a/app.zip": "version https://git-lfs.github.com/spec/v1\noid sha256:0\n",
-      },
+      base: { ...large, "a/app.zip": pointer },
     },
+    ...[
+      root("a", object("x", 'filesha256("../assets/x.zip")')),
+      root("a", object("x", "file(timestamp())")),
+      // Only the plan has this path.
+      root("a", object("y", 'replace("_assets/x.zip", "_", terraform_data.z.input)'), object("z", '"../"')),
+      { ...root("a"), "a/terragrunt.hcl": 'inputs = { code = "${get_terragrunt_dir()}/../assets/x.zip" }' },
+    ].map((files) => ({ problem: "assets/x.zip holds only its pointer", base: large, files })),
     { problem: "may not comment", forge: { mayComment: false } },
     { problem: "Review key is needed", forge: { account: "gitea-actions", knowsEditors: false } },
     {

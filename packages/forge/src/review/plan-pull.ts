@@ -28,7 +28,7 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const run = recordingRun(job.run);
     const {
       entries,
-      unread = [],
+      notes = [],
       content,
     } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
       run.report(undefined, [diagnosticOf(error)]);
@@ -38,7 +38,7 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const report = {
       commit: pull.headCommit,
       url: job.runUrl,
-      paragraphs: [...waitingNote(entries), ...unreadNote(unread)],
+      paragraphs: [...waitingNote(entries), ...notes],
       ...withErrors(entries, run),
     };
     try {
@@ -78,7 +78,8 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
 
 interface Planned {
   readonly entries: readonly ReportEntry[];
-  readonly unread?: readonly string[];
+  /** Paragraphs about what is not planned. */
+  readonly notes?: readonly string[];
   /** Set if every root has a plan that passed. */
   readonly content?: RecordContent;
 }
@@ -120,16 +121,17 @@ async function planSince(
   withGraph: boolean,
 ): Promise<Planned> {
   const { key } = job;
-  const { first: plan, unread = [] } = (await planAffected(job, { since }, policies, run)) ?? {};
+  const { first: plan, unread = [], others = 0 } = (await planAffected(job, { since }, policies, run)) ?? {};
   if (plan === undefined) return { entries: [] };
   await job.showPlan(plan);
   const entries = await entriesOf(plan, withGraph);
-  if (plan.roots.some(isUnplanned)) return { entries, unread };
-  const roots = await changesOf(plan);
+  const notes = [...unreadNote(unread), ...othersNote(others)];
+  if (plan.roots.some(isUnplanned)) return { entries, notes };
+  const roots = await changesOf(plan, job.checkout);
   const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
   if (key.secret === undefined && withSecrets.length > 0)
     run.report(undefined, [keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic]);
-  return { entries, unread, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
+  return { entries, notes, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
 }
 
 function keyNeeded(reason: string): CiFailure {
@@ -189,6 +191,13 @@ function unreadNote(files: readonly string[]): readonly string[] {
   if (files.length === 0) return [];
   const named = files.slice(0, 10).map(code).join(", ");
   return [`**Not planned,** because no root reads them: ${named}${files.length > 10 ? " and more" : ""}.`];
+}
+
+function othersNote(count: number): readonly string[] {
+  if (count === 0) return [];
+  return [
+    `${count === 1 ? "1 root is" : `${count} roots are`} not affected by the changed files. Only ${code("landform ci drift")} finds what a change outside of the repository, such as to a CI variable, does there.`,
+  ];
 }
 
 function pageOf({ entries, diagnostics }: ReturnType<typeof withErrors>): string {

@@ -12,7 +12,16 @@ import {
 } from "@landform/plan";
 import { type PlanToReview, planSchemas, planSecrets } from "@landform/project";
 import { markSensitive } from "@landform/schema";
-import { hasChanges, isUnfinished, keyMasker, type RootPlan, type RootsPlan } from "@landform/stacks";
+import {
+  type ChangeDefinitions,
+  changeDefinitions,
+  hasChanges,
+  isUnfinished,
+  keyMasker,
+  type RootPlan,
+  type RootsPlan,
+} from "@landform/stacks";
+import type { Checkout } from "./checkout.js";
 import { locationOf } from "./root-state.js";
 import { differenceText, valueText } from "./value-text.js";
 
@@ -43,38 +52,65 @@ export interface PlannedChange {
 }
 
 /** The roots that have changes, in the order of their names. */
-export async function changesOf({ roots }: RootsPlan): Promise<readonly RootChanges[]> {
+export async function changesOf({ roots }: RootsPlan, checkout: Checkout): Promise<readonly RootChanges[]> {
   const changing = roots.filter(hasChanges).sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (changing.length === 0) return [];
+  const definitions = await changeDefinitions(changing, { top: checkout.top, files: await checkout.plainFiles() });
   const found: RootChanges[] = [];
   for (const root of changing) {
     const hasSecrets = root.shown !== undefined && (await holdsSecrets(root.shown, root));
     // Equal changes to another workspace or bucket are not the same. The query of an address can hold a secret.
     const state = (await locationOf(root))?.key.replace(/\?.*/, "") ?? "";
-    const changes = changesIn(root).map((change) => ({ ...change, text: JSON.stringify([state, change.text]) }));
+    const changes = changesIn(root, definitions.get(root.name)).map((change) => ({
+      ...change,
+      text: JSON.stringify([state, change.text]),
+    }));
     found.push({ name: root.name, hasSecrets, isUnfinished: isUnfinished(root), changes });
   }
   return found;
 }
 
-function changesIn(root: RootPlan): readonly PlannedChange[] {
+function changesIn(root: RootPlan, definitions: ChangeDefinitions | undefined): readonly PlannedChange[] {
   const plan = (root.content ?? root.shown)?.plan;
   if (plan === undefined) return [];
   // The read of another root holds all its outputs, and the job's credentials. What changes in them is compared in that root.
   const sources = new Map(
     root.links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])),
   );
-  return changesOfPlan(plan, keyMasker(root)).map((change) => ({
+  const changes = changesOfPlan(plan, keyMasker(root), definitions).map((change) => ({
     ...change,
     text: sources.get(change.address) ?? change.text,
   }));
+  const outputs = isUnfinished(root) ? definitions?.ofAllOutputs() : undefined;
+  return outputs ? [...changes, { ...laterOutputs, text: outputs }] : changes;
 }
 
-/** `mask` hides the secret keys in an address. */
-export function changesOfPlan(plan: Plan, mask = (address: string) => address): readonly PlannedChange[] {
+/** Stands for the outputs that a later round sets. */
+const laterOutputs = {
+  kind: "deferred",
+  address: "outputs",
+  shown: "outputs",
+  action: "update",
+  after: dynamicNull,
+  origin: "",
+} as const;
+
+/** `mask` hides the secret keys in an address. With `definitions`, the texts also cover what the plan does not hold. */
+export function changesOfPlan(
+  plan: Plan,
+  mask = (address: string) => address,
+  definitions?: ChangeDefinitions,
+): readonly PlannedChange[] {
+  const defined = (change: Unmasked, definition: string | undefined): Unmasked =>
+    definition ? { ...change, text: JSON.stringify([change.text, definition]) } : change;
   return [
-    ...plan.changes.filter(hasEffect).map((each) => objectChange("object", each)),
-    ...plan.deferred.map(({ change, address }) => objectChange("deferred", change, address)),
-    ...plan.outputChanges.filter(({ action }) => action !== "no-op").map(outputChange),
+    ...plan.changes.filter(hasEffect).map((each) => defined(objectChange("object", each), definitions?.ofObject(each))),
+    ...plan.deferred.map(({ change, address }) =>
+      defined(objectChange("deferred", change, address), definitions?.ofObject(change)),
+    ),
+    ...plan.outputChanges
+      .filter(({ action }) => action !== "no-op")
+      .map((each) => defined(outputChange(each), definitions?.ofOutput(each))),
     ...plan.invocations.map(invocationChange),
   ].map((change) => ({ ...change, shown: mask(change.address) }));
 }

@@ -15,7 +15,7 @@ export class ChangeIndex {
   readonly #modules: ReadonlySet<string>;
   readonly #found = new Map<string, readonly string[]>();
 
-  constructor({ files, top }: GitChanges, modules: readonly string[], tree: FileTree) {
+  constructor({ files, top }: Pick<GitChanges, "files" | "top">, modules: readonly string[], tree: FileTree) {
     this.#tree = tree;
     this.#top = top;
     this.#files = new Set(files);
@@ -30,7 +30,10 @@ export class ChangeIndex {
   }
 
   /** The changed files among `reads`. Those in `others` do not count merely for lying in a module's directory. */
-  readBy({ modules, paths, mentions }: Reads, others: readonly string[]): readonly string[] {
+  readBy(
+    { modules, paths, mentions }: Pick<Reads, "modules" | "paths" | "mentions">,
+    others: readonly string[],
+  ): readonly string[] {
     const foreign = new Set(others);
     const isInside = (text: string): boolean => isWithin(this.#tree.follow(knownPart(text)).target, this.#top);
     return [

@@ -50,7 +50,6 @@ export function addModuleReads(texts: ModuleTexts, search: Search, isDownloaded 
   for (const call of module.moduleCalls.values()) {
     const isLocal = call.sourceAddress?.kind === "local";
     const node: ModuleNode | undefined = children.get(call.name);
-    search.reads.lacksModule ||= !isLocal && node === undefined;
     if (!isLocal) search.reads.addMention(call.source.replace(/\?.*/, ""), search.directories);
     for (const bindings of texts.instancesOf(call)) visitBody(call.body, bindings, texts, isLocal ? calls : passed);
     for (const child of node ? texts.childrenAt(node) : []) addModuleReads(child, search, isDownloaded || !isLocal);

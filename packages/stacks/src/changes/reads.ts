@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { ModuleRequest } from "@landform/config";
 import { withSlashes } from "@landform/system";
 
 /** Stands for a part of a text that is not known before planning. */
@@ -16,8 +17,10 @@ export class Reads {
   doubt: string | undefined;
   /** Not even its configuration files are all known. */
   isIncomplete = false;
-  /** It calls a module that is not installed, so what that reads by itself is not known. */
-  lacksModule = false;
+  /** Its calls of modules that are not installed. What those read by themselves is not known. */
+  readonly missingModules: ModuleRequest[] = [];
+  /** False once its configuration has been loaded, if no module that is there reads a state. */
+  mayReadState = true;
 
   /** Add the argument of a function that reads a file. `directories` are where a relative path starts. */
   addPath(text: string, directories: readonly string[], place: string): void {

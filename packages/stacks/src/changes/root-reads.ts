@@ -7,6 +7,7 @@ import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import { collectInputs, functionAccess, openProject, pinFiles } from "@landform/project";
 import { EarlyModule } from "../early-module.js";
+import { readsState } from "../remote-states.js";
 import type { Root } from "../root.js";
 import { ancestorsOf, type FileTree } from "./file-tree.js";
 import { addModuleReads } from "./module-reads.js";
@@ -51,6 +52,7 @@ async function addConfigurationReads(
     fileAccess: notingFiles(reads),
   });
   const { directory, env, root, sources, providerSetup } = project;
+  reads.mayReadState = hasErrors(diagnostics) || readsState(root);
   const scripts = [...sources.keys()].filter(isScriptFile);
   for (const file of scripts) addScriptReads(path.resolve(file), reads, "program");
   for (const file of providerSetup.sourceFiles ?? []) addScriptReads(path.resolve(file), reads, "provider");
@@ -83,7 +85,11 @@ async function moduleResolver(
   const resolveInstalled = resolveInstalledModules(manifest.value.values(), { dialect });
   return (request) => {
     const source = request.call.sourceAddress;
-    if (source?.kind !== "local") return resolveInstalled(request, new DiagnosticList());
+    if (source?.kind !== "local") {
+      const installed = resolveInstalled(request, new DiagnosticList());
+      if (installed === undefined) reads.missingModules.push(request);
+      return installed;
+    }
     const module = path.resolve(request.parentDirectory, source.path);
     reads.modules.add(module);
     return { directory: tree.follow(module).target };

@@ -2,6 +2,7 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
 import type { Unit } from "@landform/terragrunt";
+import type { RemoteModules } from "../changes/remote-modules.js";
 import type { LoadedRoot, Outputs } from "../load-root.js";
 import type { Root, RootsRun } from "../root.js";
 import type { RootLink } from "../roots-plan.js";
@@ -39,8 +40,10 @@ export interface RootUnit {
   readonly links?: readonly RootLink[];
   /** The root with an initialized working directory, if that needs no outputs of other roots or `readsOutputs` is set. */
   readonly prepare: (root: Root, readsOutputs?: boolean) => Promise<Root>;
-  /** What its files show without a working directory. Not set if even its source is not known. */
-  readonly sketch?: (root: Root) => Promise<UnitSketch>;
+  /** What its files show without a working directory. Not set if even its source is not known. `remote` lets it fetch. */
+  readonly sketch?: (root: Root, remote?: RemoteModules) => Promise<UnitSketch>;
+  /** The directory of its source's package, which is fetched once for all units. Undefined if that fails. */
+  readonly fetchSource?: () => Promise<string | undefined>;
   readonly initialize: (options: Partial<InitOptions>, diags: DiagnosticList) => Promise<SourceLookup>;
   /** Run `work` on the prepared root, between the hooks of the command. */
   readonly around: <T extends { readonly diagnostics: readonly Diagnostic[] }>(
@@ -70,7 +73,7 @@ export interface RootUnit {
   ) => Promise<T | undefined>;
 }
 
-export interface UnitSketch extends Pick<LoadedRoot, "project" | "inputs" | "location"> {
+export interface UnitSketch extends Pick<LoadedRoot, "project" | "inputs" | "isPartial" | "location"> {
   /** Warnings about what could not be resolved. */
   readonly gaps: readonly Diagnostic[];
 }

@@ -4,6 +4,7 @@ import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import { currentWorkspace } from "@landform/project";
 import type { Unit, UnitSettings, UnitSource } from "@landform/terragrunt";
+import type { RemoteModules } from "../changes/remote-modules.js";
 import { sharedVariableNames } from "../load-root.js";
 import type { Root } from "../root.js";
 import { sketchRoot } from "../sketch-root.js";
@@ -16,21 +17,31 @@ import { type UnitTree, variablesOf } from "./unit-steps.js";
 /** What is known of a unit without starting a program. */
 type KnownParts = Pick<Unit, "directory" | "source"> & { readonly unit: Unit | undefined };
 
-/** Load a unit's module as its working copy would have it, without making the copy or fetching anything. */
-export async function sketchUnit(root: Root, known: KnownParts, tree: UnitTree): Promise<UnitSketch> {
+/** Load a unit's module as its working copy would have it, without making the copy. It fetches only with `remote`. */
+export async function sketchUnit(
+  root: Root,
+  known: KnownParts,
+  tree: UnitTree,
+  remote?: RemoteModules,
+): Promise<UnitSketch> {
   const { unit, source } = known;
   const settings = unit?.settings;
-  const { files, gaps } = workingCopyOf(known, settings);
+  const present = source.package.kind === "local" ? source.package.directory : fetchedPackage(source);
+  const packageDirectory = present ?? (remote && (await tree.runner.fetchSource(source)));
+  const { files, gaps } = workingCopyOf(known, settings, packageDirectory);
   const extra = (command: string) => unit && settings && unitOptions(unit, settings, command, new DiagnosticList());
   const given = tree.runner.options.env;
   const env = unit ? unitEnvironment(unit, settings ?? { extraArguments: [] }, "plan", given) : given;
   const variables = [...(extra("plan")?.variables ?? []), ...tree.variables];
   const workspace = await currentWorkspace(env, source.workingDirectory);
-  const sketch = await sketchRoot({
-    ...root,
-    options: { ...root.options, directory: source.workingDirectory, env, workspace, variables, files },
-    backendConfig: [...(settings?.backend?.overrides ?? []), ...(extra("init")?.backendConfig ?? [])],
-  });
+  const sketch = await sketchRoot(
+    {
+      ...root,
+      options: { ...root.options, directory: source.workingDirectory, env, workspace, variables, files },
+      backendConfig: [...(settings?.backend?.overrides ?? []), ...(extra("init")?.backendConfig ?? [])],
+    },
+    remote,
+  );
   const { project } = sketch;
   const inputs =
     unit?.inputs ?? new Map([...project.root.module.variables.keys()].map((name) => [name, dynamicUnknown]));
@@ -40,13 +51,13 @@ export async function sketchUnit(root: Root, known: KnownParts, tree: UnitTree):
     project: { ...project, lookup: tree.runner.sources(project.lookup) },
     inputs: await variablesOf(usable, project, variables, await sharedVariableNames(tree)),
     location: settings && sketch.location,
+    isPartial: gaps.length > 0 || sketch.isPartial,
     gaps: gaps.length > 0 ? gaps : sketch.gaps,
   };
 }
 
-function workingCopyOf(known: KnownParts, settings: UnitSettings | undefined) {
+function workingCopyOf(known: KnownParts, settings: UnitSettings | undefined, directory: string | undefined) {
   const { source } = known;
-  const directory = source.package.kind === "local" ? source.package.directory : fetchedPackage(source);
   const rules = settings ?? { generated: [], includeInCopy: [], excludeFromCopy: [] };
   try {
     const { all } = unitFiles(known, rules, { packageDirectory: directory, keepsInputs: false }, new DiagnosticList());

@@ -4,6 +4,7 @@ import { Limiter } from "@landform/dag";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
 import type { Unit, UnitOutline } from "@landform/terragrunt";
+import type { RemoteModules } from "../changes/remote-modules.js";
 import type { ModuleScanner } from "../module-scanner.js";
 import { defaultRootParallelism, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
@@ -84,7 +85,11 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
     isExcluded,
     unprepared: diagnostics,
     sources: tree.runner.sources.bind(tree.runner),
-    ...(source && { sketch: (root: Root) => sketchUnit(root, { directory: path.dirname(file), source, unit }, tree) }),
+    ...(source && {
+      sketch: (root: Root, remote?: RemoteModules) =>
+        sketchUnit(root, { directory: path.dirname(file), source, unit }, tree, remote),
+      fetchSource: () => tree.runner.fetchSource(source),
+    }),
   };
   if (unit !== undefined && diagnostics.length === 0) return { ...common, ...unitSteps(unit, tree) };
   const fail = (diags: DiagnosticSink): Promise<undefined> => {

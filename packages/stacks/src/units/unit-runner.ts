@@ -33,6 +33,7 @@ import {
   type Unit,
   UnitReader,
   type UnitSettings,
+  type UnitSource,
 } from "@landform/terragrunt";
 import { type Root, rootError } from "../root.js";
 import { withRetries } from "./error-rules.js";
@@ -70,6 +71,7 @@ export class UnitRunner {
   readonly options: RunnerOptions;
   readonly reader: UnitReader;
   readonly #packages = new UnitPackages();
+  readonly #sources = new Map<string, Promise<string | undefined>>();
   readonly #roles = new Map<string, Promise<AssumedCredentials>>();
   readonly #turns = new Map<string, Limiter>();
   readonly #dialects = new Map<string, DialectChoice>();
@@ -96,6 +98,19 @@ export class UnitRunner {
       blockContext: (file, byte) => lookupOf(file).blockContext?.(file, byte),
       hasSecret: (file, first, last) => lookupOf(file).hasSecret?.(file, first, last) === true,
     };
+  }
+
+  /** The directory of a source's package, without running a hook. Undefined if it cannot be fetched, which is tried once. */
+  fetchSource(source: UnitSource): Promise<string | undefined> {
+    const { dialect, env, cliConfig, signal } = this.options;
+    const key = JSON.stringify(source.package);
+    const found =
+      this.#sources.get(key) ??
+      this.#packages
+        .directoryOf(source, { dialect, env, signal, ...(cliConfig && { cliConfig }) }, false)
+        .then((origin) => ("problem" in origin ? undefined : origin.packageDirectory));
+    this.#sources.set(key, found);
+    return found;
   }
 
   /** Fetch the source, copy and generate the files, and assume the role. Undefined after errors. */

@@ -1,0 +1,48 @@
+import { realpath } from "node:fs/promises";
+import { type Value, withoutMarksDeep } from "@landform/cty";
+import type { Root } from "../root.js";
+import type { RootPlan } from "../roots-plan.js";
+import { ChangeIndex } from "./change-index.js";
+import { FileTree } from "./file-tree.js";
+import { stringsIn } from "./possible-texts.js";
+import { readsOf } from "./root-reads.js";
+
+/** Which of some files a root can read. */
+export interface FilesRead {
+  /** Those that its configuration or its plan names. */
+  readonly named: readonly string[];
+  /** Those in its directory or in that of a module. */
+  readonly near: readonly string[];
+  /** Why it may read any of them. Completes "… because". */
+  readonly doubt: string | undefined;
+}
+
+/** For each root, what it can read of `files`, which are real paths below `top`. A directory stands for all below it. */
+export async function filesReadBy(
+  roots: readonly Root[],
+  plans: readonly RootPlan[],
+  { top, files }: { readonly top: string; readonly files: readonly string[] },
+): Promise<ReadonlyMap<string, FilesRead>> {
+  const tree = new FileTree();
+  const index = new ChangeIndex({ top, files }, [], tree);
+  const planned = new Map(plans.map(({ name, content, shown }) => [name, content ?? shown]));
+  const none = new Set<string>();
+  const found = new Map<string, FilesRead>();
+  for (const root of roots) {
+    const reads = await readsOf(root, tree);
+    // Only the plan has the paths that come from data sources and from other roots.
+    const { project, plan } = planned.get(root.name) ?? {};
+    const changes = plan ? [...plan.changes, ...plan.deferred.map(({ change }) => change)] : [];
+    const values: readonly Value[] = [
+      ...changes.map(({ change }) => change.after),
+      ...(plan?.variables.values() ?? []),
+    ];
+    const directories = project ? [await realpath(project.directory)] : [];
+    for (const text of new Set(values.flatMap((value) => stringsIn(withoutMarksDeep(value).value))))
+      reads.addMention(text, directories);
+    const { modules, paths, mentions, doubt } = reads;
+    const named = index.readBy({ modules: none, paths, mentions }, []);
+    found.set(root.name, { named, near: index.readBy({ modules: none, paths: modules, mentions: none }, []), doubt });
+  }
+  return found;
+}

@@ -1,0 +1,78 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import type { ModuleNode, ModuleRequest, ResolvedModule } from "@landform/config";
+import { Limiter } from "@landform/dag";
+import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { SharedDownloads } from "@landform/installer";
+import { openModuleInstaller, openProject, type Project, withLocalModules } from "@landform/project";
+import { readsState } from "../remote-states.js";
+import type { Root } from "../root.js";
+
+type Options = Root["options"];
+
+/** Fetches and reads each module that roots call and have not installed, once for all roots. Call `close` afterwards. */
+export class RemoteModules {
+  readonly #signal: AbortSignal;
+  readonly #fetched = new Map<string, Promise<ResolvedModule | undefined>>();
+  readonly #searched = new Map<string, Promise<boolean>>();
+  readonly #fetching = new Limiter(1);
+  #store: { readonly directory: string; readonly downloads: SharedDownloads } | undefined;
+
+  constructor(signal: AbortSignal) {
+    this.#signal = signal;
+  }
+
+  /** `unrelated`: it reads no state, so a root's edges do not depend on it. Undefined if it cannot be fetched. */
+  async resolve(request: ModuleRequest, options: Options): Promise<ResolvedModule | "unrelated" | undefined> {
+    const module = await this.#fetch(request, options);
+    return module && ((await this.mayReadState(module.directory, options)) ? module : "unrelated");
+  }
+
+  /** False only if neither the module in `directory` nor any that it calls can read a state. */
+  mayReadState(directory: string, options: Options): Promise<boolean> {
+    const key = JSON.stringify([options.dialect.name, directory]);
+    const found = this.#searched.get(key) ?? this.#search(directory, options);
+    this.#searched.set(key, found);
+    return found;
+  }
+
+  async close(): Promise<void> {
+    if (this.#store) await rm(this.#store.directory, { recursive: true, force: true });
+  }
+
+  async #search(directory: string, options: Options): Promise<boolean> {
+    const { dialect, env = {} } = options;
+    const resolveModule = withLocalModules((request: ModuleRequest) => this.#fetch(request, options));
+    const { value: project } = await openProject({ directory, dialect, env, resolveModule });
+    return project.loadErrors.length > 0 || readsState(project.root) || hasOpenCall(project.root, project);
+  }
+
+  #fetch(request: ModuleRequest, options: Options): Promise<ResolvedModule | undefined> {
+    const { call } = request;
+    const key = JSON.stringify([options.dialect.name, call.source, call.versionConstraint?.constraint]);
+    const folder = `modules-${this.#fetched.size}`;
+    const install = async (): Promise<ResolvedModule | undefined> => {
+      const directory = this.#store?.directory ?? (await mkdtemp(path.join(tmpdir(), "landform-modules-")));
+      this.#store ??= { directory, downloads: new SharedDownloads(directory) };
+      const own = { ...this.#store, folder, installed: new Map(), mayFetch: true, signal: this.#signal };
+      const installer = await openModuleInstaller({ ...options, ...own });
+      return installer.resolveModule({ ...request, path: [call.name] }, new DiagnosticList());
+    };
+    const found = this.#fetched.get(key) ?? this.#fetching.run(install);
+    this.#fetched.set(key, found);
+    return found;
+  }
+}
+
+/** Whether a module below `node` is missing, or may be another one for other values of the variables. */
+function hasOpenCall({ module, children }: ModuleNode, project: Project): boolean {
+  const isComputed = (range: SourceRange | undefined): boolean => {
+    const bytes = range && project.sources.get(range.filename)?.subarray(range.start.byte, range.end.byte);
+    return /\b(?:var|local)\./.test(Buffer.from(bytes ?? []).toString());
+  };
+  return [...module.moduleCalls.values()].some(({ name, sourceRange, versionConstraint }) => {
+    const child = children.get(name);
+    return !child || [sourceRange, versionConstraint?.range].some(isComputed) || hasOpenCall(child, project);
+  });
+}
