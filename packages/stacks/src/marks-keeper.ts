@@ -100,7 +100,8 @@ export class MarksKeeper implements StateMarks {
     const receives = this.#mayReceive(state);
     if (!receives && !hasMarks(old)) return undefined;
     const isWhole = !hasFailed && coversAll(plan);
-    const replacesMarks = isWhole && (this.#options.followsReads !== false || storedReads(state).length === 0);
+    const knowsReads = this.#options.followsReads !== false || storedReads(state).length === 0;
+    const replacesMarks = isWhole && knowsReads;
     const addresses = storedAddresses(state);
     const texts = sensitiveTexts(plan, () => undefined, []);
     const concealCopies = copyConcealer(texts);
@@ -125,7 +126,7 @@ export class MarksKeeper implements StateMarks {
       return concealed || (old.outputs.has(name) && (!replacesMarks || action === "no-op"));
     };
     const marks: StoredMarks = {
-      isCurrent: (isWhole || old.isCurrent) && unrecordedRoots(this.#links).length === 0,
+      isCurrent: (isWhole || old.isCurrent) && knowsReads && unrecordedRoots(this.#links).length === 0,
       objects: new Map(objects),
       keys: new Set(
         addresses.flatMap(stringKeys).flatMap((key) => (keys.has(key) || isMarkedKey(old, key) ? digestOf(key) : [])),

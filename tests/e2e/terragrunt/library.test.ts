@@ -206,6 +206,21 @@ describe("Terragrunt units in openAll", () => {
     }
   });
 
+  it("warns that one unit's plan shows what a data source reads, and trusts no marks from its apply", async () => {
+    const box = sandbox({
+      "a/main.tf": 'output "v" {\nvalue = "swordfish"\nsensitive = true\n}',
+      "b/terragrunt.hcl": 'inputs = { path = "${get_terragrunt_dir()}/../a/terraform.tfstate" }',
+      "b/main.tf": `variable "path" {}
+        data "terraform_remote_state" "a" {\nbackend = "local"\nconfig = { path = var.path }\n}
+        output "o" { value = strrev(data.terraform_remote_state.a.outputs.v) }`,
+    });
+    const a = await open({ directory: path.join(box.directory, "a") });
+    await a.apply();
+    await a.close();
+    expect((await box.run(["-chdir=b", "apply", "-auto-approve"])).stderr).toContain("Use -all to hide that.");
+    expect((await box.run(["-chdir=b", "output"])).stdout).toBe("o = <sensitive>\n");
+  });
+
   it("finds the units in hidden directories, but no copies of units", async () => {
     const unit = (name) => ({ [`${name}/main.tf`]: "", [`${name}/terragrunt.hcl`]: "" });
     const { directory } = sandbox({

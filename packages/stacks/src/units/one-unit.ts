@@ -11,6 +11,7 @@ import type { RootLink } from "../roots-plan.js";
 import { keyBlocksOf } from "../secret-keys.js";
 import { type HiddenPlan, hideReceived } from "../shown-plan.js";
 import { decodeMarks, hasMarks, isMarkedKey } from "../stored-marks.js";
+import { storedReads } from "../stored-reads.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -127,10 +128,13 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
     warnings: () => (marks.hasHiddenDoubtful ? [hiddenInState("this state")] : []),
     isSecretKey: (block, key) => keyBlocks?.(block, key) === true || isFormerKey?.(block, key) === true,
     hide(plan) {
-      const { origin, previousRunState } = plan;
+      const { origin, previousRunState, priorState } = plan;
       const isInDoubt = showsValues(plan) && !decodeMarks(origin.marks, origin).isCurrent;
       const possible = isInDoubt ? withPossibleLinks(allLinks, previousRunState, exposure) : allLinks;
-      return hideReceived({ project, plan }, possible, new Set(secrets));
+      const hidden = hideReceived({ project, plan }, possible, new Set(secrets));
+      const readsSecrets =
+        showsValues(plan) && storedReads(priorState).length > 0 && exposure(priorState) !== undefined;
+      return readsSecrets ? { ...hidden, notes: [...hidden.notes, readsNote] } : hidden;
     },
     awaitsPlan(text) {
       const address = parseAbsResourceInstance(text);
@@ -149,6 +153,9 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   };
   return { ...stop(), value };
 }
+
+const readsNote =
+  "What this unit's data sources read from other states is shown, even if it is a sensitive output. Use -all to hide that.";
 
 /**
  * Recognizes the stored keys that an earlier `for_each` has derived from a secret. Without current marks, that may be any
