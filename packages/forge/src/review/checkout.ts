@@ -80,10 +80,12 @@ export class Checkout {
     return (await Promise.all(tops.map((top) => this.#listFiles(top, ["--", pathspec])))).flat();
   }
 
-  /** Whether one of `paths` differs from `commit`, and matches the pattern on either side. */
-  async hasChangeIn(commit: string, paths: readonly string[], pattern: RegExp): Promise<boolean> {
+  /** Both sides of the text files among `paths` that differ from `commit`, as a diff with all their lines. */
+  async changedText(commit: string, paths: readonly string[]): Promise<string> {
     const whole = ["diff", "--no-color", "--no-ext-diff", "--no-renames", "--unified=100000", "--end-of-options"];
-    return pattern.test(outputOf(await this.#git([...whole, commit, "--", ...paths]), "compare files"));
+    // Larger files count as binary.
+    const bounded = ["-c", "core.bigFileThreshold=2m", ...whole];
+    return outputOf(await this.#git([...bounded, commit, "--", ...paths]), "compare files");
   }
 
   /** Fetch `commit` unless it is here. A complete clone stays complete. */

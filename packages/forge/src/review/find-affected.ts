@@ -1,10 +1,7 @@
 import path from "node:path";
 import { affectedRoots, fetchModules, type Root, type RootSet, type RootsRun } from "@landform/stacks";
 import type { CiJob } from "./ci-job.js";
-
-const pipelineFiles = [".github/workflows", ".gitea/workflows", ".forgejo/workflows", ".gitlab-ci.yml", ".gitlab"];
-/** What gives the roots of a job other values. */
-const jobInput = /\bTF_(?:VAR_|WORKSPACE|CLI_ARGS)|\bTG_[A-Z]|\s["']?--?var(?:-file)?[= ]/;
+import { hasNewJobInputs } from "./job-inputs.js";
 
 /** Like `affectedRoots`, but also for changes to the pipeline, to built files, and to what only a downloaded module reads. */
 export async function findAffected(
@@ -14,8 +11,8 @@ export async function findAffected(
   also: readonly string[],
   run: RootsRun,
 ): ReturnType<typeof affectedRoots> {
-  const hasNewInputs = since !== undefined && (await checkout.hasChangeIn(since, pipelineFiles, jobInput));
-  if (hasNewInputs) say("A pipeline that sets variables has changed, which can affect every root.");
+  const hasNewInputs = since !== undefined && (await hasNewJobInputs(checkout, since));
+  if (hasNewInputs) say("A file that can set the job's variables has changed, which can affect every root.");
   const start = hasNewInputs ? [...set.roots.keys()] : also;
   const affected = await affectedRoots(set, since, start, run);
   const { names = [], uninstalled = [], withBuiltFiles = [] } = affected ?? {};

@@ -120,6 +120,17 @@ describe("planPull", () => {
     expect(repo.comment(1).body).toContain("their links could not be resolved: lost.");
   });
 
+  it.each([
+    { file: ".woodpecker.yml", text: "commands: [landform ci plan]", count: 2 },
+    { file: "scripts/setup.sh", text: "export TF_VAR_a=1", count: 2 },
+    { file: "ci.env", text: "IMAGE_TAG=2", count: 2 },
+    { file: "ci.env", text: "OTHER_TAG=2", count: 0 },
+    { file: "notes.md", text: "export TF_VAR_a=1", count: 0 },
+  ])("plans $count roots if $file gets $text", async ({ file, text, count }) => {
+    const repo = repository({ ...root("a"), ...root("b"), "tag.hcl": 'inputs = { tag = get_env("IMAGE_TAG", "") }' });
+    expect((await repo.plan(repo.open({ [file]: text }))).log).toContain(`Planning ${count} of 2 roots`);
+  });
+
   it("plans a submodule as the merge has it, and refuses an empty one", async () => {
     const module = repository({ "main.tf": object("old", "1") });
     const repo = repository(root("a", 'module "m" { source = "../modules/m" }'));
