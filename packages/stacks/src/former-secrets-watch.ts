@@ -66,6 +66,8 @@ export class FormerSecretsWatch {
     const isHeld = (event: EngineEvent): boolean => {
       const [marks, receivesSecrets] = [this.#marks, this.#receivesSecrets];
       if (!("address" in event) || marks === undefined) return false;
+      // Most units are in doubt, and a plan without changes need not search the tree to find out.
+      if (this.#root.unit && !marks.stored.isCurrent) return true;
       return (
         this.#reads.length > 0 || mayBeFormerSecret(this.#root.project.root, event.address, marks, receivesSecrets)
       );
