@@ -97,7 +97,9 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const { cliConfig = emptyCliConfig, onNotice } = options;
   const findService = createServiceFinder({ dialect, env, cliConfig });
   const own = [...(options.providers ?? []), ...listed.value];
-  const embedded = embeddedProviders({ dialect, env, log, directory, encryption, findService, onNotice });
+  const stateReads: Project["stateReads"] = options.stateReads ?? new Map();
+  const onOutputs = stateReads.set.bind(stateReads);
+  const embedded = embeddedProviders({ dialect, env, log, directory, encryption, findService, onNotice, onOutputs });
   const packages = selectedPackages(dataDirectory, env);
   const locks =
     options.plannedLocks === undefined
@@ -152,6 +154,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     showSensitive: options.showSensitive === true,
     onNotice,
     ...(options.otherStates && { otherStates: options.otherStates }),
+    stateReads,
     lookup: sourceLookup(new Map([...listed.sources, ...loaded.value.sources, ...inputs.sources])),
   };
   return { value, diagnostics };

@@ -8,11 +8,8 @@ export interface OtherStates extends NonNullable<OperationContext["otherStates"]
   readonly marks?: StateMarks;
 }
 
-/** Conceals these root variables, and all that is derived from them, as if they came from another state's secrets. */
-export function concealingVariables(names: readonly string[]): OtherStates {
-  const received = { variables: new Set(names), reads: new Map() };
-  return { secrets: () => received, completeRead: (_, result) => result };
-}
+/** The outputs that each `terraform_remote_state` has last read, by its address. */
+export type StateReads = Map<string, State["outputs"]>;
 
 /**
  * Keeps track of the parts of a state that come from other roots' secrets. The state must not mark them, so they are

@@ -10,7 +10,7 @@ import type { FileAccess } from "@landform/lang";
 import type { InlineProgram } from "@landform/program";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
-import type { OtherStates } from "./other-states.js";
+import type { OtherStates, StateReads } from "./other-states.js";
 import type { AskVariable, VariableOption } from "./variable-option.js";
 
 export interface ProjectOptions {
@@ -68,6 +68,8 @@ export interface ProjectOptions {
   readonly onNotice?: (warning: Diagnostic) => void;
   /** Where the secrets of other states enter the configuration. */
   readonly otherStates?: OtherStates;
+  /** For a caller whose `otherStates` follow the reads of the project. */
+  readonly stateReads?: StateReads;
   /** The debug log. Nothing is logged by default. */
   readonly log?: Log;
   /** Receives the logs of provider plugins. */

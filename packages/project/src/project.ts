@@ -9,7 +9,7 @@ import type { CliConfig, DataDirectory, EmbeddedProvider, LockFile, SelectedPack
 import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { functionAccess } from "./function-access.js";
-import type { OtherStates } from "./other-states.js";
+import type { OtherStates, StateReads } from "./other-states.js";
 import type { ProjectOptions } from "./project-options.js";
 import type { ProviderResolver } from "./provider-resolver.js";
 import type { StrayErrors } from "./stray-errors.js";
@@ -24,6 +24,7 @@ export interface Project extends ProjectEnvironment, ProjectConfig {
   readonly encryption: FindEncryption;
   /** Set for one of many roots, which takes values from the others. */
   readonly otherStates?: OtherStates;
+  readonly stateReads: StateReads;
 }
 
 /** The configuration, and the means to evaluate it and to load more. */

@@ -1,6 +1,7 @@
 import type { EngineEvent } from "@landform/engine";
-import { keysOf, type Plan, sensitiveTexts } from "@landform/plan";
+import { type Plan, sensitiveTexts } from "@landform/plan";
 import type { State } from "@landform/state";
+import { outputsRead, withLostReads } from "./foreign-reads.js";
 import { mayBeFormerSecret, showsValues, withPossibleLinks } from "./former-secrets.js";
 import type { LinkedRoot, LinkedRoots } from "./link-roots.js";
 import type { MarksKeeper } from "./marks-keeper.js";
@@ -31,6 +32,7 @@ export class FormerSecretsWatch {
   readonly #receivesSecrets: boolean;
   readonly #held: EngineEvent[] = [];
   #reads: readonly FormerRead[] = [];
+  #foreign: StoredRead[] = [];
   #marks: MarksKeeper | undefined;
   #state: State | undefined;
 
@@ -47,11 +49,13 @@ export class FormerSecretsWatch {
     const declared = new Map(reads.map(({ address, root }) => [address, root]));
     this.#marks = marks;
     this.#state = state;
+    this.#foreign = [];
     this.#reads = storedReads(state).flatMap((read) => {
       const { address, reader, attribute } = read;
       const isDeclared = declared.has(address);
       const location = isDeclared ? undefined : reader.locate(attribute, readerPlace(project, inputs.value));
       const root = this.#set.roots.get(declared.get(address) ?? (location && this.#set.rootAt(location)) ?? "");
+      if (root === undefined) this.#foreign.push(read);
       if (root === undefined || root.name === name) return [];
       const offered = this.#offers.get(root.name)?.outputs;
       const lostOutputs = marks.stored.isCurrent
@@ -93,7 +97,7 @@ export class FormerSecretsWatch {
   /**
    * The links that the plan has found, and one for each former read of a root that has secrets. An output that even the
    * state of its root has lost counts as one, because nothing says any more whether it was sensitive. Without current
-   marks, the possible links count too, unless the plan shows no values.
+   * marks, the possible links count too, unless the plan shows no values.
    */
   async withFormerLinks(
     links: readonly RootLink[],
@@ -115,13 +119,7 @@ export class FormerSecretsWatch {
       else all.push({ kind: "remoteState", address, root: root.name, secretOutputs, isFormer: true });
     }
     if (this.#state === undefined || this.#marks?.stored.isCurrent || (plan && !showsValues(plan))) return all;
-    return withPossibleLinks(all, this.#state, upstreams.tree.ofRoot(this.#root));
+    const withLost = withLostReads(all, this.#foreign, this.#root.project.stateReads, plan);
+    return withPossibleLinks(withLost, this.#state, upstreams.tree.ofRoot(this.#root));
   }
-}
-
-/** The names of the outputs that came from the other state, and not from the data source's `defaults`. */
-function outputsRead({ outputs, attribute }: StoredRead): readonly string[] {
-  const given = attribute("defaults");
-  const defaults = given ? keysOf(given) : [];
-  return [...outputs()].flatMap(([name, { kind }]) => (kind === "null" || defaults.includes(name) ? [] : name));
 }

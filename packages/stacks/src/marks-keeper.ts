@@ -5,6 +5,7 @@ import { concealedPaths, copyConcealer, type Plan, type ResourceInstanceChange, 
 import type { AppliedState, StateMarks } from "@landform/project";
 import { emptyState, type InstanceState, type State, type StateFile, type StoredObject } from "@landform/state";
 import { withDoubtful } from "./doubtful-marks.js";
+import { hasLateSecrets } from "./foreign-reads.js";
 import { isUnchangedAt } from "./former-values.js";
 import { storedAddresses, stringKeys } from "./instance-keys.js";
 import { receivedSecrets, unrecordedRoots } from "./received-secrets.js";
@@ -27,6 +28,8 @@ const noState = { lineage: "", serial: 0 };
 
 export interface KeeperOptions {
   readonly exposure?: Exposure;
+  /** Texts whose places are recorded although nothing marks them. */
+  readonly secrets?: readonly string[];
   /** `false`: the run does not know the secrets that data sources read from other states. */
   readonly followsReads?: boolean;
   /** The texts that are no secrets. With them, views of a state that is in doubt hide all others. */
@@ -104,7 +107,7 @@ export class MarksKeeper implements StateMarks {
     const replacesMarks = isWhole && knowsReads;
     const addresses = storedAddresses(state);
     const texts = sensitiveTexts(plan, () => undefined, []);
-    const concealCopies = copyConcealer(texts);
+    const concealCopies = copyConcealer([...texts, ...(this.#options.secrets ?? [])]);
     const changes = new Map(
       plan.changes.flatMap((each) => (each.deposedKey ? [] : [[formatAbsResourceInstance(each.address), each]])),
     );
@@ -126,7 +129,7 @@ export class MarksKeeper implements StateMarks {
       return concealed || (old.outputs.has(name) && (!replacesMarks || action === "no-op"));
     };
     const marks: StoredMarks = {
-      isCurrent: (isWhole || old.isCurrent) && knowsReads && unrecordedRoots(this.#links).length === 0,
+      isCurrent: (isWhole || old.isCurrent) && knowsReads && unrecordedRoots(this.#links).length === 0 && !hasLateSecrets(plan, this.#links),
       objects: new Map(objects),
       keys: new Set(
         addresses.flatMap(stringKeys).flatMap((key) => (keys.has(key) || isMarkedKey(old, key) ? digestOf(key) : [])),

@@ -10,7 +10,7 @@ import {
   withMarks,
   withoutMarks,
 } from "@landform/cty";
-import type { Project } from "@landform/project";
+import type { OtherStates, Project } from "@landform/project";
 import { MarksKeeper } from "./marks-keeper.js";
 import { receivedSecrets } from "./received-secrets.js";
 import type { RootLink } from "./roots-plan.js";
@@ -21,29 +21,30 @@ import { stateReaders } from "./state-readers.js";
  * them through every expression but reaches no state. A plan adds to `links` as it reads data sources.
  */
 export function withOtherStates(project: Project, links: readonly RootLink[], marks = new MarksKeeper(links)): Project {
+  return { ...project, otherStates: otherStatesOf(links, marks) };
+}
+
+export function otherStatesOf(links: readonly RootLink[], marks: MarksKeeper): OtherStates {
   return {
-    ...project,
-    otherStates: {
-      marks,
-      secrets: () => receivedSecrets(links),
-      completeRead(instance, result) {
-        const reader = stateReaders.get(instance.resource.type);
-        const address = reader && formatAbsResourceInstance(instance);
-        const link = links.find((each) => each.kind === "remoteState" && each.address === address);
-        if (reader === undefined || link?.kind !== "remoteState") return result;
-        const { secretOutputs = [], nullOutputs = [] } = link;
-        if (secretOutputs.length + nullOutputs.length === 0) return result;
-        const complete = (outputs: Map<string, Value>): void => {
-          for (const { name, type } of nullOutputs) if (!outputs.has(name)) outputs.set(name, nullOf(type));
-          for (const [name, value] of outputs)
-            if (secretOutputs.includes(name)) outputs.set(name, withMark(value, "concealed"));
-        };
-        return edited(result, (attributes) => {
-          for (const [name, value] of attributes)
-            if (name === reader.attribute || name === "nonsensitive_values")
-              attributes.set(name, edited(value, complete));
-        });
-      },
+    marks,
+    secrets: () => receivedSecrets(links),
+    completeRead(instance, result) {
+      const reader = stateReaders.get(instance.resource.type);
+      const address = reader && formatAbsResourceInstance(instance);
+      const link = links.find((each) => each.kind === "remoteState" && each.address === address);
+      if (reader === undefined || link?.kind !== "remoteState") return result;
+      const { secretOutputs = [], nullOutputs = [] } = link;
+      if (secretOutputs.length + nullOutputs.length === 0) return result;
+      const complete = (outputs: Map<string, Value>): void => {
+        for (const { name, type } of nullOutputs) if (!outputs.has(name)) outputs.set(name, nullOf(type));
+        for (const [name, value] of outputs)
+          if (secretOutputs.includes(name)) outputs.set(name, withMark(value, "concealed"));
+      };
+      return edited(result, (attributes) => {
+        for (const [name, value] of attributes)
+          if (name === reader.attribute || name === "nonsensitive_values")
+            attributes.set(name, edited(value, complete));
+      });
     },
   };
 }

@@ -12,6 +12,7 @@ import {
 import type { State } from "@landform/state";
 import { withPolicyResult } from "./check-roots.js";
 import { withDeferringProviders } from "./deferring-providers.js";
+import { withForeignReads } from "./foreign-reads.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
 import { FormerSecretsWatch } from "./former-secrets-watch.js";
 import { withKeptObjectsChecked } from "./kept-objects.js";
@@ -26,7 +27,7 @@ import { ownAddresses } from "./root-addresses.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
 import { keyBlocksOf } from "./secret-keys.js";
-import { redactDiagnostics, redactingRun, withKeys } from "./secrets.js";
+import { redactDiagnostics, redactingRun, secretsOf, withKeys } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
@@ -139,8 +140,11 @@ async function planRoot(
   const links = await watch.withFormerLinks(attempt.links, plan, planning.upstreams);
   const hidden = plan && hideReceived({ project, plan }, links, received);
   watch.release(planning.run, links, received, hidden);
-  const isHiddenKey = hidden?.keys.length ? withKeys(keyBlocks, hidden.keys) : keyBlocks;
-  const warnings = redactDiagnostics(diags.items, received, config, isHiddenKey);
+  // The plan may have found the secrets of foreign states.
+  const blocks = keyBlocksOf(config, [...linksBeforePlan(root, upstreams), ...attempt.links]);
+  const isHiddenKey = hidden?.keys.length ? withKeys(blocks, hidden.keys) : blocks;
+  const known = new Set([...received, ...[...project.stateReads.values()].flatMap(secretsOf)]);
+  const warnings = redactDiagnostics(diags.items, known, config, isHiddenKey);
   planning.run.report(name, warnings, project.lookup);
   if (plan === undefined || hidden === undefined || diags.hasErrors) return failure(warnings, links);
   const { shown, secrets } = hidden;
@@ -247,7 +251,7 @@ async function startRun(
       (root.settings.dependsOn.length > 0 || [...outputs.values()].some(({ value }) => !isWhollyKnown(value))),
   );
   const marks = new MarksKeeper(links, { exposure: tree.ofRoot(root) });
-  const linked = withOtherStates(root.project, links, marks);
+  const linked = withForeignReads(withOtherStates(root.project, links, marks), links);
   const project = hasUnknowns || postponesLookups ? withDeferringProviders(linked) : linked;
   const [diags, findings] = [new DiagnosticList(), new DiagnosticList()];
   const isDestroy = mode === "destroy";

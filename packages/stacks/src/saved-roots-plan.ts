@@ -14,6 +14,7 @@ import {
 } from "@landform/project";
 import type { Environment } from "@landform/system";
 import { withDeferringProviders } from "./deferring-providers.js";
+import { withForeignReads } from "./foreign-reads.js";
 import { formerSecrets } from "./former-secrets.js";
 import { withMaskedTexts } from "./former-values.js";
 import { sharedVariableNames } from "./load-root.js";
@@ -119,11 +120,9 @@ async function openRoot(
     hasFailed ||= value === undefined || hasErrors(problems);
     if (value === undefined || inputs === undefined) return value;
     const { plan } = value;
-    const project = withOtherStates(
-      value.project,
-      saved.links,
-      new MarksKeeper(saved.links, { exposure: tree.ofRoot(root) }),
-    );
+    const links = [...saved.links];
+    const marks = new MarksKeeper(links, { exposure: tree.ofRoot(root) });
+    const project = withForeignReads(withOtherStates(value.project, links, marks), links);
     return {
       project: plan.deferred.length > 0 ? withDeferringProviders(project) : project,
       plan: { ...plan, origin: { ...plan.origin, inputs: inputs.value } },

@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, formatInstanceKey } from "@landform/addrs";
 import { type ModuleNode, secretKeyBlocks } from "@landform/config";
-import { isPlainWord, type Plan, textsIn } from "@landform/plan";
+import { createSecretMasker, isPlainWord, type Plan, textsIn } from "@landform/plan";
 import type { CauseStep, ReviewedPlan } from "@landform/plan-view/review";
 import { hiddenTexts } from "./check-roots.js";
 import { formerSecrets, involvesSecrets } from "./former-secrets.js";
@@ -96,12 +96,15 @@ export function withoutSecretKeys(reviewed: ReviewedPlan, root: RootPlan): Revie
   return withoutKeys(reviewed, secretKeys(root));
 }
 
-/** A review with placeholders for these instance keys, except in its findings. */
+/** A review with placeholders for these instance keys. */
 export function withoutKeys(reviewed: ReviewedPlan, keys: readonly string[]): ReviewedPlan {
   const { details } = reviewed;
   if (details === undefined || keys.length === 0) return reviewed;
   const mask = maskerOfKeys(keys);
   const hidden = new Set(keys);
+  // A finding can quote a key outside of an address.
+  const { maskMessage } = createSecretMasker(keys.filter((key) => !isPlainWord(key)));
+  const maskFinding = (text: string): string => maskMessage(mask(text));
   // A cause that follows a key into a map writes it as an attribute if it can.
   const maskReference = (text: string): string =>
     mask(
@@ -135,6 +138,12 @@ export function withoutKeys(reviewed: ReviewedPlan, keys: readonly string[]): Re
   return {
     ...reviewed,
     notes: reviewed.notes.map(mask),
+    findings: reviewed.findings.map((each) => ({
+      ...each,
+      summary: maskFinding(each.summary),
+      detail: maskFinding(each.detail),
+      ...(each.address !== undefined && { address: mask(each.address) }),
+    })),
     details: {
       ...details,
       document: {

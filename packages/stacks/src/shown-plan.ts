@@ -51,7 +51,9 @@ export function hideReceived(
   // Providers copy arguments to other attributes, where only the text gives them away.
   const derived = sensitiveTexts(marked, () => undefined, []);
   const keys = maskedKeys(plan, createKeyMask([...received], keyBlocksOf(project.root, links)));
-  const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived, ...keys]);
+  const read = [...project.stateReads.values()].flatMap(secretsOf);
+  const previous = previousSecrets(plan, links, isSecret);
+  const secrets: Secrets = new Set([...received, ...read, ...previous, ...derived, ...keys]);
   const shown = hideDoubtful(hideSecrets(marked, secrets, links, isSecret), former);
   const isInDoubt = !former.marks.isCurrent && (hasUnrecordedValues(plan, former) || former.keys.length > 0);
   return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote, ...notes] : notes };

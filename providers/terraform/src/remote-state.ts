@@ -8,6 +8,7 @@ import {
   type EncryptionProblem,
   isEncryptionProblem,
   readStateFile,
+  type State,
   type StateEncryption,
   type StateStore,
 } from "@landform/state";
@@ -17,6 +18,8 @@ export interface RemoteStateOptions extends BackendContext {
   readonly backendTypeNamed: (name: string, dialect: Dialect["name"]) => BackendType | undefined;
   /** How the state that the data source with this address reads may be encrypted. */
   readonly encryptionOf?: (address: string) => Promise<StateEncryption | undefined>;
+  /** Receives the outputs that a data source has read. Its result does not say which are sensitive. */
+  readonly onOutputs?: (address: string, outputs: State["outputs"]) => void;
 }
 
 const configDescription = "The arguments that the other configuration has in its `backend` block, as an object.";
@@ -81,6 +84,7 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
           'The backend has no state for this workspace. Check "config" and "workspace", and apply that configuration first.',
           "workspace",
         );
+      if (address !== undefined) options.onOutputs?.(address, file.value.state.outputs);
       const outputs = new Map(config.defaults.kind === "known" ? asMap(config.defaults) : []);
       for (const [name, { value }] of file.value.state.outputs) outputs.set(name, value);
       return { ...config, outputs: objectValue(outputs) };

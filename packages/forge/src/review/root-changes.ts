@@ -79,7 +79,7 @@ function changesIn(root: RootPlan, definitions: ChangeDefinitions | undefined): 
   );
   const changes = changesOfPlan(plan, keyMasker(root), definitions).map((change) => ({
     ...change,
-    text: sources.get(change.address) ?? change.text,
+    text: sources.get(change.address) || change.text,
   }));
   const outputs = isUnfinished(root) ? definitions?.ofAllOutputs() : undefined;
   return outputs ? [...changes, { ...laterOutputs, text: outputs }] : changes;

@@ -1,17 +1,20 @@
 import { invariant } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import { createSecretMasker, type Plan } from "@landform/plan";
-import { loadReviewViews, type Project } from "@landform/project";
-import { createKeyMask, keyBlocksOf, maskedKeys, maskerOfKeys, maskKeys, withoutKeys } from "@landform/stacks";
+import { loadReviewViews } from "@landform/project";
+import { createKeyMask, hideInLoneRoot, maskKeys, withoutKeys } from "@landform/stacks";
 import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
 import { changesOfPlan } from "../review/root-changes.js";
 import { isFinding, isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
 
-// More people read a pull request than a run's log, so a review hides more: also the instance keys that hold a secret.
+// More people read a pull request than a run's log, so a review hides more: also former secrets, and keys that hold one.
 
 const mostFindings = 100;
+
+const doubtNote =
+  "Some old values may be hidden, because the state has no current record of where its secrets are. The run's page shows them, and the next apply of a commit writes the record.";
 
 /** What a pull request shows of a plan, and what the plan after the merge is compared by. `redacted` has the schemas. */
 export async function storePlan(
@@ -22,16 +25,21 @@ export async function storePlan(
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
   const { reviewedPlan } = await loadReviewViews();
-  const options = { secrets, findings: plan.warnings.filter(isFinding) };
-  const keys = maskedKeys(content.plan, createKeyMask(secrets, secretKeyBlocks(content.project)));
-  const { notes, findings, details } = withoutKeys(await reviewedPlan(content, options), keys);
+  const hidden = hideInLoneRoot(content, secrets);
+  const options = {
+    secrets,
+    findings: plan.warnings.filter(isFinding),
+    notes: hidden.notes.length > 0 ? [doubtNote] : [],
+  };
+  const reviewed = await reviewedPlan({ project: content.project, plan: hidden.shown }, options);
+  const { notes, findings, details } = withoutKeys(reviewed, hidden.keys);
   invariant(details !== undefined, "the review of a plan has its details");
   const { resource_changes = [], resource_drift, output_changes = {}, action_invocations } = details.document;
   const { plan_format_version, provider_schemas } = JSON.parse(redacted);
   const changes = { resource_changes, resource_drift, output_changes, action_invocations };
   const review: StoredReview = {
     version: 1,
-    findings: shown(findings, maskerOfKeys(keys)),
+    findings: shown(findings, (text) => text),
     plan: {
       dialect: details.dialect,
       notes,
@@ -41,14 +49,6 @@ export async function storePlan(
     },
   };
   return { review, changes: digestsOf(content.plan) };
-}
-
-/** The blocks whose instance keys are derived from a secret variable. */
-function secretKeyBlocks({ root, otherStates }: Pick<Project, "root" | "otherStates">) {
-  const links = [...(otherStates?.secrets()?.variables ?? [])].map(
-    (variable) => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }) as const,
-  );
-  return keyBlocksOf(root, links);
 }
 
 function digestsOf(plan: Plan): StoredChanges {

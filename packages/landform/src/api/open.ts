@@ -8,7 +8,7 @@ import { isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Backend, defaultWorkspace } from "@landform/backends";
 import { type Dialect, nameOf } from "@landform/dialect";
 import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
-import { concealingVariables, currentWorkspace, unitFileIn } from "@landform/project";
+import { currentWorkspace, unitFileIn } from "@landform/project";
 import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
 import { dialectOf } from "./dialect-of.js";
@@ -78,7 +78,7 @@ export async function open(options: OpenOptions = {}): Promise<LandformProject> 
 }
 
 async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings> {
-  const { program, tracer } = options;
+  const { program, tracer, secretVariables, secrets = [] } = options;
   if (program !== undefined && typeof program !== "function")
     call.fail("Invalid option", '"program" must be a function.');
   const files = options.files ?? (program && options.directory === undefined ? {} : undefined);
@@ -117,7 +117,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(backend && { backend }),
     ...(program && { program }),
     ...(log && { log }),
-    ...(options.secretVariables?.length && { otherStates: concealingVariables(options.secretVariables) }),
+    ...(secretVariables && (await import("@landform/stacks")).concealingOptions(secretVariables, secrets)),
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base };

@@ -2,11 +2,13 @@ import { resolve } from "node:path";
 import { type BackendContext, backendTypeNamed } from "@landform/backends";
 import type { FindEncryption } from "@landform/encryption";
 import type { EmbeddedProvider } from "@landform/installer";
-import type { StateEncryption } from "@landform/state";
+import type { State, StateEncryption } from "@landform/state";
 
 export interface EmbeddedProviderOptions extends BackendContext {
   /** How the states that `terraform_remote_state` reads may be encrypted. */
   readonly encryption?: FindEncryption;
+  /** Receives the outputs that a `terraform_remote_state` has read. */
+  readonly onOutputs?: (address: string, outputs: State["outputs"]) => void;
 }
 
 /** The providers that run inside this process. Each one's code is loaded when the first configuration uses it. */

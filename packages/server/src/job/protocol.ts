@@ -74,6 +74,9 @@ export interface Task {
   readonly credentials: Readonly<Record<string, { readonly token: string }>>;
 }
 
+/** The side object that says where a state has secrets that it does not mark. A run may read it without the lock. */
+export const marksName = "marks";
+
 export const artifactNames = [
   "plan",
   "directory",
@@ -108,6 +111,7 @@ export type Outcome =
 /** Data travels in the body of the message or of its reply. */
 export type JobRequest =
   | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
+  | { readonly kind: "readMarks" }
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
   | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
   | { readonly kind: "keepProvider"; readonly release: ProviderRelease }

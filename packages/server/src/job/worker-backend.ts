@@ -1,6 +1,6 @@
 import { messageOf } from "@landform/diagnostics";
 import type { Backend, StateStore } from "landform";
-import type { JobRequest, Task } from "./protocol.js";
+import { type JobRequest, marksName, type Task } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 /** The workspace's state and journal, which the worker keeps in the database. */
@@ -45,6 +45,7 @@ function lockedStore(channel: WorkerChannel): StateStore {
 /** A plan writes the state when it recovers an interrupted apply. Without the lock, only this job sees that. */
 function privateCopy(channel: WorkerChannel): StateStore {
   let snapshot: Uint8Array | undefined;
+  const refuse = async () => ({ kind: "failed", message: "This run does not hold the workspace's lock." }) as const;
   return {
     writesUnchanged: false,
     async read() {
@@ -54,6 +55,15 @@ function privateCopy(channel: WorkerChannel): StateStore {
     async write(next) {
       snapshot = next;
       return [];
+    },
+    sideObjects: {
+      list: async () => ({ kind: "done", value: [marksName] }),
+      async get(name) {
+        const marks = name === marksName ? await channel.request({ kind: "readMarks" }) : undefined;
+        return { kind: "done", value: marks?.length ? marks : undefined };
+      },
+      put: refuse,
+      delete: refuse,
     },
   };
 }

@@ -1,5 +1,6 @@
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
+import { marksName } from "../job/protocol.js";
 import { listJournal } from "../store/journal.js";
 import { findRun, unfinishedRuns } from "../store/runs.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
@@ -11,7 +12,7 @@ export async function deleteWorkspace(transaction: Transaction, id: string, forc
   if (force ? (await findRun(transaction, lockRunId))?.hasStartedApply : lockHolder !== null)
     throw new RequestError(409, `The workspace is locked by ${lockHolder}.`);
   // A run that was interrupted too often, or killed for its time, leaves its objects in the journal.
-  if (!force && (resourceCount > 0 || (await listJournal(transaction, id)).length > 0))
+  if (!force && (resourceCount > 0 || (await listJournal(transaction, id)).some((name) => name !== marksName)))
     throw new RequestError(409, "The workspace still manages objects. Destroy them first.");
   // A workflow ends when it finds its run gone.
   for (const { workflowId } of await unfinishedRuns(transaction, workspace, ["pending", "planned", "confirmed"]))

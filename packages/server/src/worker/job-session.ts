@@ -3,7 +3,14 @@ import { createSecretMasker } from "@landform/plan";
 import { z } from "zod";
 import type { Database, Transaction } from "../database/database.js";
 import { newId } from "../ids.js";
-import { artifactNames, type JobMessage, type JobRequest, type Outcome, type Task } from "../job/protocol.js";
+import {
+  artifactNames,
+  type JobMessage,
+  type JobRequest,
+  marksName,
+  type Outcome,
+  type Task,
+} from "../job/protocol.js";
 import { formatSize, limits } from "../limits.js";
 import { type Claim, isClaimCurrent } from "../runs/claim.js";
 import type { JobResult } from "../runs/conclude.js";
@@ -26,6 +33,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
   id: count,
   request: z.union([
     z.object({ kind: z.enum(["log", "readConfiguration", "readState", "writeState", "confirmLock", "listJournal"]) }),
+    z.object({ kind: z.literal("readMarks") }),
     z.object({
       kind: z.enum(["readJournal", "writeJournal", "deleteJournal"]),
       name: z.string().regex(/^[a-z0-9-]{1,63}$/),
@@ -101,6 +109,8 @@ export class JobSession {
         return this.#withLock(async (store) => Buffer.from((await listJournal(store, workspace.id)).join("\n")));
       case "readJournal":
         return this.#withLock((store) => readJournalEntry(store, workspace.id, request.name));
+      case "readMarks":
+        return database.retryTransaction((store) => readJournalEntry(store, workspace.id, marksName));
       case "writeJournal":
         return this.#withLock((store) => writeJournalEntry(store, workspace.id, request.name, body));
       case "deleteJournal":

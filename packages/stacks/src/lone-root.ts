@@ -1,0 +1,39 @@
+import type { OtherStates, PlanToReview, StateReads } from "@landform/project";
+import { followingReads, withLostReads } from "./foreign-reads.js";
+import { MarksKeeper } from "./marks-keeper.js";
+import { otherStatesOf } from "./other-states.js";
+import { offeredSecrets } from "./received-secrets.js";
+import type { RootLink } from "./roots-plan.js";
+import { type HiddenPlan, hideReceived } from "./shown-plan.js";
+import { decodeMarks } from "./stored-marks.js";
+import { storedReads } from "./stored-reads.js";
+
+// A root that runs alone, but whose caller knows secrets that its configuration does not mark. They are treated like those
+// of other roots. The caller may have had others before, so without current marks all old values are in doubt.
+
+const linksByOwner = new WeakMap<OtherStates, readonly RootLink[]>();
+
+/** The project options that conceal `variables` and foreign states' secrets, and record their places and those of `texts`. */
+export function concealingOptions(
+  variables: readonly string[],
+  texts: readonly string[],
+): { readonly otherStates: OtherStates; readonly stateReads: StateReads } {
+  const links = variables.map(
+    (variable): RootLink => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }),
+  );
+  const stateReads: StateReads = new Map();
+  const marks = new MarksKeeper(links, { exposure: () => "variables", secrets: texts });
+  const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links);
+  linksByOwner.set(otherStates, links);
+  return { otherStates, stateReads };
+}
+
+/** The plan of a project with `concealingOptions`, without its present and former secrets. */
+export function hideInLoneRoot(planned: PlanToReview, texts: readonly string[]): HiddenPlan {
+  const { project, plan } = planned;
+  const present = (project.otherStates && linksByOwner.get(project.otherStates)) ?? [];
+  const links = decodeMarks(plan.origin.marks, plan.origin).isCurrent
+    ? present
+    : [...withLostReads(present, storedReads(plan.previousRunState), project.stateReads, plan), offeredSecrets];
+  return hideReceived(planned, links, new Set(texts));
+}
