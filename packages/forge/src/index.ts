@@ -20,6 +20,7 @@ export { isLfsPointer } from "./lfs-pointer.js";
 export { keepComment, ownComments, publishReport, roomOf } from "./report/publish-report.js";
 export { type RenderedReport, renderReport } from "./report/render-report.js";
 export type { Report, ReportEntry, ReportOutcome } from "./report/report.js";
+export { textWithoutKeys, withoutKeys } from "./report/without-keys.js";
 export { settingsProblem } from "./settings.js";
 export { detailsOf, differingAddresses, isOfPolicy, type StoredReview } from "./stored/stored-plan.js";
 export { readWebhook, type WebhookEvent, type WebhookHeaders } from "./webhooks/read-webhook.js";

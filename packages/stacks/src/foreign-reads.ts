@@ -8,13 +8,23 @@ import type { StoredRead } from "./stored-reads.js";
 
 // A foreign state belongs to no root of the run, so only reading it tells which outputs are sensitive. Its link has no root.
 
-/** `others` adds a link to `links` for each foreign state with sensitive outputs, before it completes the result. */
-export function followingReads(others: OtherStates, reads: StateReads, links: RootLink[]): OtherStates {
+/** `others` adds a link to `links` for each foreign state with sensitive outputs, before it completes the result. `named` are secrets in any state. */
+export function followingReads(
+  others: OtherStates,
+  reads: StateReads,
+  links: RootLink[],
+  named: readonly string[] = [],
+): OtherStates {
   return {
     ...others,
     completeRead(instance, result) {
+      const reader = stateReaders.get(instance.resource.type);
+      if (reader === undefined) return result;
       const address = formatAbsResourceInstance(instance);
-      const secretOutputs = [...(reads.get(address) ?? [])].flatMap(([name, { sensitive }]) => (sensitive ? name : []));
+      const outputs = attributeOf(withoutMarksDeep(result).value, reader.attribute);
+      const secretOutputs = (outputs ? keysOf(outputs) : []).filter(
+        (name) => named.includes(name) || reads.get(address)?.get(name)?.sensitive,
+      );
       if (secretOutputs.length > 0) addForeignLink(links, address, secretOutputs);
       return others.completeRead(instance, result);
     },

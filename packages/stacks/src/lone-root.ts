@@ -13,17 +13,24 @@ import { storedReads } from "./stored-reads.js";
 
 const linksByOwner = new WeakMap<OtherStates, readonly RootLink[]>();
 
-/** The project options that conceal `variables` and foreign states' secrets, and record their places and those of `texts`. */
-export function concealingOptions(
-  variables: readonly string[],
-  texts: readonly string[],
-): { readonly otherStates: OtherStates; readonly stateReads: StateReads } {
+interface KnownSecrets {
+  readonly variables: readonly string[];
+  /** Outputs of other states, besides the sensitive ones. */
+  readonly outputs: readonly string[];
+  readonly texts: readonly string[];
+}
+
+/** The project options that conceal these secrets, and record their places beside the state. */
+export function concealingOptions({ variables, outputs, texts }: KnownSecrets): {
+  readonly otherStates: OtherStates;
+  readonly stateReads: StateReads;
+} {
   const links = variables.map(
     (variable): RootLink => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }),
   );
   const stateReads: StateReads = new Map();
   const marks = new MarksKeeper(links, { exposure: () => "variables", secrets: texts });
-  const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links);
+  const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links, outputs);
   linksByOwner.set(otherStates, links);
   return { otherStates, stateReads };
 }

@@ -10,6 +10,7 @@ import { withoutSecretKeys } from "./secret-keys.js";
 export async function reviewedRoots(
   { roots, removed = [] }: RootsPlan,
   withGraph = false,
+  secrets: readonly string[] = [],
 ): Promise<readonly ReviewedPlan[]> {
   const { reviewedPlan } = await loadReviewViews();
   const sources = new Map<string, CauseSource>();
@@ -17,7 +18,7 @@ export async function reviewedRoots(
   for (const root of roots) {
     const { name, notes, findings, shown, links } = root;
     const own: ReviewedPlan = shown
-      ? withoutSecretKeys(await reviewedPlan(shown, { name, notes, findings, withGraph }), root)
+      ? withoutSecretKeys(await reviewedPlan(shown, { name, notes, findings, secrets, withGraph }), root)
       : { name, notes, findings };
     const { details } = own;
     if (details === undefined) {

@@ -178,6 +178,20 @@ describe.skipIf(!havePostgres || !haveGitea)(
       );
     });
 
+    it("hides what was derived from a deleted variable, and shows the other old values", async () => {
+      const route = `/workspaces/${workspaces.prod.id}/vars`;
+      const [{ id }] = await server.api("GET", route);
+      await server.api("DELETE", `${route}/${id}`);
+      const small = 'resource "terraform_data" "server" { input = { size = "small", login = "", loud = "" } }';
+      const files = { "envs/prod/main.tf": 'module "app" { source = "./app" }', "envs/prod/app/main.tf": small };
+      const { pull, commit } = await propose("forget", files);
+      const planned = await commentOn(pull, "Planned", commit);
+      expect(planned).toContain('"large" -> "small"');
+      expect(planned.toLowerCase()).not.toContain(password);
+      await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
+      await server.api("POST", route, resource({ key: "password", value: password, sensitive: true }));
+    });
+
     it("does not apply a change that nobody reviewed, alone or with a reviewed one", async () => {
       const { pull, commit } = await propose("reviewed", { "envs/test/reviewed.tf": note("reviewed") });
       await commentOn(pull, "Planned", commit);

@@ -139,7 +139,7 @@ class MergedApply {
     const { first, replan } = planned;
     const onPlan = async (plan: RootsPlan): Promise<void> => {
       await job.showPlan(plan);
-      this.#rounds.push(await entriesOf(plan));
+      this.#rounds.push(await entriesOf(job, plan));
     };
     if (!first.roots.some(isUnplanned) && !first.roots.some(hasChanges)) {
       await onPlan(first);

@@ -11,6 +11,7 @@ import {
   selectRoots,
 } from "@landform/stacks";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
+import { withoutKeys } from "../report/without-keys.js";
 import { isFinding, isOfCheckBlock } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
 import { checkPolicyPlaces } from "./committed-policies.js";
@@ -88,13 +89,20 @@ async function selectUsable(set: RootSet, names: readonly string[], run: Recordi
 }
 
 /** An entry for each root of a plan, and for each that has been removed. Only the HTML page needs `withGraph`. */
-export async function entriesOf(plan: RootsPlan, withGraph = false): Promise<readonly ReportEntry[]> {
+export async function entriesOf(
+  { key, settings }: CiJob,
+  plan: RootsPlan,
+  withGraph = false,
+): Promise<readonly ReportEntry[]> {
   const roots = new Map(plan.roots.map((root) => [root.name, root]));
   const withChecks = plan.roots.map((root) => ({
     ...root,
     findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isOfCheckBlock)])],
   }));
-  return (await reviewedRoots({ ...plan, roots: withChecks }, withGraph)).map(({ name, notes, findings, details }) => ({
+  // They are not in the environment, but a file or a -var option can bring them in.
+  const credentials = [settings.token, key.secret ?? settings.token];
+  const reviewed = await reviewedRoots({ ...plan, roots: withChecks }, withGraph, credentials);
+  return reviewed.map(({ name, notes, findings, details }) => ({
     name,
     outcome: outcomeOf(roots.get(name)),
     plan: details,
@@ -125,12 +133,14 @@ export function withErrors(
   );
   const published = [...known, ...others].map((each) => ({
     ...each,
-    diagnostics: each.diagnostics.map(withoutQuotes),
+    diagnostics: each.diagnostics.flatMap(withoutQuotes),
   }));
   return { entries: published, diagnostics: errors.get(undefined) ?? [] };
 }
 
 /** A provider or a program can print the job's secrets. CI systems mask those in the log, but nowhere else. */
-function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
-  return isFinding(diagnostic) ? diagnostic : { ...diagnostic, detail: "The job's log has the details." };
+function withoutQuotes(diagnostic: Diagnostic): readonly Diagnostic[] {
+  return isFinding(diagnostic)
+    ? [diagnostic]
+    : withoutKeys([{ ...diagnostic, detail: "The job's log has the details." }]);
 }

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { object, reads, repository, root } from "./testdata/repository.js";
@@ -23,6 +23,35 @@ describe("planPull", () => {
     expect(repo.comment(pull).body).toContain("**Not planned,** because no root reads them: `examples/main.tf`.");
     expect(repo.comment(pull).body).toMatch(/2 roots are not affected .* such as to a CI variable/);
     expect(repo.comment(pull).body).toContain("### 2 plans: 2 to add, 0 to change, 0 to destroy.");
+  });
+
+  it("hides the sensitive outputs of a state that no root owns, also when their use ends, and the token", async () => {
+    const read = "data.terraform_remote_state.db.outputs";
+    const keyed = (more = "") => object("k", "1", `for_each = toset([strrev(${read}.pw)])\n${more}`);
+    const uses = [reads("db"), object("x", `strrev(${read}.pw)`), object("y", `${read}.host`), keyed()];
+    const repo = repository(root("a"));
+    const outputs = {
+      pw: { value: "swordfish9", type: "string", sensitive: true },
+      host: { value: "db1", type: "string" },
+    };
+    const state = { version: 4, terraform_version: "1.5.7", serial: 1, lineage: "l", outputs, resources: [] };
+    writeFileSync(path.join(repo.top, "db.tfstate"), JSON.stringify(state));
+    const planned = async (...blocks: string[]) => {
+      const pull = repo.open(root("a", ...blocks));
+      await repo.plan(pull);
+      expect(repo.comment(pull).body).not.toMatch(/swordfish|hsifdrows|a-lasting-token/);
+      return repo.comment(pull).body;
+    };
+    expect(await planned(...uses)).toContain('"db1"');
+    repo.merge(1);
+    expect((await repo.apply()).result).toBe(true);
+    expect(repo.comment(1).body).not.toContain("hsifdrows");
+    const failing = `lifecycle {\n precondition {\n condition = each.key == ""\n error_message = "No."\n }\n}`;
+    expect(await planned(reads("db"), keyed(failing))).toContain("precondition failed");
+    const ended = [object("x", '"plain"'), object("y", '"db2"'), object("t", '"Bearer a-lasting-token"')];
+    expect(await planned(...ended)).toContain('"db1" -> "db2"');
+    rmSync(path.join(repo.top, "a.tfstate.marks"));
+    expect(await planned(...ended)).toContain("Old values are hidden");
   });
 
   it("takes the policies, and what they import, from the base branch", async () => {

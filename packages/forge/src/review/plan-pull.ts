@@ -124,7 +124,7 @@ async function planSince(
   const { first: plan, unread = [], others = 0 } = (await planAffected(job, { since }, policies, run)) ?? {};
   if (plan === undefined) return { entries: [] };
   await job.showPlan(plan);
-  const entries = await entriesOf(plan, withGraph);
+  const entries = await entriesOf(job, plan, withGraph);
   const notes = [...unreadNote(unread), ...othersNote(others)];
   if (plan.roots.some(isUnplanned)) return { entries, notes };
   const roots = await changesOf(plan, job.checkout);

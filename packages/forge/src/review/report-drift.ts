@@ -40,7 +40,7 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
       verdict: { state: result === "none" ? "success" : "failure", title: titles[result] },
       paragraphs:
         result === "none" ? [] : ["An apply would make the changes below. This issue is closed when there are none."],
-      ...withErrors(plan ? await entriesOf(plan) : [], run),
+      ...withErrors(plan ? await entriesOf(job, plan) : [], run),
     },
     roomOf(forge, marked),
   );

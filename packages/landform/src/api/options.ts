@@ -56,8 +56,13 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly outputFormat?: "text" | "json" | undefined;
   /** Texts to mask in events, diagnostics and all that `onOutput` receives, although the configuration does not mark them. */
   readonly secrets?: readonly string[] | undefined;
-  /** Root variables whose values, and all that is derived from them, are hidden from people. States and JSON do not change. */
+  /**
+   * Root variables whose values, and all that is derived from them, are hidden from people. With this option, even if it is
+   * empty, so are the sensitive outputs of other states, and an apply records their places. States and JSON do not change.
+   */
   readonly secretVariables?: readonly string[] | undefined;
+  /** With `secretVariables`: the names of further outputs of other states to hide. */
+  readonly secretOutputs?: readonly string[] | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
   /** Receives the debug log of the providers that are programs. */

@@ -38,6 +38,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
       backend: workerBackend(channel, { ...task, workspace: prepared.workspace }),
       secrets,
       secretVariables: task.secretVariables,
+      secretOutputs: task.secretOutputs,
       onOutput: channel.log,
       outputFormat: task.outputFormat,
     };

@@ -66,6 +66,8 @@ export interface Task {
   readonly secrets: readonly string[];
   /** The input variables that they set, if a pull request may show the plan. */
   readonly secretVariables?: readonly string[];
+  /** In that case, the outputs of other workspaces that are derived from their secrets. */
+  readonly secretOutputs?: readonly string[];
   readonly policies: readonly { readonly name: string; readonly source: string }[];
   readonly cliConfig: string;
   /** The directory of the worker's provider cache, if it has one. */

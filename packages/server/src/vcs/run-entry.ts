@@ -1,6 +1,12 @@
-import type { Diagnostic } from "@landform/diagnostics";
-import { detailsOf, isOfPolicy, type ReportEntry, type ReportOutcome, type StoredReview } from "@landform/forge";
-import { createSecretMasker } from "@landform/plan";
+import {
+  detailsOf,
+  isOfPolicy,
+  type ReportEntry,
+  type ReportOutcome,
+  type StoredReview,
+  textWithoutKeys,
+  withoutKeys,
+} from "@landform/forge";
 import type { Store } from "../database/database.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents } from "../store/run-events.js";
@@ -42,28 +48,11 @@ export function hasResult({ endedAt, status }: Run): boolean {
   return endedAt !== null || status === "planned";
 }
 
-const quotedKey = /\["((?:[^"\\]|\\.)*)"\]/g;
-
-/** Only a plan shows which instance keys are derived from a secret, so without one all are hidden. */
-export function withoutKeys(findings: readonly Diagnostic[]): readonly Diagnostic[] {
-  const keys = findings.flatMap(({ address = "" }) => [...address.matchAll(quotedKey)].map(([, key = ""]) => key));
-  // A provider's summary can quote the key outside of an address.
-  const { maskMessage } = createSecretMasker(keys);
-  const hide = (text: string): string => text.replaceAll(quotedKey, "[...]");
-  return findings.map((each) => ({
-    ...each,
-    summary: maskMessage(hide(each.summary)),
-    detail: maskMessage(hide(each.detail)),
-    ...(each.address !== undefined && { address: hide(each.address) }),
-  }));
-}
-
 /** Without instance keys, which can hold secrets. The run's page has them. */
 function linesOf(reason: string | null): readonly string[] {
   if (reason === null) return [];
   return [
-    reason
-      .replaceAll(quotedKey, "[...]")
+    textWithoutKeys(reason)
       .replaceAll(/\s*\n\s*(?:- )?/g, " ")
       .trim(),
   ];

@@ -15,6 +15,7 @@ import { issueToken } from "../store/tokens.js";
 import type { Variable } from "../store/variables.js";
 import { issueIdentities } from "./issue-identities.js";
 import type { WorkerSettings } from "./settings.js";
+import { sharedSecretOutputs } from "./shared-secrets.js";
 
 /** Collect what a job needs. An apply gets the policies of its own time, not of the plan's. */
 export async function buildTask(store: Store, claim: Claim, settings: WorkerSettings): Promise<Task> {
@@ -61,7 +62,10 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     variables,
     env: { TFE_HOSTNAME: host, ...env, ...runVariables({ run, workspace, project, ingress }) },
     secrets: [token, ...identities.map((each) => each.token), ...new Set(sensitive.flatMap(secretsIn))],
-    ...(ingress && { secretVariables: sensitive.flatMap(inputsSetBy) }),
+    ...(ingress && {
+      secretVariables: sensitive.flatMap(inputsSetBy),
+      secretOutputs: await sharedSecretOutputs(store, workspace),
+    }),
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
     cliConfig: settings.cliConfig,
     credentials: { [host]: { token } },

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withoutKeys } from "./run-entry.js";
+import { withoutKeys } from "./without-keys.js";
 
 it("hides the instance keys of a failed plan, also where a summary quotes one", () => {
   const address = String.raw`module.a["x\"]y"].data.bucket.b["f97979ff44"]`;
