@@ -76,7 +76,7 @@ function unreadStates({ changes }: Plan): readonly string[] {
   });
 }
 
-function addForeignLink(links: RootLink[], address: string, names: readonly string[], isFormer = false): void {
+export function addForeignLink(links: RootLink[], address: string, names: readonly string[], isFormer = false): void {
   const index = links.findIndex((link) => link.kind === "remoteState" && link.address === address);
   const { root = "", secretOutputs: known = [] } = links[index] ?? {};
   if (root !== "") return;

@@ -1,5 +1,5 @@
-import type { OtherStates, PlanToReview, StateReads } from "@landform/project";
-import { followingReads, withLostReads } from "./foreign-reads.js";
+import type { AppliedState, OtherStates, PlanToReview, StateReads } from "@landform/project";
+import { addForeignLink, followingReads, withLostReads } from "./foreign-reads.js";
 import { MarksKeeper } from "./marks-keeper.js";
 import { otherStatesOf } from "./other-states.js";
 import { offeredSecrets } from "./received-secrets.js";
@@ -20,6 +20,26 @@ interface KnownSecrets {
   readonly texts: readonly string[];
 }
 
+/** The apply of a saved plan does not read other states again, so the links to them come from the stored results. */
+class LoneMarks extends MarksKeeper {
+  readonly #links: RootLink[];
+  readonly #outputs: readonly string[];
+
+  constructor(links: RootLink[], outputs: readonly string[], texts: readonly string[]) {
+    super(links, { exposure: () => "variables", secrets: texts });
+    this.#links = links;
+    this.#outputs = outputs;
+  }
+
+  override afterApply(applied: AppliedState): string | undefined {
+    for (const { address, outputs } of storedReads(applied.stored.state)) {
+      const names = [...outputs().keys()].filter((name) => this.#outputs.includes(name));
+      if (names.length > 0) addForeignLink(this.#links, address, names);
+    }
+    return super.afterApply(applied);
+  }
+}
+
 /** The project options that conceal these secrets, and record their places beside the state. */
 export function concealingOptions({ variables, outputs, texts }: KnownSecrets): {
   readonly otherStates: OtherStates;
@@ -29,7 +49,7 @@ export function concealingOptions({ variables, outputs, texts }: KnownSecrets): 
     (variable): RootLink => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }),
   );
   const stateReads: StateReads = new Map();
-  const marks = new MarksKeeper(links, { exposure: () => "variables", secrets: texts });
+  const marks = new LoneMarks(links, outputs, texts);
   const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links, outputs);
   linksByOwner.set(otherStates, links);
   return { otherStates, stateReads };

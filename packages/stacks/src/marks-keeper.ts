@@ -129,7 +129,11 @@ export class MarksKeeper implements StateMarks {
       return concealed || (old.outputs.has(name) && (!replacesMarks || action === "no-op"));
     };
     const marks: StoredMarks = {
-      isCurrent: (isWhole || old.isCurrent) && knowsReads && unrecordedRoots(this.#links).length === 0 && !hasLateSecrets(plan, this.#links),
+      isCurrent:
+        (isWhole || old.isCurrent) &&
+        knowsReads &&
+        unrecordedRoots(this.#links).length === 0 &&
+        !hasLateSecrets(plan, this.#links),
       objects: new Map(objects),
       keys: new Set(
         addresses.flatMap(stringKeys).flatMap((key) => (keys.has(key) || isMarkedKey(old, key) ? digestOf(key) : [])),

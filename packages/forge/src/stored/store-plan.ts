@@ -40,6 +40,9 @@ export async function storePlan(
   const review: StoredReview = {
     version: 1,
     findings: shown(findings, (text) => text),
+    secretOutputs: [...content.project.stateReads.values()].flatMap((outputs) =>
+      [...outputs].flatMap(([name, { sensitive }]) => (sensitive ? name : [])),
+    ),
     plan: {
       dialect: details.dialect,
       notes,
