@@ -42,7 +42,7 @@ export interface CiJob extends CiRequest {
 /** A status belongs to a commit, which can be proposed or applied to several branches. So each branch has its own. */
 export function statusName(
   { context, defaultBranch }: CiJob,
-  command: "plan" | "apply" | "next",
+  command: "plan" | "apply" | "next" | "drift",
   branch: string,
 ): string {
   return `${context}/${command}${branch === defaultBranch ? "" : `@${branch}`}`;

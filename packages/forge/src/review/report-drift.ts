@@ -3,7 +3,7 @@ import { hasChanges, isUnplanned } from "@landform/stacks";
 import { afterMarker, markerOf, roomOf } from "../report/publish-report.js";
 import { renderReport } from "../report/render-report.js";
 import { supersedingCommit } from "./branch-history.js";
-import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
+import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { entriesOf, planAffected, recordingRun, withErrors } from "./plan-affected.js";
 
 /** `failed`: some root could not be checked. */
@@ -32,7 +32,7 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   if (run.signal.aborted || (await isOutdated())) return "failed";
   const hasFailed = plan === undefined || run.errors.size > 0 || plan.roots.some(isUnplanned);
   const result = hasFailed ? "failed" : plan.roots.some(hasChanges) ? "drifted" : "none";
-  const marked = `${context}/drift`;
+  const marked = statusName(job, "drift", branch);
   const { body, description } = renderReport(
     {
       commit: checkout.head,
@@ -50,7 +50,8 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   for (const { number } of closed.flatMap((issue) => issue ?? []))
     await forge.updateIssue(number, { body: text, open: false });
   if (kept && kept.body !== text) await forge.updateIssue(kept.number, { body: text });
-  const issue = kept ?? (result === "none" ? undefined : await forge.createIssue(`Drift (${context})`, text));
+  const title = `Drift (${context}${branch === job.defaultBranch ? "" : `@${branch}`})`;
+  const issue = kept ?? (result === "none" ? undefined : await forge.createIssue(title, text));
   job.say(issue ? `${description} ${issue.url}` : description);
   return result;
 }
