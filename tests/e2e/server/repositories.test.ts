@@ -218,6 +218,19 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await commentOn(pull, "Applied", merged);
     });
 
+    it("waits for a person if none of the reviewed changes is left", async () => {
+      const variables = `/workspaces/${workspaces.test.id}/vars`;
+      const { id } = await server.api("POST", variables, resource({ key: "copies", value: "1" }));
+      const copies = 'variable "copies" { default = 0 }\nresource "terraform_data" "copy" { count = var.copies }';
+      const { pull, commit } = await propose("copies", { "envs/test/copies.tf": copies });
+      await commentOn(pull, "Planned", commit);
+      await server.api("DELETE", `${variables}/${id}`);
+      const merged = await repository.merge(pull);
+      expect(await commentOn(pull, "Waiting for a person", merged)).toContain("are no longer planned");
+      await decide("test", "apply");
+      await commentOn(pull, "Applied", merged);
+    });
+
     thorough(
       `catches up on lost deliveries and a dead worker, and gives each merge its own run ${onRequest}`,
       async () => {

@@ -10,7 +10,7 @@ import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { variablesAddedSince } from "./frozen-variables.js";
 import { runPath } from "./notify.js";
-import { unreviewedChanges } from "./reviewed-changes.js";
+import { missingChanges, unreviewedChanges } from "./reviewed-changes.js";
 import { isStartedByCommit } from "./status.js";
 import { triggerRuns } from "./trigger-runs.js";
 
@@ -62,6 +62,8 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
   if (hasStartedApply) return hold(change, outcome.holdReason ?? "The apply was interrupted.");
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
+    const missing = kind === "apply" ? await missingChanges(change) : undefined;
+    if (missing !== undefined) return hold(change, missing);
     await change.end("planned_and_finished");
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }

@@ -33,6 +33,17 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
   return `The changes differ from those that pull request ${number} showed${list && `: ${list}`}.`;
 }
 
+/** Why a merge's plan without changes does not end its run: its pull request planned some, which may never have been made. */
+export async function missingChanges({ transaction, run, workspace }: RunChange): Promise<string | undefined> {
+  const commit = (await findConfiguration(transaction, run.configurationId))?.ingress?.commit;
+  if (commit === undefined || !isStartedByCommit(run)) return undefined;
+  for (const { number, runId } of await mergedPlans(transaction, workspace.id, commit)) {
+    if ((await findRun(transaction, runId))?.hasChanges)
+      return `The changes that pull request ${number} showed are no longer planned. Check that they have been made.`;
+  }
+  return undefined;
+}
+
 /** Another workspace's trigger must not apply a commit that has been held back. */
 async function unappliedCommit({ transaction, workspace }: RunChange, commit: string): Promise<string | undefined> {
   const applied = await findRun(transaction, workspace.appliedRunId);
