@@ -5,7 +5,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { forgeFromEnvironment } from "./environment.js";
 
-const [head, merge, before] = ["a", "b", "c"].map((digit) => digit.repeat(40));
+const [head, merge] = ["a", "b"].map((digit) => digit.repeat(40));
 
 const actions = {
   GITHUB_ACTIONS: "true",
@@ -22,10 +22,9 @@ const gitlab = {
   CI_PROJECT_PATH: "a/b/infra",
   CI_JOB_TOKEN: "job",
   CI_COMMIT_SHA: merge,
-  CI_COMMIT_BEFORE_SHA: before,
   CI_JOB_URL: "https://example.test/gitlab/a/b/infra/-/jobs/9",
 };
-const pullEvent = { before, pull_request: { number: 7, head: { sha: head } } };
+const pullEvent = { pull_request: { number: 7, head: { sha: head } } };
 const own = { LANDFORM_FORGE_TOKEN: "own\n" };
 const onGitHub = { kind: "github", url: "https://git.example.test", repository: "team/infra", token: "job" };
 const onGitLab = { kind: "gitlab", url: "https://example.test/gitlab", repository: "a/b/infra", token: "own" };
@@ -51,13 +50,13 @@ describe("forgeFromEnvironment", () => {
     {
       name: "a push on GitHub",
       env: { ...actions, ...own, GITHUB_EVENT_NAME: "push" },
-      event: { before },
-      want: { settings: { ...onGitHub, token: "own" }, commit: merge, previousCommit: before, runUrl },
+      event: {},
+      want: { settings: { ...onGitHub, token: "own" }, commit: merge, runUrl },
     },
     {
       name: "the first push of a branch on Gitea",
       env: { ...actions, GITEA_ACTIONS: "true", GITHUB_EVENT_NAME: "push" },
-      event: { before: "0".repeat(40) },
+      event: {},
       want: { settings: { ...onGitHub, kind: "gitea" }, commit: merge, runUrl: runUrl.replace("900", "9") },
     },
     {
@@ -78,7 +77,6 @@ describe("forgeFromEnvironment", () => {
       want: {
         settings: { ...onGitLab, token: "job", isGitLabJobToken: true },
         commit: merge,
-        previousCommit: before,
         runUrl: gitlab.CI_JOB_URL,
       },
     },

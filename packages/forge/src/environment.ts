@@ -16,8 +16,6 @@ export interface ForgeEnvironment {
   readonly pull?: number | undefined;
   /** The head of the pull request, even if the job has checked out a trial merge. Otherwise the commit of the job. */
   readonly commit?: string | undefined;
-  /** The tip of the branch before the push that started the job. */
-  readonly previousCommit?: string | undefined;
   /** The job's page. */
   readonly runUrl?: string | undefined;
 }
@@ -76,7 +74,6 @@ function resolve(env: Env, flags: ForgeFlags): ForgeEnvironment | string {
       settings,
       pull,
       commit: event?.commit,
-      previousCommit: event?.previousCommit,
       runUrl: ambient?.runUrl,
     }
   );
@@ -93,7 +90,6 @@ function gitLabJob(env: Env): Job {
     pull,
     // Only merged-result pipelines and merge trains set the first. Their own commit is a trial merge.
     commit: commitId(env.CI_MERGE_REQUEST_SOURCE_BRANCH_SHA) ?? commitId(env.CI_COMMIT_SHA),
-    previousCommit: pull === undefined ? commitId(env.CI_COMMIT_BEFORE_SHA) : undefined,
     runUrl: env.CI_JOB_URL || undefined,
   };
 }
@@ -115,7 +111,6 @@ function actionsJob(env: Env): Job | string | undefined {
     token: (isGitea && env.GITEA_TOKEN) || env.GITHUB_TOKEN,
     pull: pullNumber(request?.number),
     commit: commitId(isRecord(request?.head) ? request.head.sha : env.GITHUB_SHA),
-    previousCommit: env.GITHUB_EVENT_NAME === "push" ? commitId(event.before) : undefined,
     runUrl: url && repository && run ? `${withoutSlash(url)}/${repository}/actions/runs/${run}` : undefined,
   };
 }
@@ -135,7 +130,7 @@ function pullNumber(value: unknown): number | undefined {
   return typeof text === "string" && /^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined;
 }
 
-/** Zeros stand for no commit, as before the first push of a branch. */
+/** Zeros stand for no commit. */
 function commitId(value: unknown): string | undefined {
   return typeof value === "string" && /^(?!0+$)[\da-f]{40,64}$/.test(value) ? value : undefined;
 }

@@ -25,7 +25,10 @@ describe("applyMerged", () => {
     expect((await repo.apply({ isShallow: true })).result).toBe(true);
     expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, { y: 2 }]);
     expect(repo.comment(pull).body).toContain("## Applied");
-    expect(await repo.apply({ pull })).toMatchObject({ result: true, log: "This commit has already been applied." });
+    expect(await repo.apply({ pull })).toMatchObject({
+      result: true,
+      log: expect.stringContaining("already been applied"),
+    });
   });
 
   it("refuses a pull request that is not merged, and a commit that is not on the branch", async () => {
@@ -131,6 +134,86 @@ describe("applyMerged", () => {
     });
   });
 
+  describe("when reviewed changes are missing", () => {
+    const missing = "Reviewed, but no longer planned: `terraform_data.new` in `a`";
+    const created = { "a/new.tf": object("new", "1") };
+    async function merge(repo, files, options = {}) {
+      const pull = repo.open(files);
+      await repo.plan(pull, options);
+      repo.merge(pull);
+    }
+
+    it("does not count an earlier apply of them that has been undone", async () => {
+      const repo = repository(root("a", object("old", "1")));
+      await repo.applyByHand();
+      for (const files of [created, { "a/new.tf": null }]) {
+        await merge(repo, files);
+        expect((await repo.apply()).result).toBe(true);
+      }
+      await merge(repo, { ...root("a"), ...created });
+      repo.push("main", { "a/new.tf": null });
+      expect((await repo.apply()).log).toContain(missing);
+      expect(repo.inputs("a")).toEqual({ old: 1 });
+    });
+
+    it("asks if none is left, or only those of another pull request", async () => {
+      const counted = root("a", 'variable "n" { default = 0 }', object("new", "1", "count = var.n"));
+      const repo = await merged(counted, { TF_VAR_n: "1" });
+      expect(await repo.apply()).toMatchObject({ result: false, log: expect.stringContaining("no longer planned") });
+      await merge(repo, root("b", object("x", "1")));
+      expect((await repo.apply()).result).toBe(false);
+      expect((await repo.apply({ approvals: [approvalIn(repo.comment(2).body)] })).result).toBe(true);
+    });
+
+    it("asks if a rerun no longer plans what the failed attempt has not made", async () => {
+      const first = object("first", "1", 'provisioner "local-exec" { command = "test -e STATES/ready" }');
+      const second = object("new", "terraform_data.first.id", "count = var.n");
+      const repo = await merged(root("a", 'variable "n" { default = 0 }', first, second), { TF_VAR_n: "1" });
+      expect((await repo.apply({ env: { TF_VAR_n: "1" } })).result).toBe(false);
+      writeFileSync(path.join(repo.top, "ready"), "");
+      expect((await repo.apply()).log).toContain("Reviewed, but no longer planned: `a`");
+    });
+
+    it("accepts a reviewed revert", async () => {
+      const repo = await merged({ ...created, ...root("c", object("x", "1")) });
+      await merge(repo, { "a/new.tf": null, "c/main.tf": null });
+      expect(await repo.apply()).toMatchObject({ result: true, log: expect.stringContaining("Nothing to apply") });
+    });
+
+    it("counts only the roots that a failed apply has finished", async () => {
+      const fails = object("new", "tonumber(timestamp())");
+      const repo = await merged({ "a/new.tf": fails, ...root("b", object("x", "1")) });
+      expect((await repo.apply()).result).toBe(false);
+      repo.push("main", { "a/new.tf": null });
+      expect((await repo.apply()).log.match(/^- .*/gm)).toEqual([`- ${missing}`]);
+      await merge(repo, created);
+      expect((await repo.apply()).result).toBe(true);
+    });
+  });
+
+  it("plans every root if it finds no applied commit", async () => {
+    const repo = repository({ ...root("a", object("x", "1")), ...root("b") });
+    await repo.plan(repo.open(root("b", object("y", "1"))));
+    repo.merge(1);
+    expect((await repo.apply()).log).toContain("Not reviewed: `terraform_data.x` in `a`");
+  });
+
+  it("does not take the jobs of two states for one", async () => {
+    const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
+    const [dev, prod] = ["dev", "prod"].map((TF_WORKSPACE) => ({ env: { TF_WORKSPACE } }));
+    const fails = 'provisioner "local-exec" { command = "test -e STATES/ready" }';
+    const repo = repository({ "a/main.tf": backend });
+    await repo.plan(repo.open({ "a/x.tf": object("x", "1", fails) }), dev);
+    expect((await repo.plan(1, prod)).log).toContain("Two pipelines have the same name");
+    expect(repo.status("pull-1")).toBe("failure");
+    repo.merge(1);
+    expect((await repo.apply(dev)).log).toContain("provisioner error");
+    writeFileSync(path.join(repo.top, "ready"), "");
+    expect((await repo.apply(prod)).log).toContain("Differs from the review");
+    expect((await repo.apply(dev)).result).toBe(true);
+    expect(await repo.apply(prod)).toMatchObject({ result: false, log: expect.stringContaining("its own -name") });
+  });
+
   it("refuses equal plans whose provisioners, hooks, settings, files or unknown values differ", async () => {
     const runs = (command) => `provisioner "local-exec" { command = "${command}" }`;
     const unit = (name, text) => ({ ...root(name, object("x", "1")), [`${name}/terragrunt.hcl`]: text });
@@ -179,13 +262,13 @@ describe("applyMerged", () => {
     const earlier = repo.tip("main");
     repo.push("main", root("b", object("y", "1")));
     await repo.applyByHand();
-    expect((await repo.apply({ at: earlier })).log).toBe("This commit has already been applied.");
+    expect((await repo.apply({ at: earlier })).log).toContain("has taken over");
     const later = repo.tip("main");
     const reset = (commit) => repo.git(path.join(repo.top, "origin"), "reset", "--hard", commit);
     reset(earlier);
     expect((await repo.applyByHand()).result).toBe(true);
     expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, {}]);
-    expect((await repo.apply()).log).toBe("This commit has already been applied.");
+    expect((await repo.apply()).log).toContain("This commit has already been applied.");
     reset(later);
     expect((await repo.apply()).log).toContain("Not reviewed: `terraform_data.y` in `b`");
     const next = repo.state.statuses.find(({ commit, context }) => commit === later && context === "landform/next");

@@ -1,5 +1,5 @@
 import { markdownCode as code } from "@landform/plan-view/review";
-import type { Policies } from "@landform/project";
+import { noPolicies, type Policies } from "@landform/project";
 import {
   applyRoots,
   hasChanges,
@@ -27,7 +27,6 @@ import { withCommittedPolicies } from "./committed-policies.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import type { StartedRoot } from "./record.js";
 import { type PullReview, readReview, renderComment, writeComment } from "./recorded-comment.js";
-import { changesOf } from "./root-changes.js";
 
 export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProgress"> {
   /** The codes of plans that a person has approved. */
@@ -44,11 +43,8 @@ export async function applyMerged(request: ApplyMergedRequest): Promise<boolean>
   const hasSucceeded = await runJob(request, async (job) => {
     const branch = await appliedBranch(job);
     const backlog = await readBacklog(job, branch);
-    if (backlog.since === job.checkout.head) {
-      job.say("This commit has already been applied.");
-      return true;
-    }
     if (await isSuperseded(job, branch)) return true;
+    if (backlog.isApplied) return confirmApplied(job, backlog);
     return new MergedApply({ ...request, ...job }, branch, backlog).run();
   });
   return hasSucceeded === true;
@@ -76,6 +72,21 @@ async function isSuperseded(job: CiJob, branch: string): Promise<boolean> {
   return newer !== undefined;
 }
 
+/** The status may be that of a job for other states, so it is believed only if the plan agrees. Nothing is published. */
+async function confirmApplied(job: CiJob, { since }: Backlog): Promise<boolean> {
+  const run = recordingRun(job.run);
+  if (since !== undefined) await job.checkout.fetch(since);
+  const plan = (await planAffected(job, { since }, noPolicies, run))?.first;
+  if (plan === undefined || plan.roots.some(isUnplanned) || run.errors.size > 0 || run.signal.aborted) return false;
+  if (plan.roots.some(hasChanges)) {
+    await job.showPlan(plan);
+    const detail = `This job applies nothing more. If it is for other states than the job that has applied the commit, give each pipeline its own -name. Otherwise these changes are drift, or are in every plan.`;
+    throw new CiFailure("Commit has been applied, but its plan has changes", detail);
+  }
+  job.say("This commit has already been applied.");
+  return true;
+}
+
 /** One attempt to apply a backlog, through all its rounds. */
 class MergedApply {
   readonly #job: CiJob & ApplyMergedRequest;
@@ -89,6 +100,9 @@ class MergedApply {
   readonly #notes = new Set<string>();
   #refusal: Refusal | undefined;
   #isSuperseded = false;
+  #isAsReviewed = true;
+  /** The roots that this job has applied to the end. */
+  #finished: readonly string[] = [];
 
   constructor(job: CiJob & ApplyMergedRequest, branch: string, backlog: Backlog) {
     this.#job = job;
@@ -102,12 +116,14 @@ class MergedApply {
     const { checkout } = job;
     await this.#readReviews();
     if (this.#backlog.resetTo) job.say("A commit that was applied has left the branch, which can affect every root.");
+    else if (this.#backlog.since === undefined) job.say("No recent commit has been applied, so every root is planned.");
     const result = await withCommittedPolicies(job, checkout.head, (policies) => this.#apply(policies)).catch(
       (error): undefined => {
         this.#run.report(undefined, [diagnosticOf(error)]);
       },
     );
     if (result) job.showResult?.(result);
+    this.#finished = (result?.roots ?? []).filter(({ status }) => status === "applied").map(({ name }) => name);
     const isComplete = result?.status === "complete" && this.#run.errors.size === 0;
     // The comments belong to the newer job, which also repeats whatever has failed here.
     if (this.#isSuperseded || (!isComplete && (await isSuperseded(job, this.#branch)))) {
@@ -143,7 +159,8 @@ class MergedApply {
     };
     if (!first.roots.some(isUnplanned) && !first.roots.some(hasChanges)) {
       await onPlan(first);
-      this.#isSuperseded = await isSuperseded(job, this.#branch);
+      // The reviewed changes may be missing from it without having been made.
+      if (!(await this.#accepts(first, 1))) return { status: "refused", roots: [] };
       return { status: job.run.signal.aborted ? "failed" : "complete", roots: [] };
     }
     const reviewer = (plan: RootsPlan, round: number) =>
@@ -156,31 +173,41 @@ class MergedApply {
     );
   }
 
+  async #review(plan: RootsPlan, round: number): Promise<boolean> {
+    const started = await this.#accepts(plan, round);
+    if (started === undefined) return false;
+    this.#started = started;
+    await this.#publish("pending", "Applying", this.#rounds.flat());
+    return true;
+  }
+
   /**
+   * What later plans are checked against, or undefined if this one must not be applied.
+   *
    * A job sets its status before it changes anything, and looks for a newer one after it has planned. So a plan that has
    * seen the work of a newer job is never applied, and one that is older than that work is refused as stale.
    */
-  async #review(plan: RootsPlan, round: number): Promise<boolean> {
+  async #accepts(plan: RootsPlan, round: number): Promise<readonly StartedRoot[] | undefined> {
     const job = this.#job;
     this.#isSuperseded = await isSuperseded(job, this.#branch);
-    if (this.#isSuperseded) return false;
+    if (this.#isSuperseded) return undefined;
     // The job of an earlier commit may have started while this one planned.
     if (round === 1) await this.#readReviews();
-    const judgement = await judge(job, await changesOf(plan, job.checkout), {
+    const judgement = await judge(job, plan, {
       branch: this.#branch,
       backlog: this.#backlog,
       reviews: this.#reviews,
       started: this.#started,
+      round,
       approvals: job.approvals,
     });
     if (judgement.kind === "refused") {
       this.#refusal = judgement;
-      return false;
+      return undefined;
     }
+    if (judgement.kind === "approved") this.#isAsReviewed = false;
     if (judgement.approver !== undefined) this.#notes.add(`${code(judgement.approver)} has approved this plan.`);
-    this.#started = judgement.started;
-    await this.#publish("pending", "Applying", this.#rounds.flat());
-    return true;
+    return judgement.started;
   }
 
   async #readReviews(): Promise<void> {
@@ -190,6 +217,7 @@ class MergedApply {
     // Other files could give an unknown value any content.
     if (earlier === undefined || (await job.checkout.modifiedFiles()).length > 0) return;
     this.#started = earlier.roots;
+    this.#isAsReviewed = false;
     this.#notes.add("This run continues an earlier apply, so the plan shows only what was left.");
   }
 
@@ -236,8 +264,14 @@ class MergedApply {
     await this.#setStatus(state, description);
     const roots = isComplete ? [] : this.#started;
     for (const { pull, record } of this.#reviews) {
-      const apply = roots ? { commit: checkout.head, isComplete, roots: [...roots] } : record?.apply;
-      const content = record || apply ? { reviewed: record?.reviewed, apply } : undefined;
+      const earlier = record?.apply?.isComplete
+        ? (record.reviewed ?? []).map(({ name }) => name)
+        : record?.apply?.finished;
+      const outcome = isComplete
+        ? { isAsReviewed: this.#isAsReviewed }
+        : { finished: [...new Set([...(earlier ?? []), ...this.#finished])] };
+      const apply = roots ? { commit: checkout.head, isComplete, roots: [...roots], ...outcome } : record?.apply;
+      const content = record || apply ? { ...record, apply } : undefined;
       await writeComment(job, pull, renderComment(job, pull, report, content));
     }
     if (state !== "pending") job.say(description);

@@ -7,15 +7,19 @@ import { readReview } from "./recorded-comment.js";
 
 /** How far back a branch is searched at most. */
 const mostCommits = 300;
-/** The search also ends after this many commits in a row that no job has seen. */
-const mostUnseen = 25;
+/** How far back the last complete apply is looked for. Each commit takes several requests. */
+const longestBacklog = 100;
 
 /** What has been merged since the last complete apply. */
 export interface Backlog {
-  /** The commit before that. Undefined if the backlog starts with the first commit, or if any root may be out of date. */
+  /** The commit of that apply. Undefined if none was found, or if any root may be out of date for another reason. */
   readonly since: string | undefined;
   /** Set if the commit that was applied after this one has left the branch. */
   readonly resetTo?: string;
+  /** The checkout has been applied too. The backlog is then the one that its job had. */
+  readonly isApplied: boolean;
+  /** Oldest first, up to the checkout. */
+  readonly commits: readonly string[];
   /** In the order of their merges. */
   readonly pulls: readonly PullRequest[];
 }
@@ -75,49 +79,35 @@ export async function supersedingCommit(job: CiJob, branch: string): Promise<str
   return undefined;
 }
 
-/** Where no commit has been applied yet, the backlog starts with the oldest that a job has seen, or with this push. */
+/** If the search finds no complete apply, nothing is known about any root. Pull requests without a plan are then left out. */
 export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> {
-  const { checkout, previousCommit } = job;
-  const commits: { readonly id: string; readonly pulls: readonly PullRequest[] }[] = [];
-  const upTo = (count: number, since: string | undefined): Backlog => ({
-    since,
-    pulls: commits
-      .slice(0, count)
-      .flatMap(({ pulls }) => pulls)
-      .reverse(),
-  });
-  let seen = 1;
-  for await (const id of firstParents(job, checkout.head, mostCommits)) {
+  const { head } = job.checkout;
+  const commits: string[] = [];
+  const pulls: PullRequest[] = [];
+  let isApplied = false;
+  for await (const id of firstParents(job, head, longestBacklog)) {
     const { status, next } = await progressAt(job, branch, id);
-    const isOnBranch = next === undefined || next === id || commits.some((each) => each.id === next);
+    const isOnBranch = next === undefined || next === id || commits.includes(next);
     if (!isOnBranch && !(await newerCommits(job, branch)).includes(next))
-      return { ...upTo(commits.length, undefined), resetTo: id };
-    if (status?.state === "success") return upTo(commits.length, id);
-    if (id === previousCommit) seen = Math.max(seen, commits.length);
-    const pulls = await mergedInto(job, branch, id);
-    commits.push({ id, pulls });
-    const reviews = await Promise.all(pulls.map((pull) => readReview(job, pull)));
-    if (status || reviews.some(({ pull, hasComment }) => hasComment || pull.number === job.pull)) seen = commits.length;
-    if (commits.length >= seen + mostUnseen) break;
+      return { since: undefined, resetTo: id, isApplied, commits, pulls };
+    if (status?.state === "success" && id !== head) return { since: id, isApplied, commits, pulls };
+    if (status?.state === "success") isApplied = true;
+    commits.unshift(id);
+    pulls.unshift(...(await mergedInto(job, branch, id)));
   }
-  const hasMissedPush = previousCommit !== undefined && seen === 1 && !commits.some(({ id }) => id === previousCommit);
-  // A long push starts before the commits that were searched. After a forced push, its start is not on the branch.
-  return hasMissedPush && commits.length > mostUnseen
-    ? upTo(commits.length, previousCommit)
-    : upTo(seen, commits[seen]?.id);
+  const planned: PullRequest[] = [];
+  for (const pull of pulls) {
+    if (pull.mergeCommit === head || pull.number === job.pull || (await readReview(job, pull)).hasComment)
+      planned.push(pull);
+  }
+  return { since: undefined, isApplied, commits, pulls: planned };
 }
 
-/** The digests of the changes that the latest pull requests up to `commit` have applied. */
-export async function recentlyApplied(job: CiJob, branch: string, commit: string): Promise<ReadonlySet<string>> {
-  const digests = new Set<string>();
-  for await (const id of firstParents(job, commit, mostUnseen)) {
-    for (const pull of await mergedInto(job, branch, id)) {
-      const { record } = await readReview(job, pull);
-      const roots = record?.apply?.isComplete ? (record.reviewed ?? []) : [];
-      for (const [, digest] of roots.flatMap(({ changes = [] }) => changes)) digests.add(digest);
-    }
-  }
-  return digests;
+/** The digests of the changes that the apply of `commit` is known to have made. What an older one made may have been undone. */
+export async function lastApplied(job: CiJob, branch: string, commit: string): Promise<ReadonlySet<string>> {
+  const reviews = await Promise.all((await mergedInto(job, branch, commit)).map((pull) => readReview(job, pull)));
+  const roots = reviews.flatMap(({ record }) => (record?.apply?.isAsReviewed && record.reviewed) || []);
+  return new Set(roots.flatMap(({ changes = [] }) => changes).map(([, digest]) => digest));
 }
 
 async function mergedInto({ forge }: CiJob, branch: string, commit: string): Promise<readonly PullRequest[]> {

@@ -3,11 +3,10 @@ import type { RecordedRoot } from "./record.js";
 import { type Digest, digestWith, isKeyed, type ReviewKey } from "./review-key.js";
 import type { PlannedChange, RootChanges } from "./root-changes.js";
 
-/** The changes that one pull request has shown. */
-export interface Review {
-  readonly roots: readonly RecordedRoot[];
-  /** Its apply has started, so any of its changes may be done. */
-  readonly hasStarted: boolean;
+/** The changes that a pull request has shown for a root. */
+export interface ReviewedRoot extends RecordedRoot {
+  /** An apply has finished this root, so a plan need not have them. */
+  readonly isDone?: boolean;
 }
 
 /** How a plan departs from what was reviewed. Without `address` it is about the root as a whole. */
@@ -31,51 +30,49 @@ function changeDigest({ name }: RootChanges, { address, text }: PlannedChange, d
   return digest(["change", name, address, text]);
 }
 
-/** Compare a plan with the changes of `reviews` together. These are in the order of their merges. */
+/** Each change of the plan must have been reviewed, and each reviewed change that is not done must be in the plan. */
 export function compareChanges(
   plan: readonly RootChanges[],
-  reviews: readonly Review[],
+  reviews: readonly ReviewedRoot[],
   key: ReviewKey,
 ): readonly Difference[] {
   const planned = new Map(plan.map((root) => [root.name, root]));
-  const entries = reviews.flatMap(({ roots, hasStarted }) => {
-    // Nothing is applied for a pull request of which nothing is left, so it does not hold up the others.
-    const mayBeDone = hasStarted || !roots.some(({ name }) => planned.has(name));
-    return roots.map((root) => ({ ...root, mayBeDone }));
-  });
-  const reviewed = groupBy(entries, ({ name }) => name);
+  const reviewed = groupBy(reviews, ({ name }) => name);
   return [...new Set([...planned.keys(), ...reviewed.keys()])].flatMap((name) =>
     compareRoot(name, planned.get(name), reviewed.get(name) ?? [], key),
   );
 }
 
-type Entry = RecordedRoot & { readonly mayBeDone: boolean };
-
 function compareRoot(
   name: string,
   root: RootChanges | undefined,
-  entries: readonly Entry[],
+  entries: readonly ReviewedRoot[],
   key: ReviewKey,
 ): readonly Difference[] {
-  const last = entries.at(-1);
-  if (root && last && last.digest === recordRoot(root, key, last.keyed).digest) return [];
-  if (root?.changes.length === 0) return [{ kind: last ? "altered" : "added", root: name }];
-  if (entries.some(({ changes }) => changes === undefined)) {
-    if (root !== undefined) return [{ kind: "altered", root: name }];
-    return entries.every(({ mayBeDone }) => mayBeDone) ? [] : [{ kind: "missing", root: name }];
-  }
-  // Where two pull requests change one object, the later one counts.
-  const expected = new Map(
-    entries.flatMap((entry) => (entry.changes ?? []).map(([address, digest]) => [address, { entry, digest }] as const)),
+  const due = entries.filter(({ isDone }) => !isDone);
+  if (root === undefined && due.length === 0) return [];
+  const isEqual = ({ digest, keyed }: ReviewedRoot): boolean =>
+    root !== undefined && digest === recordRoot(root, key, keyed).digest;
+  if (due.length > 0 ? due.every(isEqual) : entries.some(isEqual)) return [];
+  if (root?.changes.length === 0) return [{ kind: entries.length > 0 ? "altered" : "added", root: name }];
+  if (due.some(({ changes }) => changes === undefined)) return [{ kind: root ? "altered" : "missing", root: name }];
+  const expected = groupBy(
+    entries.flatMap(({ changes = [], keyed, isDone }) =>
+      changes.map(([address, digest]) => ({ address, digest, keyed, isDone })),
+    ),
+    ({ address }) => address,
   );
   const unreviewed = (root?.changes ?? []).flatMap((change): readonly Difference[] => {
-    const found = expected.get(change.shown);
-    if (root && found?.digest === changeDigest(root, change, digestWith(key, found?.entry.keyed === true))) return [];
-    return [{ kind: found ? "altered" : "added", root: name, address: change.shown }];
+    const found = expected.get(change.shown) ?? [];
+    const isShown = ({ digest, keyed }: (typeof found)[number]): boolean =>
+      root !== undefined && digest === changeDigest(root, change, digestWith(key, keyed));
+    if (found.some(isShown) && found.every((each) => each.isDone || isShown(each))) return [];
+    return [{ kind: found.length > 0 ? "altered" : "added", root: name, address: change.shown }];
   });
   const present = new Set(root?.changes.map(({ shown }) => shown));
-  const missing = [...expected]
-    .filter(([address, { entry }]) => !entry.mayBeDone && !present.has(address))
-    .map(([address, { digest }]): Difference => ({ kind: "missing", root: name, address, digest }));
+  const missing = [...expected.values()]
+    .flat()
+    .filter(({ address, isDone }) => !isDone && !present.has(address))
+    .map(({ address, digest }): Difference => ({ kind: "missing", root: name, address, digest }));
   return [...unreviewed, ...missing];
 }

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
+import { openRecord } from "./record.js";
 import { object, reads, repository, root } from "./testdata/repository.js";
 
 const policy = (test: string) => `import { definePolicy } from "landform/policy";
@@ -63,7 +64,7 @@ describe("planPull", () => {
       "own/p.ts": policy("false"),
     });
     expect((await repo.plan(pull, { policies: ["rules"] })).result).toBe(false);
-    expect(repo.comment(pull).body).toMatch(/^<!-- landform -->\n## Denied by a policy/);
+    expect(repo.comment(pull).body).toMatch(/-->\n## Denied by a policy/);
     expect((await repo.plan(pull, { policies: ["own"] })).log).toContain("Policies are not on the base branch");
     expect(repo.status("pull-1")).toBe("failure");
   });
@@ -248,14 +249,16 @@ describe("planPull", () => {
       files: root("a", secret, object("x", "var.secret")),
       options: { env: { TF_VAR_secret: "7" } },
     },
-  ])("fails without a record: $problem", async ({ problem, files, base, options, forge, isSilent }) => {
+  ])("fails without a review: $problem", async ({ problem, files, base, options, forge, isSilent }) => {
     const repo = repository(root("a"));
     const pull = repo.open(files ?? root("a", object("x", "1")));
     if (base) repo.push("main", base);
     Object.assign(repo.state, forge);
     expect(await repo.plan(pull, options)).toMatchObject({ result: false, log: expect.stringContaining(problem) });
     expect(repo.status("pull-1")).toBe(isSilent ? undefined : "failure");
-    expect(repo.state.comments.filter(({ body }) => body.includes("landform-record"))).toEqual([]);
+    const key = { secret: undefined, isExplicit: false, scope: "" };
+    const records = repo.state.comments.map(({ body }) => openRecord(body.replace("<!-- landform -->\n", ""), key));
+    expect(records.filter((each) => "record" in each && each.record.reviewed)).toEqual([]);
   });
 });
 

@@ -10,9 +10,10 @@ import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { checkProposedPolicies, withCommittedPolicies } from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
-import { type RecordContent, renderComment, writeComment } from "./recorded-comment.js";
+import { type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { keyAdvice } from "./review-key.js";
 import { changesOf } from "./root-changes.js";
+import { recordStates } from "./root-state.js";
 
 export interface PlanPullRequest extends CiRequest {
   /** Receives the HTML page before anything is published, and returns the problems of saving it. */
@@ -29,7 +30,9 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const {
       entries,
       notes = [],
-      content,
+      reviewed,
+      states,
+      base,
     } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
       run.report(undefined, [diagnosticOf(error)]);
       return { entries: [] };
@@ -42,9 +45,13 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
       ...withErrors(entries, run),
     };
     try {
-      return await publish(job, pull, report, run.errors.size === 0 ? content : undefined);
+      const content = states && { base, states, reviewed: run.errors.size === 0 ? reviewed : undefined };
+      if (content) await checkSameStates(job, pull, content);
+      return await publish(job, pull, report, content);
     } catch (error) {
-      await setStatus(job, pull, "failure", "The plan could not be published").catch(diagnosticOf);
+      await setStatus(job, pull, "failure", `The plan could not be published: ${diagnosticOf(error).summary}`).catch(
+        diagnosticOf,
+      );
       throw error;
     }
   });
@@ -76,12 +83,21 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
   throw new CiFailure("Pull request has a newer commit", detail);
 }
 
-interface Planned {
+/** The job for one state must not replace the comment and the status of the job for another. */
+async function checkSameStates(job: CiJob, pull: PullRequest, { base, states = [] }: RecordContent): Promise<void> {
+  const { record } = await readReview(job, pull);
+  const earlier = new Map(record?.base === base ? record?.states : []);
+  const [name] = states.find(([root, state]) => state && (earlier.get(root) || state) !== state) ?? [];
+  if (name === undefined) return;
+  const detail = `Another job has planned this commit with another state for "${name}", and its comment stays. Give each pipeline its own -name. If the state has moved on purpose, push a new commit.`;
+  throw new CiFailure("Two pipelines have the same name", detail);
+}
+
+/** `reviewed` is set if every root has a plan that passed. */
+interface Planned extends RecordContent {
   readonly entries: readonly ReportEntry[];
   /** Paragraphs about what is not planned. */
   readonly notes?: readonly string[];
-  /** Set if every root has a plan that passed. */
-  readonly content?: RecordContent;
 }
 
 /** Plan what the base branch would be after the merge, with the policies that it has now. */
@@ -102,7 +118,7 @@ async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, with
   // Policies that cannot be loaded must not block the pull request that corrects them.
   const planUnchecked = async (failure: CiFailure): Promise<Planned> => {
     const planned = await plan(noPolicies);
-    if (planned.content?.reviewed?.length !== 0) throw failure;
+    if (planned.reviewed?.length !== 0) throw failure;
     job.say("The base branch's policies cannot be loaded, but there are no changes for them to check.");
     return planned;
   };
@@ -126,12 +142,13 @@ async function planSince(
   await job.showPlan(plan);
   const entries = await entriesOf(job, plan, withGraph);
   const notes = [...unreadNote(unread), ...othersNote(others)];
-  if (plan.roots.some(isUnplanned)) return { entries, notes };
+  const planned = { entries, notes, base: since, states: await recordStates(job, plan) };
+  if (plan.roots.some(isUnplanned)) return planned;
   const roots = await changesOf(plan, job.checkout);
   const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
   if (key.secret === undefined && withSecrets.length > 0)
     run.report(undefined, [keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic]);
-  return { entries, notes, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
+  return { ...planned, reviewed: roots.map((root) => recordRoot(root, key)) };
 }
 
 function keyNeeded(reason: string): CiFailure {

@@ -23,13 +23,13 @@ describe("the record", () => {
     const roots = Array.from({ length: 800 }, (_, index) => rootOf(`environments/production/service-${index}`, 5));
     const encoded = encodeRecord({ ...binding, reviewed: roots.map((root) => recordRoot(root, key)) }, 32_000) ?? "";
     const opened = openRecord(withRecord(encoded, "Text", key), key);
-    const reviews = [{ roots: ("record" in opened && opened.record.reviewed) || [], hasStarted: false }];
+    const reviews = ("record" in opened && opened.record.reviewed) || [];
     expect(compareChanges(roots, reviews, key)).toEqual([]);
     const name = "environments/production/service-799";
     expect(compareChanges(roots.with(799, rootOf(name, 5, "other")), reviews, key)).toEqual([
       { kind: "altered", root: name },
     ]);
-    expect(encodeRecord({ ...binding, reviewed: reviews[0]?.roots }, 5_000)).toBeUndefined();
+    expect(encodeRecord({ ...binding, reviewed: reviews }, 5_000)).toBeUndefined();
   });
 
   it("has no digest of a root with secrets that could be made without the key", () => {

@@ -14,10 +14,14 @@ const startedRoot = z.object({
   name: z.string(),
   keyed: z.boolean(),
   isUnfinished: z.boolean(),
+  /** The digest of its state's location. */
+  state: z.optional(z.string()),
   /** Lists of the digests of paths that were unknown. */
   shapes: z.array(z.array(z.string())),
   /** For each change: the digest of its address, its action, its shape's index, and the digests of its result and origin. */
   results: z.array(z.tuple([z.string(), z.string(), z.number(), z.string(), z.string()])),
+  /** For each object that is created, updated or deleted: the digests of its address and of its value before. */
+  priors: z.optional(z.array(z.tuple([z.string(), z.string()]))),
 });
 
 const reviewRecord = z.object({
@@ -28,8 +32,22 @@ const reviewRecord = z.object({
   baseBranch: z.string(),
   /** The roots with changes. Absent unless the plan of `head` passed. */
   reviewed: z.optional(z.array(recordedRoot)),
+  /** The commit of the base branch that was merged for the plan. */
+  base: z.optional(z.string()),
+  /** Each root that was planned or removed, and the digest of its state's location or "". Left out if the record would be too long. */
+  states: z.optional(z.array(z.tuple([z.string(), z.string()]))),
   /** Set once a job has accepted a plan of `commit`, before it changes anything. */
-  apply: z.optional(z.object({ commit: z.string(), isComplete: z.boolean(), roots: z.array(startedRoot) })),
+  apply: z.optional(
+    z.object({
+      commit: z.string(),
+      isComplete: z.boolean(),
+      roots: z.array(startedRoot),
+      /** The roots that an incomplete apply has finished. */
+      finished: z.optional(z.array(z.string())),
+      /** One job has applied the reviewed changes, without an approval of others. */
+      isAsReviewed: z.optional(z.boolean()),
+    }),
+  ),
 });
 
 export type RecordedRoot = z.infer<typeof recordedRoot>;
@@ -52,6 +70,7 @@ export function encodeRecord(record: ReviewRecord, room: number): string | undef
     const detailed = smallest(reviewed ?? [], reviewedSize, started.left).kept;
     const shortened: ReviewRecord = {
       ...record,
+      ...(budget === 0 && { states: undefined }),
       ...(reviewed && {
         reviewed: reviewed.map((root) => (detailed.has(root) ? root : { ...root, changes: undefined })),
       }),

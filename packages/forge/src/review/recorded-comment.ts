@@ -19,7 +19,7 @@ export interface PullReview {
   readonly problem?: string;
 }
 
-export type RecordContent = Pick<ReviewRecord, "reviewed" | "apply">;
+export type RecordContent = Pick<ReviewRecord, "reviewed" | "base" | "states" | "apply">;
 
 export async function readReview({ forge, key, context }: CiJob, pull: PullRequest): Promise<PullReview> {
   const comments = await forge.comments(pull.number);

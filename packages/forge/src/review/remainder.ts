@@ -1,7 +1,12 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { dynamicNull, type Value } from "@landform/cty";
+import { hasEffect } from "@landform/plan";
+import { isUnfinished, type RootPlan } from "@landform/stacks";
 import type { Difference } from "./compare-changes.js";
 import type { StartedRoot } from "./record.js";
 import { type Digest, digestWith, isKeyed, type ReviewKey } from "./review-key.js";
 import type { PlannedChange, RootChanges } from "./root-changes.js";
+import { stateDigest } from "./root-state.js";
 import { unknownPaths, valueText } from "./value-text.js";
 
 // Once an apply has started, a later plan of the same commit cannot equal the accepted one: some changes are done, and
@@ -21,12 +26,37 @@ export function startRoot(root: RootChanges, key: ReviewKey): StartedRoot {
     const action = change.kind === "deferred" && change.action === "create" ? "deferred-create" : change.action;
     return [id, action, shape.index, hash.result(id, change, paths), hash.origin(id, change)];
   });
-  const { name, isUnfinished } = root;
-  return { name, keyed, isUnfinished, shapes: [...shapes.values()].map(({ paths }) => paths), results };
+  const priors = root.changes.flatMap(({ kind, action, address, before, after }): [string, string][] => {
+    if (kind !== "object" || before === undefined || !["create", "update", "delete"].includes(action)) return [];
+    return hash.value(before) === hash.value(after) ? [] : [[hash.address(address), hash.value(before)]];
+  });
+  return {
+    name: root.name,
+    keyed,
+    isUnfinished: root.isUnfinished,
+    state: stateDigest(root.state ?? "", key),
+    shapes: [...shapes.values()].map(({ paths }) => paths),
+    results,
+    priors,
+  };
+}
+
+/** Whether an object that `started` was to change is as it was, although `root` no longer plans to change it. */
+export function dropsChange(root: RootPlan, started: StartedRoot, key: ReviewKey): boolean {
+  if (root.content === undefined || isUnfinished(root)) return false;
+  const hash = rootHashes(root.name, digestWith(key, started.keyed));
+  const current = root.content.plan.changes.filter(({ deposedKey }) => deposedKey === undefined);
+  const objects = new Map(current.map((each) => [hash.address(formatAbsResourceInstance(each.address)), each]));
+  return (started.priors ?? []).some(([id, prior]) => {
+    const object = objects.get(id);
+    return !(object && hasEffect(object)) && hash.value(object?.change.before ?? dynamicNull) === prior;
+  });
 }
 
 /** The changes of `root` that do more than complete those of `started`. */
 export function beyondRemainder(root: RootChanges, started: StartedRoot, key: ReviewKey): readonly Difference[] {
+  if (started.state && started.state !== stateDigest(root.state ?? "", key))
+    return [{ kind: "altered", root: root.name }];
   const hash = rootHashes(root.name, digestWith(key, started.keyed));
   const byAddress = new Map(started.results.map((result) => [result[0], result]));
   const find = (address: string) =>
@@ -74,6 +104,7 @@ function rootHashes(root: string, digest: Digest) {
   return {
     path,
     address: (address: string): string => digest(["address", root, address], 6),
+    value: (value: Value): string => (value.kind === "null" ? "" : digest(["value", root, valueText(value)], 6)),
     origin: (id: string, { origin }: PlannedChange): string =>
       origin === "" ? "" : digest(["origin", id, origin], 12),
     result(id: string, { after }: PlannedChange, unknown: readonly string[]): string {

@@ -22,12 +22,14 @@ import {
   type RootsPlan,
 } from "@landform/stacks";
 import type { Checkout } from "./checkout.js";
-import { locationOf } from "./root-state.js";
+import { stateOf } from "./root-state.js";
 import { differenceText, valueText } from "./value-text.js";
 
 /** What the plan of a root does, in the form in which plans are compared. It holds secrets. */
 export interface RootChanges {
   readonly name: string;
+  /** The location of its state. */
+  readonly state?: string;
   readonly hasSecrets: boolean;
   /** A later round completes it. */
   readonly isUnfinished: boolean;
@@ -43,6 +45,8 @@ export interface PlannedChange {
   readonly action: Action;
   /** Equal for two changes exactly if they do the same. Parts that do not change are left out. */
   readonly text: string;
+  /** Set for the current object of an instance. */
+  readonly before?: Value;
   readonly after: Value;
   /** Where the object is moved or imported from. Empty if it is neither. */
   readonly origin: string;
@@ -59,13 +63,13 @@ export async function changesOf({ roots }: RootsPlan, checkout: Checkout): Promi
   const found: RootChanges[] = [];
   for (const root of changing) {
     const hasSecrets = root.shown !== undefined && (await holdsSecrets(root.shown, root));
-    // Equal changes to another workspace or bucket are not the same. The query of an address can hold a secret.
-    const state = (await locationOf(root))?.key.replace(/\?.*/, "") ?? "";
+    // Equal changes to another workspace or bucket are not the same.
+    const state = await stateOf(root, checkout);
     const changes = changesIn(root, definitions.get(root.name)).map((change) => ({
       ...change,
       text: JSON.stringify([state, change.text]),
     }));
-    found.push({ name: root.name, hasSecrets, isUnfinished: isUnfinished(root), changes });
+    found.push({ name: root.name, state, hasSecrets, isUnfinished: isUnfinished(root), changes });
   }
   return found;
 }
@@ -136,7 +140,7 @@ function objectChange(
     text: JSON.stringify([kind, action, formatAbsProviderConfig(provider), origin, differenceText(before, after)]),
     after,
     origin,
-    ...(deposedKey !== undefined && { deposedFrom: instance }),
+    ...(deposedKey === undefined ? { before } : { deposedFrom: instance }),
     isTainted: reason === "replace_because_tainted",
   };
 }

@@ -2,21 +2,45 @@ import path from "node:path";
 import { settingsInUse } from "@landform/project";
 import { hasChanges, type RootPlan, type RootsPlan, type StateLocation, stateLocation } from "@landform/stacks";
 import { comparablePath } from "@landform/system";
+import type { Checkout } from "./checkout.js";
 import { CiFailure } from "./ci-failure.js";
 import type { CiJob } from "./ci-job.js";
+import { digestWith, type ReviewKey } from "./review-key.js";
 
 /** Undefined if the root has no plan. */
-export async function locationOf({ content, shown }: RootPlan): Promise<StateLocation | undefined> {
+async function locationOf({ content, shown }: RootPlan): Promise<StateLocation | undefined> {
   const { project } = content ?? shown ?? {};
   const backend = project && (await settingsInUse(project)).value;
   return project && backend && stateLocation({ ...project, type: backend.type.name, config: backend.config });
+}
+
+/** The location of a root's state, without a query, which can hold a secret. Empty if it is unknown or differs in each job. */
+export async function stateOf(root: RootPlan, checkout: Checkout): Promise<string> {
+  const location = await locationOf(root);
+  return location === undefined || isInside(checkout, location.file ?? "") ? "" : location.key.replace(/\?.*/, "");
+}
+
+/** It only tells mistaken jobs apart, and is short so that it confirms no guess. */
+export function stateDigest(state: string, key: ReviewKey): string {
+  return state === "" ? "" : digestWith(key, key.isExplicit)(["state", state], 3);
+}
+
+/** The `states` of a record. */
+export async function recordStates({ checkout, key }: CiJob, { roots, removed = [] }: RootsPlan) {
+  const states = removed.map((name): [string, string] => [name, ""]);
+  for (const root of roots) states.push([root.name, stateDigest(await stateOf(root, checkout), key)]);
+  return states;
+}
+
+function isInside({ top }: Checkout, file: string): boolean {
+  return file.startsWith(comparablePath(top) + path.sep);
 }
 
 /** A state in the checkout is deleted with it, and the next job would create all its objects again. */
 export async function checkStatesLast({ checkout }: CiJob, { roots }: RootsPlan): Promise<void> {
   for (const root of roots.filter(hasChanges)) {
     const file = (await locationOf(root))?.file;
-    if (!file?.startsWith(comparablePath(checkout.top) + path.sep)) continue;
+    if (file === undefined || !isInside(checkout, file)) continue;
     const detail = `The state of "${root.name}" is ${path.relative(checkout.top, file)}, which does not outlast the job's checkout. Give the root a backend, or a path outside of the repository. If it is no root, exclude it in landform.roots.hcl.`;
     throw new CiFailure("State would be lost", detail);
   }
