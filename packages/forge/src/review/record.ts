@@ -62,15 +62,15 @@ export const recordOverhead = 100;
 
 /** The record in at most `room` characters, with as much detail as fits. Undefined if even the roots' digests do not. */
 export function encodeRecord(record: ReviewRecord, room: number): string | undefined {
-  const { reviewed, apply } = record;
+  const { reviewed, apply, states = [] } = record;
   const sizes = [...(reviewed ?? []).map(reviewedSize), ...(apply?.roots ?? []).map(startedSize)];
-  for (let budget = sizes.reduce((sum, size) => sum + size, 0); ; budget = Math.floor(budget * 0.7)) {
+  for (let budget = sizes.reduce((sum, size) => sum + size, states.length); ; budget = Math.floor(budget * 0.7)) {
     // A rerun needs the details of a started apply, so these come first.
     const started = smallest(apply?.roots ?? [], startedSize, budget);
     const detailed = smallest(reviewed ?? [], reviewedSize, started.left).kept;
     const shortened: ReviewRecord = {
       ...record,
-      ...(budget === 0 && { states: undefined }),
+      ...(budget < states.length && { states: undefined }),
       ...(reviewed && {
         reviewed: reviewed.map((root) => (detailed.has(root) ? root : { ...root, changes: undefined })),
       }),
