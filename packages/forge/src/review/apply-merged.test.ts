@@ -191,6 +191,15 @@ describe("applyMerged", () => {
     });
   });
 
+  it("plans what a failed apply has changed, after a push has taken it back", async () => {
+    const repo = repository(root("a"));
+    await repo.apply();
+    repo.push("main", root("a", object("x", "1"), object("y", "tonumber(terraform_data.x.id)")));
+    await repo.applyByHand();
+    repo.push("main", root("a"));
+    expect((await repo.apply()).log).toContain("Not reviewed: `terraform_data.x` in `a`");
+  });
+
   it("plans every root if it finds no applied commit", async () => {
     const repo = repository({ ...root("a", object("x", "1")), ...root("b") });
     await repo.plan(repo.open(root("b", object("y", "1"))));

@@ -146,11 +146,11 @@ class MergedApply {
 
   async #apply(policies: Policies): Promise<RootsResult | undefined> {
     const job = this.#job;
-    const { since } = this.#backlog;
+    const { since, attempted } = this.#backlog;
     if (since !== undefined) await job.checkout.fetch(since);
     // A rebase may have changed these in commits that no job has seen.
     const also = this.#reviews.flatMap(({ record }) => record?.reviewed ?? []).map(({ name }) => name);
-    const planned = await planAffected(job, { since, also }, policies, this.#run);
+    const planned = await planAffected(job, { since, also, attempted }, policies, this.#run);
     if (planned === undefined) return undefined;
     const { first, replan } = planned;
     const onPlan = async (plan: RootsPlan): Promise<void> => {

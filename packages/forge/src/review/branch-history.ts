@@ -20,6 +20,8 @@ export interface Backlog {
   readonly isApplied: boolean;
   /** Oldest first, up to the checkout. */
   readonly commits: readonly string[];
+  /** The earlier commits whose apply has started, so that a root may be as one of them has it. */
+  readonly attempted: readonly string[];
   /** In the order of their merges. */
   readonly pulls: readonly PullRequest[];
 }
@@ -34,7 +36,10 @@ async function progressAt(job: CiJob, branch: string, commit: string) {
   const account = await job.forge.account();
   const own = (await job.forge.statuses(commit)).filter(({ author }) => author === account);
   const find = (kind: "apply" | "next") => own.find(({ context }) => context === statusName(job, kind, branch));
-  return { status: find("apply"), next: decodeNext(commit, find("next")) };
+  const hasStarted = own.some(
+    ({ context, state }) => context === statusName(job, "apply", branch) && state === "pending",
+  );
+  return { status: find("apply"), hasStarted, next: decodeNext(commit, find("next")) };
 }
 
 const encodeNext = (commit: string): string => `Continued by ${commit} (format 1)`;
@@ -84,14 +89,16 @@ export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> 
   const { head } = job.checkout;
   const commits: string[] = [];
   const pulls: PullRequest[] = [];
+  const attempted: string[] = [];
   let isApplied = false;
   for await (const id of firstParents(job, head, longestBacklog)) {
-    const { status, next } = await progressAt(job, branch, id);
+    const { status, hasStarted, next } = await progressAt(job, branch, id);
     const isOnBranch = next === undefined || next === id || commits.includes(next);
     if (!isOnBranch && !(await newerCommits(job, branch)).includes(next))
-      return { since: undefined, resetTo: id, isApplied, commits, pulls };
-    if (status?.state === "success" && id !== head) return { since: id, isApplied, commits, pulls };
+      return { since: undefined, resetTo: id, isApplied, commits, attempted, pulls };
+    if (status?.state === "success" && id !== head) return { since: id, isApplied, commits, attempted, pulls };
     if (status?.state === "success") isApplied = true;
+    if (hasStarted && id !== head) attempted.push(id);
     commits.unshift(id);
     pulls.unshift(...(await mergedInto(job, branch, id)));
   }
@@ -100,7 +107,7 @@ export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> 
     if (pull.mergeCommit === head || pull.number === job.pull || (await readReview(job, pull)).hasComment)
       planned.push(pull);
   }
-  return { since: undefined, isApplied, commits, pulls: planned };
+  return { since: undefined, isApplied, commits, attempted, pulls: planned };
 }
 
 /** The digests of the changes that the apply of `commit` is known to have made. What an older one made may have been undone. */

@@ -36,6 +36,8 @@ export function recordingRun(run: RootsRun): RecordingRun {
 export interface Scope {
   /** The commit to compare the working tree with. Without it, all roots are planned. */
   readonly since?: string | undefined;
+  /** Further commits to compare it with. */
+  readonly attempted?: readonly string[];
   /** Further roots, if they exist. */
   readonly also?: readonly string[];
   /** Nothing will be applied, so the other roots are planned if some cannot be initialized or loaded. */
@@ -54,14 +56,20 @@ export interface AffectedPlan {
 /** Find, initialize and plan the roots that a change affects, with their dependents. Undefined after errors. */
 export async function planAffected(
   job: CiJob,
-  { since, also = [], isDriftCheck = false }: Scope,
+  { since, also = [], attempted = [], isDriftCheck = false }: Scope,
   policies: Policies,
   run: RecordingRun,
 ): Promise<AffectedPlan | undefined> {
   const { value: set, diagnostics } = await job.openRoots(job.env);
   run.report(undefined, diagnostics, set.sources);
   if (hasErrors(diagnostics)) return undefined;
-  const affected = await findAffected(job, set, since, also, run);
+  const further = [...also];
+  for (const commit of since === undefined ? [] : attempted) {
+    await job.checkout.fetch(commit);
+    const found = await findAffected({ ...job, say() {} }, set, commit, [], { ...run, report() {} });
+    further.push(...(found?.names ?? set.roots.keys()));
+  }
+  const affected = await findAffected(job, set, since, further, run);
   if (affected === undefined) return undefined;
   const { names, removed, unread = [], unlinked = [] } = affected;
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
