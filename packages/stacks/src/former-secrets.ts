@@ -5,7 +5,7 @@ import type { ProjectPlan } from "@landform/project";
 import type { State, StoredObject } from "@landform/state";
 import { storedAddresses, stringKeys } from "./instance-keys.js";
 import { isLeaving, ordinaryTexts } from "./ordinary-texts.js";
-import { blockOf, offeredSecrets, receivedSecrets } from "./received-secrets.js";
+import { blockOf, offeredSecrets, receivedSecrets, unseenSecrets } from "./received-secrets.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { decodeMarks, hasMarks, isMarkedKey, markedPaths, type StoredMarks } from "./stored-marks.js";
 import { storedReads } from "./stored-reads.js";
@@ -37,6 +37,7 @@ export function involvesSecrets({ origin }: ProjectPlan, links: readonly RootLin
 /** `links`, and one for each way by which a secret may have entered a state that has no current marks. */
 export function withPossibleLinks(links: readonly RootLink[], state: State, exposure: Exposure): readonly RootLink[] {
   const way = exposure(state);
+  if (way === "unseen") return [...links, unseenSecrets];
   if (way !== "reads") return way ? [...links, offeredSecrets] : links;
   // As in `offeredSecrets`, the empty name stands for an output that may have been a secret.
   const secretOutputs = [""];

@@ -59,7 +59,7 @@ export class MarksKeeper implements StateMarks {
   /** Whether the state may hold secrets of other roots in places that its marks do not name. */
   get isInDoubt(): boolean {
     if (this.#stored.isCurrent || this.#state === undefined) return false;
-    this.#isInDoubt ??= hasMarks(this.#stored) || this.#mayReceive(this.#state);
+    this.#isInDoubt ??= hasMarks(this.#stored) || ![undefined, "unseen"].includes(this.#exposureOf(this.#state));
     return this.#isInDoubt;
   }
 
@@ -100,7 +100,7 @@ export class MarksKeeper implements StateMarks {
     const old = this.#stored;
     const { state } = stored;
     if (state.resources.size + state.outputs.size === 0) return undefined;
-    const receives = this.#mayReceive(state);
+    const receives = this.#exposureOf(state) !== undefined;
     if (!receives && !hasMarks(old)) return undefined;
     const isWhole = !hasFailed && coversAll(plan);
     const knowsReads = this.#options.followsReads !== false || storedReads(state).length === 0;
@@ -145,9 +145,9 @@ export class MarksKeeper implements StateMarks {
     return receives || hasMarks(marks) ? encodeMarks(marks, stored) : undefined;
   }
 
-  #mayReceive(state: State): boolean {
+  #exposureOf(state: State): ReturnType<Exposure> {
     const remaining = this.#links.filter((link) => link.kind !== "remoteState" || link.isFormer !== true);
-    return receivedSecrets(remaining) !== undefined || this.#options.exposure?.(state) !== undefined;
+    return receivedSecrets(remaining) ? "variables" : this.#options.exposure?.(state);
   }
 
   #shownMarks(): StoredMarks {

@@ -16,6 +16,9 @@ export const offeredSecrets = {
   secretOutputs: [""],
 } as const satisfies RootLink;
 
+/** Stands for the secrets that sources and states outside of the tree could have. It hides nothing. */
+export const unseenSecrets: RootLink = { kind: "variable", variable: "", root: "", output: "", isUnseen: true };
+
 /** The link that names the roots whose stored outputs are in doubt, if there are any. */
 export function linkToUnrecorded(roots: readonly string[]): readonly RootLink[] {
   if (roots.length === 0) return [];

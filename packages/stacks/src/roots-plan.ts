@@ -61,6 +61,8 @@ export type RootLink = {
       readonly hasPlainKeys?: boolean;
       /** In a link without a variable: the roots whose stored outputs may be former secrets, for all that their marks tell. */
       readonly unrecordedRoots?: readonly string[];
+      /** In a link without a variable: the state has no record, and its tree has parts that have not been searched. */
+      readonly isUnseen?: boolean;
     }
 );
 

@@ -43,7 +43,10 @@ export function hideReceived(
 ): HiddenPlan {
   const unrecorded = showsValues(plan) ? unrecordedRoots(links) : [];
   const notes = unrecorded.length === 0 ? [] : [storedOutputsNote(unrecorded)];
-  if (received.size === 0 && !involvesSecrets(plan, links)) return { shown: plan, secrets: received, keys: [], notes };
+  const isUnseen = links.some((link) => link.kind === "variable" && link.isUnseen) && hasOldValues(plan);
+  const otherNotes = isUnseen ? [unseenNote, ...notes] : notes;
+  if (received.size === 0 && !involvesSecrets(plan, links))
+    return { shown: plan, secrets: received, keys: [], notes: otherNotes };
   const isSecret = (root: string, output: string): boolean =>
     links.some((link) => link.root === root && link.secretOutputs?.includes(output));
   const former = formerSecrets(plan, project.root, links);
@@ -56,11 +59,19 @@ export function hideReceived(
   const secrets: Secrets = new Set([...received, ...read, ...previous, ...derived, ...keys]);
   const shown = hideDoubtful(hideSecrets(marked, secrets, links, isSecret), former);
   const isInDoubt = !former.marks.isCurrent && (hasUnrecordedValues(plan, former) || former.keys.length > 0);
-  return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote, ...notes] : notes };
+  return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote, ...notes] : otherNotes };
 }
 
 const doubtNote =
-  "Old values are hidden unless the configuration or the plan has them too, because the state has no current record of other roots' secrets. -show-sensitive shows them, and apply -all writes the record.";
+  "Old values are hidden unless the configuration or the plan has them too, because the state has no current record of other roots' secrets. -show-sensitive shows them. apply -all writes the record, with the secrets that today's links reach.";
+
+const unseenNote =
+  "Old values are shown as Terragrunt would show them, because the state has no current record of other units' secrets. If an input has lost its dependency, they can include that secret. apply -all writes the record.";
+
+function hasOldValues({ changes, outputChanges }: ProjectPlan): boolean {
+  const all = [...changes.map(({ change }) => change), ...outputChanges];
+  return all.some(({ action, before }) => action !== "no-op" && before.kind !== "null");
+}
 
 function storedOutputsNote(roots: readonly string[]): string {
   return `The stored outputs of ${roots.join(" and ")} are shown although no record says that they hold no former secret of another root. Plan these roots too, or write their records with apply -all.`;

@@ -8,9 +8,10 @@ import { storedReads } from "./stored-reads.js";
 
 /**
  * How another root's secret could have entered a state, whatever the links are today. A state records which objects have
- * used a data source, but not what its variables were. Undefined if there is no way, or no secret.
+ * used a data source, but not what its variables were. Undefined if there is no way, or no secret. `unseen`: the tree's files
+ * show no secret, but a source or state that is elsewhere could have one.
  */
-export type Exposure = (state: State) => "variables" | "reads" | undefined;
+export type Exposure = (state: State) => "variables" | "reads" | "unseen" | undefined;
 
 /** Searches the files of a tree of roots for signs of sensitive outputs. It searches on demand, and only once. */
 export class TreeSecrets {
@@ -38,7 +39,8 @@ export class TreeSecrets {
     let top: string | undefined;
     return () => {
       top ??= repositoryOf(unit.directory) ?? surroundingsOf(unit, this.#base);
-      return this.#hasOthers(top, unit.directory, "possible") ? "variables" : undefined;
+      if (this.#hasOthers(top, unit.directory, "declared")) return "variables";
+      return this.#hasOthers(top, unit.directory, "possible") ? "unseen" : undefined;
     };
   }
 
@@ -50,7 +52,7 @@ export class TreeSecrets {
   }
 }
 
-/** A removed `dependency` leaves no trace in a state, so for units a source or state that is elsewhere counts too. */
+/** With `possible`, a source or state that is elsewhere counts too. */
 type Signs = "declared" | "possible";
 
 const searchedFile = /\.(?:tf|tofu|hcl)(?:\.json|\.ts)?$|\.tfstate(?:\.backup)?$/;

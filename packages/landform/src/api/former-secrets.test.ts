@@ -106,13 +106,14 @@ describe("an argument that stops using another root's secret", { timeout: 120_00
   });
 
   it.each([
-    ["no root has a sensitive output", {}, '"small" -> "large"'],
-    ["a state is elsewhere", { "root.hcl": 'remote_state { backend = "s3" }' }, '"(sensitive value 1)" -> "large"'],
-    ["a source is elsewhere", { "root.hcl": 'terraform { source = "tfr:///a/b/c" }' }, '"(sensitive value 1)" -> '],
-  ])("shows a unit's old values only if its tree has no secret, when %s", async (_, files, want) => {
+    ["all of its tree is here", {}, false],
+    ["a state is elsewhere", { "root.hcl": 'remote_state { backend = "s3" }' }, true],
+    ["a source is elsewhere", { "root.hcl": 'terraform { source = "tfr:///a/b/c" }' }, true],
+  ])("shows a unit's old values if no secret is declared and %s", async (_, files, hasNote) => {
     const sized = (size) => ({ "b/main.tf": `resource "terraform_data" "x" { input = "${size}" }` });
     const before = { ...files, "a/main.tf": 'output "p" { value = 1 }', "b/terragrunt.hcl": "", ...sized("small") };
-    expect((await edited(before, sized("large"), dropMarks)).text).toContain(want);
+    const { text, shown } = await edited(before, sized("large"), dropMarks);
+    expect([text.includes('"small" -> "large"'), shown.includes("Old values are shown")]).toEqual([true, hasNote]);
   });
 
   describe("in a root further down, without marks", () => {
