@@ -1,6 +1,6 @@
 // A policy that is an object cannot be loaded afresh. Without this, a set of what it has seen would make it skip real values.
 import type { Plan } from "@landform/plan";
-import type { Loader } from "@landform/typescript";
+import type { Captured, Loader } from "@landform/typescript";
 import type { Policy } from "./policy.js";
 import { isUnknown } from "./policy-value.js";
 
@@ -17,7 +17,7 @@ const states = new WeakMap<Plan["changes"], Map<Policy, KeptState>>();
 
 export async function keptStateOf(policy: Policy, { changes }: Plan, loader: Loader): Promise<KeptState> {
   const ofPlan = states.get(changes) ?? new Map<Policy, KeptState>();
-  const state = ofPlan.get(policy) ?? new KeptState(policy, await loader.capturedValues(policy.check));
+  const state = ofPlan.get(policy) ?? new KeptState(await loader.capturedValues(policy, policy.check));
   states.set(changes, ofPlan.set(policy, state));
   return state;
 }
@@ -27,11 +27,16 @@ class KeptState {
   /** The keys of the added entries. */
   readonly #added = new Map<Collection, Set<unknown>>();
 
-  /** `captured` are the values of the variables that its check uses. */
-  constructor(policy: Policy, captured: Iterable<unknown>) {
-    const reached = new Set<unknown>([...Object.values(policy), ...captured]);
-    for (const holder of [...reached].filter(isPlainData)) for (const each of Object.values(holder)) reached.add(each);
-    for (const value of reached) {
+  /** The text of its check, and of the functions of that file that it uses. */
+  readonly code: string;
+  /** Its variables and fields before its first run. */
+  readonly initial: Captured;
+
+  /** `captured` is what its check can reach. */
+  constructor(captured: Captured) {
+    this.initial = captured;
+    this.code = [...captured.keys()].filter((value) => typeof value === "function").join("\n");
+    for (const value of captured.keys()) {
       const collection = Object.isExtensible(value) ? collectionOf(value) : undefined;
       if (collection !== undefined) this.#added.set(collection, new Set());
     }

@@ -20,8 +20,10 @@ export interface PolicyRuntime {
   readonly limiter: Limiter;
   /** The policies that were passed as objects, and are in none of the loader's files. */
   readonly objects: ReadonlySet<unknown>;
-  /** Loads the same policies in another runtime, where the variables of their files start afresh. A dry one has no effects. */
-  readonly reload: (isDry: boolean) => Promise<WithDiagnostics<LoadedPolicies>>;
+  /** The dry runtime that has the copies of `objects`, once there are any. */
+  forObjects?: PolicyRuntime;
+  /** Loads the same policies, or others, in a runtime where the variables of their files start afresh. A dry one has no effects. */
+  readonly reload: (isDry: boolean, sources?: readonly string[]) => Promise<WithDiagnostics<LoadedPolicies>>;
 }
 
 export interface LoadedPolicies {

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { objectValue } from "@landform/cty";
-import { type Diagnostic, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
 import { schemaOf } from "./add-changes.js";
 import { type ApplyCheck, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
-import { keptStateOf } from "./kept-state.js";
 import type { PolicyRuntime } from "./load-policies.js";
+import { ObjectPolicy } from "./object-policy.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
@@ -28,8 +28,7 @@ export class PlanCheck {
   readonly #dryCopies: SpareCopies;
   /** The policies that have taken the same steps as a fresh copy, for the whole plan. */
   readonly #stateless = new Set<Policy>();
-  /** For a policy that is an object, the keys of the slots that it reads when it is shown the plan once more. */
-  readonly #reread = new Map<Policy, ReadonlySet<string>>();
+  readonly #objects = new Map<Policy, ObjectPolicy>();
   readonly #late: Diagnostic[] = [];
   #findings: readonly Diagnostic[] = [];
 
@@ -92,27 +91,27 @@ export class PlanCheck {
 
   /** `learned` are the keys of the slots whose values are new, and empty for the plan itself. */
   async #runOne(policy: Policy, items: Items, learned: readonly string[]): Promise<PolicyResult> {
-    const unread = new Set(learned.filter((key) => this.#unknowns.get(policy)?.has(key)));
+    const shared = {
+      subject: this.#subject,
+      input: this.#input,
+      runtime: this.#runtime,
+      readUnknown: (key: string) => void this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
+      onLate: (finding: Diagnostic) => void this.#late.push(finding),
+    };
+    if (this.#runtime.objects.has(policy)) {
+      const object = this.#objects.get(policy) ?? new ObjectPolicy(policy, shared);
+      this.#objects.set(policy, object);
+      return object.run(items, learned);
+    }
     const run = (copy: Pick<PolicyCopy, "policy" | "runtime">, trialSite?: string): Promise<ObservedResult> =>
       runPolicy(copy.policy, {
-        subject: this.#subject,
-        input: this.#input,
+        ...shared,
         runtime: copy.runtime,
         items,
-        read: (key) => void unread.delete(key),
-        readUnknown: (key) => this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
-        onLate: (finding) => void (trialSite === undefined && this.#late.push(finding)),
-        trialSite,
+        read() {},
+        ...(trialSite !== undefined && { trialSite, onLate() {} }),
       });
-    const runOriginal = (): Promise<ObservedResult> => run({ policy, runtime: this.#runtime });
-    if (this.#runtime.objects.has(policy)) {
-      const kept = await keptStateOf(policy, this.#subject.plan, this.#runtime.loader);
-      const result = await kept.without(runOriginal);
-      if (hasErrors(result.findings) || unread.size === 0) return result;
-      const reread = await kept.without(() => this.#rereadBy(policy));
-      return [...unread].every((key) => reread.has(key)) ? result : keepsState(policy);
-    }
-    let result = await runOriginal();
+    let result = await run({ policy, runtime: this.#runtime });
     if (hasErrors(result.findings)) return result;
     // A policy may remember what it has checked, or a value that was unknown, so a fresh copy decides.
     if (learned.length > 0 && !this.#stateless.has(policy)) {
@@ -141,27 +140,6 @@ export class PlanCheck {
     return { value: copy && (await run(copy)), diagnostics };
   }
 
-  /** An object cannot be loaded again. If it skips a value for the plan that it first read it in, it has kept state. */
-  async #rereadBy(policy: Policy): Promise<ReadonlySet<string>> {
-    const known = this.#reread.get(policy);
-    if (known !== undefined) return known;
-    const keys = new Set<string>();
-    const input = buildInput(this.#subject);
-    const read = (key: string): void => void keys.add(key);
-    const onLate = (finding: Diagnostic): void => void this.#late.push(finding);
-    await runPolicy(policy, {
-      subject: this.#subject,
-      input,
-      runtime: this.#runtime,
-      items: input.whole,
-      read,
-      readUnknown: read,
-      onLate,
-    });
-    this.#reread.set(policy, keys);
-    return keys;
-  }
-
   #masked(findings: readonly Diagnostic[], plan = this.#subject.plan): readonly Diagnostic[] {
     if (findings.length === 0) return [];
     const { root } = this.#subject;
@@ -182,9 +160,3 @@ export class PlanCheck {
 /** A password in a module's URL, a token in the place of its user, or a secret query parameter. */
 const sourceCredential =
   /(?<=:\/\/[^/@:]*:)[^/@]+(?=@)|(?<=https?:\/\/)[^/@:]+(?=@)|(?<=[?&][\w-]*(?:sshkey|secret|token|signature|sig)=)[^&]+/gi;
-
-function keepsState({ name }: Policy): PolicyResult {
-  const detail = `The policy ${quoted(name)} read an unknown value in the plan, but does not read it again now that it is known. Declare its caches and other variables inside of check.`;
-  const extra = { kind: "policy", policy: name } as const;
-  return { findings: [{ severity: "error", summary: "Invalid policy", detail, extra }], hasFailed: true };
-}

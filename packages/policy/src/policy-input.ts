@@ -4,7 +4,7 @@ import type { SourceRange } from "@landform/diagnostics";
 import type { GuardedStep } from "@landform/engine";
 import type { PolicyContext } from "./policy.js";
 import { Slot, type SlotOptions } from "./slot.js";
-import { type Reader, strictMembers } from "./strict-members.js";
+import { asView, type Reader, strictMembers } from "./strict-members.js";
 
 /** The lists of a policy's context. */
 export type Items = Pick<PolicyContext, "changes" | "resources" | "outputs" | "invocations" | "providers" | "modules">;
@@ -16,6 +16,7 @@ const idleReader = (): Reader => ({
   read() {},
   readUnknown() {},
   listed() {},
+  isAsPlanned: false,
   typed: new Set(),
   fail(message) {
     throw new TypeError(message);
@@ -72,6 +73,22 @@ export class PolicyInput {
     const lists = emptyLists();
     for (const address of new Set(addresses)) for (const addTo of this.#byAddress.get(address) ?? []) addTo(lists);
     return this.#frozen(lists);
+  }
+
+  /** The same items as new objects, which no `WeakSet` of a policy has. */
+  renewed(items: Items): Items {
+    const renewed = new Map<object, object>();
+    const renew = <T extends object>(list: readonly T[]): T[] =>
+      list.map((item) => Object(renewed.get(item) ?? renewed.set(item, asView(new Proxy(item, {}), "item")).get(item)));
+    const { changes, resources, outputs, invocations, providers, modules } = items;
+    return this.#frozen({
+      changes: renew(changes),
+      resources: renew(resources),
+      outputs: renew(outputs),
+      invocations: renew(invocations),
+      providers: renew(providers),
+      modules: renew(modules),
+    });
   }
 
   #frozen({ changes, resources, outputs, invocations, providers, modules }: ItemLists): Items {

@@ -19,6 +19,7 @@ export interface PolicyRun {
   readonly readUnknown: Reader["readUnknown"];
   /** Receives a finding that is reported after the run has ended. */
   readonly onLate: (finding: Diagnostic) => void;
+  readonly isAsPlanned?: boolean;
   /** For a trial: the site of the near miss that counts as a match. */
   readonly trialSite?: string | undefined;
 }
@@ -33,12 +34,14 @@ export interface PolicyResult {
 export interface ObservedResult extends PolicyResult {
   /** The findings that the policy has meant: its reports and what it has thrown, but not its own faults. */
   readonly verdicts: readonly Diagnostic[];
+  /** It has failed for a mistake that landform has noticed. The last finding says which. */
+  readonly isMistaken: boolean;
   readonly observation: Observation;
 }
 
 /** Call a policy's `check` once, and wait for all that it starts. */
 export async function runPolicy(policy: Policy, run: PolicyRun): Promise<ObservedResult> {
-  const { input, items, subject, readUnknown, trialSite } = run;
+  const { input, items, subject, readUnknown, trialSite, isAsPlanned = false } = run;
   const { loader, timeoutMs, definitions, observer } = run.runtime;
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
@@ -50,9 +53,9 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     throw mistake;
   };
   const observation = new Observation({ files: loader.files, types: input.types, fail, trialSite });
-  const read = (key: string): void => {
+  const read = (key: string, location: string): void => {
     observation.steps.reads++;
-    run.read(key);
+    run.read(key, location);
   };
   const reporter =
     (severity: Severity, summary: string): ReportFinding =>
@@ -81,7 +84,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     throw error;
   };
   const listed: Reader["listed"] = (view, names) => observation.copies.noteListing(view, names);
-  input.setReader({ read, readUnknown, listed, fail, typed: new Set() });
+  input.setReader({ read, readUnknown, listed, fail, isAsPlanned, typed: new Set() });
   observer.current = observation;
   const { diagnostics } = await withCloneableProxies(() =>
     runUserCode(() => check().catch(noteThrown), { what: `The policy ${name}`, timeoutMs, files: loader.files }),
@@ -95,7 +98,9 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     detail: `${failure.detail}\n\nA policy that fails denies the plan.`,
   }));
   const all = [...findings, ...failures];
-  return { findings: all, verdicts: hasThrownVerdict ? all : findings, hasFailed: failures.length > 0, observation };
+  const hasFailed = failures.length > 0;
+  const isMistaken = hasFailed && mistake !== undefined && !observation.isCutShort;
+  return { findings: all, verdicts: hasThrownVerdict ? all : findings, hasFailed, isMistaken, observation };
 }
 
 /** One policy serves many configurations, so only a name that is close to a declared one is taken for a mistake. */

@@ -1,4 +1,4 @@
-import { isSecret, type Value, walkValue } from "@landform/cty";
+import { asList, asMap, isSecret, type Type, type Value, walkValue } from "@landform/cty";
 import { textsIn } from "@landform/plan";
 import { type BlockSchema, impliedType, markSensitive } from "@landform/schema";
 import { isUnknown, type PolicyValue } from "./policy-value.js";
@@ -24,9 +24,11 @@ export class Slot {
   readonly #reader: () => Reader;
   #planned: Value | undefined;
   #current: Value | undefined;
-  #view: PolicyValue | undefined;
+  readonly #views = new WeakMap<Value, PolicyValue>();
+  /** A policy has read an unknown part. */
+  #wasAwaited = false;
   /** A policy may remember any value that it was shown. */
-  readonly #shown: Value[] = [];
+  readonly #shown = new Set<Value>();
 
   constructor(options: SlotOptions, reader: () => Reader) {
     this.key = options.key;
@@ -43,22 +45,47 @@ export class Slot {
   /** `undefined` restores the planned value. */
   set(value: Value | undefined): void {
     this.#current = value;
-    this.#view = undefined;
   }
 
   read(): PolicyValue {
-    this.#reader().read(this.key);
-    const onUnknown = (): void => this.#reader().readUnknown(this.key);
-    if (this.#view === undefined) {
-      const { schema, owner = this.address, isExpected = () => false } = this.#options;
-      const value = this.#current ?? this.planned;
-      const fail = (message: string): never => this.#reader().fail(message);
-      const onList: Reader["listed"] = (...listing) => this.#reader().listed(...listing);
-      this.#shown.push(value);
-      this.#view = valueView(value, schema && impliedType(schema), { owner, isExpected, onUnknown, onList, fail });
+    const reader = this.#reader();
+    reader.read(this.key, "");
+    const value = (reader.isAsPlanned ? undefined : this.#current) ?? this.planned;
+    const view = this.#views.get(value) ?? this.#show(value);
+    if (isUnknown(view)) this.#readUnknown("");
+    return view;
+  }
+
+  /** Whether the planned value is unknown at a `location` that a `Reader` has received. */
+  isUnknownAt(location: string): boolean {
+    let part: Value | undefined = this.planned;
+    for (const step of location.split("/").slice(1).map(decodeURIComponent)) {
+      if (part?.kind !== "known") return false;
+      const { kind }: Type = part.type;
+      if (kind === "map" || kind === "object") part = asMap(part).get(step);
+      else part = kind === "list" || kind === "set" || kind === "tuple" ? asList(part)[Number(step)] : undefined;
     }
-    if (isUnknown(this.#view)) onUnknown();
-    return this.#view;
+    return part?.kind === "unknown";
+  }
+
+  #show(value: Value): PolicyValue {
+    const { schema, owner = this.address, isExpected = () => false } = this.#options;
+    const view = valueView(value, schema && impliedType(schema), {
+      owner,
+      isExpected,
+      onUnknown: (location) => this.#readUnknown(location),
+      onKnown: this.#wasAwaited ? (location) => this.#reader().read(this.key, location) : undefined,
+      onList: (...listing) => this.#reader().listed(...listing),
+      fail: (message) => this.#reader().fail(message),
+    });
+    this.#shown.add(value);
+    this.#views.set(value, view);
+    return view;
+  }
+
+  #readUnknown(location: string): void {
+    this.#wasAwaited = true;
+    this.#reader().readUnknown(this.key, location);
   }
 
   /** The secrets in the values that have been read. */

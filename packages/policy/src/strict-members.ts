@@ -4,10 +4,12 @@ import { callerOf } from "./caller-of.js";
 
 /** Receives what the running policy reads. */
 export interface Reader {
-  /** It has asked for the value with this key. */
-  read(key: string): void;
-  /** It has read an unknown part of the value with this key. */
-  readUnknown(key: string): void;
+  /** It has read from the value with this key. `location` is such as `/tags/0`, and empty for the value itself. */
+  read(key: string, location: string): void;
+  /** The same for a part that is unknown. */
+  readUnknown(key: string, location: string): void;
+  /** It is to see the planned values, whatever the apply has learned. */
+  readonly isAsPlanned: boolean;
   /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
   listed(view: object, names: readonly string[]): void;
   /** Throws, and fails the policy even if it catches that. */

@@ -6,7 +6,7 @@ import type { PolicyCopy, SpareCopies } from "./spare-copies.js";
 
 export interface Trials {
   /** Dry ones: a trial must not repeat what the policy does, or announce a finding that it has not made. */
-  readonly copies: SpareCopies;
+  readonly copies: Pick<SpareCopies, "take">;
   /** Runs a copy on the same input as the original, with the near miss at `site` as a match. */
   readonly run: (copy: PolicyCopy, site: string) => Promise<ObservedResult>;
 }
@@ -34,7 +34,7 @@ async function trial(
   mustBeFresh: boolean,
 ): Promise<readonly Diagnostic[]> {
   const { value: copy, diagnostics } = await trials.copies.take(policy, mustBeFresh);
-  if (copy === undefined) return diagnostics;
+  if (copy === undefined) return diagnostics.length > 0 ? diagnostics : [unexamined(policy, miss)];
   const { verdicts, observation, hasFailed } = await trials.run(copy, miss.key);
   if (hasFailed && verdicts.length === 1 && original.observation.nearMisses.shapeTests.has(miss.key)) return [];
   const isNew = ({ address, detail }: Diagnostic): boolean =>
@@ -44,7 +44,7 @@ async function trial(
     (verdicts.length > original.verdicts.length ? verdicts.find(isNew) : undefined);
   const isDoubtful = lost !== undefined || !(observation.isCutShort || observation.nearMisses.found.has(miss.key));
   if (isDoubtful && !copy.isFresh) return trial(policy, miss, original, trials, true);
-  if (lost === undefined) return [];
+  if (lost === undefined) return observation.isCutShort ? [unexamined(policy, miss)] : [];
   const { severity, address } = lost;
   const outcome = `${severity === "error" ? "denied" : "warned about"} ${address ?? "the plan"}`;
   return [
@@ -57,4 +57,15 @@ async function trial(
       ...(miss.range && { subject: miss.range }),
     },
   ];
+}
+
+function unexamined({ name }: Policy, { advice, range }: NearMiss): Diagnostic {
+  const place = range === undefined ? "" : ` at ${range.filename}:${range.start.line}`;
+  return {
+    severity: "warning",
+    summary: "Doubtful test in a policy",
+    detail: `The test${place} does not fit the form of the value. landform cannot tell whether that costs the policy ${quoted(name)} a finding, because it would have to repeat its effects. ${advice}`,
+    extra: { kind: "policy", policy: name },
+    ...(range && { subject: range }),
+  };
 }

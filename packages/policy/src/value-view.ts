@@ -8,7 +8,10 @@ import { asView, type MemberHooks, misspelledName, type Reader, watchMembers } f
 export interface ViewOptions {
   /** Starts messages: `aws_instance`. */
   readonly owner: string;
-  readonly onUnknown: () => void;
+  /** An unknown part is read. `location` is as for a `Reader`. */
+  readonly onUnknown: (location: string) => void;
+  /** The same for any other part. Without it, most containers need no proxy. */
+  readonly onKnown: ((location: string) => void) | undefined;
   readonly onList: Reader["listed"];
   readonly fail: (message: string) => never;
   /** Whether a policy for many types may expect an attribute at this path of names, although this type has none. */
@@ -24,6 +27,7 @@ export function valueView(
   type: Type | undefined,
   options: ViewOptions,
   path: readonly string[] = [],
+  location = "",
 ): PolicyValue {
   if (value.kind === "null") return null;
   if (value.kind === "unknown") return unknown;
@@ -40,13 +44,15 @@ export function valueView(
     case "set":
     case "tuple": {
       const element = elementOf(type);
-      const elements = asList(value).map((each) => valueView(each, element, options, path));
-      const view = watched(elements, options, element && listHooks(element, options, path));
+      const elements = asList(value).map((each, at) =>
+        valueView(each, element, options, path, inside(location, String(at))),
+      );
+      const view = watched(elements, location, options, element && listHooks(element, options, path));
       return asView(view, element?.kind === "object" ? "blocks" : "data");
     }
     case "map":
     case "object":
-      return objectView(asMap(value), type, options, path);
+      return objectView(asMap(value), type, options, path, location);
     default:
       return null;
   }
@@ -57,30 +63,49 @@ function objectView(
   type: Type | undefined,
   options: ViewOptions,
   path: readonly string[],
+  location: string,
 ): PolicyObject {
   const attributes = type?.kind === "object" ? type.attributes : undefined;
   const entries = Array.from(members, ([name, member]): [string, PolicyValue] => [
     name,
     attributes === undefined
-      ? valueView(member, elementOf(type), options, path)
-      : valueView(member, attributes.get(name), options, [...path, name]),
+      ? valueView(member, elementOf(type), options, path, inside(location, name))
+      : valueView(member, attributes.get(name), options, [...path, name], inside(location, name)),
   ]);
-  const view = watched(Object.fromEntries(entries), options, attributes && objectHooks(attributes, options, path));
+  const view = watched(
+    Object.fromEntries(entries),
+    location,
+    options,
+    attributes && objectHooks(attributes, options, path),
+  );
   return asView(view, attributes ? "attributes" : "data");
 }
 
-function watched<T extends object>(container: T, { onUnknown }: ViewOptions, hooks: MemberHooks | undefined): T {
-  if (!Object.values(container).some(isUnknown)) {
+function inside(location: string, name: string): string {
+  return `${location}/${name.replaceAll("%", "%25").replaceAll("/", "%2F")}`;
+}
+
+function watched<T extends object>(
+  container: T,
+  location: string,
+  { onUnknown, onKnown }: ViewOptions,
+  hooks: MemberHooks | undefined,
+): T {
+  const onRead = (name: string, member: unknown): void =>
+    (isUnknown(member) ? onUnknown : onKnown)?.(inside(location, name));
+  const unknownName = Object.entries(container).find(([, member]) => isUnknown(member))?.[0];
+  if (unknownName === undefined) {
     Object.freeze(container);
-    return hooks ? watchMembers(container, hooks) : container;
+    return hooks || onKnown ? watchMembers(container, { ...hooks, ...(onKnown && { onRead }) }) : container;
   }
+  const first = inside(location, unknownName);
   // `util.inspect` reads the target of a proxy directly. For the result `this`, it prints the object as usual.
   function onInspect(this: unknown): unknown {
-    onUnknown();
+    onUnknown(first);
     return this;
   }
   Object.freeze(Object.defineProperty(container, inspect.custom, { value: onInspect }));
-  return watchMembers(container, { ...hooks, onRead: (_, member) => void (isUnknown(member) && onUnknown()) });
+  return watchMembers(container, { ...hooks, onRead });
 }
 
 function objectHooks(

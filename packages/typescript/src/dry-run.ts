@@ -1,6 +1,7 @@
 // Code that runs a second time only for its result must not print, write or send anything again. This is no sandbox.
 import { Console } from "node:console";
 import { Writable } from "node:stream";
+import { connectingGlobals } from "./instrument/connections.js";
 import { adapted } from "./modules/adapted-built-ins.js";
 
 /** Called in place of an effect whose result the code could need. */
@@ -19,23 +20,33 @@ const effects = new Map<string, RegExp>([
   ...["dgram", "http", "http2", "https", "net", "tls"].map((name) => [`node:${name}`, networkEffects] as const),
 ]);
 
+/** Stand for the standard streams and the console, and discard what they get. */
+export function noOutput(): { readonly stream: Writable; readonly console: Console } {
+  const stream = new Writable({ write: (_, __, done) => done() });
+  return { stream, console: new Console(stream) };
+}
+
 /** What the code of a dry run gets in place of Node's modules and globals. */
 export class DryRun {
   readonly #block: BlockEffect;
-  /** Stands for the standard streams, and discards what it gets. */
-  readonly output = new Writable({ write: (_, __, done) => done() });
-  readonly globals: { readonly console: Console; readonly fetch: BlockEffect };
+  readonly globals: object;
 
   constructor(block: BlockEffect) {
     this.#block = block;
-    this.globals = { console: new Console(this.output), fetch: block };
+    const present = connectingGlobals.filter((name) => name in globalThis);
+    this.globals = Object.fromEntries(present.map((name) => [name, this.blocked(Reflect.get(globalThis, name))]));
+  }
+
+  /** What stands for a function or a class that has an effect. */
+  blocked(original: unknown): object {
+    return new Proxy(Object(original), { apply: this.#block, construct: this.#block });
   }
 
   builtIn(id: string, exports: object): object {
     const names = effects.get(id);
     if (names === undefined) return exports;
     const block = this.#block;
-    const blocked = adapted(exports, names, (original) => new Proxy(original, { apply: block, construct: block }));
+    const blocked = adapted(exports, names, (original) => this.blocked(original));
     if (!id.startsWith("node:fs")) return blocked;
     const opening = adapted(blocked, /^open(?:Sync)?$/, (original) => (...args: unknown[]) => {
       const isReading = typeof args[1] === "function" || /^(?:rs?|0)$/.test(String(args[1] ?? "r"));

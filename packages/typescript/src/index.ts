@@ -1,6 +1,7 @@
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";
 export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPathOf } from "./loader.js";
+export type { Captured } from "./modules/closures.js";
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";
 export type { ModuleSystem } from "./modules/module-system.js";

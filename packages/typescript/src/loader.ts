@@ -4,9 +4,12 @@ import path from "node:path";
 import type { Program } from "@babel/types";
 import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { BackgroundWork } from "./background-work.js";
-import { type BlockEffect, DryRun } from "./dry-run.js";
+import { type BlockEffect, DryRun, noOutput } from "./dry-run.js";
+import { EffectLog } from "./effect-log.js";
 import { FileChanges } from "./file-changes.js";
+import type { Captured } from "./modules/closures.js";
 import { Compiler } from "./modules/compiler.js";
+import type { DryCopies } from "./modules/dry-copies.js";
 import type { FunctionCopies } from "./modules/function-copies.js";
 import { ModuleSystem } from "./modules/module-system.js";
 import { type Observer, type Operations, operationRuntime } from "./operations.js";
@@ -44,9 +47,13 @@ export interface LoaderOptions {
   readonly enforcesAssertions?: boolean;
   /**
    * With `awaitsBackgroundWork`: makes this a dry run. What the code prints or appends to a file is discarded. In place of
-   * any other write, a connection or a process, this is called. The `observer` has to do that for the user's own `fetch`.
+   * any other write, a connection or a process, this is called.
    */
   readonly blockEffect?: BlockEffect | undefined;
+  /** With `awaitsBackgroundWork`: what the code prints is discarded. */
+  readonly isQuiet?: boolean;
+  /** With `operations`: the processes and file operations of this earlier run are not repeated. */
+  readonly recorded?: EffectLog | undefined;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -74,6 +81,7 @@ export interface Loader {
   readonly modules: ModuleSystem;
   /** With `operations`: what the code and its packages have written. */
   readonly fileChanges: FileChanges;
+  readonly effects: EffectLog;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
   /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts or opens. Call it under a time limit. */
@@ -84,8 +92,10 @@ export interface Loader {
   waitFor(promise: Promise<void>): void;
   /** Parse a text, and run none of it. `undefined` if it is invalid. */
   syntaxTree(source: string): Promise<Program | undefined>;
-  /** For a function that Node has loaded: the values of the variables that it uses, also through others of its file. */
-  capturedValues(callee: object): Promise<ReadonlySet<unknown>>;
+  /** For an object that Node has loaded, and one of its methods: the objects and the functions of that file that it can reach. */
+  capturedValues(owner: object, callee: object): Promise<Captured>;
+  /** For a dry run of what Node has loaded. */
+  dryCopies(): Promise<DryCopies>;
   /** For an inline program, which diagnostics call `file`. */
   functionCopies(file: string): Promise<FunctionCopies>;
 }
@@ -94,20 +104,24 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
   const fileChanges = new FileChanges();
-  const modules = await createModuleSystem(options, files, work, fileChanges);
+  const effects = new EffectLog(options.recorded);
+  const modules = await createModuleSystem(options, { files, fileChanges, effects }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
     await (work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)));
   };
   for (const specifier of options.preload ?? []) await modules.import(specifier, "");
+  let dryCopies: DryCopies | undefined;
   const loader: Loader = {
     files,
     modules,
     fileChanges,
+    effects,
     complete,
     syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
     waitFor: (promise) => work?.track(promise),
-    capturedValues: async (callee) => (await import("./modules/closures.js")).capturedValues(callee),
+    capturedValues: async (...args) => (await import("./modules/closures.js")).capturedValues(...args),
+    dryCopies: async () => (dryCopies ??= new (await import("./modules/dry-copies.js")).DryCopies(loader)),
     functionCopies: async (file) => new (await import("./modules/function-copies.js")).FunctionCopies(loader, file),
     async load(file, { source, ...run }) {
       let bytes: Uint8Array;
@@ -138,25 +152,29 @@ async function createModuleSystem(
     env,
     enforcesAssertions,
     execPath,
+    isQuiet,
     mainFiles = [],
     observer,
     operations,
     structuredClone = globalThis.structuredClone,
   }: LoaderOptions,
-  files: UserFiles,
+  { files, fileChanges, effects }: Pick<Loader, "effects" | "fileChanges" | "files">,
   work: BackgroundWork | undefined,
-  fileChanges: FileChanges,
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
-  const process = userProcess({ env, execPath }, work, (): string | undefined => modules.mainFile, dryRun?.output);
-  const console = dryRun?.globals.console ?? errorConsole;
+  const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
+  const process = userProcess({ env, execPath }, work, (): string | undefined => modules.mainFile, quiet?.stream);
+  const console = quiet?.console ?? errorConsole;
+  const replacedGlobals = { process, ...(quiet && { console }), ...dryRun?.globals };
   const runtime = {
     checkTimeLimit,
     console: enforcesAssertions === true && work !== undefined ? assertingConsole(console, work) : console,
     process,
     structuredClone,
     work,
+    /** Takes a global that makes connections. */
+    connecting: (original: unknown): unknown => dryRun?.blocked(original) ?? original,
     drop: (result: unknown): void => work?.track(result),
     /** For the handler of a dropped promise that prints the error: the work has failed all the same. */
     logged: (handler: (error: unknown) => unknown) => (error: unknown) => {
@@ -169,8 +187,10 @@ async function createModuleSystem(
     files,
     runtime,
     fileChanges: operations && fileChanges,
+    effects: operations && effects,
     dryRun,
-    global: work === undefined ? globalThis : userGlobal({ process, ...dryRun?.globals }),
+    replacedGlobals,
+    global: work === undefined ? globalThis : userGlobal(replacedGlobals),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations ? "checked" : observer ? "observed" : "plain",
     sharesPackages: work === undefined,

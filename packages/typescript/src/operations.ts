@@ -79,6 +79,10 @@ export interface Observer extends Omit<Operations, "returned" | "capture" | "def
   readonly discarded: (error: unknown, handling: Handling) => void;
   /** Returns `value`, which is about to be awaited. */
   readonly awaited: (value: unknown) => unknown;
+  /** Returns `value`, which is a constant literal, an imported JSON file or that of a variable at the top of a file. */
+  readonly constant: (value: unknown) => unknown;
+  /** `value === undefined`, where the code tests for null too. */
+  readonly isUndefined: (value: unknown) => boolean;
   /** Returns `object`, a literal with a `check` that has just been created. */
   readonly created: (object: object) => object;
 }

@@ -1,7 +1,10 @@
 // What does not run when JavaScript would run it, and what one run could leave to the next.
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
 import process from "node:process";
 import { LandformError, open } from "landform";
+import { compute, output } from "landform/config";
 import { beforeEach, describe, expect, it } from "vitest";
 import { useOwnFolders } from "../../own-folder.js";
 
@@ -84,6 +87,10 @@ it.each([
     32,
   ],
   ['const o = { n: 1, m(v) { return v + this.n; } }; output("o", compute(late, o.m.bind(o))); o.other = 1', "x1"],
+  [
+    'const memo = new Map(), f = (v) => memo.get(v) ?? memo.set(v, `${v}!`).get(v); output("o", [compute(late, f), compute("x", f)])',
+    ["x!", "x!"],
+  ],
   ['const f = () => 1, o = { g: function () {}, h() {} }; output("o", [f.name, o.g.name, o.h.name])', ["f", "g", "h"]],
   ['const o = { late, get id() { return this.late; }, m() {} }; output("o", o.id)', "x"],
   ['import * as os from "node:os"; output("o", os.missing?.() ?? 1)', 1],
@@ -134,8 +141,14 @@ it.each([
   ["const [get, up] = ((n) => [() => n, () => n++])(0); compute(late, () => get()); up()", "reads n through get"],
   ["const o = new (class { n = 1; })(); compute(late, () => JSON.stringify(o)); o.n++", "reads o,"],
   ['compute(late, () => process.env.WHOLE_LATE); process.env.WHOLE_LATE = "a"', "reads process.env.WHOLE_LATE"],
-  ["let got; compute(late, (v) => { got = v; })", "It changes got"],
-  ["const all = []; compute(late, (v) => all.push(v))", "It changes all.push"],
+  ['let got; compute(late, (v) => { got = v; }); output("o", got ?? 1)', "changes what main.tf.ts:4 declares"],
+  [
+    'let got; compute(late, (v) => { got = v; }); output("o", compute(1, () => got ?? 1))',
+    "another result at its line",
+  ],
+  ["const all = []; compute(late, (v) => all.push(v))", "another result each time"],
+  ["const all = Array(3000).fill(0).map(() => [1]); compute(late, () => all.at(-1)); all[2999][0]++", "at its line"],
+  ["globalThis.wholeStage = 1; compute(late, () => wholeStage); globalThis.wholeStage++", "at its line"],
   ["compute(late, () => { process.exitCode = 1; })", "exit code"],
   ['compute(late, () => { Promise.reject(new Error("no")); })', "work that failed"],
   ["compute(compute(late, () => [{ a: 1, b: 2 }, { b: 2, a: 1 }])[0], Object.keys)", "several results"],
@@ -144,7 +157,7 @@ it.each([
   ["const b = Buffer.alloc(1); compute(late, () => b.toString()); b.fill(1)", "reads b.toString"],
   [
     'import Y from "yaml"; const d = new Y.Document({}); compute(late, () => d.toString()); d.set("a", 1)',
-    "reads d.toString",
+    "at its line",
   ],
   ["const o = { n: 1 }; compute(late, function () { return this.n; }.bind(o)); o.n++", "reads this.n"],
   ['import _ from "lodash"; const o = { n: 1 }; compute(late, _.partial((c) => c.n, o)); o.n++', "its bound values"],
@@ -153,11 +166,11 @@ it.each([
     'import c from "node:crypto"; const h = c.createHash("md5"); compute(late, () => h.copy().digest("hex")); h.update("a")',
     "reads h.copy",
   ],
-  ["const o = { n: 1 }, r = new WeakRef(o); compute(late, () => r.deref().n); o.n++", "reads r.deref"],
+  ["const o = { n: 1 }, r = new WeakRef(o); compute(late, () => r.deref().n); o.n++", "at its line"],
   ['const r = /a/g; compute(late, (v) => r.test(v)); r.test("a")', "reads r.test"],
-  ["const g = [1, 2, 3].values(); compute(late, () => g.next().value)", "It changes g.next"],
+  ["const g = [1, 2, 3].values(); compute(late, () => g.next().value)", "another result each time"],
   ['import _ from "lodash"; compute(late, (v) => _.uniqueId(v))', "another result each time"],
-  ['import _ from "lodash"; compute(late, (v) => _.template(v)()); _.templateSettings.variable = "a"', "_.template"],
+  ['import _ from "lodash"; compute(late, (v) => _.template(v)()); _.templateSettings.interpolate = /(x)/g', "failed"],
   ['import _ from "lodash"; compute(late, (v) => _.trim(v)); _.mixin({ trim: () => 1 })', "reads _.trim"],
   ["let p = 100; map(list, () => (p += 10))", "another result each time"],
   ["let n = 0; map(list, (v) => { n += 1; return v; })", "changes a variable"],
@@ -189,6 +202,9 @@ describe("with other files", () => {
       `exports.all = (items, get) => Promise.all(items.map((item) => get(item)));
       exports.sorted = async (items, get) => (await exports.all(items, get)).sort();
       exports.tag = ({ raw }, value) => raw.join(value).trim();
+      let word = "a";
+      exports.swap = (next) => [word, (word = next)][0];
+      exports.say = (text) => (text === "x" ? text + word : text);
       exports.count = () => (globalThis.packageCount = (global.packageCount ?? 0) + 1);`,
     );
     writeFileSync(
@@ -201,6 +217,18 @@ describe("with other files", () => {
   it.each([
     ['import { all } from "pack"; output("o", await all([1, 2], async (n) => (n === 1 ? late : none)))', ["x", null]],
     ['import { tag } from "pack"; output("o", tag` a${late}b `)', "axb"],
+    [
+      'import { say, swap } from "pack"; swap("b"); output("o", [compute(late, (v) => say(v)), say("y"), Date.now() > 0]); make("a", Math.random())',
+      ["xb", "y", true],
+    ],
+    [
+      'import { say } from "pack"; import fs from "node:fs"; fs.writeFileSync("t", "!"); const end = `${fs.readFileSync("t")}`; fs.rmSync("t"); output("o", compute(late, (v) => say(v) + end))',
+      "xa!",
+    ],
+    [
+      'import { say } from "pack"; const r = Math.random(); make("a", compute(late, (v) => say(v) + r)); output("o", 1)',
+      1,
+    ],
     ['import { name, next } from "./counter.js"; next(); output("o", compute(late, (v) => name(v)))', "x1"],
   ])("gives the value of %s", async (program, value) => {
     expect(await outcome(program, ".")).toEqual({ value });
@@ -208,6 +236,14 @@ describe("with other files", () => {
 
   it.each([
     ['import { name, next } from "./counter.js"; compute(late, (v) => name(v)); next()', "reads count through name"],
+    ['import { say, swap } from "pack"; output("o", [compute(late, (v) => say(v)), swap("b")])', "at its line"],
+    ['import { say, swap } from "pack"; output("o", [say(`${late}`), swap("b")])', "at its line"],
+    ['compute(late, (v) => require("pack").say(v)); require("pack").swap("b")', "at its line"],
+    ['import { say, swap } from "pack"; compute(late, () => swap("b") && 1); output("o", say("x"))', "changes what"],
+    [
+      'import { say, swap } from "pack"; for (let i = 0; i < 600; i++) output(`o${i}`, compute(i ? 0 : "x", (v) => say(v))); swap("b")',
+      "after its result had been used",
+    ],
     ['import * as c from "./index.js"; compute(late, c.name); c.next()', "reads count through c.name"],
     [
       'import { sorted } from "pack"; const [a, b] = [make("a", "2"), make("b", "1")]; await sorted([0, 1], async (n) => `${[a, b][n].output}`)',
@@ -235,6 +271,28 @@ describe("with other files", () => {
 
   it("lets compute read a file that was written before the call", async () => {
     expect(await outcome(withFile(`${reading} fs.writeFileSync("g", "2")`), ".")).toEqual({ value: "x1" });
+  });
+
+  it("does not repeat a program's processes and writes to confirm a result", async () => {
+    const writing = (file, callback) =>
+      withFile(
+        `import { say } from "pack"; execSync("echo a >> ${file}"); fs.appendFileSync("${file}", "b"); output("o", compute(late, ${callback}))`,
+      );
+    expect(await outcome(writing("plain", "(v) => v"), ".")).toEqual({ value: "x" });
+    expect(await outcome(writing("confirmed", "(v) => say(v)"), ".")).toEqual({ value: "xa" });
+    expect(readFileSync("confirmed", "utf8")).toBe(readFileSync("plain", "utf8"));
+  });
+
+  it("refuses an inline program that calls a package of Node's after a compute that uses one", async () => {
+    const { say, swap } = createRequire(path.resolve("index.js"))("pack");
+    const applied = async (program) => (await (await open({ program })).apply()).outputs.o;
+    const declare = () =>
+      output(
+        "o",
+        compute("x", (v) => say(v)),
+      );
+    expect(await applied(() => [swap("b"), declare()])).toBe("xb");
+    await expect(applied(() => [declare(), swap("c")])).rejects.toThrow("Load the package inside of the program");
   });
 
   it("removes the globals that a package has set", async () => {

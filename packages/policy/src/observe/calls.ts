@@ -48,6 +48,7 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       listed.set(keys, args[0]);
       return keys;
     };
+  if (is(Object.is)) return (left, right) => Object.is(left, right) || nearMisses.equals(left, right);
   if (is(Boolean)) return (value) => Boolean(observation.test(value));
   // Without a message, Node would quote the line of this wrapper.
   if (assertions.has(callee) || name === "console.assert")

@@ -1,5 +1,6 @@
 // A near miss is a test that fails only for the form of a value: 22 is not "22". That alone is no mistake, because the
 // policy may go on to test the other form. It is one if the policy would report more had the test held, which a trial shows.
+import { types } from "node:util";
 import type { UserFiles } from "@landform/typescript";
 import { viewKind } from "../strict-members.js";
 import { currentSite, type Site } from "./sites.js";
@@ -16,11 +17,29 @@ export interface NearMiss extends Site {
   readonly advice: string;
 }
 
+/** For the objects that a policy has made without the plan, the keys of their nulls. Any other null may be the plan's. */
+const ownNulls = new WeakMap<object, ReadonlySet<string>>();
+
+/** `value` is a literal, or was made while the policy's file loaded. */
+export function noteConstant(value: unknown): void {
+  const reached = new Set([value]);
+  for (const each of reached) {
+    if (typeof each !== "object" || each === null || types.isProxy(each) || ownNulls.has(each)) continue;
+    const isData = Array.isArray(each) || [null, Object.prototype].includes(Object.getPrototypeOf(each));
+    const members = isData
+      ? Object.entries(Object.getOwnPropertyDescriptors(each)).map(([key, member]) => [key, member.value])
+      : [];
+    const entries = each instanceof Map ? [...each] : members;
+    ownNulls.set(each, new Set(entries.flatMap(([key, member]) => (member === null ? [String(key)] : []))));
+    for (const [, member] of entries) reached.add(member);
+  }
+}
+
 /** The near misses of one call of a check. */
 export class NearMisses {
   /** By the key of their site. */
   readonly found = new Map<string, NearMiss>();
-  /** The sites that ask whether an object has a member, which the policy then reads: they check its shape, not its value. */
+  /** The sites that ask for a member that the policy then reads, or for a list whose length it then reads. They check a shape. */
   readonly shapeTests = new Set<string>();
   /** For each object and name that a test for a member was about, its site. */
   readonly #asked = new Map<unknown, Map<unknown, string>>();
@@ -39,7 +58,7 @@ export class NearMisses {
   noteRead(source: unknown, name: unknown, member: unknown): void {
     const site = this.#asked.get(source)?.get(name);
     if (site !== undefined) this.shapeTests.add(site);
-    if (member === null) this.#isOwnNull = viewKind(source) === undefined;
+    if (member === null) this.#isOwnNull = ownNulls.get(Object(source))?.has(String(name)) === true;
     this.#isAfterAbsentKey = member === undefined && viewKind(source) === "data";
   }
 
@@ -48,6 +67,7 @@ export class NearMisses {
   equals(left: unknown, right: unknown): boolean {
     const isAbsent = this.#isAfterAbsentKey && left === undefined && right === null;
     this.#isAfterAbsentKey = false;
+    if (left === null && right === undefined) return this.isUndefined(left);
     return this.#meet(isAbsent ? advice.absent : (difference(left, right) ?? difference(right, left)));
   }
 
@@ -56,7 +76,10 @@ export class NearMisses {
   }
 
   isFalsy(value: unknown): boolean {
-    return hasNoBlocks(value) && this.#meet(advice.blocks);
+    if (!hasNoBlocks(value)) return false;
+    const site = currentSite(this.#files);
+    this.#ask(value, "length", site);
+    return this.#meet(advice.blocks, site);
   }
 
   /** The failed test is that `object` does not have the member. Its value is not read, which could be unknown. */
@@ -65,7 +88,7 @@ export class NearMisses {
     const member: unknown = Object.getOwnPropertyDescriptor(object, String(key))?.value;
     if (member !== null && !hasNoBlocks(member)) return false;
     const site = currentSite(this.#files);
-    this.#asked.set(object, (this.#asked.get(object) ?? new Map()).set(key, site.key));
+    this.#ask(object, key, site);
     return this.#meet(member === null ? advice.unset : advice.blocks, site);
   }
 
@@ -77,6 +100,10 @@ export class NearMisses {
   contains(has: (element: unknown) => boolean, sought: unknown): boolean {
     if (sought === null) return has(undefined) && this.isUndefined(sought);
     return otherForms(sought).some(has) && this.#meet(Array.isArray(sought) ? advice.list : advice.type);
+  }
+
+  #ask(object: unknown, key: unknown, site: Site): void {
+    this.#asked.set(object, (this.#asked.get(object) ?? new Map()).set(key, site.key));
   }
 
   #meet(text: string | undefined, knownSite?: Site): boolean {

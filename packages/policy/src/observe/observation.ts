@@ -14,7 +14,7 @@ export interface ObservationOptions {
   readonly trialSite: string | undefined;
 }
 
-/** What one call of a check has done. It stays empty for a policy that is an object, which our loader has not compiled. */
+/** What one call of a check has done. For a policy that is an object, only a copy is observed. */
 export class Observation {
   readonly nearMisses: NearMisses;
   readonly failures = new LostFailures();
@@ -29,7 +29,7 @@ export class Observation {
 
   constructor({ files, types, fail, trialSite }: ObservationOptions) {
     this.nearMisses = new NearMisses(files, trialSite);
-    this.copies = new Copies(fail);
+    this.copies = new Copies(files, fail);
     this.types = new SoughtTypes(types, files);
   }
 

@@ -4,6 +4,7 @@ import { type Callable, type Observer, operate, type Shape, type UserFiles } fro
 import { isUnknown } from "../policy-value.js";
 import { viewKind } from "../strict-members.js";
 import { observedCall } from "./calls.js";
+import { noteConstant } from "./near-misses.js";
 import type { Observation } from "./observation.js";
 import { StoredPolicies } from "./stored-policies.js";
 
@@ -42,6 +43,11 @@ export class PolicyObserver {
       enumerate: same,
       defaulted() {},
       created,
+      constant(value) {
+        noteConstant(value);
+        return value;
+      },
+      isUndefined: (value) => value === undefined,
       typeOf,
       hasType: (value, name) =>
         typeOf(value) === name || (name === "undefined" && this.current?.nearMisses.isUndefined(value) === true),
@@ -113,7 +119,7 @@ export class PolicyObserver {
     if (viewKind(object) === undefined) current.types.noteSearch(object, name);
     else current.failures.notePlanRead();
     if (member === undefined && typeof name === "string") current.copies.checkMissing(object, name);
-    current.nearMisses.noteRead(member === null ? current.copies.sourceOf(object) : object, name, member);
+    current.nearMisses.noteRead(object, name, member);
   }
 
   #iterate(value: unknown): unknown {
@@ -150,8 +156,7 @@ export class PolicyObserver {
 
   #callee(callee: unknown, receiver: unknown, name: string): Callable {
     if (!isCallable(callee)) throw this.#fault(`${name || "The value"} is not a function`, receiver ?? false);
-    const { current, blockEffect } = this;
-    if (blockEffect !== undefined && [callee, receiver].includes(globalThis.fetch)) return blockEffect;
+    const { current } = this;
     if (current !== undefined) {
       current.steps.calls++;
       current.lastResult = undefined;

@@ -20,9 +20,10 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
     throw new Error(`compute takes a value and a function. ${form}`);
   checkArity("compute", extra, form);
   const { inputs, functions: passedFunctions, withValues } = snapshotOf(input);
-  const run = (values: readonly unknown[]): unknown => transform(withValues(values));
+  const program = collector();
+  const run = (values: readonly unknown[]): unknown => program.call(Object(transform), [withValues(values)]);
   return reference(
-    collector().defer({ what: "The function of compute", inputs, run, callback: transform, passedFunctions }),
+    program.defer({ what: "The function of compute", inputs, run, callback: transform, passedFunctions }),
   );
 }
 

@@ -27,6 +27,8 @@ export interface Computation {
   readonly callback?: object;
   /** The functions in the input of `callback`, which unlike data are not copied. */
   readonly passedFunctions?: readonly unknown[];
+  /** Its result may depend on state that cannot be compared, such as the variables of a package. */
+  readonly usesHiddenState?: boolean;
   /** An expression with which Terraform gets the same result for ordinary values. */
   readonly approximation?: string | undefined;
 }
@@ -88,7 +90,7 @@ export interface Scope {
 }
 
 interface Shared {
-  readonly scopes: AsyncLocalStorage<Scope>;
+  readonly scopes: AsyncLocalStorage<Scope | undefined>;
   /** Part of each placeholder, so that no data that a program reads can pass for one. */
   readonly nonce: string;
   /** The functions that may be given references although they are not checked code. */

@@ -6,8 +6,9 @@ import type { Readers } from "@landform/typescript";
 import { stateOfBuiltIn } from "../api/built-in-values.js";
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
+import { shared } from "../api/shared.js";
 import { isCallable } from "./call.js";
-import { builtInRevision, keptBy, type PackageOf, packageRevision } from "./hidden-state.js";
+import { builtInRevision, isOpaque, keptBy } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { isObject } from "./symbolic.js";
 
@@ -51,49 +52,58 @@ const maxFunctions = 200;
 export interface Watch {
   /** The path of a value that has changed since the watch began. */
   readonly findChange: () => string | undefined;
-  /** Whether the callback uses a package. Known only with `packageOf`. */
-  readonly usesPackage: boolean;
+  /** It uses state that cannot be compared, or more than is compared. */
+  readonly isPartial: boolean;
 }
 
-/**
- * Note the values that `callback` captures, and those of the program's functions and methods among them. The state of
- * packages and of their instances counts only with `packageOf`, because a call of the callback may fill their caches.
- */
-export function watchCaptures(callback: object, packageOf?: PackageOf): Watch {
+export interface WatchOptions {
+  /** Whether a function that is not the program's is one of Node's. */
+  readonly isBuiltIn: (callee: object) => boolean;
+  /**
+   * For an inline program: the checked form of a function that Node has loaded. A replay does not reset the packages of
+   * such a program, so the members of their exports and instances are compared too.
+   */
+  readonly checkedForm?: ((value: unknown) => unknown) | undefined;
+}
+
+/** Note the values that `callback` captures, and those of the program's functions and methods among them. */
+export function watchCaptures(callback: object, options?: WatchOptions): Watch {
   const own = captures.get(callback) ?? definitions.get(callback)?.();
-  return watch(own ?? { "its bound values": () => [callback] }, packageOf);
+  return watch(own ?? { "its bound values": () => [callback] }, options);
 }
 
 /** The same for the functions that a callback gets in its argument. */
-export function watchInput(functions: readonly unknown[], packageOf: PackageOf): Watch {
-  return watch({ "a function in its input": () => [functions] }, packageOf);
+export function watchInput(functions: readonly unknown[], options: WatchOptions): Watch {
+  return watch({ "a function in its input": () => [functions] }, options);
 }
 
-function watch(own: Readers, packageOf: PackageOf | undefined): Watch {
-  const withInstances = packageOf !== undefined;
+function watch(own: Readers, options: WatchOptions | undefined): Watch {
+  const withInstances = options?.checkedForm !== undefined;
   const uses: Use[] = [{ readers: own, receiver: undefined }];
   const receivers = new Map<unknown, Set<unknown>>();
   const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
-  let usesPackage = false;
+  let isPartial = false;
   const stateOf = ({ value, owner }: Found): readonly unknown[] => {
-    const parts = contentsOf(value, withInstances);
     // A method that is not the program's may read anything of its owner.
-    const holders = isCallable(value) && !isChecked(value) ? [...parts, owner] : parts;
-    const revisions = packageOf === undefined ? [] : holders.flatMap((each) => packageRevision(each, packageOf) ?? []);
-    usesPackage ||= revisions.length > 0;
-    return [...parts, ...revisions, holders.reduce((sum: number, each) => sum + builtInRevision(each), 0)];
+    const isForeign = isCallable(value) && !isChecked(value);
+    const settings = withInstances && isForeign && holdsSettings(owner, value) ? contentsOf(owner, true) : [];
+    const parts = [...contentsOf(value, withInstances), ...settings];
+    const holders = isForeign ? [...parts, owner] : parts;
+    return [...parts, holders.reduce((sum: number, each) => sum + builtInRevision(each), 0)];
   };
   for (const { readers, receiver, through } of uses) {
     for (const [path, read] of Object.entries(readers)) {
       const found = resolve(read, receiver, withInstances);
       if (found === undefined) continue;
       const contents = stateOf(found);
+      isPartial ||= options !== undefined && (contents.length > maxParts || hidesState(found, contents, options));
       const hasChanged = (): boolean => {
         const present = stateOf(resolve(read, receiver, withInstances) ?? { value: undefined, owner: undefined });
         return present.length !== contents.length || present.some((part, index) => !Object.is(part, contents[index]));
       };
       noted.push({ path: through === undefined ? path : `${path} through ${through}`, hasChanged });
-      for (const { value, owner } of [found, ...contents.flatMap(methodsOf)]) {
+      const checked = { ...found, value: options?.checkedForm?.(found.value) ?? found.value };
+      for (const { value, owner } of [checked, ...contents.flatMap(methodsOf)]) {
         const definition = definitions.get(Object(value));
         if (definition === undefined || receivers.get(value)?.has(owner) || uses.length >= maxFunctions) continue;
         receivers.set(value, (receivers.get(value) ?? new Set()).add(owner));
@@ -101,7 +111,28 @@ function watch(own: Readers, packageOf: PackageOf | undefined): Watch {
       }
     }
   }
-  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, usesPackage };
+  isPartial ||= uses.length >= maxFunctions;
+  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, isPartial };
+}
+
+function hidesState({ owner }: Found, contents: readonly unknown[], { isBuiltIn }: WatchOptions): boolean {
+  const isHidden = (value: unknown): boolean => {
+    if (!isObject(value) || shared.trusted.has(value)) return false;
+    if (keptBy(value) !== undefined) return true;
+    if (!isCallable(value)) return isOpaque(value) && !isOwnPrototype(Object.getPrototypeOf(value));
+    if (isChecked(value)) return !definitions.has(value);
+    return String(value.name).startsWith("bound ") || !isBuiltIn(value);
+  };
+  return contents.some(isHidden) || (!isCallable(owner) && isHidden(owner));
+}
+
+/** Whether `owner` may be the exports of a package, given one of its methods. */
+function holdsSettings(owner: unknown, method: object): boolean {
+  return (isCallable(owner) || isPlainObject(owner)) && !isNative(method);
+}
+
+function isNative(callee: object): boolean {
+  return Function.prototype.toString.call(callee).endsWith("[native code] }");
 }
 
 /** The functions that code could call, given `value` as a whole. */
@@ -133,7 +164,7 @@ export function mayDeclare(callback: object): boolean {
   return Object.values(captures.get(callback) ?? {}).some((read) => {
     const value = resolve(read, undefined)?.value;
     if (!isCallable(value) || isSymbolic(value)) return false;
-    return isChecked(value) && !Function.prototype.toString.call(value).endsWith("[native code] }");
+    return isChecked(value) && !isNative(value);
   });
 }
 
@@ -214,7 +245,7 @@ function partsOf(value: unknown, withInstances: boolean): readonly unknown[] {
   if (state !== undefined) return [state];
   if (!isObject(value)) return [];
   const isOwn = isCallable(value)
-    ? isChecked(value)
+    ? withInstances || isChecked(value)
     : isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value));
   if (!isOwn && !(withInstances && isForeignInstance(value))) return [];
   return Object.keys(value).flatMap((name) => [name, heldBy(Object.getOwnPropertyDescriptor(value, name))]);

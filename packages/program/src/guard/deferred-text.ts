@@ -10,7 +10,7 @@ import { unlisted } from "./rule-table.js";
 import { refuseValue } from "./symbolic.js";
 
 /** The result of `call` for the real values. `onPlaceholders` is its result now, if it has one. */
-export function deferText(call: Call, onPlaceholders: unknown): string {
+export function deferText(call: Call, onPlaceholders: unknown, usesHiddenState = false): string {
   const { inputs, withValues } = snapshotOf([call.receiver, call.args]);
   const run = (values: readonly unknown[]): unknown => {
     const [receiver, args] = Object(withValues(values));
@@ -19,7 +19,8 @@ export function deferText(call: Call, onPlaceholders: unknown): string {
     throw new Error("For the real values its result is not a string. Call it inside of compute.");
   };
   const approximation = passesThrough(onPlaceholders, inputs) ? encodeExpression(onPlaceholders) : undefined;
-  return placeholderFor(collector().defer({ what: `The call of ${call.name}`, inputs, run, approximation }));
+  const what = `The call of ${call.name}`;
+  return placeholderFor(collector().defer({ what, inputs, run, approximation, usesHiddenState }));
 }
 
 /** The rule for a built-in function whose result is a string that depends only on its arguments. */

@@ -12,7 +12,7 @@ import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
-import { HiddenState, type PackageOf } from "./hidden-state.js";
+import { afterBuiltInCall, keptBy, noteIteration } from "./hidden-state.js";
 import { jsonRules } from "./json-rules.js";
 import { languageRules } from "./language-rules.js";
 import { Members } from "./members.js";
@@ -28,7 +28,10 @@ export interface GuardOptions {
   originOf(callee: object): Origin;
   /** Whether code that is not checked may read `object` at any time. */
   isSharedState(object: object): boolean;
-  readonly packageOf: PackageOf;
+  /** Receives each object whose members the program sets. */
+  onWrite(object: unknown): void;
+  /** Receives each function of a package that the program calls. */
+  onPackageCall(callee: object): void;
   /** The checked form of a function that Node has loaded, if one can be made. */
   checkedCopy?(callee: Callable): Callable | undefined;
   /** Receives each function that the program calls, or passes to another. */
@@ -52,11 +55,10 @@ const storingMethods = new Set([
 export function createGuard(options: GuardOptions): Operations {
   trustApi(api);
   const members = new Members(options.isSharedState);
-  const state = new HiddenState(options.packageOf);
   const origins = new WeakMap<object, Rule>();
   const checkedForm = (value: unknown): unknown =>
     isCallable(value) && !isSymbolic(value) && !isChecked(value) ? (options.checkedCopy?.(value) ?? value) : value;
-  const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) }, state);
+  const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) });
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
     // A bound function does not show whose it is.
@@ -79,8 +81,12 @@ export function createGuard(options: GuardOptions): Operations {
   };
   const callUnchecked = (call: Call): unknown => {
     const rule = ruleFor(call.callee, call.name.replace(/^new /, ""));
+    // Some packages bind all methods of their instances.
+    const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
+    if (rule === packageRule || isBound) options.onPackageCall(call.callee);
+    if (call.callee === Object.assign || call.callee === Object.defineProperty) options.onWrite(call.args[0]);
     const result = rule(call, checks);
-    if (rule !== packageRule) state.afterBuiltInCall(call, result);
+    if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);
     return result;
   };
   const resolve = (callee: unknown, name: string, role: string): Callable => {
@@ -98,7 +104,7 @@ export function createGuard(options: GuardOptions): Operations {
     define,
     defineMember,
     defaulted: (value) => assumePresent(expressionOf(value) ?? ""),
-    dropped: (result) => state.drop(result),
+    dropped() {},
     number,
     typeOf,
     hasType,
@@ -108,13 +114,10 @@ export function createGuard(options: GuardOptions): Operations {
     },
     get: (object, key) => members.get(object, key),
     place(object, key) {
-      state.write(object);
+      options.onWrite(object);
       return members.place(object, key);
     },
-    remove(object, key) {
-      state.write(object);
-      return members.remove(object, key);
-    },
+    remove: (object, key) => members.remove(object, key),
     newKey: (key) => members.newKey(key),
     patternKey: (key) => toPrimitive(key, "string"),
     enumerate: (value) => members.enumerate(value),
@@ -122,7 +125,7 @@ export function createGuard(options: GuardOptions): Operations {
     iterate(value) {
       refuseSymbolic(value, "iterate over it", "Use for_each, map or dynamic, known(...) for a variable, or compute.");
       members.observe(value);
-      state.iterate(value);
+      noteIteration(value);
       return value;
     },
     callee(given, receiver, name) {
@@ -131,15 +134,8 @@ export function createGuard(options: GuardOptions): Operations {
       const callee = resolve(given, name, "function");
       return (...args) => {
         for (const value of args) if (typeof value === "function") options.onUse?.(value);
-        if (isChecked(callee)) {
-          const result = callChecked(callee, receiver, args);
-          state.afterOwnCall();
-          return result;
-        }
-        if (storingMethods.has(callee)) {
-          members.checkStored(receiver, args);
-          state.write(receiver);
-        }
+        if (isChecked(callee)) return callChecked(callee, receiver, args);
+        if (storingMethods.has(callee)) members.checkStored(receiver, args);
         return callUnchecked({ callee, receiver, args, name, isConstruction: false });
       };
     },

@@ -4,11 +4,11 @@ import { isDeepStrictEqual } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { encodeExpression } from "../api/encode.js";
 import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "../api/real-values.js";
-import { collector, trusted } from "../api/shared.js";
+import { type Computation, collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
-import type { HiddenState } from "./hidden-state.js";
+import { afterPackageCall } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
@@ -24,12 +24,9 @@ const copy = (value: unknown): unknown => mapLeaves(value, (leaf) => leaf);
 /** The callbacks of the package call that is running. */
 let recording: Callback[] | undefined;
 
-let callbackCalls = 0;
-
-export function callPackage(call: Call, state: HiddenState): unknown {
-  const before = callbackCalls;
+export function callPackage(call: Call): unknown {
   const result = callAndVerify(call);
-  state.afterPackageCall(call, result, callbackCalls !== before);
+  afterPackageCall(call, result);
   return result;
 }
 
@@ -49,7 +46,7 @@ function callAndVerify(given: Call): unknown {
   if (result instanceof Promise) result.catch(() => {});
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
   if (isPure && typeof result === "string") {
-    const text = deferText(call, result);
+    const text = deferText(call, result, true);
     // Even if the program does not use the text, it may have acted on its being a string.
     collector().verify(encodeExpression(text));
     holdResult(plain, before, result);
@@ -99,7 +96,6 @@ const thrownByProgram = new WeakSet<object>();
 function recorded(callback: Callable): Callable {
   const apply = (_: Callable, receiver: unknown, args: unknown[]): unknown => {
     const callbacks = recording;
-    callbackCalls++;
     const firstTwo = copy(args.slice(0, 2));
     try {
       const result = callChecked(callback, receiver, args);
@@ -151,7 +147,7 @@ function verify(call: Call, outcome: Outcome): void {
     const isSame = next === callbacks.length && isDeepStrictEqual([result, before], [expected.result, expected.after]);
     return isSame || differs();
   };
-  collector().verify(collector().defer({ what: `The call of ${call.name}`, inputs, run, approximation: "true" }));
+  deferCheck(call, { inputs, run });
 }
 
 /** The same for a call that has given a promise. Its callbacks overlap, so their answers are found by their arguments. */
@@ -173,7 +169,12 @@ function verifyLater(call: Call, result: unknown, answers: readonly Answer[]): v
     const args = call.args.map((value) => (Array.isArray(value) ? value.map(replayed) : replayed(value)));
     return isDeepStrictEqual(await invoke(call, args), expected.result) || differs();
   };
-  collector().verify(collector().defer({ what: `The call of ${call.name}`, inputs, run, approximation: "true" }));
+  deferCheck(call, { inputs, run });
+}
+
+function deferCheck({ name }: Call, check: Pick<Computation, "inputs" | "run">): void {
+  const what = `The call of ${name}`;
+  collector().verify(collector().defer({ ...check, what, approximation: "true", usesHiddenState: true }));
 }
 
 function differs(): never {

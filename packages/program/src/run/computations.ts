@@ -11,16 +11,27 @@ import {
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { type Loader, runUserCode } from "@landform/typescript";
+import { mapLeaves } from "../api/real-values.js";
 import { watchCaptures } from "../guard/captures.js";
+import { type Answer, Confirmations, type Discrepancy } from "./confirmations.js";
 import { engineFunctions } from "./engine-functions.js";
 import { fromJavaScript, toJavaScript } from "./engine-values.js";
 import { computationsSelectedBy, OriginalResults } from "./original-results.js";
 import type { DeferredCall } from "./program.js";
+import type { ProgramRun } from "./run-program.js";
 
 interface Source {
-  readonly computations: readonly DeferredCall[];
-  readonly loader: Loader;
+  readonly run: ProgramRun;
   readonly timeoutMs: number;
+  readonly confirmations: Confirmations;
+  /** The value of `PackageCalls.shared` at the end of the program. */
+  readonly sharedCalls: number;
+}
+
+/** One call of a computation. */
+interface Outcome {
+  readonly value: Value;
+  readonly answer: Answer;
 }
 
 /** Runs a program's computations for the engine, and holds each to the result that it gave before. */
@@ -28,7 +39,7 @@ export class Computations {
   /** A digest of each result, by a digest of the computation and its inputs. A saved plan stores them. */
   readonly results: Map<string, string>;
   /** Absent for a saved plan that is only shown: every result is then unknown. */
-  source: Source | undefined;
+  #source: Source | undefined;
   readonly #originals = new OriginalResults();
   /** The other functions that the program's expressions call. */
   readonly functions = engineFunctions(this.#originals);
@@ -37,47 +48,89 @@ export class Computations {
     this.results = new Map(results);
   }
 
+  /** Take the functions of a run that has just ended. */
+  attach(run: ProgramRun, timeoutMs: number): void {
+    const confirmations = new Confirmations(run.value, run.replay);
+    this.#source = { run, timeoutMs, confirmations, sharedCalls: run.packageCalls.shared };
+  }
+
+  /** At the end of a walk: what is wrong with the results that it has used without waiting for a replay. */
+  async confirm(): Promise<readonly Discrepancy[]> {
+    return this.#source?.confirmations.finish() ?? [];
+  }
+
   /** `inputs` is a wholly known tuple. Its marks carry over to the result. */
   async run(id: number, inputs: Value): Promise<Value | FunctionError> {
-    if (this.source === undefined) return dynamicUnknown;
-    const { computations, loader, timeoutMs } = this.source;
-    const call = computations[id];
+    const source = this.#source;
+    if (source === undefined) return dynamicUnknown;
+    const { run, timeoutMs, confirmations } = source;
+    const call = run.value.computations[id];
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const callOnce = (): unknown => {
-      const values: readonly unknown[] = Object(toJavaScript(plain));
-      return call.run(
-        call.inputs.map((code, at) => this.#originals.restore(computationsSelectedBy(code, computations), values[at])),
-      );
-    };
-    const evaluate = async (): Promise<Value> => {
-      const result = await callOnce();
-      const converted = fromJavaScript(result);
-      // A counter or a random generator inside of a package shows only in the next result.
-      if (call.usesPackage && digestOf(fromJavaScript(await callOnce())) !== digestOf(converted))
-        throw new Error(
-          "It gives another result each time. Get the changing value outside of compute, or from a resource.",
-        );
-      this.#originals.add(id, result);
-      return converted;
-    };
-    const run = (): Promise<Value> => withUnchangedFiles(evaluate, call, loader);
-    const { callback } = call;
-    const compute = callback === undefined ? run : (): Promise<Value> => withoutEffects(run, callback, loader);
-    const { value, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: loader.files });
+    const compute = (): Promise<Outcome> => this.#evaluate(id, call, plain, source);
+    const { value: outcome, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: run.loader.files });
     const isEphemeral = marks.has("ephemeral");
-    if (value === undefined) {
+    if (outcome === undefined) {
       const isSecret = isEphemeral || marks.has("sensitive");
       const hidden = `${what} failed. The reason is not shown, because it could quote a sensitive input`;
       return functionError(isSecret ? hidden : (diagnostics[0]?.detail ?? what));
     }
-    if (!isEphemeral && !this.#agrees(`${id}:${digestOf(plain)}`, digestOf(value))) {
+    const key = `${id}:${digestOf(plain)}`;
+    if (!isEphemeral && !this.#agrees(key, outcome.answer.digest)) {
       return functionError(
         `${what} gave another result than before for the same inputs. Keep the clock, random numbers and changing files out of it, or use a resource for them`,
       );
     }
-    return withMarks(value, marks);
+    const discrepancy = await confirmations.check(key, outcome.answer);
+    return discrepancy === undefined ? withMarks(outcome.value, marks) : functionError(discrepancy);
+  }
+
+  async #evaluate(id: number, call: DeferredCall, inputs: Value, source: Source): Promise<Outcome> {
+    const { loader, packageCalls, isInline, setsGlobals, value: program } = source.run;
+    const given: readonly unknown[] = Object(toJavaScript(inputs));
+    const values = call.inputs.map((code, at) =>
+      this.#originals.restore(computationsSelectedBy(code, program.computations), given[at]),
+    );
+    const callOf = ({ run }: DeferredCall): unknown => run(Object(mapLeaves(values, (leaf) => leaf)));
+    const repeat = async (other: DeferredCall): Promise<string> => {
+      const result = callOf(other);
+      // During an `await`, a replay goes on and may change the result.
+      return digestOf(fromJavaScript((typeof Object(result).then === "function" ? await result : result) ?? null));
+    };
+    const { callback } = call;
+    const watch = callback && watchCaptures(callback);
+    const evaluate = async (): Promise<Outcome> => {
+      const before = { ...packageCalls };
+      const returned = callOf(call);
+      // Other calls run during an `await`, and must not count for a function that has none.
+      const result = returned instanceof Promise ? await returned : returned;
+      const usesPackage = packageCalls.all > before.all;
+      const usesShared = callback !== undefined && packageCalls.shared > before.shared;
+      if (usesShared && source.sharedCalls > call.sharedCalls) throw new Error(sharedPackageProblem);
+      const awaited: unknown = await result;
+      const value = fromJavaScript(awaited);
+      const digest = digestOf(value);
+      const isHidden = usesPackage || setsGlobals || call.usesHiddenState === true;
+      // A counter or a random generator shows only in the next result.
+      if (watch && (isHidden || watch.findChange() !== undefined) && (await repeat(call)) !== digest)
+        throw new Error(
+          "It gives another result each time. Get the changing value outside of compute, or from a resource.",
+        );
+      this.#originals.add(id, awaited);
+      return { value, answer: { id, repeat, digest, doubt: isHidden ? "hidden" : undefined } };
+    };
+    const run = (): Promise<Outcome> => withUnchangedFiles(evaluate, call, loader);
+    if (watch === undefined) return run();
+    const outcome = await withItsWork(run, loader);
+    const changed = watch.findChange();
+    if (changed === undefined) return outcome;
+    // The caller of an inline program may read the variable, where no replay shows that.
+    if (isInline)
+      throw new Error(
+        `It changes ${changed}, but the program has ended by then. Return the value, and declare its variables inside of it.`,
+      );
+    return { ...outcome, answer: { ...outcome.answer, doubt: "changed" } };
   }
 
   #agrees(key: string, digest: string): boolean {
@@ -87,9 +140,16 @@ export class Computations {
   }
 }
 
+const sharedPackageProblem =
+  "It uses a package that was imported outside of the inline program, which calls such a package after this line and may so change its settings. Load the package inside of the program, with await import(...), or move those calls before this line.";
+
 /** A changed file is the cause also where `run` fails, as it does for one that was deleted. */
-async function withUnchangedFiles(run: () => Promise<Value>, { moment }: DeferredCall, loader: Loader): Promise<Value> {
-  let result: Promise<Value> | undefined;
+async function withUnchangedFiles(
+  run: () => Promise<Outcome>,
+  { moment }: DeferredCall,
+  loader: Loader,
+): Promise<Outcome> {
+  let result: Promise<Outcome> | undefined;
   const stale = await loader.fileChanges.staleReadOf(() => {
     result = run();
     return result.catch(() => {});
@@ -101,10 +161,9 @@ async function withUnchangedFiles(run: () => Promise<Value>, { moment }: Deferre
   );
 }
 
-/** The program has ended, so it would miss what `callback` changes, and nothing else would notice a failure of its work. */
-async function withoutEffects(run: () => Promise<Value>, callback: object, loader: Loader): Promise<Value> {
-  const { findChange } = watchCaptures(callback);
-  let result: Promise<Value> | undefined;
+/** The program has ended, so nothing else would notice a failure of the work that the function starts. */
+async function withItsWork(run: () => Promise<Outcome>, loader: Loader): Promise<Outcome> {
+  let result: Promise<Outcome> | undefined;
   const isComplete = await loader
     .complete(() => {
       result = run();
@@ -121,11 +180,7 @@ async function withoutEffects(run: () => Promise<Value>, callback: object, loade
     throw new Error(
       "It or another function of compute has set an exit code, or started work that failed. Await that work to see why.",
     );
-  const changed = findChange();
-  if (changed === undefined) return value;
-  throw new Error(
-    `It changes ${changed}, but the program has ended by then. Return the value, and declare its variables inside of it.`,
-  );
+  return value;
 }
 
 function digestOf(value: Value): string {

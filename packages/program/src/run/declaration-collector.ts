@@ -3,12 +3,12 @@ import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations, SourceLine, UserFiles } from "@landform/typescript";
 import { computeFunction } from "../api/function-names.js";
-import { type Collector, type Computation, type Facts, type Json, refuse } from "../api/shared.js";
-import { type Watch, watchCaptures, watchInput } from "../guard/captures.js";
+import { type Collector, type Computation, type Facts, type Json, refuse, shared } from "../api/shared.js";
+import { type Watch, type WatchOptions, watchCaptures, watchInput } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
-import type { Declaration, DeferredCall, Place, Program } from "./program.js";
+import type { Declaration, DeferredCall, PackageCalls, Place, Program } from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
 export type FindKnown = (code: string, declarations: readonly Declaration[]) => unknown;
@@ -18,6 +18,10 @@ interface Surroundings {
   readonly loader: Loader;
   readonly operations: Operations;
   readonly findKnown: FindKnown;
+  readonly watching: WatchOptions;
+  readonly packageCalls: PackageCalls;
+  /** Set in a replay. */
+  readonly onDefer: ((id: number, computation: DeferredCall) => Promise<unknown>) | undefined;
 }
 
 export interface Problem extends Place {
@@ -83,14 +87,30 @@ export class DeclarationCollector implements Collector {
 
   defer(computation: Computation): string {
     const { callback, passedFunctions = [] } = computation;
-    const { packageOf } = this.#surroundings.loader.modules;
-    const usesPackage = callback !== undefined && this.#hold(watchCaptures(callback, packageOf)).usesPackage;
-    if (passedFunctions.length > 0) this.#hold(watchInput(passedFunctions, packageOf));
+    const { loader, watching, packageCalls, onDefer } = this.#surroundings;
+    // A replay calls the functions in time, so what changes later does not matter.
+    const watches = onDefer
+      ? []
+      : [
+          ...(callback === undefined ? [] : [watchCaptures(callback, watching)]),
+          ...(passedFunctions.length === 0 ? [] : [watchInput(passedFunctions, watching)]),
+        ];
+    for (const watch of watches) this.#hold(watch);
     const inputs = computation.inputs.map((input) => this.#substituted(input));
-    const code = `${computeFunction}(${this.#computations.length}, [${inputs.join(", ")}])`;
-    const moment = this.#surroundings.loader.fileChanges.now();
-    this.#computations.push({ ...computation, inputs, code, moment, usesPackage, ...this.#place() });
-    return code;
+    const id = this.#computations.length;
+    const call = {
+      ...computation,
+      ...this.#place(),
+      inputs,
+      code: `${computeFunction}(${id}, [${inputs.join(", ")}])`,
+      moment: loader.fileChanges.now(),
+      sharedCalls: packageCalls.shared,
+      usesHiddenState: computation.usesHiddenState === true || watches.some(({ isPartial }) => isPartial),
+    };
+    this.#computations.push(call);
+    if (onDefer !== undefined && this.#repeating === undefined)
+      loader.waitFor(shared.scopes.run(undefined, async () => void (await onDefer(id, call))));
+    return call.code;
   }
 
   substituteForJavaScript(code: string, exact: () => string): void {
@@ -214,15 +234,14 @@ export class DeclarationCollector implements Collector {
     return code;
   }
 
-  #hold(watch: Watch): Watch {
+  #hold(watch: Watch): void {
     this.checkAtEnd(() => {
       const changed = watch.findChange();
       return (
         changed &&
-        `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const. Configure a package before the first compute that uses it.`
+        `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const.`
       );
     });
-    return watch;
   }
 
   #keepUnusedComputations(): void {

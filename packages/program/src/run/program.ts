@@ -22,8 +22,15 @@ export interface DeferredCall extends Computation, Place {
   readonly code: string;
   /** When JavaScript would have called it. */
   readonly moment: Moment;
-  /** It is the function of `compute` and uses a package, whose own variables cannot be watched. */
-  readonly usesPackage: boolean;
+  /** The value of `PackageCalls.shared` at that point. */
+  readonly sharedCalls: number;
+}
+
+/** How often the checked code of one run has called a package. */
+export interface PackageCalls {
+  all: number;
+  /** Those of packages that Node has loaded for an inline program, which keep their state from run to run. */
+  shared: number;
 }
 
 export interface Program {

@@ -14,8 +14,10 @@ import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
 import { isCallable } from "../guard/call.js";
 import { createGuard } from "../guard/guard.js";
+import { isChecked } from "../guard/origins.js";
+import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
-import type { Program } from "./program.js";
+import type { PackageCalls, Program } from "./program.js";
 
 /** A program that is a function. `env` is the environment of the project. */
 export type InlineProgram = (context: { readonly env: Readonly<Record<string, string | undefined>> }) => unknown;
@@ -35,13 +37,26 @@ export interface RunRequest {
 
 export interface ProgramRun extends WithDiagnostics<Program> {
   readonly loader: Loader;
+  readonly packageCalls: PackageCalls;
+  readonly isInline: boolean;
+  /** It has set a global, which its functions can use without capturing it. */
+  readonly setsGlobals: boolean;
+  readonly replay: Replay;
+}
+
+/** What makes a run a replay of that of `first`. */
+interface Replaying extends ReplayOptions {
+  readonly first: Loader;
 }
 
 let runningPrograms = 0;
 
 /** Run the files of one module. With an error the result is partial, and would plan to destroy the rest. */
-export async function runProgram(request: RunRequest): Promise<ProgramRun> {
-  const run = new Run(request);
+export function runProgram(request: RunRequest): Promise<ProgramRun> {
+  return start(new Run(request));
+}
+
+async function start(run: Run): Promise<ProgramRun> {
   runningPrograms++;
   try {
     return await run.start();
@@ -53,19 +68,28 @@ export async function runProgram(request: RunRequest): Promise<ProgramRun> {
 
 class Run {
   readonly #request: RunRequest;
+  readonly #replaying: Replaying | undefined;
   /** The functions that the program has called or passed on. */
   readonly #used = new WeakSet<object>();
+  readonly #builtIns = new WeakMap<object, boolean>();
+  #setsGlobals = false;
   #copies: FunctionCopies | undefined;
   #operations: Operations | undefined;
 
-  constructor(request: RunRequest) {
+  constructor(request: RunRequest, replaying?: Replaying) {
+    this.#replaying = replaying;
     this.#request = request;
   }
 
   async start(): Promise<ProgramRun> {
     const { directory, env, findKnown, openLoader } = this.#request;
+    const replaying = this.#replaying;
+    const packageCalls = { all: 0, shared: 0 };
+    const isInline = [...this.#request.entries.keys()].some((file) => this.#inlineAt(file) !== undefined);
     const loader: Loader = await openLoader({
       env,
+      isQuiet: replaying !== undefined,
+      recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
       awaitsBackgroundWork: true,
       awaitsConnections: true,
       mainFiles: [...this.#request.entries.keys()],
@@ -74,7 +98,13 @@ class Run {
         (this.#operations = createGuard({
           originOf: (callee) => (this.#copies?.originOf(callee) === "package" ? "package" : modules.originOf(callee)),
           isSharedState: (object) => modules.isSharedState(object),
-          packageOf: modules.packageOf,
+          onWrite: (object) => {
+            this.#setsGlobals ||= modules.isAmbient(object);
+          },
+          onPackageCall(callee) {
+            packageCalls.all++;
+            if (isInline && !modules.isFromPackage(callee)) packageCalls.shared++;
+          },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           checkedCopy: (callee) => this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
           onUse: (callee) => this.#used.add(callee),
@@ -82,25 +112,68 @@ class Run {
     });
     const operations = this.#operations;
     invariant(operations !== undefined, "the loader asks for its operations");
-    const collector = new DeclarationCollector({ directory, loader, operations, findKnown });
+    const watching = {
+      isBuiltIn: (callee: object): boolean => this.#isBuiltIn(callee, loader),
+      checkedForm: isInline ? (value: unknown): unknown => this.#checkedForm(value) : undefined,
+    };
+    const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
+    const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
     const diagnostics = await shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
-    return { value: collector.result(), diagnostics, loader };
+    const replay: Replay = async (options) => {
+      const again = await start(new Run(this.#request, { ...options, first: loader }));
+      return again.diagnostics.length === 0 ? again.value : undefined;
+    };
+    return {
+      value: collector.result(),
+      diagnostics,
+      loader,
+      packageCalls,
+      isInline,
+      setsGlobals: this.#setsGlobals,
+      replay,
+    };
+  }
+
+  #inlineAt(file: string): InlineProgram | undefined {
+    return path.basename(file) === inlineProgramName ? this.#request.inline : undefined;
+  }
+
+  #isBuiltIn(callee: object, { modules }: Loader): boolean {
+    const isBuiltIn =
+      this.#builtIns.get(callee) ??
+      (modules.originOf(callee) === "builtIn" &&
+        this.#checkedForm(callee) === callee &&
+        this.#copies?.originOf(callee) !== "package");
+    this.#builtIns.set(callee, isBuiltIn);
+    return isBuiltIn;
+  }
+
+  #checkedForm(value: unknown): unknown {
+    try {
+      return (isCallable(value) && !isSymbolic(value) && !isChecked(value) && this.#copies?.copyOf(value)) || value;
+    } catch {
+      // Calling it reports why there is no copy.
+      return value;
+    }
   }
 
   async #runEntries(loader: Loader, collector: DeclarationCollector): Promise<readonly Diagnostic[]> {
-    const { entries, inline, timeoutMs, directory } = this.#request;
+    const { entries, timeoutMs, directory } = this.#request;
     const exported = new Map<string, Readonly<Record<string, unknown>>>();
     for (const [file, source] of entries) {
       collector.entry = file;
       const what = path.basename(file);
+      const inline = this.#inlineAt(file);
       const { value, diagnostics } =
-        inline !== undefined && what === inlineProgramName
+        inline !== undefined
           ? await this.#runInline(inline, file, loader)
           : await loader.load(file, { what, timeoutMs, source });
       if (value === undefined) return diagnostics;
       exported.set(file, value);
     }
     const problem = collector.finish();
+    // The first run has passed these checks, and the calls of a replay could upset them.
+    if (this.#replaying !== undefined) return [];
     if (problem === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
     const subject = loader.files.add(realPathOf(path.join(directory, problem.file))).rangeOfLine(problem.line);
     return [{ severity: "error", summary: "TypeScript code failed", detail: problem.detail, subject }];

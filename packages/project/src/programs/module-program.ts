@@ -26,6 +26,7 @@ export class ModuleProgram implements ProgramRuntime {
   portingProblems: readonly Diagnostic[] = [];
   usesKnown = false;
   #stored: ProgramRecord;
+  #sources: Sources = new Map();
   readonly #computations: Computations;
 
   constructor(request: ProgramRequest, options: ProjectOptions, stored: ProgramRecord) {
@@ -45,10 +46,12 @@ export class ModuleProgram implements ProgramRuntime {
   }
 
   /** Take the functions of a run that gave these declarations. */
-  attach({ value: program, loader }: ProgramRun, sources: Sources): void {
+  attach(run: ProgramRun, sources: Sources): void {
+    const { value: program } = run;
     const { computations } = program;
     this.usesKnown = program.knownAt !== undefined;
-    this.#computations.source = { computations, loader, timeoutMs: timeLimitMs(this.options.env ?? {}) };
+    this.#computations.attach(run, timeLimitMs(this.options.env ?? {}));
+    this.#sources = sources;
     if (computations.length > 0)
       this.#stored = { ...this.#stored, computed: { sources: digestOf(sources), results: {} } };
     const { declarations, problems } = portableProgram(program);
@@ -64,6 +67,16 @@ export class ModuleProgram implements ProgramRuntime {
 
   compute(id: number, inputs: Value): Promise<Value | FunctionError> {
     return this.#computations.run(id, inputs);
+  }
+
+  async confirm(): Promise<readonly Diagnostic[]> {
+    const fileNamed = userFiles(this.request.directory, this.#sources);
+    return (await this.#computations.confirm()).map(({ detail, file, line }) => ({
+      severity: "error",
+      summary: "TypeScript code failed",
+      detail: `${detail}.\n\nThis was found after its result had been used. In an apply, changes may have been made with it.`,
+      subject: fileNamed(file).rangeOfLine(line),
+    }));
   }
 
   record(): Uint8Array {

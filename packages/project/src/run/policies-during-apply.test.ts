@@ -230,3 +230,70 @@ it("hides from an object what it has stored for the plan, and keeps that and the
   expect(await findingsOf(project.apply(plan))).toEqual(["error The check returned false."]);
   expect(kept.log.slice(0, 5)).toEqual(["start", "1 true", "2 true", "2 true", "2 false"]);
 });
+
+class Seen {
+  readonly #addresses = new Set();
+  isNew({ address }) {
+    return !this.#addresses.has(address) && Boolean(this.#addresses.add(address));
+  }
+}
+const named = ({ changes }) => changes.find(({ name }) => name === "a");
+
+it.each([
+  {
+    state: "a WeakSet",
+    want: "returned false",
+    make(seen = new WeakSet()) {
+      return (context) => !(isPublic(named(context)) && !seen.has(named(context))) && Boolean(seen.add(named(context)));
+    },
+  },
+  {
+    state: "an instance",
+    want: "returned false",
+    make(seen = new Seen()) {
+      return (context) => [isPublic(named(context)), seen.isNew(named(context))].includes(false);
+    },
+  },
+  {
+    state: "a closure",
+    want: "does not read it again now",
+    make(acl) {
+      return (context) => {
+        const { input } = named(context).after;
+        acl ??= input.acl;
+        return acl !== "public";
+      };
+    },
+  },
+  {
+    state: "a flag",
+    want: "would deny the real values",
+    make(isDone) {
+      return (context) => {
+        const isAllowed = !isPublic(named(context)) || isDone === true;
+        isDone = true;
+        return isAllowed;
+      };
+    },
+  },
+  {
+    state: "a set from an earlier plan",
+    want: "in an earlier plan",
+    plans: 1,
+    make(seen = new Seen()) {
+      return (context) => !(seen.isNew(named(context)) && isPublic(named(context)));
+    },
+  },
+])("stops the change although an object keeps $state", async ({ make, want, plans }) => {
+  const policies = [{ name: "p", check: make() }];
+  const project = await open({ files: { "main.tf": setting + bucket("a", late) }, policies });
+  if (plans) await project.plan();
+  expect(await findingsOf(project.apply())).toEqual([expect.stringContaining(want)]);
+  expect(await project.state.list()).not.toContain("terraform_data.a");
+});
+
+it("lets an object skip a value that a real one has made needless", async () => {
+  const config = `resource "terraform_data" "a" { input = { kind = ${late}, acl = ${late} } }`;
+  const check = (context) => named(context).after.input.kind === "public" || !isPublic(named(context));
+  expect(await applied(config, check)).toEqual({ findings: [], state: ["a", "setting"] });
+});

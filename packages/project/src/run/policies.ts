@@ -44,7 +44,9 @@ export async function openPolicies(
   };
   const withSources = (lookup = noSources): SourceLookup => {
     const own = sourceLookup(runtime.loader.files.sources);
-    return { ...lookup, source: (file) => lookup.source(file) ?? own.source(file) };
+    // A check may make copies after this call.
+    const ofCopies = (): SourceLookup => sourceLookup(runtime.forObjects?.loader.files.sources ?? new Map());
+    return { ...lookup, source: (file) => lookup.source(file) ?? own.source(file) ?? ofCopies().source(file) };
   };
   return { value: { reviewers: [reviewer], withSources }, diagnostics };
 }
@@ -67,7 +69,8 @@ async function load(
     observer: observer.operations,
     blockEffect: observer.blockEffect,
   });
-  const reload = (isCopyDry: boolean): Promise<WithDiagnostics<LoadedPolicies>> => load(sources, env, isCopyDry);
+  const reload = (isCopyDry: boolean, others = sources): Promise<WithDiagnostics<LoadedPolicies>> =>
+    load(others, env, isCopyDry);
   const runtime = {
     loader,
     definitions,

@@ -183,6 +183,11 @@ it.each([
   {
     "a.ts": `const rules = { other: ${members} }; export default { name: "q", check: (c) => rules[c.mode]?.check(c) };`,
   },
+  {
+    "a.ts": `import limits from "./limits.json"; import unused from "./limits.json"; import type Shape from "./limits.json";
+      export default { name: "p", check: () => limits.size !== undefined };`,
+    "limits.json": '{ "size": null }',
+  },
   { "a.ts": 'export { fine } from "pack";', "node_modules/pack/index.js": `${fine}export const p = ${denying};` },
 ])("passes %j", async (contents) => {
   write(contents);
@@ -328,10 +333,21 @@ it.each([
     "const [a] = await Promise.allSettled([(async () => assert.equal(1, 2))()]); report(a.status !== 'rejected')",
     undefined,
   ],
-  ["const copy = { ...c }; report(copy.note)", undefined],
+  ["const copy = { ...c }; report(copy.note)", 'no member "note"'],
+  ["report(structuredClone(c).after.versioning[0].locked)", 'no attribute "locked"'],
+  ['const copy = { ...c }; if (c.isImport) copy.note = "a"; report(copy.note)', undefined],
+  ['const copy = c.isImport ? { ...c, note: "a" } : { ...c }; report(copy.note)', undefined],
+  ["switch (disk.encrypted) { case undefined: report(true); }", "never undefined"],
+  ["switch (disk.encrypted) { case undefined: case null: break; default: report(true); }", undefined],
+  ["const row = { on: disk.encrypted }; report(row.on === undefined)", "never undefined"],
+  ['report(new Map([["on", disk.encrypted]]).get("on") === undefined)', "never undefined"],
+  ["report(Object.is(disk.encrypted, undefined))", "never undefined"],
+  ["report(table.limits[0] === undefined)", undefined],
+  ['if (!disk.backup) throw new Error("Other schema."); report(disk.backup.length > 1)', undefined],
+  ['if (!disk.backup) throw new Error("No."); for (const { days } of disk.backup) report(days < 1)', "Test its length"],
 ])("observes %s", async (body, want) => {
   write({
-    "a.ts": `import assert from "node:assert"; import { valueAt } from "landform/policy"; const seen = new Set();
+    "a.ts": `import assert from "node:assert"; import { valueAt } from "landform/policy"; const seen = new Set(), table = JSON.parse('{"limits": [null]}');
     export default definePolicy({ name: "p", async check({ changes, deny, warn }) {
       const [c] = changes, [bucket, disk] = changes.map(({ after }) => after), report = (isBad) => isBad && deny("No.");
       ${body} } });`,
@@ -345,11 +361,17 @@ it.each([
 it.each([
   ["", 'fs.appendFileSync("log", "x"); TEST', ""],
   ["", 'fs.appendFileSync("log", "x"); if (!disk.backup) deny("No.")', "Test its length"],
-  ['fs.writeFileSync("log", "");', 'await fs.promises.appendFile("log", "x"); TEST', ""],
-  ["", 'TEST execSync("echo x >> log")', ""],
-  ["", "try { await fetch(url); } catch { deny('Unreachable.'); } TEST", ""],
-  ["", "TEST await send(url)", ""],
-  ["", "TEST await new Promise((done) => http.get(url, (answer) => answer.resume().on('end', done)))", ""],
+  ['fs.writeFileSync("log", "");', 'await fs.promises.appendFile("log", "x"); TEST', "a.ts:5 does not fit"],
+  ["", 'TEST execSync("echo x >> log")', "a.ts:5 does not fit"],
+  ["", "try { await fetch(url); } catch { deny('Unreachable.'); } TEST", "a.ts:5 does not fit"],
+  ["", "TEST await send(url)", "a.ts:5 does not fit"],
+  ['import post from "pack/post.mjs";', "TEST await post(url)", "a.ts:5 does not fit"],
+  ["const options = { fetch };", "TEST await Reflect.apply(options.fetch, null, [url])", "a.ts:5 does not fit"],
+  [
+    "",
+    "TEST await new Promise((done) => http.get(url, (answer) => answer.resume().on('end', done)))",
+    "a.ts:5 does not fit",
+  ],
 ])("has the effect of %s %s once, although a test nearly holds", async (start, body, want) => {
   const server = createServer((_, response) => {
     appendFileSync("log", "x");
@@ -365,6 +387,7 @@ it.each([
   });
   mkdirSync("policies/node_modules/pack", { recursive: true });
   writeFileSync("policies/node_modules/pack/index.js", "module.exports = (url) => fetch(url).then(() => {});");
+  writeFileSync("policies/node_modules/pack/post.mjs", "export default (url) => fetch(url).then(() => {});");
   const text = await outcome([path.resolve("policies")], { "disk.tf": 'resource "demo_disk" "d" {}' });
   expect(text).toEqual(want && expect.stringContaining(want));
   expect(readFileSync("log", "utf8").trim()).toBe("x");
@@ -385,6 +408,30 @@ it("refuses an object that returns its findings to forEach", async () => {
     },
   };
   expect(await outcome([policy])).toContain("function of forEach");
+});
+
+const firstZone = (disk) => disk.zones[0];
+const log = [];
+
+it.each([
+  [
+    (disk) => {
+      try {
+        return firstZone(disk) === "a";
+      } catch {
+        console.debug();
+      }
+    },
+    /^error .*goes on/,
+  ],
+  [(disk) => !disk.backup, /^error .*Test its length/],
+  [(disk) => log.push(1) && disk.backup.length > 0, /^$/],
+  [(disk) => appendFileSync("log", "x") ?? typeof disk.encrypted === "undefined", /^warning .*Pass the path/],
+])("examines an object that denies if %s", async (isBad, want) => {
+  log.length = 0;
+  const check = ({ changes }) => !isBad(changes[1].after);
+  expect(await outcome([{ name: "p", check }], { "disk.tf": 'resource "demo_disk" "d" {}' })).toMatch(want);
+  expect(log.length).toBeLessThan(2);
 });
 
 it("refuses an object whose assertion would only print", async () => {
@@ -410,6 +457,6 @@ function write(contents) {
   for (const [name, text] of Object.entries(contents)) {
     const file = path.join("policies", name);
     mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(file, head + text);
+    writeFileSync(file, name.endsWith(".json") ? text : head + text);
   }
 }

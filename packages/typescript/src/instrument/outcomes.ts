@@ -42,11 +42,28 @@ export function instrumentOutcomes({ template, types }: Babel): object {
         const error = report(handler.params[0], handler.body, { silent: "drops", printing: "prints" });
         if (error !== undefined) handler.params[0] = error;
       },
+      Program({ node: { body } }: NodePath<t.Program>): void {
+        for (const each of body.flatMap(variablesOf))
+          if (each.init && !/Function|Class/.test(withoutTypes(each.init).type))
+            each.init = call("constant", each.init);
+        for (const name of body.flatMap(importedJson))
+          body.push(types.expressionStatement(call("constant", types.identifier(name))));
+      },
+      // In `case undefined: case null:` the order does not matter, and in the other one a null never meets `undefined`.
+      SwitchStatement({ node: { cases } }: NodePath<t.SwitchStatement>): void {
+        const at = cases.findIndex(({ test }) => test && isUndefined(test));
+        const [first, second] = [cases[at], cases[at + 1]];
+        if (first?.consequent.length === 0 && second?.test?.type === "NullLiteral")
+          [first.test, second.test] = [second.test, first.test ?? null];
+      },
       BinaryExpression(path: NodePath<t.BinaryExpression>): void {
         const { node } = path;
         const subject = isUndefined(node.right) ? node.left : isUndefined(node.left) ? node.right : undefined;
-        if (!/^[=!]==$/.test(node.operator) || !types.isExpression(subject) || testsForNull(path, subject, types))
+        if (!/^[=!]==$/.test(node.operator) || !types.isExpression(subject)) return;
+        if (testsForNull(path, subject, types)) {
+          Object.assign(node, { left: call("isUndefined", subject), right: types.booleanLiteral(true) });
           return;
+        }
         // Unlike `typeof name`, this still throws for a name that is not declared.
         node.left = types.unaryExpression("typeof", types.sequenceExpression([types.numericLiteral(0), subject]));
         node.right = types.stringLiteral("undefined");
@@ -59,10 +76,15 @@ export function instrumentOutcomes({ template, types }: Babel): object {
           node.expression = call("dropped", node.expression);
         if (node.type === "AwaitExpression") node.argument = call("awaited", node.argument);
         if (node.type !== "ObjectExpression" || wrapped.has(node)) return;
-        if (!node.properties.some((each) => "key" in each && types.isIdentifier(each.key, { name: "check" }))) return;
+        const hasCheck = node.properties.some(
+          (each) => "key" in each && types.isIdentifier(each.key, { name: "check" }),
+        );
+        const values = node.properties.map((each) => (each.type === "ObjectProperty" ? each.value.type : each.type));
+        const hasOwnNull = values.includes("NullLiteral") && values.every((type) => type.endsWith("Literal"));
+        if (!hasCheck && !hasOwnNull) return;
         const literal = { ...node };
         wrapped.add(literal);
-        Object.assign(node, call("created", literal), { loc: literal.loc });
+        Object.assign(node, call(hasCheck ? "created" : "constant", literal), { loc: literal.loc });
       });
     },
   };
@@ -90,6 +112,22 @@ function testsForNull(path: NodePath<t.Node>, subject: t.Node, types: Types): bo
       isFound ||= types.isNodesEquivalent(node.left, subject);
   });
   return isFound;
+}
+
+function variablesOf(statement: t.Statement): readonly t.VariableDeclarator[] {
+  const inner = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
+  return inner?.type === "VariableDeclaration" ? inner.declarations : [];
+}
+
+function importedJson(statement: t.Statement): readonly string[] {
+  const isJson = statement.type === "ImportDeclaration" && statement.source.value.endsWith(".json");
+  return isJson ? statement.specifiers.map(({ local }) => local.name) : [];
+}
+
+function withoutTypes(node: t.Expression): t.Expression {
+  return node.type.startsWith("TS") && "expression" in node && typeof node.expression === "object"
+    ? withoutTypes(node.expression)
+    : node;
 }
 
 function isCall(node: t.Expression): boolean {

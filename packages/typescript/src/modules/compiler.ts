@@ -4,6 +4,7 @@ import type { createJiti, Jiti, ModuleCache } from "jiti";
 import { assignFields } from "../instrument/assigned-fields.js";
 import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
+import { instrumentConnections } from "../instrument/connections.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { instrumentImports } from "../instrument/imports.js";
 import { markOrigin } from "../instrument/origin-marks.js";
@@ -22,9 +23,9 @@ const plugins = {
     instrumentReturns,
     markOrigin("checked"),
   ],
-  observed: [instrumentImports, instrumentOutcomes, instrumentControlFlow, instrumentOperations],
+  observed: [instrumentImports, instrumentConnections, instrumentOutcomes, instrumentControlFlow, instrumentOperations],
   plain: [instrumentImports, instrumentControlFlow],
-  package: [instrumentImports, markOrigin("package")],
+  package: [instrumentImports, instrumentConnections, markOrigin("package")],
 };
 
 export interface Compilation {

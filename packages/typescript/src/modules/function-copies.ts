@@ -51,16 +51,20 @@ export class FunctionCopies {
 
   /** Captured variables become constants, because an assignment to the copy would be lost. */
   #compile(filename: string, text: string, names: readonly string[], name: string): Callable {
-    const isExpression = /^(?:class\b|(?:async\s*)?(?:function\b|\(|[\w$]+\s*=>))/.test(text);
     if (!text.startsWith("class") && /\bsuper\s*[.[]|\.#\w/.test(text)) {
       throw new Error(
         `An inline program cannot call the method ${name}, which uses "super" or a private member. Call it before open, or load its file inside of the program, with await import(...).`,
       );
     }
-    const value = isExpression ? `(${text}\n)` : `Object.values({ ${text}\n})[0]`;
-    const source = `module.exports = (...captured$) => { const [${names.join(", ")}] = captured$; return ${value}; };`;
+    const source = `module.exports = (...captured$) => { const [${names.join(", ")}] = captured$; return ${expressionOfFunction(text)}; };`;
     return Object(this.#loader.modules.requireSource(filename, source));
   }
+}
+
+/** The text of a method is not an expression. */
+export function expressionOfFunction(text: string): string {
+  const isExpression = /^(?:class\b|(?:async\s*)?(?:function\b|\(|[\w$]+\s*=>))/.test(text);
+  return isExpression ? `(${text}\n)` : `Object.values({ ${text}\n})[0]`;
 }
 
 function isCallable(value: unknown): value is Callable {

@@ -6,6 +6,7 @@ import vm from "node:vm";
 import type { ModuleCache } from "jiti";
 import type { BackgroundWork } from "../background-work.js";
 import type { DryRun } from "../dry-run.js";
+import type { EffectLog } from "../effect-log.js";
 import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
@@ -21,7 +22,10 @@ export interface ModuleSystemOptions {
   readonly files: UserFiles;
   /** Receives the uses of files, if they matter. */
   readonly fileChanges: FileChanges | undefined;
+  readonly effects: EffectLog | undefined;
   readonly dryRun: DryRun | undefined;
+  /** What CommonJS packages get in place of Node's globals. */
+  readonly replacedGlobals: object;
   /** How the user's own files and packages of components are compiled. */
   readonly treatment: "checked" | "observed" | "plain";
   /** Loads an entry of `landform`. */
@@ -48,9 +52,8 @@ export class ModuleSystem {
   readonly #loading = new Set<string>();
   readonly #forLandform = new Map<string, boolean>();
   readonly #packageSources: string[] = [];
-  readonly #packages = new Map<string, object>();
-  /** For what a package exports, its entry in `#packages`. */
-  readonly #packageState = new WeakMap<object, object>();
+  /** What packages export. */
+  readonly #packageState = new WeakSet<object>();
   #entry: string | undefined;
 
   constructor(options: ModuleSystemOptions) {
@@ -86,19 +89,20 @@ export class ModuleSystem {
     return object === this.#options.runtime.process.env || this.#packageState.has(object);
   }
 
-  /** An object that stands for the installed package that exports `value`. */
-  readonly packageOf = (value: object): object | undefined => this.#packageState.get(value);
+  /** Whether any function may read the members of `object` without naming it: it is `globalThis`, or a prototype of Node's. */
+  isAmbient(object: unknown): boolean {
+    if (typeof object !== "object" || object === null) return false;
+    return object === this.#options.global || object === globalThis || builtInPrototypes.has(object);
+  }
 
   /** Returns `exports`. Settings are looked for three levels deep, as in `client.defaults.headers.common`. */
   #noteState(id: string, importer: string, exports: unknown): unknown {
     const directory = packageDirectory(id);
     if (directory === undefined || this.#forLandform.get(directory) !== false) return exports;
     if (packageDirectory(importer) !== undefined) return exports;
-    const owner = this.#packages.get(directory) ?? {};
-    this.#packages.set(directory, owner);
     const note = (value: unknown, depth: number): void => {
       if (Object(value) !== value || this.#packageState.has(Object(value))) return;
-      this.#packageState.set(Object(value), owner);
+      this.#packageState.add(Object(value));
       if (depth === 0) return;
       for (const member of Object.values(Object.getOwnPropertyDescriptors(value)))
         if (member.enumerable === true) note(member.value, depth - 1);
@@ -112,8 +116,13 @@ export class ModuleSystem {
     if (text.includes(originMark("checked"))) return "checked";
     if (text.endsWith("[native code] }")) return "builtIn";
     // Node's own functions are strict. Others that no file contains were made by `new Function`.
-    const isPackage = text.includes(originMark("package")) || Object.hasOwn(value, "caller");
-    return isPackage || this.#packageSources.some((source) => source.includes(text)) ? "package" : "builtIn";
+    return Object.hasOwn(value, "caller") || this.isFromPackage(value) ? "package" : "builtIn";
+  }
+
+  /** Whether the function is from a package that this instance has loaded. */
+  isFromPackage(value: object): boolean {
+    const text = Function.prototype.toString.call(value);
+    return text.includes(originMark("package")) || this.#packageSources.some((source) => source.includes(text));
   }
 
   #identify(specifier: string, importer: string): string {
@@ -134,11 +143,11 @@ export class ModuleSystem {
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
-    const { sharesPackages, compiler, treatment, runtime, global, dryRun } = this.#options;
+    const { sharesPackages, compiler, treatment, global, replacedGlobals } = this.#options;
     if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
       return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
     if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id));
-    const globals = { process: runtime.process, global, globalThis: global, ...dryRun?.globals };
+    const globals = { ...replacedGlobals, global, globalThis: global };
     const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
     return script === undefined ? this.#compile(id, source, "package", async) : this.#runScript(id, source, script);
   }
@@ -239,7 +248,7 @@ export class ModuleSystem {
     if (id !== "node:module") {
       const exports = withWatchedFiles(id, nativeRequire(id), this.#options.fileChanges);
       const adapted = adaptBuiltIn(id, exports, work, process);
-      return this.#remember(id, this.#options.dryRun?.builtIn(id, adapted) ?? adapted);
+      return this.#remember(id, (this.#options.dryRun ?? this.#options.effects)?.builtIn(id, adapted) ?? adapted);
     }
     const ownRequire = (file: string | URL): object =>
       this.#requireFor(String(file).startsWith("file:") ? fileURLToPath(file) : String(file));
@@ -257,6 +266,10 @@ export class ModuleSystem {
     return exports;
   }
 }
+
+const builtInPrototypes = new Set<unknown>(
+  [Array, Date, Map, Number, Object, RegExp, Set, String].map(({ prototype }) => prototype),
+);
 
 const nativeRequire = createRequire(import.meta.url);
 
