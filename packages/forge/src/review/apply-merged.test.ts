@@ -165,13 +165,28 @@ describe("applyMerged", () => {
       expect((await repo.apply({ approvals: [approvalIn(repo.comment(2).body)] })).result).toBe(true);
     });
 
-    it("asks if a rerun no longer plans what the failed attempt has not made", async () => {
+    it.each([
+      ["creation", object("new", "terraform_data.first.id", "count = var.n")],
+      [
+        "replacement",
+        object(
+          "old",
+          "1",
+          "triggers_replace = var.n\ndepends_on = [terraform_data.first]\nlifecycle { create_before_destroy = true }",
+        ),
+      ],
+      ["output", 'output "o" {\nvalue = var.n == "1" ? 1 : null\ndepends_on = [terraform_data.first]\n}'],
+    ])("asks if a rerun no longer plans the %s that the failed attempt has not made", async (kind, second) => {
       const first = object("first", "1", 'provisioner "local-exec" { command = "test -e STATES/ready" }');
-      const second = object("new", "terraform_data.first.id", "count = var.n");
-      const repo = await merged(root("a", 'variable "n" { default = 0 }', first, second), { TF_VAR_n: "1" });
-      expect((await repo.apply({ env: { TF_VAR_n: "1" } })).result).toBe(false);
+      const repo = repository(root("a", kind === "replacement" ? object("old", "1", "triggers_replace = 0") : ""));
+      await repo.applyByHand();
+      const env = { TF_VAR_n: "1" };
+      await repo.plan(repo.open(root("a", 'variable "n" { default = 0 }', first, second)), { env });
+      repo.merge(1);
+      expect((await repo.apply({ env })).log).toContain("provisioner error");
       writeFileSync(path.join(repo.top, "ready"), "");
       expect((await repo.apply()).log).toContain("Reviewed, but no longer planned: `a`");
+      expect((await repo.apply({ env })).result).toBe(true);
     });
 
     it("accepts a reviewed revert", async () => {

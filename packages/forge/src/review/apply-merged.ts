@@ -27,6 +27,7 @@ import { withCommittedPolicies } from "./committed-policies.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import type { StartedRoot } from "./record.js";
 import { type PullReview, readReview, renderComment, writeComment } from "./recorded-comment.js";
+import { unrecordedRoot } from "./remainder.js";
 
 export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProgress"> {
   /** The codes of plans that a person has approved. */
@@ -149,7 +150,7 @@ class MergedApply {
     const { since, attempted } = this.#backlog;
     if (since !== undefined) await job.checkout.fetch(since);
     // A rebase may have changed these in commits that no job has seen.
-    const also = this.#reviews.flatMap(({ record }) => record?.reviewed ?? []).map(({ name }) => name);
+    const also = this.#reviewedNames();
     const planned = await planAffected(job, { since, also, attempted }, policies, this.#run);
     if (planned === undefined) return undefined;
     const { first, replan } = planned;
@@ -216,9 +217,15 @@ class MergedApply {
     const earlier = this.#reviews.findLast(({ record }) => record?.apply?.commit === job.checkout.head)?.record?.apply;
     // Other files could give an unknown value any content.
     if (earlier === undefined || (await job.checkout.modifiedFiles()).length > 0) return;
-    this.#started = earlier.roots;
+    const known = new Set([...earlier.roots.map(({ name }) => name), ...(earlier.finished ?? [])]);
+    const lost = earlier.isShortened ? this.#reviewedNames().filter((name) => !known.has(name)) : [];
+    this.#started = [...earlier.roots, ...lost.map(unrecordedRoot)];
     this.#isAsReviewed = false;
     this.#notes.add("This run continues an earlier apply, so the plan shows only what was left.");
+  }
+
+  #reviewedNames(): readonly string[] {
+    return [...new Set(this.#reviews.flatMap(({ record }) => record?.reviewed ?? []).map(({ name }) => name))];
   }
 
   #title(isComplete: boolean, result: RootsResult | undefined): string {

@@ -278,4 +278,14 @@ describe("the drift issue", () => {
     expect((await repo.drift()).result).toBe("none");
     expect(repo.state.issues).toMatchObject([{ open: false }]);
   });
+
+  it("is not closed by the job for another state", async () => {
+    const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
+    const repo = repository({
+      "a/main.tf": backend + object("x", "1", 'count = terraform.workspace == "prod" ? 1 : 0'),
+    });
+    expect((await repo.drift({ env: { TF_WORKSPACE: "prod" } })).result).toBe("drifted");
+    expect((await repo.drift({ env: { TF_WORKSPACE: "dev" } })).log).toContain("Two pipelines have the same name");
+    expect(repo.state.issues).toMatchObject([{ open: true }]);
+  });
 });

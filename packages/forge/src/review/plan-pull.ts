@@ -84,9 +84,9 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
 }
 
 /** The job for one state must not replace the comment and the status of the job for another. */
-async function checkSameStates(job: CiJob, pull: PullRequest, { base, states = [] }: RecordContent): Promise<void> {
+async function checkSameStates(job: CiJob, pull: PullRequest, { states = [] }: RecordContent): Promise<void> {
   const { record } = await readReview(job, pull);
-  const earlier = new Map(record?.base === base ? record?.states : []);
+  const earlier = new Map(record?.states);
   const [name] = states.find(([root, state]) => state && (earlier.get(root) || state) !== state) ?? [];
   if (name === undefined) return;
   const detail = `Another job has planned this commit with another state for "${name}", and its comment stays. Give each pipeline its own -name. If the state has moved on purpose, push a new commit.`;

@@ -20,7 +20,7 @@ const startedRoot = z.object({
   shapes: z.array(z.array(z.string())),
   /** For each change: the digest of its address, its action, its shape's index, and the digests of its result and origin. */
   results: z.array(z.tuple([z.string(), z.string(), z.number(), z.string(), z.string()])),
-  /** For each object that is created, updated or deleted: the digests of its address and of its value before. */
+  /** For each object or output that changes: the digests of its address and of the value that was there. */
   priors: z.optional(z.array(z.tuple([z.string(), z.string()]))),
 });
 
@@ -42,6 +42,8 @@ const reviewRecord = z.object({
       commit: z.string(),
       isComplete: z.boolean(),
       roots: z.array(startedRoot),
+      /** Some roots did not fit. */
+      isShortened: z.optional(z.boolean()),
       /** The roots that an incomplete apply has finished. */
       finished: z.optional(z.array(z.string())),
       /** One job has applied the reviewed changes, without an approval of others. */
@@ -68,13 +70,14 @@ export function encodeRecord(record: ReviewRecord, room: number): string | undef
     // A rerun needs the details of a started apply, so these come first.
     const started = smallest(apply?.roots ?? [], startedSize, budget);
     const detailed = smallest(reviewed ?? [], reviewedSize, started.left).kept;
+    const isShortened = started.kept.size < (apply?.roots.length ?? 0);
     const shortened: ReviewRecord = {
       ...record,
       ...(budget < states.length && { states: undefined }),
       ...(reviewed && {
         reviewed: reviewed.map((root) => (detailed.has(root) ? root : { ...root, changes: undefined })),
       }),
-      ...(apply && { apply: { ...apply, roots: [...started.kept] } }),
+      ...(apply && { apply: { ...apply, roots: [...started.kept], ...(isShortened && { isShortened }) } }),
     };
     const encoded = deflateRawSync(JSON.stringify(shortened)).toString("base64");
     if (encoded.length <= room) return encoded;

@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { dynamicNull, type Value } from "@landform/cty";
+import { dynamicNull, isWhollyKnown, type Value } from "@landform/cty";
 import { hasEffect } from "@landform/plan";
-import { isUnfinished, type RootPlan } from "@landform/stacks";
+import { hasChanges, isUnfinished, type RootPlan } from "@landform/stacks";
 import type { Difference } from "./compare-changes.js";
 import type { StartedRoot } from "./record.js";
 import { type Digest, digestWith, isKeyed, type ReviewKey } from "./review-key.js";
@@ -26,9 +26,13 @@ export function startRoot(root: RootChanges, key: ReviewKey): StartedRoot {
     const action = change.kind === "deferred" && change.action === "create" ? "deferred-create" : change.action;
     return [id, action, shape.index, hash.result(id, change, paths), hash.origin(id, change)];
   });
-  const priors = root.changes.flatMap(({ kind, action, address, before, after }): [string, string][] => {
-    if (kind !== "object" || before === undefined || !["create", "update", "delete"].includes(action)) return [];
-    return hash.value(before) === hash.value(after) ? [] : [[hash.address(address), hash.value(before)]];
+  const priors = root.changes.flatMap(({ kind, action, address, before, after, origin }): [string, string][] => {
+    if (kind === "deferred" || before === undefined || action === "read") return [];
+    // An unknown output can turn out to be what it was.
+    if (kind === "output" && !isWhollyKnown(after)) return [];
+    // Nothing was at the address of an object that is moved or imported.
+    const prior = hash.value(origin === "" ? before : dynamicNull);
+    return prior === hash.value(after) ? [] : [[hash.address(address), prior]];
   });
   return {
     name: root.name,
@@ -41,15 +45,27 @@ export function startRoot(root: RootChanges, key: ReviewKey): StartedRoot {
   };
 }
 
-/** Whether an object that `started` was to change is as it was, although `root` no longer plans to change it. */
+/** Stands for a root whose details did not fit the record. A rerun may do all of its reviewed changes, and nothing else. */
+export function unrecordedRoot(name: string): StartedRoot {
+  return { name, keyed: false, isUnfinished: false, shapes: [], results: [] };
+}
+
+/** Whether an object or output that `started` was to change is as it was, although `root` no longer plans to change it. */
 export function dropsChange(root: RootPlan, started: StartedRoot, key: ReviewKey): boolean {
   if (root.content === undefined || isUnfinished(root)) return false;
+  if (started.results.length === 0 && started.priors === undefined) return !hasChanges(root);
   const hash = rootHashes(root.name, digestWith(key, started.keyed));
-  const current = root.content.plan.changes.filter(({ deposedKey }) => deposedKey === undefined);
-  const objects = new Map(current.map((each) => [hash.address(formatAbsResourceInstance(each.address)), each]));
+  const { changes, outputChanges } = root.content.plan;
+  const current = new Map<string, { readonly before: Value; readonly isPlanned: boolean }>();
+  for (const each of changes.filter(({ deposedKey }) => deposedKey === undefined)) {
+    const id = hash.address(formatAbsResourceInstance(each.address));
+    current.set(id, { before: each.change.before, isPlanned: hasEffect(each) });
+  }
+  for (const { name, action, before } of outputChanges)
+    current.set(hash.address(`output.${name}`), { before, isPlanned: action !== "no-op" });
   return (started.priors ?? []).some(([id, prior]) => {
-    const object = objects.get(id);
-    return !(object && hasEffect(object)) && hash.value(object?.change.before ?? dynamicNull) === prior;
+    const { before = dynamicNull, isPlanned = false } = current.get(id) ?? {};
+    return !isPlanned && hash.value(before) === prior;
   });
 }
 

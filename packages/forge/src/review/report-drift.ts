@@ -1,9 +1,10 @@
 import { noPolicies } from "@landform/project";
 import { hasChanges, isUnplanned } from "@landform/stacks";
-import { afterMarker, markerOf, roomOf } from "../report/publish-report.js";
+import { afterMarker, markerOf } from "../report/publish-report.js";
 import { renderReport } from "../report/render-report.js";
 import { supersedingCommit } from "./branch-history.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
+import { checkSameStates, statesLine, statesOf } from "./drift-states.js";
 import { entriesOf, planAffected, recordingRun, withErrors } from "./plan-affected.js";
 
 /** `failed`: some root could not be checked. */
@@ -33,6 +34,8 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   const hasFailed = plan === undefined || run.errors.size > 0 || plan.roots.some(isUnplanned);
   const result = hasFailed ? "failed" : plan.roots.some(hasChanges) ? "drifted" : "none";
   const marked = statusName(job, "drift", branch);
+  const states = plan ? await statesOf(job, plan) : new Map<string, string>();
+  const head = markerOf(marked) + statesLine(states);
   const { body, description } = renderReport(
     {
       commit: checkout.head,
@@ -42,10 +45,11 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
         result === "none" ? [] : ["An apply would make the changes below. This issue is closed when there are none."],
       ...withErrors(plan ? await entriesOf(job, plan) : [], run),
     },
-    roomOf(forge, marked),
+    forge.commentLimit - head.length,
   );
-  const text = markerOf(marked) + body;
+  const text = head + body;
   const issues = (await forge.ownIssues()).filter((issue) => afterMarker(issue.body, marked) !== undefined);
+  for (const issue of issues) checkSameStates(issue, states);
   const [kept, ...closed] = result === "none" ? [undefined, ...issues] : issues;
   for (const { number } of closed.flatMap((issue) => issue ?? []))
     await forge.updateIssue(number, { body: text, open: false });

@@ -45,7 +45,7 @@ export interface PlannedChange {
   readonly action: Action;
   /** Equal for two changes exactly if they do the same. Parts that do not change are left out. */
   readonly text: string;
-  /** Set for the current object of an instance. */
+  /** Set for an output, and for the current object of an instance. */
   readonly before?: Value;
   readonly after: Value;
   /** Where the object is moved or imported from. Empty if it is neither. */
@@ -147,7 +147,7 @@ function objectChange(
 
 function outputChange({ name, action, before, after, sensitive }: OutputChange): Unmasked {
   const text = JSON.stringify([action, sensitive, differenceText(before, after)]);
-  return { kind: "output", address: `output.${name}`, action, text, after, origin: "" };
+  return { kind: "output", address: `output.${name}`, action, text, before, after, origin: "" };
 }
 
 function invocationChange({ address, provider, config, trigger }: ActionInvocation): Unmasked {

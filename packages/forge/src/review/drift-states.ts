@@ -1,0 +1,33 @@
+import type { RootsPlan } from "@landform/stacks";
+import type { Issue } from "../forge.js";
+import { CiFailure } from "./ci-failure.js";
+import type { CiJob } from "./ci-job.js";
+import { digestWith } from "./review-key.js";
+import { recordStates } from "./root-state.js";
+
+/** The digest of each state's location, by the digest of its root's name. */
+type States = ReadonlyMap<string, string>;
+
+/** Enough to tell two pipelines apart. */
+const mostNoted = 50;
+
+export async function statesOf(job: CiJob, plan: RootsPlan): Promise<States> {
+  const digest = digestWith(job.key, false);
+  const states = await recordStates(job, plan);
+  return new Map(states.flatMap(([name, state]) => (state ? [[digest(["root", name], 6), state]] : [])));
+}
+
+/** The second, hidden line of a drift issue. */
+export function statesLine(states: States): string {
+  const pairs = [...states].slice(0, mostNoted).map(([root, state]) => `${root}:${state}`);
+  return `<!-- landform-states 1 ${pairs.join(",")} -->\n`;
+}
+
+/** The job for one state must not rewrite or close the issue about another. */
+export function checkSameStates({ body, url }: Issue, states: States): void {
+  const [, pairs = ""] = /^[^\n]*\n<!-- landform-states 1 (\S*) -->/.exec(body) ?? [];
+  const noted = pairs.split(",").map((pair) => pair.split(":"));
+  if (noted.every(([root = "", state]) => (states.get(root) ?? state) === state)) return;
+  const detail = `${url} is about other states of these roots, and stays as it is. Give each pipeline its own -name. If a state has moved or the review key has changed, close that issue.`;
+  throw new CiFailure("Two pipelines have the same name", detail);
+}
