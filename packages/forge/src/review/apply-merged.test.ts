@@ -166,26 +166,21 @@ describe("applyMerged", () => {
     });
 
     it.each([
-      ["creation", object("new", "terraform_data.first.id", "count = var.n")],
-      [
-        "replacement",
-        object(
-          "old",
-          "1",
-          "triggers_replace = var.n\ndepends_on = [terraform_data.first]\nlifecycle { create_before_destroy = true }",
-        ),
-      ],
-      ["output", 'output "o" {\nvalue = var.n == "1" ? 1 : null\ndepends_on = [terraform_data.first]\n}'],
-    ])("asks if a rerun no longer plans the %s that the failed attempt has not made", async (kind, second) => {
+      ["creation", (n) => object("new", "1", `count = ${n}`)],
+      ["replacement", (n) => object("old", "1", `triggers_replace = ${n}`)],
+      ["output", (n) => `output "o" { value = ${n} }`],
+    ])("asks if a rerun no longer plans the %s that the failed attempt has not made", async (_, second) => {
       const first = object("first", "1", 'provisioner "local-exec" { command = "test -e STATES/ready" }');
-      const repo = repository(root("a", kind === "replacement" ? object("old", "1", "triggers_replace = 0") : ""));
+      const order = { "landform.roots.hcl": 'root "b" { depends_on = ["a"] }' };
+      const repo = repository({ ...order, ...root("a"), ...root("b", second("0")) });
       await repo.applyByHand();
       const env = { TF_VAR_n: "1" };
-      await repo.plan(repo.open(root("a", 'variable "n" { default = 0 }', first, second)), { env });
+      const files = { ...root("a", first), ...root("b", 'variable "n" { default = 0 }', second("var.n")) };
+      await repo.plan(repo.open(files), { env });
       repo.merge(1);
       expect((await repo.apply({ env })).log).toContain("provisioner error");
       writeFileSync(path.join(repo.top, "ready"), "");
-      expect((await repo.apply()).log).toContain("Reviewed, but no longer planned: `a`");
+      expect((await repo.apply()).log).toContain("Reviewed, but no longer planned: `b`");
       expect((await repo.apply({ env })).result).toBe(true);
     });
 
