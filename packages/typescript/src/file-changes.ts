@@ -29,6 +29,12 @@ export class FileChanges {
   readonly #readings = new AsyncLocalStorage<Reading>();
   #running = 0;
   #endMs = Number.POSITIVE_INFINITY;
+  readonly #onRead: ((file: string) => void) | undefined;
+
+  /** `onRead` gets the absolute path of each file that is read, and of each word that is passed to a process. */
+  constructor(onRead?: (file: string) => void) {
+    this.#onRead = onRead;
+  }
 
   now(): Moment {
     return { changes: this.#changes.length, timeMs: Date.now() + 1 };
@@ -60,6 +66,7 @@ export class FileChanges {
   note(name: string, args: readonly unknown[]): void {
     const { reads, writes } = filesUsed(name, args);
     if (this.#endMs === Number.POSITIVE_INFINITY) this.#changes.push(...writes);
+    if (this.#onRead) for (const file of startsProcess.test(name) ? pathsPassed(args) : reads) this.#onRead(file);
     const reading = this.#readings.getStore();
     if (reading === undefined) return;
     const stale = startsProcess.test(name)
@@ -117,6 +124,13 @@ function filesUsed(
   if (writesSecond.test(name)) return { reads, writes: [absolutePath(second)] };
   if (readsFirst.test(name)) return { reads, writes: [] };
   return { reads: [], writes: first === 1 || first === 2 ? [] : [undefined] };
+}
+
+function pathsPassed(args: readonly unknown[]): readonly string[] {
+  const directory = args.map((each) => absolutePath(Object(each).cwd)).find(Boolean) ?? "";
+  const words = args.flat().flatMap((each) => (typeof each === "string" ? [each, ...each.split(/[\s"'<=;|]+/)] : []));
+  // A pattern stands for its directory.
+  return words.map((word) => path.resolve(directory, word.replace(/[^/\\]*[*?].*/s, "")));
 }
 
 let functionNames: ReadonlyMap<unknown, string> | undefined;

@@ -54,6 +54,8 @@ export interface LoaderOptions {
   readonly isQuiet?: boolean;
   /** With `operations`: the processes and file operations of this earlier run are not repeated. */
   readonly recorded?: EffectLog | undefined;
+  /** With `awaitsBackgroundWork`: gets the paths that the code reads, or passes to a process. */
+  readonly onRead?: ((file: string) => void) | undefined;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -103,7 +105,7 @@ export interface Loader {
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
-  const fileChanges = new FileChanges();
+  const fileChanges = new FileChanges(options.onRead);
   const effects = new EffectLog(options.recorded);
   const modules = await createModuleSystem(options, { files, fileChanges, effects }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
@@ -155,6 +157,7 @@ async function createModuleSystem(
     isQuiet,
     mainFiles = [],
     observer,
+    onRead,
     operations,
     structuredClone = globalThis.structuredClone,
   }: LoaderOptions,
@@ -186,7 +189,7 @@ async function createModuleSystem(
     compiler,
     files,
     runtime,
-    fileChanges: operations && fileChanges,
+    fileChanges: (operations ?? onRead) && fileChanges,
     effects: operations && effects,
     dryRun,
     replacedGlobals,

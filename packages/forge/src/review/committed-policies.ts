@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { hasErrors } from "@landform/diagnostics";
 import { withTemporaryDirectory } from "@landform/installer";
@@ -14,6 +14,14 @@ const standardDirectory = path.join(".landform", "policies");
 const packageFiles =
   /(?:^|\/)(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-[^/]*|bun\.lockb?|\.npmrc|\.yarnrc[^/]*|node_modules)(?:\/|$)/;
 
+/** What a policy may inspect in the working tree, because it is the change that it judges. */
+const configurationFiles = /\.(?:hcl|tf|tfvars|tofu)(?:\.json|\.[cm]?ts)?$/;
+
+export interface CommittedPolicies extends Policies {
+  /** The paths that they have read so far, or passed to a process. */
+  readonly used?: ReadonlySet<string>;
+}
+
 /**
  * Run `work` with the policies as `commit` has them, whatever the working tree holds. If they cannot be loaded, `otherwise`
  * gets the failure, which by default is thrown.
@@ -21,7 +29,7 @@ const packageFiles =
 export async function withCommittedPolicies<T>(
   job: CiJob,
   commit: string,
-  work: (policies: Policies) => Promise<T>,
+  work: (policies: CommittedPolicies) => Promise<T>,
   otherwise: (failure: CiFailure) => Promise<T> = (failure) => Promise.reject(failure),
 ): Promise<T> {
   const { checkout, run, env } = job;
@@ -43,13 +51,29 @@ export async function withCommittedPolicies<T>(
       .filter((each) => existsSync(each) && !existsSync(inCopy(each)));
     if (installed.length > 0 && !(await checkout.modifiedFiles(commit)).some((file) => packageFiles.test(file)))
       for (const each of installed) await linkDirectory(each, inCopy(each));
-    const { value, diagnostics } = await openPolicies([...committed.map(inCopy), ...outside], env);
+    const used = new Set<string>();
+    const files = [...committed.map(inCopy), ...outside];
+    const { value, diagnostics } = await openPolicies(files, env, (file) => used.add(file));
     run.report(undefined, diagnostics, value.withSources());
-    if (!hasErrors(diagnostics)) return work(value);
+    if (!hasErrors(diagnostics)) return work({ ...value, used });
     const detail =
       "The log shows why. They come from the base branch, and can import installed packages only if the pull request leaves those as they are. Correct the policies or change the packages in a pull request that plans no changes.";
     return otherwise(new CiFailure("Policies cannot be loaded", detail));
   });
+}
+
+/** A relative path leads a policy of the base branch into the working tree, where the pull request could weaken its data. */
+export async function checkPolicyData({ checkout }: CiJob, base: string, { used }: CommittedPolicies): Promise<void> {
+  if (used === undefined) return;
+  const { top, directory } = checkout;
+  const paths = new Set([...used].flatMap((each) => (existsSync(each) ? [each, realpathSync(each)] : each)));
+  for (const each of ancestors(directory, top)) paths.delete(each);
+  const changed = (await checkout.modifiedFiles(base)).find(
+    (name) => !configurationFiles.test(name) && ancestors(path.join(top, name), top).some((each) => paths.has(each)),
+  );
+  if (changed === undefined) return;
+  const detail = `A policy has used ${changed} in the working tree, so it got this pull request's version. Change that file in a pull request that plans no changes, or let the policy find it from import.meta.url, which leads to the base branch's version.`;
+  throw new CiFailure("Pull request changes what a policy reads", detail);
 }
 
 /** The policies of the working tree are those of every job after the merge, so they have to load. */

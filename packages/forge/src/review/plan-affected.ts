@@ -48,7 +48,9 @@ export interface AffectedPlan {
   readonly first: RootsPlan;
   /** The changed configuration files that no root reads. */
   readonly unread: readonly string[];
-  /** How many roots are not planned. */
+  /** The units that are never planned, whatever has changed. */
+  readonly excluded: readonly string[];
+  /** How many other roots are not planned. */
   readonly others: number;
   readonly replan: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
 }
@@ -73,6 +75,8 @@ export async function planAffected(
   if (affected === undefined) return undefined;
   const { names, removed, unread = [], unlinked = [] } = affected;
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
+  const excluded = [...set.roots.values()].flatMap(({ name, unit }) => (unit?.isExcluded ? name : []));
+  if (excluded.length > 0) job.say(`An exclude block leaves out: ${excluded.join(", ")}`);
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   const missing = await findMissingFiles(job.checkout);
   await checkMissingFiles(missing, roots);
@@ -88,7 +92,8 @@ export async function planAffected(
     if (!isDriftCheck) await checkStatesLast(job, plan);
     return plan;
   };
-  return { first: await replan(linked.selected, []), unread, others: set.roots.size - names.length, replan };
+  const others = set.roots.size - names.length - excluded.length;
+  return { first: await replan(linked.selected, []), unread, excluded, others, replan };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { openRecord } from "./record.js";
 import { object, reads, repository, root } from "./testdata/repository.js";
 
@@ -67,6 +67,31 @@ describe("planPull", () => {
     expect(repo.comment(pull).body).toMatch(/-->\n## Denied by a policy/);
     expect((await repo.plan(pull, { policies: ["own"] })).log).toContain("Policies are not on the base branch");
     expect(repo.status("pull-1")).toBe("failure");
+  });
+
+  it.each([
+    'readFileSync(process.env.HERE + "/rules/deny.txt", "utf8")',
+    'execSync("cat rules/*", { cwd: process.env.HERE, encoding: "utf8" })',
+  ])("refuses changes together with the data that a policy gets from %s", async (read) => {
+    const imports = 'import { execSync } from "node:child_process";\nimport { readFileSync } from "node:fs";\n';
+    const rules = { ".landform/policies/p.ts": imports + policy(`change.name === ${read}`), "rules/deny.txt": "x" };
+    const repo = repository({ ...root("a"), ...rules });
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const plan = (files) => repo.plan(repo.open(files), { prepare: (clone) => vi.stubEnv("HERE", clone) });
+    const weakened = await plan({ ...root("a", object("x", "1")), "rules/deny.txt": "y" });
+    expect([weakened.result, weakened.log]).toEqual([
+      false,
+      expect.stringContaining("A policy has used rules/deny.txt"),
+    ]);
+    expect((await plan({ "rules/deny.txt": "y" })).result).toBe(true);
+    expect((await plan({ ...root("a", object("y", "1")), "notes.txt": "" })).result).toBe(true);
+  });
+
+  it("names the units that an exclude block leaves out", async () => {
+    const unit = (x) => ({ "u/terragrunt.hcl": `inputs = { x = ${x} }\nexclude {\n if = true\n actions = ["all"]\n}` });
+    const repo = repository({ ...root("a"), ...root("u"), ...unit(1) });
+    expect((await repo.plan(repo.open(unit(2)))).result).toBe(true);
+    expect(repo.comment(1).body).toMatch(/an `exclude` block leaves them out: `u`\.\s+1 root is not affected/);
   });
 
   it("fails a pull request that breaks the policies, and passes one that only corrects them", async () => {

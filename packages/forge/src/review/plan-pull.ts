@@ -7,7 +7,12 @@ import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
-import { checkProposedPolicies, withCommittedPolicies } from "./committed-policies.js";
+import {
+  type CommittedPolicies,
+  checkPolicyData,
+  checkProposedPolicies,
+  withCommittedPolicies,
+} from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import { type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
@@ -114,7 +119,12 @@ async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, with
     throw new CiFailure("Checkout has uncommitted changes", detail);
   }
   const base = await forge.branchHead(pull.baseBranch);
-  const plan = (policies: Policies): Promise<Planned> => planSince(job, base, policies, run, withGraph);
+  const plan = async (policies: CommittedPolicies): Promise<Planned> => {
+    const planned = await planSince(job, base, policies, run, withGraph);
+    if (planned.reviewed?.length)
+      await checkPolicyData(job, base, policies).catch((error) => run.report(undefined, [diagnosticOf(error)]));
+    return planned;
+  };
   // Policies that cannot be loaded must not block the pull request that corrects them.
   const planUnchecked = async (failure: CiFailure): Promise<Planned> => {
     const planned = await plan(noPolicies);
@@ -137,11 +147,20 @@ async function planSince(
   withGraph: boolean,
 ): Promise<Planned> {
   const { key } = job;
-  const { first: plan, unread = [], others = 0 } = (await planAffected(job, { since }, policies, run)) ?? {};
+  const {
+    first: plan,
+    unread = [],
+    excluded = [],
+    others = 0,
+  } = (await planAffected(job, { since }, policies, run)) ?? {};
   if (plan === undefined) return { entries: [] };
   await job.showPlan(plan);
   const entries = await entriesOf(job, plan, withGraph);
-  const notes = [...unreadNote(unread), ...othersNote(others)];
+  const notes = [
+    ...notPlanned("no root reads them", unread),
+    ...notPlanned(`an ${code("exclude")} block leaves them out`, excluded),
+    ...othersNote(others),
+  ];
   const planned = { entries, notes, base: since, states: await recordStates(job, plan) };
   if (plan.roots.some(isUnplanned)) return planned;
   const roots = await changesOf(plan, job.checkout);
@@ -204,10 +223,10 @@ function waitingNote(entries: readonly ReportEntry[]): readonly string[] {
   ];
 }
 
-function unreadNote(files: readonly string[]): readonly string[] {
-  if (files.length === 0) return [];
-  const named = files.slice(0, 10).map(code).join(", ");
-  return [`**Not planned,** because no root reads them: ${named}${files.length > 10 ? " and more" : ""}.`];
+function notPlanned(reason: string, names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  const named = names.slice(0, 10).map(code).join(", ");
+  return [`**Not planned,** because ${reason}: ${named}${names.length > 10 ? " and more" : ""}.`];
 }
 
 function othersNote(count: number): readonly string[] {

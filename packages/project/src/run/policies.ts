@@ -24,17 +24,21 @@ const noSources: SourceLookup = { source: () => undefined };
 
 export const noPolicies: Policies = { reviewers: [], withSources: (lookup = noSources) => lookup };
 
-/** Load policies. If that fails, the result's reviewer denies every plan with the same errors. */
+/**
+ * Load policies. If that fails, the result's reviewer denies every plan with the same errors. `onRead` gets the paths that
+ * they read or pass to a process.
+ */
 export async function openPolicies(
   sources: readonly PolicySource[],
   env: Environment,
+  onRead?: (file: string) => void,
 ): Promise<WithDiagnostics<Policies>> {
   if (sources.length === 0) return { value: noPolicies, diagnostics: [] };
   const { PlanCheck } = await import("@landform/policy/check");
   const {
     value: { policies, runtime },
     diagnostics,
-  } = await load(sources, env);
+  } = await load(sources, env, onRead);
   const reviewer: PlanReviewer = async (subject) => {
     if (hasErrors(diagnostics)) return diagnostics;
     const check = new PlanCheck(policies, await planToCheck(subject), runtime);
@@ -54,6 +58,7 @@ export async function openPolicies(
 async function load(
   sources: readonly PolicySource[],
   env: Environment,
+  onRead: ((file: string) => void) | undefined,
   isDry = false,
 ): Promise<WithDiagnostics<LoadedPolicies>> {
   const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
@@ -68,9 +73,10 @@ async function load(
     structuredClone: cloneValue,
     observer: observer.operations,
     blockEffect: observer.blockEffect,
+    onRead,
   });
   const reload = (isCopyDry: boolean, others = sources): Promise<WithDiagnostics<LoadedPolicies>> =>
-    load(others, env, isCopyDry);
+    load(others, env, onRead, isCopyDry);
   const runtime = {
     loader,
     definitions,
