@@ -1,6 +1,6 @@
 import type { RootsPlan } from "@landform/stacks";
 import { approvalCode, findApprover, type Refusal } from "./approval.js";
-import { type Backlog, lastApplied } from "./branch-history.js";
+import { type Backlog, standingChanges } from "./branch-history.js";
 import type { CiJob } from "./ci-job.js";
 import { compareChanges, type Difference, type ReviewedRoot } from "./compare-changes.js";
 import type { StartedRoot } from "./record.js";
@@ -59,8 +59,9 @@ async function differencesOf(
       });
   }
   if (backlog.since === undefined || !differences.some(({ digest }) => digest !== undefined)) return differences;
-  // A plan that was made while the previous pull request waited for its apply has shown the changes of that one too.
-  const done = await lastApplied(job, branch, backlog.since);
+  // A plan that was made while an earlier pull request waited for its apply has shown the changes of that one too.
+  const bases = reviews.flatMap(({ record }) => record?.base ?? []).filter((base) => !backlog.commits.includes(base));
+  const done = await standingChanges(job, branch, backlog.since, bases);
   return differences.filter(({ digest }) => digest === undefined || !done.has(digest));
 }
 

@@ -143,6 +143,23 @@ describe("applyMerged", () => {
       repo.merge(pull);
     }
 
+    it.each([
+      { between: root("b", object("x", "1")), result: true },
+      { between: { "a/new.tf": null }, result: false },
+    ])("counts what was applied since the plan while it stands: $result", async ({ between, result }) => {
+      const repo = repository({ ...root("a"), ...root("b") });
+      await repo.applyByHand();
+      await merge(repo, created);
+      const pull = repo.open({ "a/own.tf": object("own", "1") });
+      await repo.plan(pull);
+      await repo.apply();
+      await merge(repo, between);
+      await repo.apply();
+      repo.merge(pull);
+      const applied = await repo.apply();
+      expect([applied.result, applied.log.includes(missing)]).toEqual([result, !result]);
+    });
+
     it("does not count an earlier apply of them that has been undone", async () => {
       const repo = repository(root("a", object("old", "1")));
       await repo.applyByHand();

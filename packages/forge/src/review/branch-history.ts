@@ -110,11 +110,35 @@ export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> 
   return { since: undefined, isApplied, commits, attempted, pulls: planned };
 }
 
-/** The digests of the changes that the apply of `commit` is known to have made. What an older one made may have been undone. */
-export async function lastApplied(job: CiJob, branch: string, commit: string): Promise<ReadonlySet<string>> {
-  const reviews = await Promise.all((await mergedInto(job, branch, commit)).map((pull) => readReview(job, pull)));
-  const roots = reviews.flatMap(({ record }) => (record?.apply?.isAsReviewed && record.reviewed) || []);
-  return new Set(roots.flatMap(({ changes = [] }) => changes).map(([, digest]) => digest));
+/**
+ * The digests of the changes that are known to have been made and to stand at `commit`. The search goes back to the oldest of
+ * `bases`, and ends at an apply that may have done anything.
+ */
+export async function standingChanges(
+  job: CiJob,
+  branch: string,
+  commit: string,
+  bases: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const digests = new Set<string>();
+  const changedLater = new Set<string>();
+  const waiting = new Set(bases);
+  for await (const id of firstParents(job, commit, longestBacklog)) {
+    const reviews = await Promise.all((await mergedInto(job, branch, id)).map((pull) => readReview(job, pull)));
+    const known = reviews.flatMap(({ record }) =>
+      record?.apply?.isAsReviewed && record.reviewed ? [record.reviewed] : [],
+    );
+    const roots = known.flat();
+    const made = roots.flatMap(({ name, changes = [] }) =>
+      changes.map(([address, digest]) => ({ place: JSON.stringify([name, address]), digest })),
+    );
+    for (const { place, digest } of made) if (!changedLater.has(place)) digests.add(digest);
+    for (const { place } of made) changedLater.add(place);
+    waiting.delete(id);
+    const isComplete = known.length > 0 && known.length === reviews.length && roots.every(({ changes }) => changes);
+    if (!isComplete || waiting.size === 0) break;
+  }
+  return digests;
 }
 
 async function mergedInto({ forge }: CiJob, branch: string, commit: string): Promise<readonly PullRequest[]> {
