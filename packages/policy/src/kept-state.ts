@@ -1,4 +1,5 @@
 // A policy that is an object cannot be loaded afresh. Without this, a set of what it has seen would make it skip real values.
+import { types } from "node:util";
 import type { Plan } from "@landform/plan";
 import type { Captured, Loader } from "@landform/typescript";
 import type { Policy } from "./policy.js";
@@ -23,12 +24,14 @@ export async function keptStateOf(policy: Policy, { changes }: Plan, loader: Loa
 }
 
 /** What the runs of a policy for one plan have added to the collections outside of its check. */
-class KeptState {
+export class KeptState {
   /** The keys of the added entries. */
   readonly #added = new Map<Collection, Set<unknown>>();
 
   /** The text of its check, and of the functions of that file that it uses. */
   readonly code: string;
+  /** The names of those functions that are async. */
+  readonly asyncNames: readonly string[];
   /** Its variables and fields before its first run. */
   readonly initial: Captured;
 
@@ -36,6 +39,9 @@ class KeptState {
   constructor(captured: Captured) {
     this.initial = captured;
     this.code = [...captured.keys()].filter((value) => typeof value === "function").join("\n");
+    const inner = this.code.matchAll(/(?<=\basync function )\w+|\w+(?=\s*=\s*async\b)/g);
+    const outer = [...captured.keys()].filter(types.isAsyncFunction).map((each) => String(Reflect.get(each, "name")));
+    this.asyncNames = [...outer, ...Array.from(inner, ([name]) => name)];
     for (const value of captured.keys()) {
       const collection = Object.isExtensible(value) ? collectionOf(value) : undefined;
       if (collection !== undefined) this.#added.set(collection, new Set());

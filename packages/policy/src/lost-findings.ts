@@ -10,6 +10,7 @@ type Rule = (node: Node, source: PolicySource) => string | undefined;
 const rules: readonly Rule[] = [
   droppedValue,
   droppedVerdict,
+  droppedValidation,
   resultInForEach,
   unreadVariable,
   unusedPolicy,
@@ -62,6 +63,14 @@ function droppedVerdict(node: Node, source: PolicySource): string | undefined {
   const isSometimes = last !== "ReturnStatement" || !results.every(isFinding);
   return isSometimes && results.some(isFinding)
     ? `A policy ignores the message that a function returns. ${advice}`
+    : undefined;
+}
+
+/** Unlike `parse`, these never throw. */
+function droppedValidation(node: Node): string | undefined {
+  const [value] = node.type === "ExpressionStatement" ? alternatives(node.expression) : [];
+  return isCall(value) && /^safeParse(?:Async)?$/.test(nameOf(value.callee))
+    ? `A policy ignores the result of a validation. ${advice}`
     : undefined;
 }
 

@@ -1,6 +1,6 @@
 // Node has loaded a policy that is passed as an object. It cannot be loaded afresh, and its operations are not observed.
 import { type Diagnostic, hasErrors, invariant, quoted } from "@landform/diagnostics";
-import { keptStateOf } from "./kept-state.js";
+import { type KeptState, keptStateOf } from "./kept-state.js";
 import type { Policy } from "./policy.js";
 import { type Items, variablesKey } from "./policy-input.js";
 import { isUnknown, valueAt } from "./policy-value.js";
@@ -106,7 +106,7 @@ export class ObjectPolicy {
     return [
       ...(isPlan ? types.problems(this.#surroundings.subject) : []),
       ...(isWhole || isCutShort ? await costlyNearMisses(this.#policy, result, { copies, run }) : []),
-      ...(isWhole ? [] : this.#unexamined((await this.#keptState()).code)),
+      ...(isWhole ? [] : this.#unexamined(await this.#keptState(), original)),
     ];
   }
 
@@ -124,14 +124,11 @@ export class ObjectPolicy {
   }
 
   /** A warning if the policy's text has what would need a look. */
-  #unexamined(code: string): readonly Diagnostic[] {
-    const found =
-      /\bcatch\b(?![^}]*\b(?:deny|throw|warn)\b)|\ballSettled\b|(?:[=!]==|case) (?:undefined|void 0|["'](?:\d+|true|false|undefined)["'])/.exec(
-        code,
-      );
-    if (found === null) return [];
+  #unexamined(kept: KeptState, original: ObservedResult): readonly Diagnostic[] {
+    const found = doubtfulText(kept, original);
+    if (found === undefined) return [];
     const { name } = this.#policy;
-    const detail = `The policy ${quoted(name)} is an object that has effects or uses a package, so landform cannot tell whether its ${quoted(found[0])} loses a finding. Pass the path of its file instead.`;
+    const detail = `The policy ${quoted(name)} is an object that has effects or uses a package, so landform cannot tell whether its ${quoted(found)} loses a finding. Pass the path of its file instead.`;
     return [
       { severity: "warning", summary: "Policy cannot be examined", detail, extra: { kind: "policy", policy: name } },
     ];
@@ -169,6 +166,24 @@ const skips = {
   plan: "read an unknown value in an earlier plan, but does not read it again in this one",
   verdict: "would deny the real values, but for what it has stored when it checked the plan",
 };
+
+const otherForm = /undefined\b|void 0|["'](?:\d+|true|false|undefined)["']/.source;
+
+/** Compilers may have removed the spaces. */
+const doubtful = new RegExp(
+  `\\bcatch\\b(?![^}]*\\b(?:deny|throw|warn)\\b)|\\ballSettled\\b|(?:[=!]==|\\bcase)\\s*(?:${otherForm})|(?:${otherForm})\\s*[=!]==`,
+);
+
+/** A `catch`, a comparison that may not fit, a promise as a condition, or an empty list of blocks that it has not looked into. */
+function doubtfulText({ code, asyncNames }: KeptState, { observation }: ObservedResult): string | undefined {
+  const words = new Set(code.match(/[\w$]+/g));
+  const tested = Array.from(code.matchAll(/(?<=(?:!|\bif\s*\()\s*)\w+(?=\()/g), ([name]) => name);
+  return (
+    doubtful.exec(code)?.[0] ??
+    tested.find((name) => asyncNames.includes(name)) ??
+    [...observation.noBlocks.values()].find((name) => name !== undefined && words.has(name))
+  );
+}
 
 function isShared(value: object): boolean {
   return value === isUnknown || value === valueAt || viewKind(value) !== undefined || isUnknown(value);

@@ -16,6 +16,8 @@ const idleReader = (): Reader => ({
   read() {},
   readUnknown() {},
   listed() {},
+  readNoBlocks() {},
+  doubt() {},
   isAsPlanned: false,
   typed: new Set(),
   fail(message) {

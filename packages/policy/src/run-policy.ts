@@ -4,6 +4,7 @@ import { objectOrNull } from "./add-changes.js";
 import { withCloneableProxies } from "./clone-value.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import { Observation } from "./observe/observation.js";
+import { currentSite, type Site } from "./observe/sites.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy, PolicyContext, ReportFinding } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
@@ -52,7 +53,13 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     mistake ??= new Error(message);
     throw mistake;
   };
-  const observation = new Observation({ files: loader.files, types: input.types, fail, trialSite });
+  const observation = new Observation({
+    files: loader.files,
+    types: input.types,
+    fail,
+    trialSite,
+    hasOpenConnection: loader.hasOpenConnection(),
+  });
   const read = (key: string, location: string): void => {
     observation.steps.reads++;
     run.read(key, location);
@@ -84,7 +91,13 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     throw error;
   };
   const listed: Reader["listed"] = (view, names) => observation.copies.noteListing(view, names);
-  input.setReader({ read, readUnknown, listed, fail, isAsPlanned, typed: new Set() });
+  const readNoBlocks: Reader["readNoBlocks"] = (key, location, attribute) => {
+    const place = `${key}\n${location}`;
+    if (attribute === undefined || !observation.noBlocks.has(place)) observation.noBlocks.set(place, attribute);
+  };
+  const doubts = new Map<string, Site>();
+  const doubt = (message: string): void => void (doubts.has(message) || doubts.set(message, currentSite(loader.files)));
+  input.setReader({ read, readUnknown, readNoBlocks, listed, doubt, fail, isAsPlanned, typed: new Set() });
   observer.current = observation;
   const { diagnostics } = await withCloneableProxies(() =>
     runUserCode(() => check().catch(noteThrown), { what: `The policy ${name}`, timeoutMs, files: loader.files }),
@@ -97,11 +110,32 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     extra,
     detail: `${failure.detail}\n\nA policy that fails denies the plan.`,
   }));
-  const all = [...findings, ...failures];
+  const [listener] = observation.listeners?.waiting ?? [];
+  if (listener !== undefined) doubts.set(stillListening, listener);
+  const warnings = Array.from(doubts, ([message, { range }]): Diagnostic => {
+    const detail = `The policy ${name} may lose a finding. ${message}`;
+    return {
+      severity: "warning",
+      summary: "Doubtful code in a policy",
+      detail,
+      extra,
+      ...(range && { subject: range }),
+    };
+  });
+  const reported = [...findings, ...failures];
   const hasFailed = failures.length > 0;
   const isMistaken = hasFailed && mistake !== undefined && !observation.isCutShort;
-  return { findings: all, verdicts: hasThrownVerdict ? all : findings, hasFailed, isMistaken, observation };
+  return {
+    findings: [...warnings, ...reported],
+    verdicts: hasThrownVerdict ? reported : findings,
+    hasFailed,
+    isMistaken,
+    observation,
+  };
 }
+
+const stillListening =
+  "This callback has not been called when the check ends, and landform does not wait for a connection that was open before. Await the answer, or open the connection inside of check.";
 
 /** One policy serves many configurations, so only a name that is close to a declared one is taken for a mistake. */
 function variablesView(input: PolicyInput): PolicyObject {

@@ -76,6 +76,8 @@ export class Slot {
       onUnknown: (location) => this.#readUnknown(location),
       onKnown: this.#wasAwaited ? (location) => this.#reader().read(this.key, location) : undefined,
       onList: (...listing) => this.#reader().listed(...listing),
+      onNoBlocks: (location, name) => this.#reader().readNoBlocks(this.key, location, name),
+      doubt: (message) => this.#reader().doubt(message),
       fail: (message) => this.#reader().fail(message),
     });
     this.#shown.add(value);

@@ -1,6 +1,7 @@
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { callerOf } from "./caller-of.js";
+import { notFound } from "./policy-value.js";
 
 /** Receives what the running policy reads. */
 export interface Reader {
@@ -12,6 +13,10 @@ export interface Reader {
   readonly isAsPlanned: boolean;
   /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
   listed(view: object, names: readonly string[]): void;
+  /** It has taken an empty list of blocks from the attribute `name`, or without a name, has read a member of that list. */
+  readNoBlocks(key: string, location: string, name?: string): void;
+  /** It has done something that is more often a mistake than not. */
+  doubt(message: string): void;
   /** Throws, and fails the policy even if it catches that. */
   fail(message: string): never;
   /** The items whose `type` it has read. */
@@ -24,6 +29,8 @@ export interface MemberHooks {
   readonly onMissing?: (name: string) => void;
   /** A member that does not exist is asked for with `valueAt` or `Object.hasOwn`, or by Node's comparisons. */
   readonly onAbsent?: (name: string, isByNode: () => boolean) => void;
+  /** After `onAbsent`, if it was `valueAt` that asked. */
+  readonly onNotFound?: (name: string) => void;
   readonly onList?: Reader["listed"];
 }
 
@@ -50,11 +57,11 @@ const probedByNode = /^(?:size|href)$/;
 
 /** `target`, reporting the use of its members. The `in` operator is not reported. */
 export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T {
-  const { onRead, onMissing, onAbsent, onList } = hooks;
+  const { onRead, onMissing, onAbsent, onNotFound, onList } = hooks;
   const lacks = (name: string): boolean => !(name in target) && !probed.test(name);
   const get = (_: T, name: string | symbol): unknown => {
     const member: unknown = Reflect.get(target, name);
-    if (typeof name !== "string") return member;
+    if (typeof name !== "string") return name === notFound ? onNotFound : member;
     if (member !== undefined || !lacks(name)) onRead?.(name, member);
     else if (!(probedByNode.test(name) && isCalledByNode(get))) onMissing?.(name);
     return member;

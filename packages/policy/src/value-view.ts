@@ -3,7 +3,7 @@ import { asBool, asList, asMap, asNumber, asString, formatNumber, type Type, typ
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { isUnknown, type PolicyObject, type PolicyValue, unknown } from "./policy-value.js";
-import { asView, type MemberHooks, misspelledName, type Reader, watchMembers } from "./strict-members.js";
+import { asView, type MemberHooks, misspelledName, type Reader, viewKind, watchMembers } from "./strict-members.js";
 
 export interface ViewOptions {
   /** Starts messages: `aws_instance`. */
@@ -13,6 +13,9 @@ export interface ViewOptions {
   /** The same for any other part. Without it, most containers need no proxy. */
   readonly onKnown: ((location: string) => void) | undefined;
   readonly onList: Reader["listed"];
+  /** As `readNoBlocks` of a `Reader`. */
+  readonly onNoBlocks: (location: string, name?: string) => void;
+  readonly doubt: Reader["doubt"];
   readonly fail: (message: string) => never;
   /** Whether a policy for many types may expect an attribute at this path of names, although this type has none. */
   readonly isExpected: (path: readonly string[]) => boolean;
@@ -47,8 +50,13 @@ export function valueView(
       const elements = asList(value).map((each, at) =>
         valueView(each, element, options, path, inside(location, String(at))),
       );
-      const view = watched(elements, location, options, element && listHooks(element, options, path));
-      return asView(view, element?.kind === "object" ? "blocks" : "data");
+      const isBlocks = element?.kind === "object";
+      const onRead = (): void => options.onNoBlocks(location);
+      const hooks = element && {
+        ...listHooks(element, options, path),
+        ...(isBlocks && elements.length === 0 && { onRead }),
+      };
+      return asView(watched(elements, location, options, hooks), isBlocks ? "blocks" : "data");
     }
     case "map":
     case "object":
@@ -72,13 +80,12 @@ function objectView(
       ? valueView(member, elementOf(type), options, path, inside(location, name))
       : valueView(member, attributes.get(name), options, [...path, name], inside(location, name)),
   ]);
-  const view = watched(
-    Object.fromEntries(entries),
-    location,
-    options,
-    attributes && objectHooks(attributes, options, path),
-  );
-  return asView(view, attributes ? "attributes" : "data");
+  const onRead = (name: string, member: unknown): void => {
+    const value = viewKind(member) === "blocks" ? members.get(name) : undefined;
+    if (value !== undefined && asList(value).length === 0) options.onNoBlocks(inside(location, name), name);
+  };
+  const hooks = attributes && { ...objectHooks(attributes, options, path), onRead };
+  return asView(watched(Object.fromEntries(entries), location, options, hooks), attributes ? "attributes" : "data");
 }
 
 function inside(location: string, name: string): string {
@@ -91,8 +98,10 @@ function watched<T extends object>(
   { onUnknown, onKnown }: ViewOptions,
   hooks: MemberHooks | undefined,
 ): T {
-  const onRead = (name: string, member: unknown): void =>
+  const onRead = (name: string, member: unknown): void => {
+    hooks?.onRead?.(name, member);
     (isUnknown(member) ? onUnknown : onKnown)?.(inside(location, name));
+  };
   const unknownName = Object.entries(container).find(([, member]) => isUnknown(member))?.[0];
   if (unknownName === undefined) {
     Object.freeze(container);
@@ -110,12 +119,12 @@ function watched<T extends object>(
 
 function objectHooks(
   attributes: ReadonlyMap<string, Type>,
-  { owner, fail, isExpected, onList }: ViewOptions,
+  { owner, doubt, fail, isExpected, onList }: ViewOptions,
   path: readonly string[],
 ): MemberHooks {
-  const check = (name: string): void => {
+  const check = (name: string, report: (message: string) => void = fail): void => {
     if (isExpected([...path, name])) return;
-    fail(
+    report(
       `${[owner, ...path].join(".")} has no attribute ${quoted(name)}.${didYouMean(name, attributes)} If only some types have it, test for it first: ${quoted(name)} in value.`,
     );
   };
@@ -123,6 +132,8 @@ function objectHooks(
     onList,
     onMissing: check,
     onAbsent: (name) => void (misspelledName(name, attributes.keys()) !== undefined && check(name)),
+    // A policy for many configurations may use valueAt for just this reason, so an error would refuse correct ones.
+    onNotFound: (name) => check(name, (message) => doubt(`Its valueAt can only give null: ${message}`)),
   };
 }
 

@@ -6,6 +6,8 @@ const pollingMs = 5;
 
 /** Counts the async functions that are running and the promises that statements drop, as in `main();`. */
 export class BackgroundWork {
+  /** An action has left a connection open, which later ones may use without being awaited. */
+  hasOpenConnection = false;
   readonly #busyTests: (() => boolean)[] = [];
   #pending = 0;
   #failure: { readonly error: unknown } | undefined;
@@ -52,6 +54,7 @@ export class BackgroundWork {
     } catch (error) {
       this.fail(error);
     } finally {
+      this.hasOpenConnection ||= callbacks.hasConnection;
       callbacks.close();
     }
     const failure = this.#failure;

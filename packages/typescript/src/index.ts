@@ -1,3 +1,4 @@
+export { effectOfCall, withAnnouncedEffects } from "./effect-reports.js";
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";
 export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPathOf } from "./loader.js";

@@ -6,6 +6,7 @@ import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { BackgroundWork } from "./background-work.js";
 import { type BlockEffect, DryRun, noOutput } from "./dry-run.js";
 import { EffectLog } from "./effect-log.js";
+import type { ReportEffect } from "./effect-reports.js";
 import { FileChanges } from "./file-changes.js";
 import type { Captured } from "./modules/closures.js";
 import { Compiler } from "./modules/compiler.js";
@@ -52,10 +53,12 @@ export interface LoaderOptions {
   readonly blockEffect?: BlockEffect | undefined;
   /** With `awaitsBackgroundWork`: what the code prints is discarded. */
   readonly isQuiet?: boolean;
-  /** With `operations`: the processes and file operations of this earlier run are not repeated. */
+  /** With `operations`: the processes, file operations and changing requests of this earlier run are not repeated. */
   readonly recorded?: EffectLog | undefined;
   /** With `awaitsBackgroundWork`: gets the paths that the code reads, or passes to a process. */
   readonly onRead?: ((file: string) => void) | undefined;
+  /** With `operations`: learns of the effects that the code has through Node's modules, except those that Node announces. */
+  readonly reportEffect?: ReportEffect | undefined;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -92,6 +95,8 @@ export interface Loader {
   fail(error: unknown): void;
   /** With `awaitsBackgroundWork`: let the running `load` or `complete` wait for `promise`. */
   waitFor(promise: Promise<void>): void;
+  /** With `awaitsBackgroundWork`: whether a `load` has left a connection open. */
+  hasOpenConnection(): boolean;
   /** Parse a text, and run none of it. `undefined` if it is invalid. */
   syntaxTree(source: string): Promise<Program | undefined>;
   /** For an object that Node has loaded, and one of its methods: the objects and the functions of that file that it can reach. */
@@ -106,7 +111,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
   const fileChanges = new FileChanges(options.onRead);
-  const effects = new EffectLog(options.recorded);
+  const effects = new EffectLog(options.recorded, options.reportEffect);
   const modules = await createModuleSystem(options, { files, fileChanges, effects }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
     await (work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)));
@@ -122,6 +127,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
     waitFor: (promise) => work?.track(promise),
+    hasOpenConnection: () => work?.hasOpenConnection === true,
     capturedValues: async (...args) => (await import("./modules/closures.js")).capturedValues(...args),
     dryCopies: async () => (dryCopies ??= new (await import("./modules/dry-copies.js")).DryCopies(loader)),
     functionCopies: async (file) => new (await import("./modules/function-copies.js")).FunctionCopies(loader, file),
@@ -167,7 +173,12 @@ async function createModuleSystem(
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
-  const process = userProcess({ env, execPath }, work, (): string | undefined => modules.mainFile, quiet?.stream);
+  const process = userProcess(
+    { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath },
+    work,
+    (): string | undefined => modules.mainFile,
+    quiet?.stream,
+  );
   const console = quiet?.console ?? errorConsole;
   const replacedGlobals = { process, ...(quiet && { console }), ...dryRun?.globals };
   const runtime = {
@@ -177,7 +188,8 @@ async function createModuleSystem(
     structuredClone,
     work,
     /** Takes a global that makes connections. */
-    connecting: (original: unknown): unknown => dryRun?.blocked(original) ?? original,
+    connecting: (original: unknown): unknown =>
+      dryRun?.blocked(original) ?? (operations ? effects.global(original) : original),
     drop: (result: unknown): void => work?.track(result),
     /** For the handler of a dropped promise that prints the error: the work has failed all the same. */
     logged: (handler: (error: unknown) => unknown) => (error: unknown) => {

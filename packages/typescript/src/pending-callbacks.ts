@@ -17,19 +17,21 @@ const connectionTypes = ["TCPWRAP", "PIPEWRAP", "UDPWRAP", "MESSAGEPORT"];
 /** Tracks the timers, file operations, processes, workers and HTTP requests that a function starts, directly or not. */
 export class PendingCallbacks {
   readonly #types: ReadonlySet<string>;
+  readonly #unawaited = new Set<number>();
   readonly #context = new AsyncLocalStorage<true>();
   readonly #resources = new Map<number, object>();
   readonly #hook = createHook({
     init: (id, type, _, resource) => {
       if (this.#types.has(type) && this.#context.getStore()) this.#resources.set(id, resource);
+      else if (connectionTypes.includes(type) && this.#context.getStore()) this.#unawaited.add(id);
     },
-    destroy: (id) => this.#resources.delete(id),
+    destroy: (id) => this.#resources.delete(id) || this.#unawaited.delete(id),
   });
 
   constructor(awaitsConnections: boolean) {
     this.#types = new Set([...requestTypes, ...(awaitsConnections ? connectionTypes : [])]);
     // Node opens these on first use, and never closes them.
-    if (awaitsConnections) void [process.stdout, process.stderr];
+    void [process.stdout, process.stderr];
   }
 
   watch<T>(action: () => T): T {
@@ -42,6 +44,11 @@ export class PendingCallbacks {
     return [...this.#resources.values()].every(
       (resource) => "hasRef" in resource && typeof resource.hasRef === "function" && resource.hasRef() === false,
     );
+  }
+
+  /** Without `awaitsConnections`: one that the function has opened is still open. */
+  get hasConnection(): boolean {
+    return this.#unawaited.size > 0;
   }
 
   /** Tracking slows down every promise of the process. */

@@ -29,7 +29,8 @@ export function assertingConsole(base: Console, work: BackgroundWork): Console {
 
 /**
  * `process` with its own `env` and `execPath`, and with `mainFile` as the script that was started. With `work`, exiting,
- * changing the directory or setting a failing exit code fails that. `output` replaces the standard streams.
+ * changing the directory or setting a failing exit code fails that. `output` replaces the standard streams,
+ * and silences events.
  */
 export function userProcess(
   {
@@ -62,7 +63,7 @@ export function userProcess(
       if (realpathSync(directory) !== realpathSync("."))
         refuse("process.chdir would move landform itself. Build paths from import.meta.dirname.");
     },
-    ...(output && { stdout: output, stderr: output }),
+    ...(output && { stdout: output, stderr: output, emit: () => false, emitWarning() {} }),
     exitCode: undefined,
     exit: () => refuse("process.exit would end landform itself. Return, or throw an error."),
   };

@@ -1,11 +1,13 @@
 // What does not run when JavaScript would run it, and what one run could leave to the next.
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer, request } from "node:http";
 import { createRequire } from "node:module";
 import path from "node:path";
 import process from "node:process";
 import { LandformError, open } from "landform";
-import { compute, output } from "landform/config";
-import { beforeEach, describe, expect, it } from "vitest";
+import { compute, output, ref } from "landform/config";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../own-folder.js";
 
 const head = `import { component, compute, dynamic, each, fn, map, module as call, output, resource, t, variable } from "landform/config";
@@ -205,6 +207,7 @@ describe("with other files", () => {
       let word = "a";
       exports.swap = (next) => [word, (word = next)][0];
       exports.say = (text) => (text === "x" ? text + word : text);
+      exports.post = (url) => fetch(url, { method: "POST" }).then((response) => response.text());
       exports.count = () => (globalThis.packageCount = (global.packageCount ?? 0) + 1);`,
     );
     writeFileSync(
@@ -273,14 +276,82 @@ describe("with other files", () => {
     expect(await outcome(withFile(`${reading} fs.writeFileSync("g", "2")`), ".")).toEqual({ value: "x1" });
   });
 
-  it("does not repeat a program's processes and writes to confirm a result", async () => {
+  /** The address of a server that appends to the file that a request names. */
+  async function listen() {
+    const server = createServer(({ url }, response) => {
+      appendFileSync(`.${url}`, "f");
+      response.setHeader("connection", "close").end("!");
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    return `http://127.0.0.1:${Object(server.address()).port}`;
+  }
+
+  async function warningsOf(options) {
+    const project = await open(options);
+    const { warnings } = await project.apply().finally(() => project.close());
+    return warnings.map(({ detail, subject }) => `${subject.start.line}: ${detail}`);
+  }
+
+  it.each([
+    ['require("node:http").request(url, { method: "PUT" }, (r) => r.resume()).end()', "a PUT request"],
+    ['await require("pack").post(url)', "a POST request"],
+    ['require("node:child_process").spawn("true")', "a child process"],
+    ['require("node:child_process").exec("true", () => {})', "a child process"],
+    ['require("node:net").connect(new URL(url).port, "127.0.0.1").end().resume()', "a connection"],
+    ['fs.closeSync(fs.openSync("f", "r+"))', "a call of openSync"],
+    ['fs.readFileSync("f"); fs.rmSync("f")', "a call of rmSync and a call of writeFileSync"],
+    [
+      'require("node:http").get(url, (r) => r.resume()); await (await fetch(url, { method: "POST" })).text()',
+      undefined,
+    ],
+    ['execSync("true"); fs.createWriteStream("g").end("1"); fs.closeSync(fs.openSync("f"))', undefined],
+  ])("says what a replay repeats of %s", async (effect, repeated) => {
+    const program = `import { say } from "pack"; const url = "${await listen()}/log"; ${effect}; output("o", compute(late, (v) => say(v)))`;
+    const warnings = await warningsOf({ directory: ".", files: { "main.tf.ts": head + withFile(program) } });
+    expect(warnings).toEqual(repeated ? [expect.stringContaining(`main.tf.ts:4, and repeated ${repeated}.`)] : []);
+  });
+
+  it("says what a replay repeats through the modules of an inline program", async () => {
+    const { say } = createRequire(path.resolve("index.js"))("pack");
+    const url = `${await listen()}/log`;
+    const program = () => {
+      appendFileSync("log", "a");
+      request(url, { method: "POST" }, (response) => response.resume()).end();
+      output(
+        "o",
+        compute("x", (v) => say(v)),
+      );
+    };
+    expect(await warningsOf({ program })).toEqual([
+      expect.stringContaining("repeated a POST request and a call of appendFileSync."),
+    ]);
+  });
+
+  it("does not repeat a program's processes, writes and changing requests to confirm a result", async () => {
+    const url = await listen();
     const writing = (file, callback) =>
       withFile(
-        `import { say } from "pack"; execSync("echo a >> ${file}"); fs.appendFileSync("${file}", "b"); output("o", compute(late, ${callback}))`,
+        `import { say } from "pack"; execSync("echo a >> ${file}"); fs.appendFileSync("${file}", "b");
+        const fd = fs.openSync("${file}", "a"); fs.writeSync(fd, "c"); fs.closeSync(fd);
+        await new Promise((done) => fs.createWriteStream("${file}", { flags: "a" }).end("d", done));
+        await new Promise((done) => fs.appendFile("${file}", "e", done));
+        const response = await fetch("${url}/${file}", { method: "POST" });
+        make("a", await response.text()); output("o", compute(late, ${callback}))`,
       );
     expect(await outcome(writing("plain", "(v) => v"), ".")).toEqual({ value: "x" });
     expect(await outcome(writing("confirmed", "(v) => say(v)"), ".")).toEqual({ value: "xa" });
     expect(readFileSync("confirmed", "utf8")).toBe(readFileSync("plain", "utf8"));
+  });
+
+  it("warns of an inline program that calls a package of Node's after a call with a reference", async () => {
+    const { say, swap } = createRequire(path.resolve("index.js"))("pack");
+    const warnings = (program) => warningsOf({ program });
+    const declare = (name) => output(name, say(`${ref("terraform.workspace")}`));
+    expect(await warnings(() => [swap("a"), declare("a"), declare("b")])).toEqual([]);
+    expect(await warnings(() => [declare("a"), swap("a")])).toEqual([
+      expect.stringMatching(/^1: .*say with a reference, and .*swap after/),
+    ]);
   });
 
   it("refuses an inline program that calls a package of Node's after a compute that uses one", async () => {

@@ -66,6 +66,11 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       if (result === null) nearMisses.noteRead(args[0], args[1], result);
       return result;
     };
+  if (/(?:^|\.)get$/.test(name))
+    return (...args) => {
+      observation.copies.checkPath(args[0], args[1]);
+      return invoke(args);
+    };
   if (is(Reflect.get(Promise, "allSettled")) && receiver === Promise)
     return (promises) => Promise.allSettled(Object(promises)).then((outcomes) => failures.settled(outcomes));
   if (takesPredicate.test(name)) return (...args) => invoke(args.map((each) => asPredicate(each, observation)));

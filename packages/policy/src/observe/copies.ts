@@ -44,6 +44,19 @@ export class Copies {
     if (misspelledName(name, Object.keys(source)) !== undefined || !this.#isAdded(name)) Reflect.get(source, name);
   }
 
+  /** The same for a function such as lodash's `get`, whose path is a list of names or a text with dots and indexes. */
+  checkPath(object: unknown, path: unknown): void {
+    const steps: readonly unknown[] =
+      typeof path === "string" ? (path.match(/[^.[\]]+/g) ?? []) : Array.isArray(path) ? path : [];
+    let part = object;
+    for (const step of steps) {
+      // The plan's own objects notice the read.
+      if (typeof part !== "object" || part === null || viewKind(part) !== undefined) return;
+      this.checkMissing(part, String(step));
+      part = Object.getOwnPropertyDescriptor(part, String(step))?.value;
+    }
+  }
+
   /** Whether the policy's text assigns to a member of this name, or has one in an object that a spread fills. */
   #isAdded(name: string): boolean {
     const word = name.replaceAll(/\W/g, ".");

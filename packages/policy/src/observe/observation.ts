@@ -1,5 +1,6 @@
 import type { UserFiles } from "@landform/typescript";
 import { Copies } from "./copies.js";
+import { Listeners } from "./listeners.js";
 import { LostFailures } from "./lost-failures.js";
 import { NearMisses } from "./near-misses.js";
 import { SoughtTypes } from "./sought-types.js";
@@ -12,6 +13,7 @@ export interface ObservationOptions {
   readonly fail: (message: string) => never;
   /** For a trial: the site of the near miss that counts as a match. */
   readonly trialSite: string | undefined;
+  readonly hasOpenConnection: boolean;
 }
 
 /** What one call of a check has done. For a policy that is an object, only a copy is observed. */
@@ -20,6 +22,10 @@ export class Observation {
   readonly failures = new LostFailures();
   readonly copies: Copies;
   readonly types: SoughtTypes;
+  /** By their place, the names of the empty lists of blocks that it has taken. `undefined` once it has looked into one. */
+  readonly noBlocks = new Map<string, string | undefined>();
+  /** Present if the policy's files have left a connection open. */
+  readonly listeners: Listeners | undefined;
   /** In a dry run: it has come to an effect that was blocked, so what it does from there on means nothing. */
   isCutShort = false;
   /** The promise of the async function that has just been called. */
@@ -27,7 +33,8 @@ export class Observation {
   /** How often it has taken each kind of step. A check without state takes the same ones for the same plan. */
   readonly steps = { reads: 0, calls: 0, met: 0, unmet: 0 };
 
-  constructor({ files, types, fail, trialSite }: ObservationOptions) {
+  constructor({ files, types, fail, trialSite, hasOpenConnection }: ObservationOptions) {
+    this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
     this.nearMisses = new NearMisses(files, trialSite);
     this.copies = new Copies(files, fail);
     this.types = new SoughtTypes(types, files);

@@ -162,6 +162,9 @@ export class PolicyObserver {
       current.lastResult = undefined;
     }
     const observed = current && observedCall({ callee, receiver, name }, current);
+    const listeners = current?.listeners;
+    if (listeners !== undefined)
+      return (...args) => Reflect.apply(observed ?? callee, receiver, listeners.watch(name, receiver, args));
     // Unlike a wrapper, a bound function adds no frame to the stack, where `definePolicy` looks for its caller.
     return observed ?? (receiver === undefined ? callee : Function.prototype.bind.call(callee, receiver));
   }

@@ -30,8 +30,10 @@ export interface GuardOptions {
   isSharedState(object: object): boolean;
   /** Receives each object whose members the program sets. */
   onWrite(object: unknown): void;
-  /** Receives each function of a package that the program calls. */
-  onPackageCall(callee: object): void;
+  /** Receives each call that the program makes of a function of a package. */
+  onPackageCall(call: Call): void;
+  /** Receives each call of a function that is not checked. */
+  onUncheckedCall?(call: Call): void;
   /** The checked form of a function that Node has loaded, if one can be made. */
   checkedCopy?(callee: Callable): Callable | undefined;
   /** Receives each function that the program calls, or passes to another. */
@@ -83,7 +85,8 @@ export function createGuard(options: GuardOptions): Operations {
     const rule = ruleFor(call.callee, call.name.replace(/^new /, ""));
     // Some packages bind all methods of their instances.
     const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
-    if (rule === packageRule || isBound) options.onPackageCall(call.callee);
+    options.onUncheckedCall?.(call);
+    if (rule === packageRule || isBound) options.onPackageCall(call);
     if (call.callee === Object.assign || call.callee === Object.defineProperty) options.onWrite(call.args[0]);
     const result = rule(call, checks);
     if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);

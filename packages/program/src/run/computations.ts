@@ -17,7 +17,7 @@ import { type Answer, Confirmations, type Discrepancy } from "./confirmations.js
 import { engineFunctions } from "./engine-functions.js";
 import { fromJavaScript, toJavaScript } from "./engine-values.js";
 import { computationsSelectedBy, OriginalResults } from "./original-results.js";
-import type { DeferredCall } from "./program.js";
+import type { DeferredCall, ProgramWarning } from "./program.js";
 import type { ProgramRun } from "./run-program.js";
 
 interface Source {
@@ -57,6 +57,11 @@ export class Computations {
   /** At the end of a walk: what is wrong with the results that it has used without waiting for a replay. */
   async confirm(): Promise<readonly Discrepancy[]> {
     return this.#source?.confirmations.finish() ?? [];
+  }
+
+  /** After `confirm`. */
+  takeWarnings(): readonly ProgramWarning[] {
+    return this.#source?.confirmations.takeWarnings() ?? [];
   }
 
   /** `inputs` is a wholly known tuple. Its marks carry over to the result. */

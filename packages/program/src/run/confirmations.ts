@@ -2,7 +2,7 @@
 // compared may have changed in between, a replay of the program makes the same calls at their lines.
 import { setImmediate } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { DeferredCall, Place, Program } from "./program.js";
+import type { DeferredCall, Place, Program, ProgramWarning } from "./program.js";
 
 /** A call that the engine has made. */
 export interface Answer {
@@ -17,8 +17,10 @@ export interface Answer {
 export interface ReplayOptions {
   /** Receives each computation when the program declares it. The run waits for the result. */
   readonly onDefer: (id: number, computation: DeferredCall) => Promise<unknown>;
-  /** Start processes and write files again, in place of using the first run's results. */
+  /** Start processes, write files and send requests again, in place of using the first run's results. */
   readonly hasEffects: boolean;
+  /** Receives each effect that the run has for real. */
+  readonly onEffect: (effect: string) => void;
 }
 
 /** Runs the program afresh. Gives `undefined` if it fails. */
@@ -41,6 +43,9 @@ export class Confirmations {
   /** By the number of the computation. */
   readonly #discrepancies = new Map<number, Discrepancy>();
   readonly #unreported = new Set<number>();
+  /** The effects that replays have repeated, and the first call for which one has. */
+  readonly #repeated = new Set<string>();
+  #repeatedFor: DeferredCall | undefined;
   #hasChangedVariable = false;
   #hasEffects = false;
   #replays = 0;
@@ -72,6 +77,17 @@ export class Confirmations {
     this.#unreported.clear();
     this.#replays = 0;
     return found;
+  }
+
+  /** At the end of a walk: a warning if its replays have repeated effects. */
+  takeWarnings(): readonly ProgramWarning[] {
+    const call = this.#repeatedFor;
+    if (call === undefined) return [];
+    const { what, file, line } = call;
+    const detail = `The program ran again to confirm the result of ${what} at ${file}:${line}, and repeated ${new Intl.ListFormat("en").format([...this.#repeated].sort())}. If that is not safe, move it out of the program, or let the function use no package and change no variable.`;
+    this.#repeatedFor = undefined;
+    this.#repeated.clear();
+    return [{ summary: "The program's effects were repeated", detail, file, line }];
   }
 
   #isDoubtful({ doubt }: Answer): boolean {
@@ -121,13 +137,18 @@ export class Confirmations {
     const digests = new Map<Answer, string>();
     const repeat = async (answer: Answer, computation: DeferredCall): Promise<void> =>
       void digests.set(answer, await answer.repeat(computation));
+    const suspects = answers.filter(({ doubt }) => doubt !== undefined);
+    const onEffect = (effect: string): void => {
+      this.#repeated.add(effect);
+      this.#repeatedFor ??= this.#program.computations[suspects[0]?.id ?? 0];
+    };
+    const options = { hasEffects: this.#hasEffects, onEffect };
     const replayed = await this.#replay({
-      hasEffects: this.#hasEffects,
+      ...options,
       onDefer: (id, computation) => Promise.allSettled((byId.get(id) ?? []).map((each) => repeat(each, computation))),
     });
     const each = (culprits: readonly Answer[], problem: string): ReadonlyMap<number, string> =>
       new Map(culprits.map(({ id }) => [id, problem]));
-    const suspects = answers.filter(({ doubt }) => doubt !== undefined);
     if (replayed === undefined) return each(suspects, problems.failed);
     const own = this.#program.declarations;
     const indexes = [...(own.length > replayed.declarations.length ? own : replayed.declarations).keys()];
@@ -135,7 +156,7 @@ export class Confirmations {
     const differing = answers.filter((answer) => digests.get(answer) !== answer.digest);
     if (differing.length + changed.length === 0) return new Map();
     // What has the clock in it also differs in a run that makes no calls at their lines.
-    const control = (await this.#replay({ hasEffects: this.#hasEffects, onDefer: async () => {} })) ?? this.#program;
+    const control = (await this.#replay({ ...options, onDefer: async () => {} })) ?? this.#program;
     const wrong: Answer[] = [];
     for (const answer of differing) {
       const isVolatile = !this.#hasChangedVariable && (await lateDigest(answer, control)) !== answer.digest;

@@ -64,7 +64,7 @@ export class DeclarationCollector implements Collector {
         `The function of ${this.#repeating} cannot declare a ${blockPath[0]} for each element. Use for_each, or known(...) and a loop.`,
       );
     }
-    const declaration = { path: blockPath, body, isRepeatable, ...this.#place() };
+    const declaration = { path: blockPath, body, isRepeatable, ...this.place() };
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
   }
@@ -78,7 +78,7 @@ export class DeclarationCollector implements Collector {
   }
 
   verify(code: string): void {
-    if (this.#repeating === undefined) this.#checks.add(code, () => this.#place());
+    if (this.#repeating === undefined) this.#checks.add(code, () => this.place());
   }
 
   bind(names: readonly string[], wrap: (code: string) => string): void {
@@ -100,7 +100,7 @@ export class DeclarationCollector implements Collector {
     const id = this.#computations.length;
     const call = {
       ...computation,
-      ...this.#place(),
+      ...this.place(),
       inputs,
       code: `${computeFunction}(${id}, [${inputs.join(", ")}])`,
       moment: loader.fileChanges.now(),
@@ -157,11 +157,11 @@ export class DeclarationCollector implements Collector {
   }
 
   checkAtEnd(findProblem: () => string | undefined): void {
-    if (this.#repeating === undefined) this.#endChecks.push({ place: this.#place(), findProblem });
+    if (this.#repeating === undefined) this.#endChecks.push({ place: this.place(), findProblem });
   }
 
   known(code: string): unknown {
-    this.#knownAt ??= this.#place();
+    this.#knownAt ??= this.place();
     try {
       return this.#surroundings.findKnown(code, this.#declarations);
     } catch (error) {
@@ -176,7 +176,7 @@ export class DeclarationCollector implements Collector {
   }
 
   fromThisLine(): (action: () => void) => void {
-    const place = this.#place();
+    const place = this.place();
     return (action) => {
       this.#fixedPlace = place;
       try {
@@ -197,6 +197,16 @@ export class DeclarationCollector implements Collector {
 
   fail(error: unknown): void {
     this.#surroundings.loader.fail(error);
+  }
+
+  /** The line that is running. */
+  place(): Place {
+    if (this.#fixedPlace !== undefined) return this.#fixedPlace;
+    const caller = callerIn(this.#surroundings.loader.files);
+    const name = caller?.file.name ?? this.entry;
+    const file = this.#relativeNames.get(name) ?? path.relative(this.directory, name).replaceAll(path.sep, "/");
+    this.#relativeNames.set(name, file);
+    return { file, line: caller?.line ?? 1 };
   }
 
   /** The first mistake that shows only when the whole program has run. */
@@ -271,15 +281,6 @@ export class DeclarationCollector implements Collector {
       );
     }
     this.#unique.set(key, declaration);
-  }
-
-  #place(): Place {
-    if (this.#fixedPlace !== undefined) return this.#fixedPlace;
-    const caller = callerIn(this.#surroundings.loader.files);
-    const name = caller?.file.name ?? this.entry;
-    const file = this.#relativeNames.get(name) ?? path.relative(this.directory, name).replaceAll(path.sep, "/");
-    this.#relativeNames.set(name, file);
-    return { file, line: caller?.line ?? 1 };
   }
 }
 

@@ -8,6 +8,11 @@ export interface Place {
   readonly line: number;
 }
 
+export interface ProgramWarning extends Place {
+  readonly summary: string;
+  readonly detail: string;
+}
+
 /** A block in JSON syntax, or one local value. */
 export interface Declaration extends Place {
   /** The block's type and labels. */

@@ -3,21 +3,23 @@ import { inlineProgramName } from "@landform/config";
 import { type Diagnostic, invariant, type WithDiagnostics } from "@landform/diagnostics";
 import {
   type Callable,
+  effectOfCall,
   type FunctionCopies,
   type Loader,
   type LoaderOptions,
   type Operations,
   realPathOf,
   runUserCode,
+  withAnnouncedEffects,
 } from "@landform/typescript";
-import { isPlainObject, isSymbolic } from "../api/real-values.js";
+import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
-import { isCallable } from "../guard/call.js";
+import { type Call, isCallable } from "../guard/call.js";
 import { createGuard } from "../guard/guard.js";
 import { isChecked } from "../guard/origins.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
-import type { PackageCalls, Program } from "./program.js";
+import type { PackageCalls, Place, Program, ProgramWarning } from "./program.js";
 
 /** A program that is a function. `env` is the environment of the project. */
 export type InlineProgram = (context: { readonly env: Readonly<Record<string, string | undefined>> }) => unknown;
@@ -36,6 +38,8 @@ export interface RunRequest {
 }
 
 export interface ProgramRun extends WithDiagnostics<Program> {
+  /** Unlike `diagnostics`, these leave the result whole. */
+  readonly warnings: readonly ProgramWarning[];
   readonly loader: Loader;
   readonly packageCalls: PackageCalls;
   readonly isInline: boolean;
@@ -73,6 +77,9 @@ class Run {
   readonly #used = new WeakSet<object>();
   readonly #builtIns = new WeakMap<object, boolean>();
   #setsGlobals = false;
+  /** The first call with references of a package that Node has loaded, and the first one without that follows it. */
+  readonly #sharedCalls: { deferred?: string; later?: Place & { readonly name: string } } = {};
+  #collector: DeclarationCollector | undefined;
   #copies: FunctionCopies | undefined;
   #operations: Operations | undefined;
 
@@ -90,6 +97,7 @@ class Run {
       env,
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
+      reportEffect: replaying && this.#reportEffect,
       awaitsBackgroundWork: true,
       awaitsConnections: true,
       mainFiles: [...this.#request.entries.keys()],
@@ -101,12 +109,20 @@ class Run {
           onWrite: (object) => {
             this.#setsGlobals ||= modules.isAmbient(object);
           },
-          onPackageCall(callee) {
+          onPackageCall: (call) => {
             packageCalls.all++;
-            if (isInline && !modules.isFromPackage(callee)) packageCalls.shared++;
+            if (!isInline || modules.isFromPackage(call.callee)) return;
+            packageCalls.shared++;
+            this.#noteSharedCall(call);
           },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
-          checkedCopy: (callee) => this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
+          onUncheckedCall: ({ callee, args }) => {
+            if (isInline && replaying !== undefined) this.#reportEffect(effectOfCall(String(callee.name), args));
+          },
+          checkedCopy: (callee) =>
+            callee === fetch
+              ? loader.effects.global(callee)
+              : this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
           onUse: (callee) => this.#used.add(callee),
         })),
     });
@@ -118,7 +134,11 @@ class Run {
     };
     const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
     const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
-    const diagnostics = await shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
+    this.#collector = collector;
+    const run = (): Promise<readonly Diagnostic[]> =>
+      shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
+    const diagnostics = await (replaying === undefined ? run() : withAnnouncedEffects(this.#reportEffect, run));
+    loader.effects.end();
     const replay: Replay = async (options) => {
       const again = await start(new Run(this.#request, { ...options, first: loader }));
       return again.diagnostics.length === 0 ? again.value : undefined;
@@ -126,12 +146,34 @@ class Run {
     return {
       value: collector.result(),
       diagnostics,
+      warnings: this.#unconfirmedCalls(),
       loader,
       packageCalls,
       isInline,
       setsGlobals: this.#setsGlobals,
       replay,
     };
+  }
+
+  /** The engine, other runs and the functions of `compute` are outside of this run's scope. */
+  readonly #reportEffect = (effect: string | undefined): void => {
+    const scope = shared.scopes.getStore();
+    if (effect !== undefined && scope !== undefined && scope.collector === this.#collector)
+      this.#replaying?.onEffect(effect);
+  };
+
+  #noteSharedCall({ name, receiver, args }: Call): void {
+    if (findSymbolic([receiver, args], isChecked) !== undefined) this.#sharedCalls.deferred ??= name;
+    else if (this.#sharedCalls.deferred !== undefined && this.#collector !== undefined)
+      this.#sharedCalls.later ??= { name, ...this.#collector.place() };
+  }
+
+  /** No replay can undo what the later call has changed. Most calls change nothing, so this is no error. */
+  #unconfirmedCalls(): readonly ProgramWarning[] {
+    const { deferred, later } = this.#sharedCalls;
+    if (later === undefined) return [];
+    const detail = `The inline program calls ${deferred} with a reference, and ${later.name} after that. The engine repeats the first call with the real values, and so with any setting that the second has changed. Load the package inside of the program, with await import(...), or make the second call first.`;
+    return [{ summary: "Package call cannot be confirmed", detail, file: later.file, line: later.line }];
   }
 
   #inlineAt(file: string): InlineProgram | undefined {

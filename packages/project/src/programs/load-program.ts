@@ -39,7 +39,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
       body: bodyOf(declarations, directory, sources),
       runtime,
       sources: all,
-      diagnostics: warnings,
+      diagnostics: [...warnings, ...runtime.located(run.warnings)],
       deferred: diagnostics,
     };
   };

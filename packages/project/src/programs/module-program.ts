@@ -71,10 +71,22 @@ export class ModuleProgram implements ProgramRuntime {
 
   async confirm(): Promise<readonly Diagnostic[]> {
     const fileNamed = userFiles(this.request.directory, this.#sources);
-    return (await this.#computations.confirm()).map(({ detail, file, line }) => ({
-      severity: "error",
-      summary: "TypeScript code failed",
-      detail: `${detail}.\n\nThis was found after its result had been used. In an apply, changes may have been made with it.`,
+    const errors = (await this.#computations.confirm()).map(
+      ({ detail, file, line }): Diagnostic => ({
+        severity: "error",
+        summary: "TypeScript code failed",
+        detail: `${detail}.\n\nThis was found after its result had been used. In an apply, changes may have been made with it.`,
+        subject: fileNamed(file).rangeOfLine(line),
+      }),
+    );
+    return [...this.located(this.#computations.takeWarnings()), ...errors];
+  }
+
+  located(warnings: ProgramRun["warnings"]): readonly Diagnostic[] {
+    const fileNamed = userFiles(this.request.directory, this.#sources);
+    return warnings.map(({ file, line, ...text }) => ({
+      severity: "warning",
+      ...text,
       subject: fileNamed(file).rangeOfLine(line),
     }));
   }

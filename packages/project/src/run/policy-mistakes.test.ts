@@ -1,8 +1,10 @@
 import { once } from "node:events";
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { createServer as createEchoServer } from "node:net";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { runInThisContext } from "node:vm";
 import { valueAt } from "@landform/policy";
 import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { open } from "landform";
@@ -88,7 +90,7 @@ it.each([
 it.each([
   [(_, a, b) => [a.after.tags.other, b.after.input.other, a.after.versioning[1], a.reason], [null, null, null, null]],
   [(_, a, b) => [b.type, b.after.tags, a.after.encrypted], ["terraform_data", null, null]],
-  [({ variables }, a) => [variables.other, valueAt(a.after, "acl"), "tgas" in a.after], [null, null, false]],
+  [({ variables }, a) => [variables.other, valueAt(a.after, "encrypted"), "tgas" in a.after], [null, null, false]],
   [(_, a) => [{ ...a }.name, isDeepStrictEqual(a.after.versioning, [{ enabled: true }])], ["a", true]],
   [({ providers }) => providers.map(({ name, config }) => [name, config]), [["demo", { region: "PROD-1" }]]],
   [(_, a) => [a.actions.includes("create"), isDeepStrictEqual(a.actions, ["create"])], [true, true]],
@@ -343,6 +345,10 @@ it.each([
   ['report(new Map([["on", disk.encrypted]]).get("on") === undefined)', "never undefined"],
   ["report(Object.is(disk.encrypted, undefined))", "never undefined"],
   ["report(table.limits[0] === undefined)", undefined],
+  ['report(valueAt(disk, "foo"))', /^warning .*demo_disk has no attribute "foo"/],
+  ['report(valueAt(bucket, "tags", "foo") ?? Object.hasOwn(disk, "foo"))', undefined],
+  ['const _ = { get: Reflect.get }; report(_.get({ ...c }, "foo.bar"))', 'no member "foo"'],
+  ['const _ = { get: Reflect.get }; report(_.get({ ...c }, "isImport") ?? _.get(table, "foo"))', undefined],
   ['if (!disk.backup) throw new Error("Other schema."); report(disk.backup.length > 1)', undefined],
   ['if (!disk.backup) throw new Error("No."); for (const { days } of disk.backup) report(days < 1)', "Test its length"],
 ])("observes %s", async (body, want) => {
@@ -412,6 +418,7 @@ it("refuses an object that returns its findings to forEach", async () => {
 
 const firstZone = (disk) => disk.zones[0];
 const log = [];
+const isSafe = async (disk) => disk.encrypted;
 
 it.each([
   [
@@ -426,12 +433,55 @@ it.each([
   ],
   [(disk) => !disk.backup, /^error .*Test its length/],
   [(disk) => log.push(1) && disk.backup.length > 0, /^$/],
+  [(disk) => appendFileSync("log", "x") ?? !disk.backup, /^warning .*"backup" loses/],
+  [(disk) => appendFileSync("log", "x") ?? (!disk.backup || disk.backup.length > 0), /^$/],
+  [(disk) => appendFileSync("log", "x") ?? !isSafe(disk), /^warning .*"isSafe" loses/],
+  [
+    () => {
+      globalThis.policyLog ??= log;
+      globalThis.policyLog.push(1);
+    },
+    /^$/,
+  ],
   [(disk) => appendFileSync("log", "x") ?? typeof disk.encrypted === "undefined", /^warning .*Pass the path/],
 ])("examines an object that denies if %s", async (isBad, want) => {
   log.length = 0;
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, "policyLog"));
   const check = ({ changes }) => !isBad(changes[1].after);
   expect(await outcome([{ name: "p", check }], { "disk.tf": 'resource "demo_disk" "d" {}' })).toMatch(want);
   expect(log.length).toBeLessThan(2);
+});
+
+it("warns of a comparison in an object whose text has no spaces", async () => {
+  const check = runInThisContext("(f)=>({changes})=>f()&&changes[0].after.tags!==undefined")(Date.now.bind(Date));
+  expect(await outcome([{ name: "p", check }])).toMatch(/^warning .*"!==undefined" loses/);
+});
+
+it("refuses an object that drops the result of a validation", async () => {
+  const schema = { safeParse: Boolean };
+  const check = ({ changes }) => {
+    schema.safeParse(changes);
+  };
+  expect(await outcome([{ name: "p", check }])).toContain("ignores the result of a validation");
+});
+
+it.each([
+  ['socket.once("data", () => deny("No."))', /^warning .*has not been called/],
+  ['await new Promise((done) => socket.once("data", () => done(deny("No."))).write("?"))', /^error No.$/],
+  ['socket.on("error", () => deny("No.")); [].forEach(() => deny("No."))', /^$/],
+])("notices whether %s waits for an open connection", async (body, want) => {
+  const sockets = [];
+  const server = createEchoServer((socket) => sockets.push(socket.pipe(socket)));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => {
+    for (const socket of sockets) socket.end();
+    server.close();
+  });
+  write({
+    "a.ts": `import net from "node:net"; const socket = net.connect(${Object(server.address()).port}, "127.0.0.1").resume();
+    export default { name: "p", async check({ deny }) { ${body} } };`,
+  });
+  expect(await outcome([path.resolve("policies")])).toMatch(want);
 });
 
 it("refuses an object whose assertion would only print", async () => {

@@ -78,7 +78,9 @@ export class DryCopies {
     this.#recipes.set(initial, recipes);
     const known = recipes.get(callee);
     if (known !== undefined) return known;
-    const { scriptId, variables } = scopeOf(callee);
+    const { scriptId, variables: captured } = scopeOf(callee);
+    // A copy of the global object takes what the function sets there.
+    const variables = new Map([["globalThis", globalThis], ["global", globalThis], ...captured]);
     const isOwn = callee === main || scriptId === recipes.get(main)?.scriptId || isUsers(callee);
     const factory = isOwn ? this.#factory(callee, [...variables.keys()], name) : undefined;
     recipes.set(callee, { scriptId, variables, factory });
