@@ -22,5 +22,11 @@ export { type RenderedReport, renderReport } from "./report/render-report.js";
 export type { Report, ReportEntry, ReportOutcome } from "./report/report.js";
 export { textWithoutKeys, withoutKeys } from "./report/without-keys.js";
 export { settingsProblem } from "./settings.js";
-export { detailsOf, differingAddresses, isOfPolicy, type StoredReview } from "./stored/stored-plan.js";
+export {
+  detailsOf,
+  differingAddresses,
+  isOfPolicy,
+  type StoredChanges,
+  type StoredReview,
+} from "./stored/stored-plan.js";
 export { readWebhook, type WebhookEvent, type WebhookHeaders } from "./webhooks/read-webhook.js";

@@ -283,6 +283,34 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(await status(docs.commit)).toBe("success");
     });
 
+    const provisioned = (name: string, command: string) => `resource "terraform_data" "${name}" {
+      provisioner "local-exec" { command = "${command}" }
+    }`;
+
+    it("compares what a plan does not show, and names the runs that an apply triggers", async () => {
+      const follower = await server.workspace({ name: "follower", "auto-apply-run-trigger": true });
+      const trigger = resource({}, { sourceable: workspaces.test.id });
+      await server.api("POST", `/workspaces/${follower.id}/run-triggers`, trigger);
+      const inputs = (word: string) => ({
+        "envs/test/word.tf": `variable "word" {}\nlocals { word = "${word}" }`,
+        "envs/test/word.auto.tfvars": `word = "${word}"`,
+        "envs/test/word.txt": word,
+      });
+      const commands = { local: "echo ${local.word}", input: "echo ${var.word}", file: "cat word.txt", same: "true" };
+      const code = Object.entries(commands).map(([name, command]) => provisioned(name, command));
+      await repository.commit("main", inputs("reviewed"));
+      const { pull, commit } = await propose("hidden", { "envs/test/hidden.tf": code.join("\n") });
+      expect(await commentOn(pull, "Planned", commit)).toContain(
+        "An apply in `test` triggers a run in `follower`, which **applies by itself**.",
+      );
+      await repository.commit("main", inputs("unreviewed"));
+      const merged = await repository.merge(pull);
+      expect(await commentOn(pull, "Waiting for a person", merged)).toContain(
+        "showed: `terraform_data.file`, `terraform_data.input`, `terraform_data.local`. ",
+      );
+      await decide("test", "discard");
+    });
+
     thorough(
       `plans again on request, and does not count a plan whose comment somebody has edited ${onRequest}`,
       async () => {

@@ -1,8 +1,15 @@
 import { invariant } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
-import { createSecretMasker, type Plan } from "@landform/plan";
+import { createSecretMasker } from "@landform/plan";
 import { loadReviewViews } from "@landform/project";
-import { createKeyMask, hideInLoneRoot, maskKeys, withoutKeys } from "@landform/stacks";
+import {
+  changeDefinitions,
+  createKeyMask,
+  hideInLoneRoot,
+  maskKeys,
+  type RootPlan,
+  withoutKeys,
+} from "@landform/stacks";
 import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
@@ -16,12 +23,12 @@ const mostFindings = 100;
 const doubtNote =
   "Some old values may be hidden, because the state has no current record of where its secrets are. The run's page shows them, and the next apply of a commit writes the record.";
 
-/** What a pull request shows of a plan, and what the plan after the merge is compared by. `redacted` has the schemas. */
+/** What a pull request shows of a plan. `redacted` has the schemas. */
 export async function storePlan(
   plan: LandformPlan,
   secrets: readonly string[],
   redacted: string,
-): Promise<{ readonly review: StoredReview; readonly changes: StoredChanges }> {
+): Promise<StoredReview> {
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
   const { reviewedPlan } = await loadReviewViews();
@@ -37,7 +44,7 @@ export async function storePlan(
   const { resource_changes = [], resource_drift, output_changes = {}, action_invocations } = details.document;
   const { plan_format_version, provider_schemas } = JSON.parse(redacted);
   const changes = { resource_changes, resource_drift, output_changes, action_invocations };
-  const review: StoredReview = {
+  return {
     version: 1,
     findings: shown(findings, (text) => text),
     secretOutputs: [...content.project.stateReads.values()].flatMap((outputs) =>
@@ -51,13 +58,26 @@ export async function storePlan(
       outputCauses: Object.fromEntries(Object.keys(output_changes).map((name) => [name, details.outputCausesOf(name)])),
     },
   };
-  return { review, changes: digestsOf(content.plan) };
 }
 
-function digestsOf(plan: Plan): StoredChanges {
-  const root = { name: "", hasSecrets: false, isUnfinished: false, changes: changesOfPlan(plan) };
+/** What the plan after the merge is compared by. `files` are the real paths of the commit's files, which are below `top`. */
+export async function storeChanges(
+  plan: LandformPlan,
+  commit: { readonly top: string; readonly files: readonly string[] },
+): Promise<StoredChanges> {
+  const content = contentOf(plan);
+  invariant(content !== undefined, "a plan has its content");
+  const name = "";
+  const lone: RootPlan = { name, status: "planned", content, dependsOn: [], links: [], notes: [], findings: [] };
+  const definitions = (await changeDefinitions([lone], commit)).get(name);
+  const root = {
+    name,
+    hasSecrets: false,
+    isUnfinished: false,
+    changes: changesOfPlan(content.plan, undefined, definitions),
+  };
   const { digest, changes = [] } = recordRoot(root, { secret: undefined, isExplicit: false, scope: "" }, false);
-  return { version: 1, digest, changes };
+  return { version: 2, digest, changes };
 }
 
 /** An error can quote anything, so only a policy's keeps its detail. A denied plan keeps its changes too. */
@@ -65,7 +85,7 @@ export async function storeFailure(error: unknown, secrets: readonly string[]): 
   const denied = error instanceof LandformError && failedPlans.get(error);
   if (denied && error.diagnostics.every((each) => each.severity !== "error" || isOfPolicy(each))) {
     const plan = new LandformPlan(denied.content, error.diagnostics);
-    return (await storePlan(plan, denied.secrets, plan.redactedJsonText({ secrets: denied.secrets }))).review;
+    return storePlan(plan, denied.secrets, plan.redactedJsonText({ secrets: denied.secrets }));
   }
   const [{ maskMessage }, maskKey] = [createSecretMasker(secrets), createKeyMask(secrets)];
   const findings = (error instanceof LandformError ? error.diagnostics : [])

@@ -24,7 +24,8 @@ export interface StoredReview {
 
 /** The digests of a plan's changes. Two are equal exactly if `ci apply` would find the plans equal. They have no key. */
 export interface StoredChanges {
-  readonly version: 1;
+  /** Version 1 does not cover what a plan does not show, such as its provisioners. */
+  readonly version: 1 | 2;
   readonly digest: string;
   readonly changes: readonly (readonly [address: string, digest: string])[];
 }

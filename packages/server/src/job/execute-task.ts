@@ -11,7 +11,7 @@ import {
   unknownOutcomes,
 } from "./continuation.js";
 import { debugLogs } from "./debug-logs.js";
-import { packWork, prepareDirectory } from "./job-directory.js";
+import { archivedFiles, packWork, prepareDirectory } from "./job-directory.js";
 import type { ArtifactName, Outcome, RunOptions, StoredReach, Task } from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
@@ -140,9 +140,11 @@ async function keepPlan(
   const redacted = plan.redactedJsonText({ secrets });
   await keep("redacted-json", redacted);
   if (task.keepsReview) {
-    const { review, changes } = await (await import("@landform/forge/review")).storePlan(plan, secrets, redacted);
-    await keep("review", JSON.stringify(review));
-    await keep("changes", JSON.stringify(changes));
+    const { storeChanges, storePlan } = await import("@landform/forge/review");
+    await keep("review", JSON.stringify(await storePlan(plan, secrets, redacted)));
+    // The plan of what an interrupted apply has left always waits for a person.
+    if (task.action === "plan")
+      await keep("changes", JSON.stringify(await storeChanges(plan, await archivedFiles(root, channel))));
   }
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());

@@ -1,4 +1,4 @@
-import { differingAddresses } from "@landform/forge";
+import { differingAddresses, type StoredChanges } from "@landform/forge";
 import { findConfiguration } from "../store/configurations.js";
 import { markShown, mergedPlans } from "../store/pull-requests.js";
 import { readArtifact } from "../store/run-artifacts.js";
@@ -26,11 +26,15 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
     return `Pull request ${number} did not show a plan for this workspace when it was merged, or its comment had been edited.`;
   // A branch that is reset to this commit later must not be applied on the same review.
   await markShown(transaction, [runId], false);
-  const differing = differingAddresses(JSON.parse(shown.toString()), JSON.parse(planned.toString()));
+  const before: StoredChanges = JSON.parse(shown.toString());
+  const after: StoredChanges = JSON.parse(planned.toString());
+  if (before.version === 1 || after.version === 1)
+    return `An earlier version of the server has planned pull request ${number} or its merge, so the plans cannot be compared in full.`;
+  const differing = differingAddresses(before, after);
   if (differing === undefined) return undefined;
   const more = differing.length > mostAddresses ? [`and ${differing.length - mostAddresses} more`] : [];
   const list = [...differing.slice(0, mostAddresses), ...more].join(", ");
-  return `The changes differ from those that pull request ${number} showed${list && `: ${list}`}.`;
+  return `The changes differ from those that pull request ${number} showed${list && `: ${list}`}. What a plan does not show counts too, such as a provisioner.`;
 }
 
 /** Why a merge's plan without changes does not end its run: its pull request planned some, which may never have been made. */

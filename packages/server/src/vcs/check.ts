@@ -10,7 +10,7 @@ import { readArtifact } from "../store/run-artifacts.js";
 import { findRun } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Origin } from "./commit-runs.js";
-import { type Snapshot, takeSnapshot } from "./snapshot.js";
+import { type Snapshot, takeSnapshot, withAttributedFiles } from "./snapshot.js";
 import { isAffected, triggersOf } from "./triggers.js";
 
 /** A workspace that follows a branch. */
@@ -83,7 +83,7 @@ export class Check {
   async affects(workspace: Workspace, files: readonly string[] | undefined, snapshot: Snapshot): Promise<boolean> {
     const values = (await effectiveVariables(this.database, workspace)).map(({ value }) => value);
     const index = snapshot.kind === "files" ? snapshot.index : undefined;
-    const [triggers, change] = [triggersOf(workspace), { files, index, values }];
+    const [triggers, change] = [triggersOf(workspace), { files: withAttributedFiles(files, snapshot), index, values }];
     if (isAffected(triggers, { ...change, downloadsStayInside: true })) return true;
     return isAffected(triggers, change) && !(await downloadsStayInside(this.database, workspace));
   }

@@ -9,10 +9,13 @@ import { type Check, CheckOvertaken } from "./check.js";
 import { hasResult } from "./run-entry.js";
 import { reportOf, type Standing } from "./standings.js";
 import { commentDigestOf, isCurrent } from "./track-pulls.js";
+import { triggerParagraphs } from "./triggered-runs.js";
 
 interface Subject {
   readonly pull: Pull;
   readonly standings: readonly Standing[];
+  /** About the runs that the applies trigger. */
+  readonly paragraphs: readonly string[];
 }
 
 /**
@@ -35,7 +38,10 @@ export async function reportPulls(
 async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> {
   const serverUrl = await publishedUrl(check.database);
   const subjects: Subject[] = [];
-  for (const pull of pulls) subjects.push({ pull, standings: await standingsOf(check, pull) });
+  for (const pull of pulls) {
+    const standings = await standingsOf(check, pull);
+    subjects.push({ pull, standings, paragraphs: await triggerParagraphs(check.database, standings) });
+  }
   const reportDigest = digestOf(serverUrl, subjects);
   const isOutdated = pulls.some((pull) => pull.reportDigest !== reportDigest);
   if (isOutdated) {
@@ -87,8 +93,8 @@ const noRunOfItsOwn = "This merge has no run of its own. The workspace's next ru
 
 /** Of all that the reports depend on, so that neither a plan is read nor the forge is asked while nothing changes. */
 function digestOf(serverUrl: string, subjects: readonly Subject[]): string {
-  const facts = subjects.map(({ pull, standings }) => [
-    [pull.number, pull.headCommit, pull.mergeCommit],
+  const facts = subjects.map(({ pull, standings, paragraphs }) => [
+    [pull.number, pull.headCommit, pull.mergeCommit, ...paragraphs],
     standings.map(({ workspace: { organization, name }, run, refusal }) => [
       [organization, name, refusal],
       run && [run.id, hasResult(run) && [run.status, run.attempt]],
@@ -106,8 +112,8 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
   const { forge, context } = check;
   const statuses = [];
   for (const subject of subjects) {
-    const { pull, standings } = subject;
-    const report = await reportOf(check, pull.mergeCommit ?? pull.headCommit, standings, serverUrl);
+    const { pull, standings, paragraphs } = subject;
+    const report = await reportOf(check, pull.mergeCommit ?? pull.headCommit, standings, serverUrl, paragraphs);
     const { body, state, description } = renderReport(report, roomOf(forge, context));
     const comment = await keepComment(forge, pull.number, context, body);
     await check.write((store) => updatePull(store, pull, { commentDigest: commentDigestOf(comment) }));

@@ -91,6 +91,14 @@ export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory"
     : refuse(`the base branch may have changed ${JSON.stringify(conflict)} too. Update the branch of the pull request`);
 }
 
+/** The changed files, with all those below a changed `.gitattributes`, which decides whether and how an archive has them. */
+export function withAttributedFiles(files: Changed, snapshot: Snapshot): Changed {
+  const prefixes = files?.flatMap((file) => /^(.*\/|)\.gitattributes$/s.exec(file)?.[1] ?? []) ?? [];
+  if (files === undefined || prefixes.length === 0 || snapshot.kind === "refused") return files;
+  const all = [...snapshot.digests.keys(), ...snapshot.missing];
+  return [...files, ...all.filter((file) => prefixes.some((prefix) => file.startsWith(prefix)))];
+}
+
 async function unlessRefused(commit: Commit, read: () => Promise<Files>): Promise<Snapshot> {
   try {
     return { commit, ...(await read()) };

@@ -18,6 +18,7 @@ export async function reportOf(
   commit: string,
   standings: readonly Standing[],
   serverUrl: string,
+  paragraphs: readonly string[] = [],
 ): Promise<Report> {
   const entries: ReportEntry[] = [];
   for (const { workspace, run, refusal } of standings) {
@@ -33,9 +34,10 @@ export async function reportOf(
   return {
     commit,
     entries,
+    paragraphs,
     ...(waits && {
       verdict: { state: "pending", title: "Waiting for a person" },
-      paragraphs: ["Follow the link of each pending workspace, and approve or discard its plan there."],
+      paragraphs: ["Follow the link of each pending workspace, and approve or discard its plan there.", ...paragraphs],
     }),
   };
 }

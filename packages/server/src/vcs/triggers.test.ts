@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { archiveOf } from "../../../../tests/support/run-server.js";
 import { readArchiveEntries } from "../archive/read-archive.js";
-import { mergeSnapshots, repack, usableBy } from "./snapshot.js";
+import { mergeSnapshots, repack, usableBy, withAttributedFiles } from "./snapshot.js";
 import { isAffected, matchesPattern, triggersOf } from "./triggers.js";
 
 const call = (source) => `module "m" {\n  source = "${source}"\n}\n`;
@@ -107,6 +107,15 @@ describe("the files of a run", () => {
     expect(merged.digests).toEqual(want.digests);
     expect([reasonFor("a", merged), reasonFor("b", merged)]).toEqual([undefined, expect.stringContaining("b/both.tf")]);
     expect(reasonFor("a", await mergeSnapshots(head, base, ofHead, undefined))).toContain("Update the branch");
+  });
+
+  it.each([
+    [".gitattributes", ["a/main.tf", "ab/main.tf", "a/ignored.tf"]],
+    ["a/.gitattributes", ["a/main.tf", "a/ignored.tf"]],
+    ["a/old.gitattributes", []],
+  ])("that change with %s are %j", async (file, want) => {
+    const given = await snapshot({ "a/main.tf": "", "ab/main.tf": "" }, ["a/ignored.tf"]);
+    expect(withAttributedFiles([file], given)).toEqual([file, ...want]);
   });
 
   it("are refused if one that the workspace reads is in Git LFS", async () => {

@@ -1,0 +1,21 @@
+import type { Store } from "../database/database.js";
+import { listRunTriggers } from "../store/run-triggers.js";
+import { findWorkspace } from "../store/workspaces.js";
+import type { Standing } from "./standings.js";
+
+/** A paragraph for each run that the applies of these changes can trigger, directly or through another workspace. */
+export async function triggerParagraphs(store: Store, standings: readonly Standing[]): Promise<readonly string[]> {
+  const sources = new Set(standings.flatMap(({ workspace, run }) => (run?.hasChanges ? workspace.id : [])));
+  const paragraphs: string[] = [];
+  // The loop also visits what it adds.
+  for (const source of sources) {
+    for (const { sourceName, workspaceId, workspaceName } of await listRunTriggers(store, "sourceId", source)) {
+      sources.add(workspaceId);
+      const applies = (await findWorkspace(store, workspaceId))?.autoAppliesTriggered;
+      paragraphs.push(
+        `An apply in \`${sourceName}\` triggers a run in \`${workspaceName}\`, which ${applies ? "**applies by itself**" : "waits for a person"}. Its changes are not shown here.`,
+      );
+    }
+  }
+  return paragraphs;
+}
