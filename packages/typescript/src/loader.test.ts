@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -23,6 +23,18 @@ describe("load", () => {
       "size.ts": "export enum Size { Small, Large }",
     });
     expect({ value, problems }).toEqual({ value: { default: 43 }, problems: [] });
+  });
+
+  it("caches two texts of one path in two files, so that processes cannot mix them", async () => {
+    const cacheDirectory = mkdtempSync(path.join(tmpdir(), "landform-loader-"));
+    onTestFinished(() => rmSync(cacheDirectory, { recursive: true }));
+    for (const n of [1, 2, 1]) {
+      const options = { what: "The file", timeoutMs: 60_000, source: Buffer.from(`export default ${n}`) };
+      const { value } = await (await createLoader({ cacheDirectory })).load("main.ts", options);
+      expect(value).toEqual({ default: n });
+    }
+    const entries = readdirSync(cacheDirectory, { recursive: true, withFileTypes: true });
+    expect(entries.filter((entry) => entry.isFile())).toHaveLength(2);
   });
 
   it("keeps the meaning of the code that it instruments", async () => {

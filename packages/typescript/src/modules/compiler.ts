@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { createJiti, Jiti, ModuleCache } from "jiti";
@@ -55,8 +56,10 @@ export class Compiler {
     const directory = this.#cacheDirectory;
     const isOwnTypeScript = /\.[cm]?tsx?$/.test(filename) && packageDirectory(filename) === undefined;
     const fields = isOwnTypeScript && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
+    // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
+    const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
     const jiti = this.#createJiti(filename, {
-      fsCache: directory !== undefined && path.join(directory, instrumentationVersion, treatment, fields),
+      fsCache: directory !== undefined && path.join(directory, instrumentationVersion, treatment, fields, digest),
       moduleCache: false,
       tryNative: false,
       interopDefault: false,
