@@ -7,8 +7,6 @@ export type ReportEffect = (effect: string) => void;
 
 const fileEffects =
   /^(?:l?(?:chmod|chown|utimes)|appendFile|copyFile|cp|createWriteStream|link|mkdir|mkdtemp|rename|rm|rmdir|symlink|truncate|unlink|writeFile)(?:Sync)?$/;
-/** The same in packages such as fs-extra. */
-const packageFileEffects = /^(?:(?:empty|ensure|output|write)(?:Dir|File|Json)(?:Sync)?|(?:copy|move|remove)Sync)$/;
 const processes = /^(?:exec\w*|spawn)Sync$/;
 const connections = /^(?:connect|createConnection|createSocket|Socket)$/;
 const modules = /^node:(?:child_process|dgram|fs|fs\/promises|http2|net|tls)$/;
@@ -18,11 +16,12 @@ export function isReadingMethod(method: string): boolean {
 }
 
 /** The effect of a call of the function of that name, unless Node announces it. */
-export function effectOfCall(name: string, [, flags]: readonly unknown[]): string | undefined {
+export function effectOfCall(name: string, [, flags]: readonly unknown[], receiver?: unknown): string | undefined {
+  if (/^(?:write|end)$/.test(name) && Object(receiver).remotePort !== undefined) return "a write to a connection";
   if (processes.test(name)) return "a child process";
   if (connections.test(name)) return "a connection";
   const opensToWrite = /^open(?:Sync)?$/.test(name) && typeof flags !== "function" && /[aw+]|^[1-9]/.test(`${flags}`);
-  return opensToWrite || fileEffects.test(name) || packageFileEffects.test(name) ? `a call of ${name}` : undefined;
+  return opensToWrite || fileEffects.test(name) ? `a call of ${name}` : undefined;
 }
 
 /** The exports of one of Node's modules, whose functions report their effects. */

@@ -317,6 +317,7 @@ describe("with other files", () => {
     const url = `${await listen()}/log`;
     const program = () => {
       appendFileSync("log", "a");
+      say("a");
       request(url, { method: "POST" }, (response) => response.resume()).end();
       output(
         "o",
@@ -324,7 +325,7 @@ describe("with other files", () => {
       );
     };
     expect(await warningsOf({ program })).toEqual([
-      expect.stringContaining("repeated a POST request and a call of appendFileSync."),
+      expect.stringContaining("repeated a POST request, a call of appendFileSync, and a call of say."),
     ]);
   });
 
@@ -348,9 +349,10 @@ describe("with other files", () => {
     const { say, swap } = createRequire(path.resolve("index.js"))("pack");
     const warnings = (program) => warningsOf({ program });
     const declare = (name) => output(name, say(`${ref("terraform.workspace")}`));
-    expect(await warnings(() => [swap("a"), declare("a"), declare("b")])).toEqual([]);
+    expect(await warnings(() => [declare("a"), declare("b")])).toEqual([]);
     expect(await warnings(() => [declare("a"), swap("a")])).toEqual([
       expect.stringMatching(/^1: .*say with a reference, and .*swap after/),
+      expect.stringMatching(/of the call of say .* repeated a call of swap/),
     ]);
   });
 

@@ -84,7 +84,7 @@ export class Confirmations {
     const call = this.#repeatedFor;
     if (call === undefined) return [];
     const { what, file, line } = call;
-    const detail = `The program ran again to confirm the result of ${what} at ${file}:${line}, and repeated ${new Intl.ListFormat("en").format([...this.#repeated].sort())}. If that is not safe, move it out of the program, or let the function use no package and change no variable.`;
+    const detail = `The program ran again to confirm the result of ${what.replace(/^The /, "the ")} at ${file}:${line}, and repeated ${new Intl.ListFormat("en").format([...this.#repeated].sort())}. If that is not safe, move it out of the program, or let the function use no package and change no variable.`;
     this.#repeatedFor = undefined;
     this.#repeated.clear();
     return [{ summary: "The program's effects were repeated", detail, file, line }];

@@ -116,8 +116,9 @@ class Run {
             this.#noteSharedCall(call);
           },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
-          onUncheckedCall: ({ callee, args }) => {
-            if (isInline && replaying !== undefined) this.#reportEffect(effectOfCall(String(callee.name), args));
+          onUncheckedCall: ({ callee, args, receiver }) => {
+            if (isInline && replaying !== undefined)
+              this.#reportEffect(effectOfCall(String(callee.name), args, receiver));
           },
           checkedCopy: (callee) =>
             callee === fetch
@@ -163,8 +164,13 @@ class Run {
   };
 
   #noteSharedCall({ name, receiver, args }: Call): void {
-    if (findSymbolic([receiver, args], isChecked) !== undefined) this.#sharedCalls.deferred ??= name;
-    else if (this.#sharedCalls.deferred !== undefined && this.#collector !== undefined)
+    if (findSymbolic([receiver, args], isChecked) !== undefined) {
+      this.#sharedCalls.deferred ??= name;
+      return;
+    }
+    // The loader has not adapted the modules of this package, so any call may have an effect.
+    this.#reportEffect(`a call of ${name}`);
+    if (this.#sharedCalls.deferred !== undefined && this.#collector !== undefined)
       this.#sharedCalls.later ??= { name, ...this.#collector.place() };
   }
 
