@@ -13,6 +13,7 @@ export type {
   Mocks,
   OutputsOf,
   SourcePackage,
+  Traced,
   Unit,
   UnitDependency,
   UnitOutline,

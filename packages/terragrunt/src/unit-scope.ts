@@ -70,7 +70,7 @@ export class UnitScope {
     all(this.#dependencyValues(this.#mergedFiles()));
     const own = this.#configOf(this.file);
     for (const file of [...this.includes.map((each) => each.file), this.file])
-      if (maySkipReads(file, this.#scope(file))) this.evaluation.noteUnknownPath();
+      if (maySkipReads(file, this.scopeOf(file))) this.evaluation.noteUnknownPath();
     return this.#merged().reduceRight(
       (child, { file, strategy }) => mergeConfigs(this.#configOf(file), child, strategy === "deep"),
       own,
@@ -82,7 +82,7 @@ export class UnitScope {
     const { diags } = this.evaluation;
     const files = this.#mergedFiles();
     const waits = files.flatMap((file) =>
-      blocksOf(file, "dependencies").map((block) => evaluateSection(block, this.#scope(file), diags)),
+      blocksOf(file, "dependencies").map((block) => evaluateSection(block, this.scopeOf(file), diags)),
     );
     const labels = new Set(files.flatMap((file) => blocksOf(file, "dependency").map(({ label }) => label)));
     const reads = [...labels]
@@ -120,7 +120,7 @@ export class UnitScope {
     const { diags, env } = this.evaluation;
     const last = (name: string, blocks: (file: ConfigFile) => readonly BlockSyntax[]): Section | undefined =>
       this.#mergedFiles()
-        .flatMap((file) => blocks(file).map((block) => evaluateSection(block, this.#scope(file), diags, [name])))
+        .flatMap((file) => blocks(file).map((block) => evaluateSection(block, this.scopeOf(file), diags, [name])))
         .findLast(({ values }) => values.has(name));
     const terraform = last("source", (file) => blocksOf(file, "terraform"));
     const top = last("download_dir", (file) => [file.top]);
@@ -138,7 +138,7 @@ export class UnitScope {
 
   #include(block: BlockSyntax): readonly Include[] {
     const { diags, load } = this.evaluation;
-    const section = evaluateSection(block, this.#scope(this.file), diags);
+    const section = evaluateSection(block, this.scopeOf(this.file), diags);
     const given = textIn(section, "path");
     if (!isSettled(section)) reportNotKnown("An include block", block.range, diags);
     const file = given === undefined ? undefined : load(path.resolve(this.directory, given), block.range);
@@ -164,13 +164,13 @@ export class UnitScope {
 
   #configOf(file: ConfigFile): Config {
     this.#once(`the content of ${file.path}`, file.top.range, () => {
-      this.#configs.set(file, evaluateConfig(file, this.#scope(file), this.evaluation.diags));
+      this.#configs.set(file, evaluateConfig(file, this.scopeOf(file), this.evaluation.diags));
       return dynamicNull;
     });
     return this.#configs.get(file) ?? new Map();
   }
 
-  #scope(file: ConfigFile): Scope {
+  scopeOf(file: ConfigFile): Scope {
     const scope = this.#scopes.get(file) ?? {
       dialect: languageRelease,
       functions: unitFunctions(this, file),
@@ -214,7 +214,7 @@ export class UnitScope {
 
   #locals(file: ConfigFile): Members {
     const evaluated = [...file.locals.values()].map(({ name, nameRange, expression }) => {
-      const compute = (): Value => evaluate(expression, this.#scope(file), this.evaluation.diags);
+      const compute = (): Value => evaluate(expression, this.scopeOf(file), this.evaluation.diags);
       return [name, () => this.#once(`local.${name} of ${file.path}`, nameRange, compute)] as const;
     });
     return new Map(evaluated);
@@ -255,7 +255,7 @@ export class UnitScope {
     for (const file of files.toReversed()) {
       const block = blocksOf(file, type).find((each) => each.label === label);
       if (block === undefined) continue;
-      const section = evaluateSection(block, this.#scope(file), this.evaluation.diags, names);
+      const section = evaluateSection(block, this.scopeOf(file), this.evaluation.diags, names);
       const isDeep = this.includes.some((each) => each.file === file && each.strategy === "deep");
       merged = merged ? mergeSections(type, section, merged, isDeep) : section;
     }

@@ -62,13 +62,15 @@ export async function changesOf({ roots }: RootsPlan, checkout: Checkout): Promi
   const definitions = await changeDefinitions(changing, { top: checkout.top, files: await checkout.plainFiles() });
   const found: RootChanges[] = [];
   for (const root of changing) {
-    const hasSecrets = root.shown !== undefined && (await holdsSecrets(root.shown, root));
     // Equal changes to another workspace or bucket are not the same.
     const state = await stateOf(root, checkout);
     const changes = changesIn(root, definitions.get(root.name)).map((change) => ({
       ...change,
       text: JSON.stringify([state, change.text]),
     }));
+    const hasSecrets =
+      definitions.get(root.name)?.usesSecrets() === true ||
+      (root.shown !== undefined && (await holdsSecrets(root.shown, root)));
     found.push({ name: root.name, state, hasSecrets, isUnfinished: isUnfinished(root), changes });
   }
   return found;
@@ -76,12 +78,11 @@ export async function changesOf({ roots }: RootsPlan, checkout: Checkout): Promi
 
 function changesIn(root: RootPlan, definitions: ChangeDefinitions | undefined): readonly PlannedChange[] {
   const plan = (root.content ?? root.shown)?.plan;
-  if (plan === undefined) return [];
   // The read of another root holds all its outputs, and the job's credentials. What changes in them is compared in that root.
   const sources = new Map(
     root.links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])),
   );
-  const changes = changesOfPlan(plan, keyMasker(root), definitions).map((change) => ({
+  const changes = (plan ? changesOfPlan(plan, keyMasker(root), definitions) : []).map((change) => ({
     ...change,
     text: sources.get(change.address) || change.text,
   }));

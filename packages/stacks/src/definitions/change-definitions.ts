@@ -14,20 +14,26 @@ import { planSchemas } from "@landform/project";
 import type { BlockSchema } from "@landform/schema";
 import { stringsIn } from "../changes/possible-texts.js";
 import type { RootPlan } from "../roots-plan.js";
+import { secretsOf } from "../secrets.js";
+import type { RootUnit } from "../units/root-unit.js";
 import { CodeScope, type Instance, noInstance } from "./code-scope.js";
-import { CommittedFiles, hash } from "./committed-files.js";
+import { CommittedFiles, hash, realPathOf } from "./committed-files.js";
 import { RootCode, wordsOf } from "./root-code.js";
+import { StateValues } from "./state-values.js";
 
-/** Digests of what decides how the changes of a root are carried out, and is not in its plan. They hold no secret of a job. */
+/** Digests of what decides how the changes of a root are carried out, and is not in its plan. */
 export interface ChangeDefinitions {
   /**
    * Covers the provider's settings, provisioners, hooks, the expressions of unknown and write-only arguments, and the
-   * committed files that any of these or the object's values name.
+   * committed files that any of these or the object's values name. All but the provider's settings also count by the
+   * known values of objects and data sources that they use.
    */
   readonly ofObject: (change: ResourceInstanceChange) => string;
   readonly ofOutput: (change: OutputChange) => string;
   /** For a root whose plan does not show its outputs yet. Empty if it has none. */
   readonly ofAllOutputs: () => string;
+  /** Whether a secret has gone into the digests so far. They must then be stored only under a key. */
+  readonly usesSecrets: () => boolean;
 }
 
 /** By root. `files` are the real paths of what Git tracks below `top`. */
@@ -37,17 +43,23 @@ export async function changeDefinitions(
 ): Promise<ReadonlyMap<string, ChangeDefinitions>> {
   const committed = new CommittedFiles(top, files);
   const found = new Map<string, ChangeDefinitions>();
-  for (const { name, content, shown, unit } of roots) {
+  for (const { name, content, shown, unit, links } of roots) {
     const planned = content ?? shown;
-    if (planned === undefined) continue;
+    if (planned === undefined) {
+      if (unit) found.set(name, unplannedDefinitions(unit, committed));
+      continue;
+    }
     const schemas = await planSchemas(planned.project, planned.plan);
-    const code = new RootCode(planned, unit?.described, committed);
-    const scope = new CodeScope(code);
+    const code = new RootCode(planned, { unit: unit?.planned?.() ?? unit?.described, links }, committed);
+    const values = new StateValues(planned.plan, schemas);
+    const scope = new CodeScope(code, values);
+    // A data source may give a provider the credentials of the job.
+    const providerScope = new CodeScope(code);
     const hooks = code.hooks();
     const providers = new Map<string, string>();
     const ofProvider = (address: AbsProviderConfig): string => {
       const key = JSON.stringify(address);
-      const digest = providers.get(key) ?? providerDigest(address, scope, code);
+      const digest = providers.get(key) ?? providerDigest(address, providerScope, code);
       providers.set(key, digest);
       return digest;
     };
@@ -56,6 +68,10 @@ export async function changeDefinitions(
         const schema = schemas.blockOf(change.provider.provider, change.address.resource);
         return hash([ofProvider(change.provider), ...hooks, ...objectDigests(change, schema, scope, code)]);
       },
+      usesSecrets: () =>
+        code.usesSecrets ||
+        values.usesSecrets ||
+        (values.isUsed && [...planned.project.stateReads.values()].some((each) => secretsOf(each).length > 0)),
       ofAllOutputs: () =>
         [...scope.node.module.outputs]
           .map(([output, { expression }]) => `${output} ${scope.digestOf(expression, noInstance)}`)
@@ -68,6 +84,14 @@ export async function changeDefinitions(
     });
   }
   return found;
+}
+
+/** A unit without a plan has only its files to show what its outputs will be. */
+function unplannedDefinitions({ paths: read, described }: RootUnit, committed: CommittedFiles): ChangeDefinitions {
+  const source = described?.source.package;
+  const paths = [read, described?.directory ?? [], source?.kind === "local" ? source.directory : []].flat();
+  const digest = hash(paths.flatMap((each) => committed.digestOf(realPathOf(each)) ?? []).sort());
+  return { ofObject: () => digest, ofOutput: () => digest, ofAllOutputs: () => digest, usesSecrets: () => false };
 }
 
 function scopeAt(top: CodeScope, steps: ModuleInstance): CodeScope | undefined {
@@ -89,7 +113,7 @@ function providerDigest({ module, provider, alias }: AbsProviderConfig, top: Cod
 }
 
 function objectDigests(
-  { address, change: { action, after } }: ResourceInstanceChange,
+  { address, change: { action, before, after } }: ResourceInstanceChange,
   schema: BlockSchema | undefined,
   top: CodeScope,
   code: RootCode,
@@ -106,7 +130,7 @@ function objectDigests(
   const running = config.provisioners.filter(({ when }) => action.includes(when === "create" ? "create" : "delete"));
   return [
     ...hidden.map(({ path, expression }) => `${path.join(".")} ${scope.digestOf(expression, instance)}`).sort(),
-    ...provisioningDigests({ ...config, provisioners: running }, scope, instance, code),
+    ...provisioningDigests({ ...config, provisioners: running }, scope, { ...instance, self: [before, after] }, code),
     ...code.filesNamedBy(stringsIn(value)),
   ];
 }

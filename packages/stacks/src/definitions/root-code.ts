@@ -3,13 +3,18 @@ import path from "node:path";
 import { parseFile } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
-import { type Body, isScriptFile } from "@landform/hcl";
+import { type Body, type Expression, isScriptFile } from "@landform/hcl";
 import type { PlanToReview, Project, ProjectPlan } from "@landform/project";
 import { withSlashes } from "@landform/system";
-import type { Unit } from "@landform/terragrunt";
+import type { Traced, Unit } from "@landform/terragrunt";
 import { ancestorsOf, isWithin } from "../changes/file-tree.js";
 import { textOfFile } from "../changes/script-reads.js";
-import { type CommittedFiles, realPathOf } from "./committed-files.js";
+import { rootsFileName } from "../roots-file.js";
+import type { RootLink } from "../roots-plan.js";
+import { secretTexts } from "../units/unit-secrets.js";
+import { type CommittedFiles, hash, realPathOf } from "./committed-files.js";
+import { declaredText, opaqueProgramDigest } from "./program-code.js";
+import { holdsSecret, knownText } from "./state-values.js";
 
 const callOfJob =
   /\b(?:get_(?:env|aws_\w+|platform|terraform_command|terraform_cli_args)|run_cmd|sops_decrypt_file|timestamp|uuid|bcrypt)\s*\(/;
@@ -31,8 +36,19 @@ export class RootCode {
   /** The directories of its modules, and those above them. */
   readonly #aroundCode: ReadonlySet<string>;
   readonly #origins = new Map<string, boolean | string>();
+  /** The output that each variable is wired to. */
+  readonly #wired: ReadonlyMap<string, string>;
+  readonly #traced = new Map<string, string>();
+  #usesSecrets: boolean;
 
-  constructor({ project, plan }: PlanToReview, unit: Unit | undefined, files: CommittedFiles) {
+  constructor(
+    { project, plan }: PlanToReview,
+    { unit, links }: { readonly unit: Unit | undefined; readonly links: readonly RootLink[] },
+    files: CommittedFiles,
+  ) {
+    const wired = unit ? [] : links.filter((link) => link.kind === "variable");
+    this.#wired = new Map(wired.map(({ variable, root, output }) => [variable, `${root} ${output}`]));
+    this.#usesSecrets = unit !== undefined && secretTexts(unit).length > 0;
     this.#inputs = plan.origin.inputs;
     this.#files = files;
     this.#unit = unit;
@@ -47,11 +63,27 @@ export class RootCode {
     this.project = { ...project, functionAccess: { ...project.functionAccess, files: { ...all, read } } };
   }
 
-  /** The value of a root variable, if a committed file has set it. `default` if nothing has. */
+  /** Whether a secret has been given out, or has gone into a digest. */
+  get usesSecrets(): boolean {
+    return this.#usesSecrets;
+  }
+
+  /** The value of a root variable, if a committed file or another root has set it. `default` if nothing has. */
   input(name: string): Value | "default" | undefined {
     const variable = this.project.root.module.variables.get(name);
-    if (variable === undefined || variable.sensitive || variable.ephemeral) return undefined;
+    const given = variable && this.#given(name);
+    if (typeof given === "object" && (variable?.sensitive || variable?.ephemeral)) this.#usesSecrets = true;
+    return given;
+  }
+
+  /** Stands for a root variable whose value `input` does not give. */
+  inputCode(name: string): string {
+    return this.#wired.get(name) ?? this.#provenance({ input: name });
+  }
+
+  #given(name: string): Value | "default" | undefined {
     const { value, range } = this.#inputs?.get(name) ?? {};
+    if (this.#wired.has(name) || range?.filename.includes(`<variables in ${rootsFileName}>`)) return value;
     if (range) return this.#originals(range.filename).some((file) => this.#files.has(file)) ? value : undefined;
     const ofUnit = this.#unit?.inputs?.get(name);
     if (ofUnit !== undefined) return this.#isFixedUnit ? ofUnit : undefined;
@@ -64,7 +96,7 @@ export class RootCode {
     return this.#originOf(filename) === true;
   }
 
-  /** The text of a place. For a file of the job it is that of the block which generates it, if any. */
+  /** The text of a place. For a file of the job it stands for the code which generates it, if any. */
   textAt({ filename, start, end }: SourceRange): string {
     const origin = this.#originOf(filename);
     if (origin !== true) return origin || "";
@@ -72,6 +104,13 @@ export class RootCode {
     return Buffer.from(bytes ?? [])
       .toString()
       .replace(/\s+/g, " ");
+  }
+
+  /** The code of an expression. A program has it in the declaration around it. */
+  textOf(expression: Expression): string {
+    const { range } = expression;
+    if (!isScriptFile(range.filename) || !this.isCommitted(range)) return this.textAt(range);
+    return expression.kind === "json" ? declaredText(expression.json) : "";
   }
 
   /** `text` without the place of the checkout. */
@@ -98,9 +137,33 @@ export class RootCode {
       .filter(({ commands }) => commands.includes("apply"))
       .flatMap(({ execute, range }) => [
         this.#blockAt(range),
+        this.#isFixedUnit ? "" : this.#provenance({ block: range }),
         ...(this.#isFixedUnit ? execute.map((word) => this.portable(word)) : []),
         ...this.filesNamedBy(execute.flatMap(wordsOf)),
       ]);
+  }
+
+  /** A digest of the committed code, the outputs of other units and the files that a part of the unit is made from. */
+  #provenance(traced: Traced): string {
+    const unit = this.#unit;
+    if (unit === undefined) return "";
+    const id = JSON.stringify("input" in traced ? traced.input : [traced.block.filename, traced.block.start.byte]);
+    const known = this.#traced.get(id);
+    if (known !== undefined) return known;
+    const { code, values, filesBesides } = unit.provenance(traced, this.#isFixedUnit);
+    this.#usesSecrets ||= values.some(holdsSecret);
+    const texts = code
+      .filter(({ filename }) => this.#files.has(filename))
+      .map(({ filename, start, end }) => readFileSync(filename).subarray(start.byte, end.byte).toString());
+    const read = unit.filesRead.filter((file) => filesBesides?.includes(file) === false && this.#files.has(file));
+    const digest = hash([
+      ...texts.map((text) => text.replace(/\s+/g, " ")),
+      ...values.map((value) => this.portable(knownText(value))),
+      ...read.flatMap((file) => this.#files.digestOf(realPathOf(file)) ?? []),
+      ...this.filesNamedBy(texts.filter((text) => text.includes("run_cmd")).flatMap(wordsOf)),
+    ]);
+    this.#traced.set(id, digest);
+    return digest;
   }
 
   #originOf(filename: string): boolean | string {
@@ -110,11 +173,17 @@ export class RootCode {
   }
 
   #findOrigin(file: string): boolean | string {
-    // A program can turn any value of the job into a literal.
-    if (isScriptFile(file)) return false;
+    if (isScriptFile(file))
+      return opaqueProgramDigest(this.project, (each) => this.#isShared(realPathOf(each))) ?? true;
     const unit = this.#unit;
     const generated = unit?.settings?.generated.find((each) => path.resolve(this.#directory, each.path) === file);
-    if (generated !== undefined) return this.#isFixedUnit || this.#blockAt(generated.range);
+    if (generated === undefined) return this.#isShared(file);
+    return this.#isFixedUnit || this.#blockAt(generated.range) + this.#provenance({ block: generated.range });
+  }
+
+  /** Whether a file is committed or downloaded. */
+  #isShared(file: string): boolean {
+    const unit = this.#unit;
     const downloads = realPathOf(path.dirname(this.project.dataDirectory.modulesManifest));
     if (isWithin(file, downloads) || (unit && unit.source.package.kind !== "local")) return true;
     return this.#originals(file).some((each) => this.#files.has(each));
