@@ -4,7 +4,7 @@
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { applyRoots, type RootOutcome, type RootsProgress, type RootsResult, type RootsReview } from "./apply-roots.js";
 export { checkPolicies } from "./check-roots.js";
-export type { ChangeDefinitions } from "./definitions/change-definitions.js";
+export type { ChangeDefinitions, LeftOut } from "./definitions/change-definitions.js";
 export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-root.js";
 export { initUsableRoots } from "./init-usable-roots.js";
 export type { Outputs } from "./load-root.js";

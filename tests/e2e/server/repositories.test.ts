@@ -300,9 +300,9 @@ describe.skipIf(!havePostgres || !haveGitea)(
       const code = Object.entries(commands).map(([name, command]) => provisioned(name, command));
       await repository.commit("main", inputs("reviewed"));
       const { pull, commit } = await propose("hidden", { "envs/test/hidden.tf": code.join("\n") });
-      expect(await commentOn(pull, "Planned", commit)).toContain(
-        "An apply in `test` triggers a run in `follower`, which **applies by itself**.",
-      );
+      const body = await commentOn(pull, "Planned", commit);
+      expect(body).toContain("An apply in `test` triggers a run in `follower`, which **applies by itself**.");
+      expect(body).toContain("The apply runs provisioners or hooks.");
       await repository.commit("main", inputs("unreviewed"));
       const merged = await repository.merge(pull);
       expect(await commentOn(pull, "Waiting for a person", merged)).toContain(

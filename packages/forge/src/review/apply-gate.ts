@@ -6,7 +6,7 @@ import { compareChanges, type Difference, type ReviewedRoot } from "./compare-ch
 import type { StartedRoot } from "./record.js";
 import type { PullReview } from "./recorded-comment.js";
 import { beyondRemainder, dropsChange, startRoot } from "./remainder.js";
-import { changesOf, type RootChanges } from "./root-changes.js";
+import type { RootChanges } from "./root-changes.js";
 
 /** What the plans of one job are judged by. */
 export interface Evidence {
@@ -25,10 +25,14 @@ export type Judgement =
   | { readonly kind: "accepted" | "approved"; readonly started: readonly StartedRoot[]; readonly approver?: string }
   | ({ readonly kind: "refused" } & Refusal);
 
-/** Decide whether the changes of one round may be applied. */
-export async function judge(job: CiJob, plan: RootsPlan, evidence: Evidence): Promise<Judgement> {
+/** Decide whether `roots`, the changes of one round's plan, may be applied. */
+export async function judge(
+  job: CiJob,
+  plan: RootsPlan,
+  roots: readonly RootChanges[],
+  evidence: Evidence,
+): Promise<Judgement> {
   const { reviews, started, approvals } = evidence;
-  const roots = await changesOf(plan, job.checkout);
   const start = (): readonly StartedRoot[] => roots.map((root) => startRoot(root, job.key));
   const code = approvalCode(job, roots);
   const differences = [...(await differencesOf(job, roots, evidence)), ...droppedChanges(job, plan, evidence)];

@@ -24,10 +24,12 @@ import {
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
+import { leftOutNotes } from "./left-out.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import type { StartedRoot } from "./record.js";
 import { type PullReview, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { unrecordedRoot } from "./remainder.js";
+import { changesOf } from "./root-changes.js";
 
 export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProgress"> {
   /** The codes of plans that a person has approved. */
@@ -194,7 +196,13 @@ class MergedApply {
     if (this.#isSuperseded) return undefined;
     // The job of an earlier commit may have started while this one planned.
     if (round === 1) await this.#readReviews();
-    const judgement = await judge(job, plan, {
+    const roots = await changesOf(plan, job.checkout);
+    const leftOut = roots.map((root) => root.leftOut);
+    for (const note of leftOutNotes(leftOut, code)) {
+      if (!this.#notes.has(note)) job.say(note);
+      this.#notes.add(note);
+    }
+    const judgement = await judge(job, plan, roots, {
       branch: this.#branch,
       backlog: this.#backlog,
       reviews: this.#reviews,

@@ -14,6 +14,7 @@ import {
   withCommittedPolicies,
 } from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
+import { leftOutNotes } from "./left-out.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import { type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { keyAdvice } from "./review-key.js";
@@ -101,7 +102,7 @@ async function checkSameStates(job: CiJob, pull: PullRequest, { states = [] }: R
 /** `reviewed` is set if every root has a plan that passed. */
 interface Planned extends RecordContent {
   readonly entries: readonly ReportEntry[];
-  /** Paragraphs about what is not planned. */
+  /** Paragraphs about what is not planned, or not compared. */
   readonly notes?: readonly string[];
 }
 
@@ -167,7 +168,12 @@ async function planSince(
   const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
   if (key.secret === undefined && withSecrets.length > 0)
     run.report(undefined, [keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic]);
-  return { ...planned, reviewed: roots.map((root) => recordRoot(root, key)) };
+  const leftOut = roots.map((root) => root.leftOut);
+  return {
+    ...planned,
+    notes: [...notes, ...leftOutNotes(leftOut, code)],
+    reviewed: roots.map((root) => recordRoot(root, key)),
+  };
 }
 
 function keyNeeded(reason: string): CiFailure {

@@ -18,6 +18,7 @@ import {
   hasChanges,
   isUnfinished,
   keyMasker,
+  type LeftOut,
   type RootPlan,
   type RootsPlan,
 } from "@landform/stacks";
@@ -34,6 +35,7 @@ export interface RootChanges {
   /** A later round completes it. */
   readonly isUnfinished: boolean;
   readonly changes: readonly PlannedChange[];
+  readonly leftOut?: LeftOut | undefined;
 }
 
 export interface PlannedChange {
@@ -71,7 +73,8 @@ export async function changesOf({ roots }: RootsPlan, checkout: Checkout): Promi
     const hasSecrets =
       definitions.get(root.name)?.usesSecrets() === true ||
       (root.shown !== undefined && (await holdsSecrets(root.shown, root)));
-    found.push({ name: root.name, state, hasSecrets, isUnfinished: isUnfinished(root), changes });
+    const leftOut = definitions.get(root.name)?.leftOut();
+    found.push({ name: root.name, state, hasSecrets, isUnfinished: isUnfinished(root), changes, leftOut });
   }
   return found;
 }

@@ -13,6 +13,7 @@ import {
 import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
+import { leftOutNotes } from "../review/left-out.js";
 import { changesOfPlan } from "../review/root-changes.js";
 import { isFinding, isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
 
@@ -23,11 +24,12 @@ const mostFindings = 100;
 const doubtNote =
   "Some old values may be hidden, because the state has no current record of where its secrets are. The run's page shows them, and the next apply of a commit writes the record.";
 
-/** What a pull request shows of a plan. `redacted` has the schemas. */
+/** What a pull request shows of a plan. `redacted` has the schemas, and `remarks` join its notes. */
 export async function storePlan(
   plan: LandformPlan,
   secrets: readonly string[],
   redacted: string,
+  remarks: readonly string[] = [],
 ): Promise<StoredReview> {
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
@@ -36,7 +38,7 @@ export async function storePlan(
   const options = {
     secrets,
     findings: plan.warnings.filter(isFinding),
-    notes: hidden.notes.length > 0 ? [doubtNote] : [],
+    notes: hidden.notes.length > 0 ? [doubtNote, ...remarks] : remarks,
   };
   const reviewed = await reviewedPlan({ project: content.project, plan: hidden.shown }, options);
   const { notes, findings, details } = withoutKeys(reviewed, hidden.keys);
@@ -60,11 +62,14 @@ export async function storePlan(
   };
 }
 
-/** What the plan after the merge is compared by. `files` are the real paths of the commit's files, which are below `top`. */
+/**
+ * What the plan after the merge is compared by, and remarks on what that leaves out. `files` are the real paths of the
+ * commit's files, which are below `top`.
+ */
 export async function storeChanges(
   plan: LandformPlan,
   commit: { readonly top: string; readonly files: readonly string[] },
-): Promise<StoredChanges> {
+): Promise<{ readonly changes: StoredChanges; readonly remarks: readonly string[] }> {
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
   const name = "";
@@ -77,7 +82,7 @@ export async function storeChanges(
     changes: changesOfPlan(content.plan, undefined, definitions),
   };
   const { digest, changes = [] } = recordRoot(root, { secret: undefined, isExplicit: false, scope: "" }, false);
-  return { version: 2, digest, changes };
+  return { changes: { version: 2, digest, changes }, remarks: leftOutNotes([definitions?.leftOut()], (name) => name) };
 }
 
 /** An error can quote anything, so only a policy's keeps its detail. A denied plan keeps its changes too. */

@@ -141,10 +141,10 @@ async function keepPlan(
   await keep("redacted-json", redacted);
   if (task.keepsReview) {
     const { storeChanges, storePlan } = await import("@landform/forge/review");
-    await keep("review", JSON.stringify(await storePlan(plan, secrets, redacted)));
     // The plan of what an interrupted apply has left always waits for a person.
-    if (task.action === "plan")
-      await keep("changes", JSON.stringify(await storeChanges(plan, await archivedFiles(root, channel))));
+    const compared = task.action === "plan" ? await storeChanges(plan, await archivedFiles(root, channel)) : undefined;
+    await keep("review", JSON.stringify(await storePlan(plan, secrets, redacted, compared?.remarks)));
+    if (compared) await keep("changes", JSON.stringify(compared.changes));
   }
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());

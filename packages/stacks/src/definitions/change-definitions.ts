@@ -34,6 +34,15 @@ export interface ChangeDefinitions {
   readonly ofAllOutputs: () => string;
   /** Whether a secret has gone into the digests so far. They must then be stored only under a key. */
   readonly usesSecrets: () => boolean;
+  /** What the digests so far cannot cover. */
+  readonly leftOut: () => LeftOut;
+}
+
+export interface LeftOut {
+  /** The variables, functions, ephemeral resources and files that can differ from job to job. */
+  readonly names: readonly string[];
+  /** A provisioner or hook runs, which can read anything. */
+  readonly runsCommands: boolean;
 }
 
 /** By root. `files` are the real paths of what Git tracks below `top`. */
@@ -56,6 +65,7 @@ export async function changeDefinitions(
     // A data source may give a provider the credentials of the job.
     const providerScope = new CodeScope(code);
     const hooks = code.hooks();
+    const ofUnit = [...hooks, ...code.environment()];
     const providers = new Map<string, string>();
     const ofProvider = (address: AbsProviderConfig): string => {
       const key = JSON.stringify(address);
@@ -66,12 +76,13 @@ export async function changeDefinitions(
     found.set(name, {
       ofObject(change) {
         const schema = schemas.blockOf(change.provider.provider, change.address.resource);
-        return hash([ofProvider(change.provider), ...hooks, ...objectDigests(change, schema, scope, code)]);
+        return hash([ofProvider(change.provider), ...ofUnit, ...objectDigests(change, schema, scope, code)]);
       },
       usesSecrets: () =>
         code.usesSecrets ||
         values.usesSecrets ||
         (values.isUsed && [...planned.project.stateReads.values()].some((each) => secretsOf(each).length > 0)),
+      leftOut: () => ({ names: [...code.leftOut], runsCommands: hooks.length > 0 || code.runsProvisioners }),
       ofAllOutputs: () =>
         [...scope.node.module.outputs]
           .map(([output, { expression }]) => `${output} ${scope.digestOf(expression, noInstance)}`)
@@ -91,7 +102,13 @@ function unplannedDefinitions({ paths: read, described }: RootUnit, committed: C
   const source = described?.source.package;
   const paths = [read, described?.directory ?? [], source?.kind === "local" ? source.directory : []].flat();
   const digest = hash(paths.flatMap((each) => committed.digestOf(realPathOf(each)) ?? []).sort());
-  return { ofObject: () => digest, ofOutput: () => digest, ofAllOutputs: () => digest, usesSecrets: () => false };
+  return {
+    ofObject: () => digest,
+    ofOutput: () => digest,
+    ofAllOutputs: () => digest,
+    usesSecrets: () => false,
+    leftOut: () => ({ names: [], runsCommands: false }),
+  };
 }
 
 function scopeAt(top: CodeScope, steps: ModuleInstance): CodeScope | undefined {
@@ -153,6 +170,7 @@ function provisioningDigests(
   instance: Instance,
   code: RootCode,
 ): readonly string[] {
+  code.runsProvisioners ||= provisioners.length > 0;
   return provisioners.flatMap(({ type, onFailure, body, connection }) => {
     const bodies = [body, shared?.body ?? [], connection?.body ?? []].flat();
     return [type, onFailure, ...bodies.flatMap((each) => bodyDigests(each, scope, instance, code))];

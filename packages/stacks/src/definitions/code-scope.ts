@@ -153,6 +153,7 @@ export class CodeScope {
     if (root === "module") return this.#outputs(name, rest);
     if (root === "var") return this.#variable(name);
     if (root === "self") return this.#code.portable(self.map((each) => knownText(each, steps)).join());
+    if (root === "ephemeral") this.#code.leftOut.add(`ephemeral.${name}.${rest[0]}`);
     const isData = root === "data";
     const resource = isData ? dataResources.get(`data.${name}.${rest[0]}`) : managedResources.get(`${root}.${name}`);
     return (resource && this.#values?.digestOf(this.#address, resource, isData ? rest.slice(1) : rest)) ?? "";

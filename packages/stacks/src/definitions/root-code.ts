@@ -17,7 +17,7 @@ import { declaredText, opaqueProgramDigest } from "./program-code.js";
 import { holdsSecret, knownText } from "./state-values.js";
 
 const callOfJob =
-  /\b(?:get_(?:env|aws_\w+|platform|terraform_command|terraform_cli_args)|run_cmd|sops_decrypt_file|timestamp|uuid|bcrypt)\s*\(/;
+  /\b(?:get_(?:env|aws_\w+|platform|terraform_command|terraform_cli_args)|run_cmd|sops_decrypt_file|timestamp|uuid|bcrypt)(?=\s*\()/g;
 const longestPath = 1024;
 
 /**
@@ -27,6 +27,10 @@ const longestPath = 1024;
 export class RootCode {
   /** Its functions read only committed files. */
   readonly project: Project;
+  /** The names of the job's values and files that the digests so far would have depended on. */
+  readonly leftOut = new Set<string>();
+  /** A change that has been digested runs one. */
+  runsProvisioners = false;
   readonly #inputs: ProjectPlan["origin"]["inputs"];
   readonly #files: CommittedFiles;
   readonly #unit: Unit | undefined;
@@ -84,11 +88,12 @@ export class RootCode {
   #given(name: string): Value | "default" | undefined {
     const { value, range } = this.#inputs?.get(name) ?? {};
     if (this.#wired.has(name) || range?.filename.includes(`<variables in ${rootsFileName}>`)) return value;
-    if (range) return this.#originals(range.filename).some((file) => this.#files.has(file)) ? value : undefined;
-    const ofUnit = this.#unit?.inputs?.get(name);
+    if (range && this.#originals(range.filename).some((file) => this.#files.has(file))) return value;
+    const ofUnit = range ? undefined : this.#unit?.inputs?.get(name);
     if (ofUnit !== undefined) return this.#isFixedUnit ? ofUnit : undefined;
+    if (value !== undefined) this.leftOut.add(`var.${name}`);
     // A job may override a default, and the other job need not.
-    return "default";
+    return range ? undefined : "default";
   }
 
   /** Whether a place in the configuration is the same in every job. */
@@ -99,6 +104,7 @@ export class RootCode {
   /** The text of a place. For a file of the job it stands for the code which generates it, if any. */
   textAt({ filename, start, end }: SourceRange): string {
     const origin = this.#originOf(filename);
+    if (origin === false || (origin !== true && isScriptFile(filename))) this.leftOut.add(path.basename(filename));
     if (origin !== true) return origin || "";
     const bytes = this.project.sources.get(filename)?.subarray(start.byte, end.byte);
     return Buffer.from(bytes ?? [])
@@ -136,11 +142,22 @@ export class RootCode {
     return (this.#unit?.settings?.hooks ?? [])
       .filter(({ commands }) => commands.includes("apply"))
       .flatMap(({ execute, range }) => [
-        this.#blockAt(range),
-        this.#isFixedUnit ? "" : this.#provenance({ block: range }),
-        ...(this.#isFixedUnit ? execute.map((word) => this.portable(word)) : []),
+        ...this.#unitBlock(range, execute),
         ...this.filesNamedBy(execute.flatMap(wordsOf)),
       ]);
+  }
+
+  /** The variables that a unit adds to the environment of its providers and provisioners. */
+  environment(): readonly string[] {
+    return (this.#unit?.settings?.extraArguments ?? [])
+      .filter(({ commands, env }) => commands.some((each) => /^(?:plan|apply)$/.test(each)) && Object.keys(env).length)
+      .flatMap(({ env, range }) => this.#unitBlock(range, Object.entries(env).flat()));
+  }
+
+  /** `words` are what the block has evaluated to. */
+  #unitBlock(range: SourceRange, words: readonly string[]): readonly string[] {
+    const content = this.#isFixedUnit ? words.map((word) => this.portable(word)) : [this.#provenance({ block: range })];
+    return [this.#blockAt(range), ...content];
   }
 
   /** A digest of the committed code, the outputs of other units and the files that a part of the unit is made from. */
@@ -155,6 +172,7 @@ export class RootCode {
     const texts = code
       .filter(({ filename }) => this.#files.has(filename))
       .map(({ filename, start, end }) => readFileSync(filename).subarray(start.byte, end.byte).toString());
+    for (const name of texts.flatMap((text) => text.match(callOfJob) ?? [])) this.leftOut.add(`${name}()`);
     const read = unit.filesRead.filter((file) => filesBesides?.includes(file) === false && this.#files.has(file));
     const digest = hash([
       ...texts.map((text) => text.replace(/\s+/g, " ")),
@@ -228,5 +246,5 @@ function spanAt(body: Body, byte: number, isTop = true): readonly [number, numbe
 
 function isFixed(file: string, files: CommittedFiles): boolean {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return true;
-  return files.has(file) && !callOfJob.test(textOfFile(file));
+  return files.has(file) && textOfFile(file).search(callOfJob) === -1;
 }
