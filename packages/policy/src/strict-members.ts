@@ -1,3 +1,4 @@
+import type { Type } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { callerOf } from "./caller-of.js";
@@ -49,8 +50,21 @@ export function asView<T extends object>(view: T, kind: ViewKind): T {
   return view;
 }
 
+const schemas = new WeakMap<object, ReadonlyMap<string, Type>>();
+
+export function withSchema<T extends object>(view: T, attributes: ReadonlyMap<string, Type>): T {
+  schemas.set(view, attributes);
+  return asView(view, "attributes");
+}
+
+/** Whether a schema says that the member of `view` is a string, a number or a boolean. */
+export function isPrimitiveAttribute(view: unknown, name: string): boolean {
+  const kind = schemas.get(Object(view))?.get(name)?.kind;
+  return kind === "string" || kind === "number" || kind === "bool";
+}
+
 /** What `await`, `JSON.stringify` and common libraries look for in any object, and indexes past the end of a list. */
-const probed = /^(?:then|toJSON|length|inspect|nodeType|asymmetricMatch|-?\d+)$|^[$@_]/;
+export const probed = /^(?:then|toJSON|length|inspect|nodeType|asymmetricMatch|-?\d+)$|^[$@_]/;
 
 /** Mistakes in a policy, but Node reads them when it compares or prints objects. */
 const probedByNode = /^(?:size|href)$/;

@@ -3,7 +3,15 @@ import { asBool, asList, asMap, asNumber, asString, formatNumber, type Type, typ
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { isUnknown, type PolicyObject, type PolicyValue, unknown } from "./policy-value.js";
-import { asView, type MemberHooks, misspelledName, type Reader, viewKind, watchMembers } from "./strict-members.js";
+import {
+  asView,
+  type MemberHooks,
+  misspelledName,
+  type Reader,
+  viewKind,
+  watchMembers,
+  withSchema,
+} from "./strict-members.js";
 
 export interface ViewOptions {
   /** Starts messages: `aws_instance`. */
@@ -85,7 +93,8 @@ function objectView(
     if (value !== undefined && asList(value).length === 0) options.onNoBlocks(inside(location, name), name);
   };
   const hooks = attributes && { ...objectHooks(attributes, options, path), onRead };
-  return asView(watched(Object.fromEntries(entries), location, options, hooks), attributes ? "attributes" : "data");
+  const view = watched(Object.fromEntries(entries), location, options, hooks);
+  return attributes ? withSchema(view, attributes) : asView(view, "data");
 }
 
 function inside(location: string, name: string): string {
@@ -138,12 +147,13 @@ function objectHooks(
 }
 
 /** Most nested blocks are lists, also those that can occur only once. */
-function listHooks(element: Type, { owner, fail }: ViewOptions, path: readonly string[]): MemberHooks {
+function listHooks(element: Type, { owner, fail, onList }: ViewOptions, path: readonly string[]): MemberHooks {
   const check = (name: string): void =>
     fail(
       `${[owner, ...path].join(".")} is a list, and has no member ${quoted(name)}. Take an element first, as in [0].`,
     );
   return {
+    ...(element.kind === "object" && { onList }),
     onMissing: check,
     onAbsent: (name) => void (element.kind === "object" && element.attributes.has(name) && check(name)),
   };

@@ -3,6 +3,7 @@ import assert from "node:assert";
 import { types } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { valueAt } from "../policy-value.js";
+import { viewKind } from "../strict-members.js";
 import type { Observation } from "./observation.js";
 
 export interface Call {
@@ -73,7 +74,13 @@ export function observedCall(call: Call, observation: Observation): Callable | u
     };
   if (is(Reflect.get(Promise, "allSettled")) && receiver === Promise)
     return (promises) => Promise.allSettled(Object(promises)).then((outcomes) => failures.settled(outcomes));
-  if (takesPredicate.test(name)) return (...args) => invoke(args.map((each) => asPredicate(each, observation)));
+  if (takesPredicate.test(name))
+    return (...args) => {
+      const result = invoke(args.map((each) => asPredicate(each, observation)));
+      const isOfContext = viewKind(receiver) === "item" || observation.selections.has(Object(receiver));
+      if (isOfContext && Array.isArray(result)) observation.selections.add(result);
+      return result;
+    };
   if (!types.isAsyncFunction(callee)) return undefined;
   return (...args) => (observation.lastResult = invoke(args));
 }

@@ -35,7 +35,7 @@ export class Copies {
   /** A copy lacks what its original lacks, apart from the members that the policy may add to it. */
   checkMissing(object: unknown, name: string): void {
     if (typeof object === "string" && this.#hasListedIndexes && /^\d+$/.test(object)) {
-      if (/^(?:actions|address|after|before|mode|module|name|type)$/.test(name))
+      if (/^(?:actions|address|after|before|mode|module|name|type|[a-z]+(?:_[a-z]+)+)$/.test(name))
         this.#fail(`It reads ${quoted(name)} of an index of a list. Write "for (const item of list)".`);
     }
     const source = this.#sourceOf(object);

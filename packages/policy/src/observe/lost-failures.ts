@@ -1,3 +1,4 @@
+import { types } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import type { Handling } from "@landform/typescript";
 import { isUnknown } from "../policy-value.js";
@@ -81,9 +82,11 @@ export class LostFailures {
 
   /** Validators such as zod, Joi and jsonschema return their verdict. */
   dropped(result: unknown): void {
-    if (!isRecord(result) || result instanceof Promise) return;
-    const memberOf = (name: string): unknown => (name in result ? result[name] : undefined);
-    if (memberOf("success") !== false && memberOf("valid") !== false && !isViolation(memberOf("error"))) return;
+    if (isLazy(result)) {
+      const unused = new Error("It drops a generator or a lazy chain, whose work never runs. Iterate over it.");
+      this.#suspects.set(result, () => unused);
+    }
+    if (!isFailedValidation(result)) return;
     const lost = new Error(`It ignores the result of a validation that has failed. ${advice}`);
     this.#suspects.set(result, (hasWarned) => (hasWarned ? undefined : lost));
   }
@@ -125,6 +128,21 @@ export class LostFailures {
     };
     Reflect.defineProperty(promise, "constructor", { get, configurable: true });
   }
+}
+
+/** The objects of the plan are proxies, and are not read. */
+export function isFailedValidation(result: unknown): boolean {
+  if (types.isProxy(result) || !isRecord(result) || result instanceof Promise) return false;
+  const memberOf = (name: string): unknown => (name in result ? result[name] : undefined);
+  return memberOf("success") === false || memberOf("valid") === false || isViolation(memberOf("error"));
+}
+
+/** A generator, or a chain of lodash with steps that wait for `value()`. */
+function isLazy(result: unknown): boolean {
+  if (types.isGeneratorObject(result)) return true;
+  if (types.isProxy(result) || !isRecord(result) || !Object.hasOwn(result, "__wrapped__")) return false;
+  const { __wrapped__: inner, __actions__: steps } = result;
+  return (Array.isArray(steps) && steps.length > 0) || isLazy(inner);
 }
 
 /** Other errors may be those of work that is optional, such as a notification. A failed `fetch` has a cause. */

@@ -11,6 +11,9 @@ export const advice = {
   blocks: "Nested blocks are a list, which is empty if there are none. Test its length.",
   type: "A number or a boolean never equals a string. Compare values of one type.",
   list: "A list equals only itself, and `in` looks for an index. Use includes, some or every on the list.",
+  falseText: 'This attribute is the string "false", which is true as a condition. Compare it with "true".',
+  selection: "An empty list is true as a condition. Test its length, or use some.",
+  validation: "The result of a failed validation is an object, and true as a condition. Test its success or its error.",
 } as const;
 
 export interface NearMiss extends Site {
@@ -80,6 +83,11 @@ export class NearMisses {
     const site = currentSite(this.#files);
     this.#ask(value, "length", site);
     return this.#meet(advice.blocks, site);
+  }
+
+  /** With advice, a condition holds for a value that says no. */
+  meansNo(text: string | undefined): boolean {
+    return this.#meet(text);
   }
 
   /** The failed test is that `object` does not have the member. Its value is not read, which could be unknown. */

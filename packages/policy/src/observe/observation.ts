@@ -1,8 +1,9 @@
 import type { UserFiles } from "@landform/typescript";
 import { Copies } from "./copies.js";
+import { LastRead } from "./last-read.js";
 import { Listeners } from "./listeners.js";
-import { LostFailures } from "./lost-failures.js";
-import { NearMisses } from "./near-misses.js";
+import { isFailedValidation, LostFailures } from "./lost-failures.js";
+import { advice, NearMisses } from "./near-misses.js";
 import { SoughtTypes } from "./sought-types.js";
 
 export interface ObservationOptions {
@@ -22,6 +23,9 @@ export class Observation {
   readonly failures = new LostFailures();
   readonly copies: Copies;
   readonly types: SoughtTypes;
+  readonly lastRead: LastRead;
+  /** What `filter` has given for a list of the context. */
+  readonly selections = new WeakSet<object>();
   /** By their place, the names of the empty lists of blocks that it has taken. `undefined` once it has looked into one. */
   readonly noBlocks = new Map<string, string | undefined>();
   /** Present if the policy's files have left a connection open. */
@@ -37,6 +41,7 @@ export class Observation {
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
     this.nearMisses = new NearMisses(files, trialSite);
     this.copies = new Copies(files, fail);
+    this.lastRead = new LastRead(fail);
     this.types = new SoughtTypes(types, files);
   }
 
@@ -45,7 +50,14 @@ export class Observation {
     this.countCondition(Boolean(value));
     if (value instanceof Promise) this.failures.tested(value, value === this.lastResult, (real) => !real);
     this.lastResult = undefined;
-    return this.nearMisses.isFalsy(value) ? null : value;
+    return this.nearMisses.isFalsy(value) || this.nearMisses.meansNo(this.#adviceFor(value)) ? null : value;
+  }
+
+  /** For a value that says no, and is true as a condition. */
+  #adviceFor(value: unknown): string | undefined {
+    if (value === "false") return this.lastRead.isAttribute(value) ? advice.falseText : undefined;
+    if (Array.isArray(value)) return this.selections.has(value) && value.length === 0 ? advice.selection : undefined;
+    return isFailedValidation(value) ? advice.validation : undefined;
   }
 
   countCondition(isMet: boolean): void {

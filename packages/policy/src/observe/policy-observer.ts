@@ -87,6 +87,7 @@ export class PolicyObserver {
     if (operator === "!==" || operator === "!=") return !this.#equals(`=${operator.slice(1)}`, left, right);
     const result = operate(operator, left, right);
     const { current } = this;
+    if (/^[<>]=?$/.test(operator)) current?.lastRead.checkCount(left);
     if (operator !== "in" || current === undefined) return result;
     current.types.noteSearch(right, left);
     return result === true ? !current.nearMisses.lacks(right, left) : current.nearMisses.hasIndex(right, left);
@@ -119,6 +120,7 @@ export class PolicyObserver {
     if (viewKind(object) === undefined) current.types.noteSearch(object, name);
     else current.failures.notePlanRead();
     if (member === undefined && typeof name === "string") current.copies.checkMissing(object, name);
+    if (typeof name === "string") current.lastRead.note(object, name, member);
     current.nearMisses.noteRead(object, name, member);
   }
 

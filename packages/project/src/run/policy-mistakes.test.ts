@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { createRequire } from "node:module";
 import { createServer as createEchoServer } from "node:net";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -26,6 +27,8 @@ const demo = defineProvider({
     }),
     resource("demo_disk", {
       encrypted: attr.bool({ optional: true }),
+      flag: attr.string({ optional: true }),
+      rules: attr.string({ optional: true }),
       zones: attr.list(types.string, { optional: true }),
       backup: block.list({ days: attr.number({ optional: true }) }),
     }),
@@ -510,3 +513,30 @@ function write(contents) {
     writeFileSync(file, name.endsWith(".json") ? text : head + text);
   }
 }
+
+it.each([
+  ['if (d.after.rules.Statement?.length) deny("No.")', "Parse it first"],
+  ['if (providers[0].config.region?.constant_value === "a") deny("No.")', "region is a string"],
+  ['if (a.after.tags.length < 3) deny("No.")', "A map has no length"],
+  ['for (const b in d.after.backup) if (b.keep_days < 7) deny("No.")', "of an index of a list"],
+  ['if (!d.after.flag) deny("No.")', 'the string "false"'],
+  ['if (!changes.filter((c) => c.isImport)) deny("No.")', "An empty list is true"],
+  ['const parse = () => ({ success: false }); if (!parse()) deny("No.")', "failed validation"],
+  ['function* all() { deny("No."); } all()', "drops a generator"],
+  ['_(changes).map((c) => deny(c, "No."))', "lazy chain"],
+  ['_(changes).forEach((c) => c.isImport && deny(c, "No."))', undefined],
+  ['if (d.after.flag && d.after.flag !== "false") deny("No.")', undefined],
+  ['if (d.after.rules.length < 2 || JSON.parse(d.after.rules).Statement.Sid?.a) deny("No.")', undefined],
+  ['const found = changes.filter((c) => c.isImport); if (found && found.length > 0) deny("No.")', undefined],
+])("examines the use of a value in %s", async (body, want) => {
+  const lodash = JSON.stringify(createRequire(import.meta.url).resolve("lodash"));
+  const check = `check({ changes, providers, deny }) {
+    const [a, d] = ["a", "d"].map((name) => changes.find((c) => c.name === name)); ${body}; }`;
+  write({
+    "a.ts": `${body.startsWith("_") ? `import _ from ${lodash};` : ""} export default { name: "p", ${check} };`,
+  });
+  const disk =
+    'resource "demo_disk" "d" {\nflag = false\nrules = jsonencode({ Statement = {} })\nbackup { days = 1 }\n}';
+  const text = await outcome([path.resolve("policies")], { "disk.tf": disk });
+  expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});

@@ -1,0 +1,36 @@
+import { quoted } from "@landform/diagnostics";
+import { isPrimitiveAttribute, probed, viewKind } from "../strict-members.js";
+
+/** A string or a number cannot report its use, so the read that gave it is remembered until the next one. */
+export class LastRead {
+  readonly #fail: (message: string) => never;
+  #object: unknown;
+  #name = "";
+  #member: unknown;
+
+  constructor(fail: (message: string) => never) {
+    this.#fail = fail;
+  }
+
+  note(object: unknown, name: string, member: unknown): void {
+    if (member === undefined && this.isAttribute(object) && !probed.test(name)) {
+      const advice = /^\s*[[{]/.test(String(object)) ? " Parse it first, with JSON.parse." : "";
+      this.#fail(`${this.#name} is a ${typeof object}, and has no member ${quoted(name)}.${advice}`);
+    }
+    this.#object = object;
+    this.#name = name;
+    this.#member = member;
+  }
+
+  /** Whether `value` is the string, number or boolean that was just read from an attribute. */
+  isAttribute(value: unknown): boolean {
+    return value === this.#member && Object(value) !== value && isPrimitiveAttribute(this.#object, this.#name);
+  }
+
+  /** `operand` is compared with a number. */
+  checkCount(operand: unknown): void {
+    if (operand !== undefined || this.#member !== undefined || viewKind(this.#object) !== "data") return;
+    if (this.#name === "length" || this.#name === "size")
+      this.#fail(`A map has no ${this.#name}. Write Object.keys(map).length.`);
+  }
+}
