@@ -40,7 +40,7 @@ export function assets(directory: string, ...extra: never[]): readonly Asset[] {
     .map((name) => assetOf(path.join(base, name), name));
 }
 
-/** A ZIP archive with `index.mjs`, which holds a function's code and all that it imports. Equal code gives equal bytes. */
+/** A ZIP archive with `index.mjs`, or `index.js` for CommonJS, which holds a function's code and all that it imports. Equal code gives equal bytes. */
 export async function bundle(entry: string, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
   checkArity("bundle", extra);
   const { external = ["@aws-sdk/*"], ...unknown } = options;
@@ -67,6 +67,10 @@ function assetOf(file: string, name: string): Asset {
   const content = reading(file, (found) => readFileSync(found));
   const sha256 = createHash("sha256").update(content).digest();
   const relative = path.relative(collector().directory, file).replaceAll(path.sep, "/");
+  if (relative !== relative.normalize() && !existsSync(path.resolve(collector().directory, relative.normalize())))
+    throw new Error(
+      `The engine's strings are in Unicode NFC, so they cannot name ${relative}. Rename the file to that form.`,
+    );
   const isUnchanged = (): boolean =>
     existsSync(file) && createHash("sha256").update(readFileSync(file)).digest().equals(sha256);
   collector().holdFile(file, relative, isUnchanged);

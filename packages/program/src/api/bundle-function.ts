@@ -1,10 +1,14 @@
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
+import { unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
 const banner =
   'import { createRequire as __createRequire } from "node:module"; globalThis.require ??= __createRequire(import.meta.url);';
+
+/** A module has neither. */
+const define = { __dirname: "import.meta.dirname", __filename: "import.meta.filename" };
 
 let runningBuilds = 0;
 
@@ -14,32 +18,49 @@ export async function bundleFunction(entry: string, external: readonly string[])
   const archive = new yazl.ZipFile();
   // Stored, because the bytes of compressed data depend on Node's release.
   const options = { mtime: new Date(1980, 0, 1), mode: 0o100644, compress: false, forceDosTimestamp: true };
-  archive.addBuffer(Buffer.from(code), "index.mjs", options);
+  archive.addBuffer(Buffer.from(code.contents), code.name, options);
   archive.end();
   return buffer(archive.outputStream);
 }
 
-async function compile(entry: string, external: readonly string[]): Promise<Uint8Array> {
+interface Code {
+  readonly name: string;
+  readonly contents: Uint8Array;
+}
+
+async function compile(entry: string, external: readonly string[]): Promise<Code> {
   const esbuild = await import("esbuild-wasm");
+  const directory = path.dirname(entry);
+  const settings = {
+    entryPoints: [entry],
+    absWorkingDir: directory,
+    external: [...external],
+    bundle: true,
+    write: false as const,
+    metafile: true as const,
+    platform: "node" as const,
+    target: "node20",
+    // Also drops the comments that name each source file.
+    minifyWhitespace: true,
+    logLevel: "silent" as const,
+  };
   runningBuilds++;
   try {
-    const { outputFiles } = await esbuild.build({
-      entryPoints: [entry],
-      absWorkingDir: path.dirname(entry),
-      external: [...external],
-      bundle: true,
-      write: false,
-      platform: "node",
-      format: "esm",
-      target: "node20",
-      banner: { js: banner },
-      // Also drops the comments that name each source file.
-      minifyWhitespace: true,
-      logLevel: "silent",
-    });
+    const asModule = await esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
+    const { inputs, outputs } = asModule.metafile;
+    // As a module, CommonJS has only a default export, where a runtime would not find the handler.
+    const isCommonJs = Object.values(outputs).some(({ entryPoint = "" }) => inputs[entryPoint]?.format === "cjs");
+    const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
-    return output.contents;
+    for (const input of Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name))) {
+      const missing = unbundledFile(path.resolve(directory, input), output.text);
+      if (missing !== undefined)
+        throw new Error(
+          `${input} opens "${missing}" when it runs, but the archive has only what is imported. Import the file, or build the archive yourself and use asset.`,
+        );
+    }
+    return { name: isCommonJs ? "index.js" : "index.mjs", contents: output.contents };
   } catch (error) {
     throw new Error(`${path.basename(entry)} cannot be bundled: ${messageOf(error)}`);
   } finally {

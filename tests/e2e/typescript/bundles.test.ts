@@ -1,0 +1,46 @@
+import process from "node:process";
+import { expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const head = 'import { assets, bundle, output } from "landform/config";\n';
+const apply = (box) => box.run(["apply", "-auto-approve", "-no-color"]);
+const withHandler = (name, code) =>
+  sandbox({
+    "main.tf.ts": `${head}output("path", (await bundle("code/${name}")).path);`,
+    [`code/${name}`]: code,
+    "code/other.js": 'exports.handler = () => require("node:path").basename("a/ok");',
+    "code/page.html": "",
+  });
+
+it.each([
+  ["a.js", 'exports.handler = () => "ok";', "index.js"],
+  ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
+  ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
+])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
+  const box = withHandler(name, code);
+  expect(await apply(box)).toMatchObject({ code: 0 });
+  const archive = JSON.parse(box.read("terraform.tfstate")).outputs.path.value;
+  // The archive has one stored file, so its content follows the first header.
+  const runtime = `import fs from "node:fs";
+    const zip = fs.readFileSync(${JSON.stringify(archive)}), nameEnd = 30 + zip.readUInt16LE(26);
+    const name = String(zip.subarray(30, nameEnd)), start = nameEnd + zip.readUInt16LE(28);
+    fs.writeFileSync(name, zip.subarray(start, start + zip.readUInt32LE(18)));
+    const loaded = await import("./" + name);
+    console.log(name, (name.endsWith(".mjs") ? loaded : loaded.default).handler());`;
+  box.write({ "runtime.mjs": runtime, "package.json": "{}" });
+  expect(await box.run(["runtime.mjs"], { program: process.execPath })).toMatchObject({ stdout: `${file} ok\n` });
+});
+
+it.each([
+  'export const handler = () => read(path.join(__dirname, "page.html"));',
+  'export const handler = () => read(new URL("./page.html", import.meta.url));',
+  'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); require("./other.js");',
+])("refuses to bundle %s", async (code) => {
+  const result = await apply(withHandler("a.ts", code));
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
+});
+
+it.skipIf(process.platform === "darwin")("refuses an asset whose path the engine would normalize", async () => {
+  const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "" });
+  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });
+});
