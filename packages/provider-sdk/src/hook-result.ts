@@ -1,4 +1,4 @@
-import type { Value } from "@landform/cty";
+import type { Type, Value } from "@landform/cty";
 import type { Report } from "./report.js";
 import { withoutWriteOnly, writtenAs } from "./resource/plan-object.js";
 import type { Likeness, Model } from "./schema/model.js";
@@ -13,6 +13,7 @@ export function encodeResult<S extends SchemaDefinition>(
 ): Value | undefined {
   const encoded = model.encode(result, like);
   if (encoded.kind !== "encodeProblem") {
+    warnOfOtherSpellings(Object(result), model.type, report);
     const stored = withoutWriteOnly(model.planShape, encoded);
     return like === undefined ? stored : writtenAs(model.planShape, stored, like.value);
   }
@@ -21,4 +22,18 @@ export function encodeResult<S extends SchemaDefinition>(
     "Invalid provider result",
     `${place} is not what its schema says: ${encoded.message}. This is a bug in the provider.`,
   );
+}
+
+/** Members outside the schema are dropped, so that a hook can return a service's answer. One such as `createdAt` was meant to be kept. */
+function warnOfOtherSpellings(result: Readonly<Record<string, unknown>>, type: Type, report: Report): void {
+  if (type.kind !== "object") return;
+  for (const key of Object.keys(result)) {
+    if (type.attributes.has(key) || result[key] === undefined) continue;
+    const name = key.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, "_").toLowerCase();
+    if (type.attributes.has(name) && result[name] === undefined)
+      report.warning(
+        "Incomplete provider result",
+        `The result has "${key}" but no "${name}", which is therefore null. This is a bug in the provider.`,
+      );
+  }
 }

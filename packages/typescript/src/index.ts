@@ -1,3 +1,4 @@
+export { claimException } from "./claim-exception.js";
 export { effectOfCall, withAnnouncedEffects } from "./effect-reports.js";
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";

@@ -22,6 +22,7 @@ import {
   assertingConsole,
   type Environment,
   errorConsole,
+  processWithoutExit,
   userGlobal,
   userProcess,
   withoutExitCode,
@@ -42,6 +43,8 @@ export interface LoaderOptions {
    * an exit code is a failure, and installed packages are loaded afresh too.
    */
   readonly awaitsBackgroundWork?: boolean;
+  /** In place of `awaitsBackgroundWork`, for code that stays loaded: `process.exit` throws. */
+  readonly refusesExit?: boolean;
   /** With `awaitsBackgroundWork`: `load` also waits until the file's sockets and pipes are closed, as Node does. */
   readonly awaitsConnections?: boolean;
   /** With `awaitsBackgroundWork`: a failed `console.assert` is a failure. */
@@ -165,6 +168,7 @@ async function createModuleSystem(
     observer,
     onRead,
     operations,
+    refusesExit,
     structuredClone = globalThis.structuredClone,
   }: LoaderOptions,
   { files, fileChanges, effects }: Pick<Loader, "effects" | "fileChanges" | "files">,
@@ -173,12 +177,15 @@ async function createModuleSystem(
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
-  const process = userProcess(
-    { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath },
-    work,
-    (): string | undefined => modules.mainFile,
-    quiet?.stream,
-  );
+  const process =
+    refusesExit === true
+      ? processWithoutExit()
+      : userProcess(
+          { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath },
+          work,
+          (): string | undefined => modules.mainFile,
+          quiet?.stream,
+        );
   const console = quiet?.console ?? errorConsole;
   const replacedGlobals = { process, ...(quiet && { console }), ...dryRun?.globals };
   const runtime = {

@@ -9,6 +9,8 @@ import type { BackgroundWork } from "./background-work.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+const exitMessage = "process.exit would end landform itself. Return, or throw an error.";
+
 let openedConsole: Console | undefined;
 
 /** Standard output belongs to the command, whose JSON a `console.log` would break. Opened on first use. */
@@ -65,7 +67,7 @@ export function userProcess(
     },
     ...(output && { stdout: output, stderr: output, emit: () => false, emitWarning() {} }),
     exitCode: undefined,
-    exit: () => refuse("process.exit would end landform itself. Return, or throw an error."),
+    exit: () => refuse(exitMessage),
   };
   return new Proxy(process, {
     get: (target, name) => Reflect.get(Object.hasOwn(own, name) ? own : target, name),
@@ -73,6 +75,17 @@ export function userProcess(
       if (name === "exitCode" && isFailing(value)) work.fail(exitCodeError(value));
       return Reflect.set(Object.hasOwn(own, name) ? own : target, name, value);
     },
+  });
+}
+
+/** `process`, whose `exit` throws. */
+export function processWithoutExit(): NodeJS.Process {
+  const exit = (): never => {
+    throw new Error(exitMessage);
+  };
+  return new Proxy(process, {
+    get: (target, name) => (name === "exit" ? exit : Reflect.get(target, name)),
+    set: (target, name, value) => Reflect.set(target, name, value),
   });
 }
 

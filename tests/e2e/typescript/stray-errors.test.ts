@@ -64,3 +64,30 @@ it("leaves the errors of a host program to it", async () => {
   ]);
   expect(stored(box)).toEqual(both);
 });
+
+it("reports a hook that calls process.exit, and saves the state", async () => {
+  const box = sandbox(project("process.exit(0)"));
+  const result = await box.run(["apply", "-auto-approve", "-no-color"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("process.exit would end") });
+  expect(stored(box)).toEqual([both[1]]);
+});
+
+it("warns of a result that spells an attribute in another case", async () => {
+  const result = await sandbox(project('return { ID: "1", other: 2 }')).run(["apply", "-auto-approve", "-no-color"]);
+  expect(result.stdout + result.stderr).toContain('has "ID" but no "id"');
+});
+
+const listener = 'process.on("unhandledRejection", () => {});';
+
+it.each([
+  ["the program", "", listener],
+  ["nobody", "", ""],
+  ["its host", listener, ""],
+])("fails a program whose rejection %s listens for", async (_, host, own) => {
+  const box = librarySandbox({
+    "main.tf.ts": `${own} [1].forEach(async () => { await 1; throw new Error("lost"); });`,
+  });
+  const program = `import { open } from "landform"; ${host}
+    await open({ directory: "." }).then((project) => project.plan()).catch((error) => console.log(error.diagnostics[0].detail));`;
+  expect(await runProgram(box, program)).toEqual(["main.tf.ts failed: lost"]);
+});

@@ -164,6 +164,8 @@ export function trustApi(entry: { readonly t: object }): void {
 
 function listenToProcess(call: Call): unknown {
   const [event, listener] = call.args;
+  // Such an error fails the program. A listener would hide it, and those of landform's caller too.
+  if (event === "unhandledRejection" || event === "uncaughtException") return call.receiver;
   if (event !== "beforeExit" && !(event === "exit" && isCallable(listener) && mayDeclare(listener)))
     return unlisted(call);
   return refuse(

@@ -15,11 +15,14 @@ import {
 import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
 import { type Call, isCallable } from "../guard/call.js";
+import { watchCaptures } from "../guard/captures.js";
 import { createGuard } from "../guard/guard.js";
 import { isChecked } from "../guard/origins.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
+import { checkReturned, earlierProblem, repetitionProblem, returnsOutputs } from "./inline-results.js";
 import type { PackageCalls, Place, Program, ProgramWarning } from "./program.js";
+import { withStrayErrors } from "./stray-errors.js";
 
 /** A program that is a function. `env` is the environment of the project. */
 export type InlineProgram = (context: { readonly env: Readonly<Record<string, string | undefined>> }) => unknown;
@@ -79,6 +82,9 @@ class Run {
   #setsGlobals = false;
   /** The first call with references of a package that Node has loaded, and the first one without that follows it. */
   readonly #sharedCalls: { deferred?: string; later?: Place & { readonly name: string } } = {};
+  readonly #warnings: ProgramWarning[] = [];
+  /** A variable around the inline program that the run has changed. */
+  #changedCapture: string | undefined;
   #collector: DeclarationCollector | undefined;
   #copies: FunctionCopies | undefined;
   #operations: Operations | undefined;
@@ -138,22 +144,44 @@ class Run {
     this.#collector = collector;
     const run = (): Promise<readonly Diagnostic[]> =>
       shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
-    const diagnostics = await (replaying === undefined ? run() : withAnnouncedEffects(this.#reportEffect, run));
+    const diagnostics = await withStrayErrors(
+      collector,
+      (error) => loader.fail(error),
+      () => (replaying === undefined ? run() : withAnnouncedEffects(this.#reportEffect, run)),
+    );
     loader.effects.end();
     const replay: Replay = async (options) => {
       const again = await start(new Run(this.#request, { ...options, first: loader }));
       return again.diagnostics.length === 0 ? again.value : undefined;
     };
+    const value = collector.result();
+    const problem = diagnostics.length === 0 ? await this.#repetitionProblem(value, replay) : undefined;
     return {
-      value: collector.result(),
-      diagnostics,
-      warnings: this.#unconfirmedCalls(),
+      value,
+      diagnostics: problem === undefined ? diagnostics : [problem],
+      warnings: [...this.#unconfirmedCalls(), ...this.#warnings],
       loader,
       packageCalls,
       isInline,
       setsGlobals: this.#setsGlobals,
       replay,
     };
+  }
+
+  /** The variables around an inline program outlive its run, so the next operation would see what it has changed. */
+  async #repetitionProblem(first: Program, replay: Replay): Promise<Diagnostic | undefined> {
+    const { inline } = this.#request;
+    const changed = this.#changedCapture;
+    if (inline === undefined || this.#replaying !== undefined) return undefined;
+    const earlier = earlierProblem(inline);
+    if (earlier !== undefined || changed === undefined) return earlier;
+    const effects = new Set<string>();
+    const again = await replay({ onDefer: async () => {}, hasEffects: false, onEffect: (each) => effects.add(each) });
+    if (effects.size > 0) {
+      const detail = `The inline program changes ${changed}, so it ran again to confirm its result, and repeated ${new Intl.ListFormat("en").format([...effects].sort())}. If that is not safe, let it change nothing around it.`;
+      this.#warnings.push({ summary: "The program's effects were repeated", detail, file: inlineProgramName, line: 1 });
+    }
+    return repetitionProblem(inline, changed, first, again);
   }
 
   /** The engine, other runs and the functions of `compute` are outside of this run's scope. */
@@ -214,7 +242,7 @@ class Run {
       const inline = this.#inlineAt(file);
       const { value, diagnostics } =
         inline !== undefined
-          ? await this.#runInline(inline, file, loader)
+          ? await this.#runInline(inline, file, loader, collector)
           : await loader.load(file, { what, timeoutMs, source });
       if (value === undefined) return diagnostics;
       exported.set(file, value);
@@ -231,6 +259,7 @@ class Run {
     program: InlineProgram,
     file: string,
     loader: Loader,
+    collector: DeclarationCollector,
   ): Promise<WithDiagnostics<Record<string, unknown> | undefined>> {
     const { env, timeoutMs } = this.#request;
     const copies = await loader.functionCopies(file);
@@ -239,7 +268,19 @@ class Run {
       const copy: Callable | undefined = copies.copyOf(Object(program));
       if (copy === undefined)
         throw new Error("It is a bound or built-in function. Pass an arrow function that calls it.");
-      await loader.complete(() => copy({ env })).catch(explainAssignment);
+      const { findChange } = watchCaptures(copy, {
+        isBuiltIn: () => true,
+        checkedForm: (value) => this.#checkedForm(value),
+      });
+      let result: unknown;
+      await loader.complete(async () => (result = await copy({ env }))).catch(explainAssignment);
+      this.#changedCapture = findChange();
+      const { declarations } = collector.result();
+      checkReturned(result, declarations);
+      if (returnsOutputs(program, result, declarations)) {
+        const detail = "landform ignores what an inline program returns. Call output(name, value) for each output.";
+        this.#warnings.push({ summary: "The program's result is not used", detail, file: inlineProgramName, line: 1 });
+      }
       return {};
     };
     return runUserCode(run, { what: "The inline program", timeoutMs, files: loader.files });

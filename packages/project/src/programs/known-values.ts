@@ -44,7 +44,14 @@ export async function knownValues(
       throw new Error(
         `known needs the value of var.${name} now. Set it with -var, -var-file, a .tfvars file or TF_VAR_${name}.`,
       );
-    return checked(value, [...inputs.diagnostics, ...diags.items]);
+    const real = checked(value, [...inputs.diagnostics, ...diags.items]);
+    // HCL converts the text "false" where it needs a boolean, and JavaScript takes it for true.
+    const usual = variable.default?.type.kind;
+    if (real.kind === "known" && real.type.kind === "string" && (usual === "bool" || usual === "number"))
+      throw new Error(
+        `var.${name} has no type, so its value is a string, unlike its default. Give it the type ${usual}.`,
+      );
+    return real;
   };
   const find: FindKnown = (code, declarations) => {
     const diags = new DiagnosticList();

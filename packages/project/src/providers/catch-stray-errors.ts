@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import process from "node:process";
+import { claimException } from "@landform/typescript";
 
 export type StrayHandler = (error: unknown) => void;
 
@@ -22,14 +23,7 @@ export function catchStrayErrors<T>(handler: StrayHandler, action: () => T): T {
 function onException(error: unknown): void {
   const handler = currentHandler.getStore();
   if (handler === undefined) return;
-  if (!process.hasUncaughtExceptionCaptureCallback()) {
-    try {
-      process.setUncaughtExceptionCaptureCallback(() => process.setUncaughtExceptionCaptureCallback(null));
-    } catch {
-      // Not available once `node:domain` is loaded.
-      process.once("uncaughtException", () => {});
-    }
-  }
+  claimException();
   handler(error);
 }
 

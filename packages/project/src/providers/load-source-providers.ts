@@ -60,7 +60,7 @@ export async function loadProviders(
   env: Environment,
 ): Promise<WithDiagnostics<LoadedProviders>> {
   const diags = new DiagnosticList();
-  const loader = await openLoader(env);
+  const loader = await openLoader(env, { refusesExit: true });
   const providers: SourceProvider[] = [];
   const errors = new StrayErrors();
   const timeoutMs = timeLimitMs(env);
