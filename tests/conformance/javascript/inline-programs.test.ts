@@ -1,6 +1,7 @@
 // An inline program shares the variables around it with its caller, and with its own later runs.
 import { open } from "landform";
 import { known, output, resource, variable } from "landform/config";
+import _ from "lodash";
 import { expect, it } from "vitest";
 
 const make = (name) => resource("terraform_data", name, {});
@@ -24,12 +25,18 @@ it.each([
   ],
   [
     "a counter, in a helper",
-    (_, subnets = { next: 0 }, allocate = () => subnets.next++) =>
+    (_names, subnets = { next: 0 }, allocate = () => subnets.next++) =>
       () =>
         output("o", `10.0.${allocate()}.0/24`),
   ],
+  [
+    "the cache of a package",
+    (names, shared = _.once(() => make(names[0]))) =>
+      () =>
+        shared(),
+  ],
   ["an order", (names) => () => output("o", names.reverse())],
-])("refuses a program that changes %s around it, also at a second attempt", async (_, create) => {
+])("refuses a program that changes %s around it, also at a second attempt", async (_name, create) => {
   const program = create(["a", "b", "c"]);
   await expect(applied(program)).rejects.toThrow("not repeatable");
   await expect(applied(program)).rejects.toThrow("not repeatable");

@@ -30,8 +30,8 @@ export interface GuardOptions {
   isSharedState(object: object): boolean;
   /** Receives each object whose members the program sets. */
   onWrite(object: unknown): void;
-  /** Receives each call that the program makes of a function of a package. */
-  onPackageCall(call: Call): void;
+  /** Receives each call that the program makes of a function of a package. Its result is called after that call. */
+  onPackageCall(call: Call): (() => void) | undefined;
   /** Receives each call of a function that is not checked. */
   onUncheckedCall?(call: Call): void;
   /** The checked form of a function that Node has loaded, if one can be made. */
@@ -86,9 +86,10 @@ export function createGuard(options: GuardOptions): Operations {
     // Some packages bind all methods of their instances.
     const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
     options.onUncheckedCall?.(call);
-    if (rule === packageRule || isBound) options.onPackageCall(call);
+    const onReturn = rule === packageRule || isBound ? options.onPackageCall(call) : undefined;
     if (call.callee === Object.assign || call.callee === Object.defineProperty) options.onWrite(call.args[0]);
     const result = rule(call, checks);
+    onReturn?.();
     if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);
     return result;
   };

@@ -69,6 +69,11 @@ export class DeclarationCollector implements Collector {
     this.#declarations.push(declaration);
   }
 
+  /** The number of declarations so far. */
+  get size(): number {
+    return this.#declarations.length;
+  }
+
   allow(source: string): void {
     this.#allowed.push(source);
   }

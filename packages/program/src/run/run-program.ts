@@ -117,9 +117,10 @@ class Run {
           },
           onPackageCall: (call) => {
             packageCalls.all++;
-            if (!isInline || modules.isFromPackage(call.callee)) return;
+            if (!isInline || modules.isFromPackage(call.callee)) return undefined;
             packageCalls.shared++;
             this.#noteSharedCall(call);
+            return this.#watchWrapper(call);
           },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           onUncheckedCall: ({ callee, args, receiver }) => {
@@ -202,6 +203,15 @@ class Run {
       this.#sharedCalls.later ??= { name, ...this.#collector.place() };
   }
 
+  /** A package that declares without being given a function has kept one, as `once` does, and may not call it again. */
+  #watchWrapper({ name, args }: Call): (() => void) | undefined {
+    if (args.some((value) => isCallable(value) && !isSymbolic(value))) return undefined;
+    const before = this.#collector?.size;
+    return () => {
+      if (this.#collector?.size !== before) this.#changedCapture ??= `the state of ${name}`;
+    };
+  }
+
   /** No replay can undo what the later call has changed. Most calls change nothing, so this is no error. */
   #unconfirmedCalls(): readonly ProgramWarning[] {
     const { deferred, later } = this.#sharedCalls;
@@ -274,7 +284,7 @@ class Run {
       });
       let result: unknown;
       await loader.complete(async () => (result = await copy({ env }))).catch(explainAssignment);
-      this.#changedCapture = findChange();
+      this.#changedCapture ??= findChange();
       const { declarations } = collector.result();
       checkReturned(result, declarations);
       if (returnsOutputs(program, result, declarations)) {
