@@ -12,7 +12,7 @@ export interface RootsPlan {
 }
 
 export const removalNote =
-  "Removing a root leaves the objects in its state as they are. To delete them, restore the root and destroy it first.";
+  "Removing a root leaves the objects in its state as they are. If it has moved and keeps that state, there is nothing to do. Otherwise, to delete them, restore the root and destroy it first.";
 
 export interface RootPlan {
   readonly name: string;

@@ -12,6 +12,29 @@ const large = { ".gitattributes": "*.zip filter=lfs\n", "assets/x.zip": pointer 
 const secret = 'variable "secret" { sensitive = true }';
 
 describe("planPull", () => {
+  it("does not replace a denial with the result of a job that plans fewer roots", async () => {
+    const reader = root("a", 'variable "v" { default = 0 }', object("x", "var.v"));
+    const repo = repository({ ...reader, "prod.tfvars": "v = 1", ".landform/policies/p.ts": policy("true") });
+    const pull = repo.open({ "prod.tfvars": "v = 2" });
+    expect((await repo.plan(pull, { varFile: "prod.tfvars" })).result).toBe(false);
+    expect((await repo.plan(pull)).log).toContain('with "a", which this job does not plan');
+    expect([repo.status("pull-1"), repo.comment(pull).body]).toEqual(["failure", expect.stringContaining("Denied")]);
+  });
+
+  it.each([
+    { below: "global", output: "2", isNoted: true },
+    { below: "global", output: "1", isNoted: false },
+    { below: "", output: "2", isNoted: false },
+  ])("says that readers outside of its directory are left out: %o", async ({ below, output, isNoted }) => {
+    const net = (value, input) => ({
+      "global/net/main.tf": root("net", `output "o" { value = ${value} }`, object("x", input))["net/main.tf"],
+    });
+    const repo = repository(net("1", "1"));
+    await repo.applyByHand();
+    expect((await repo.plan(repo.open(net(output, "2")), { below })).result).toBe(true);
+    expect(repo.comment(1).body.includes("**Outputs change.**")).toBe(isNoted);
+  });
+
   it("plans the changed roots and their dependents, without what the base branch has changed since", async () => {
     const net = (cidr) => root("net", object("vpc", cidr), 'output "cidr" { value = terraform_data.vpc.input }');
     const app = root("app", reads("net"), object("server", "data.terraform_remote_state.net.outputs.cidr"));

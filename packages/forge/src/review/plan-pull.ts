@@ -18,7 +18,7 @@ import { leftOutNotes } from "./left-out.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import { type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { keyAdvice } from "./review-key.js";
-import { changesOf } from "./root-changes.js";
+import { altersOutput, changesOf, type RootChanges } from "./root-changes.js";
 import { recordStates } from "./root-state.js";
 
 export interface PlanPullRequest extends CiRequest {
@@ -89,13 +89,16 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
   throw new CiFailure("Pull request has a newer commit", detail);
 }
 
-/** The job for one state must not replace the comment and the status of the job for another. */
+/** A job must not replace the comment and the status of one that has planned other states, or more roots. */
 async function checkSameStates(job: CiJob, pull: PullRequest, { states = [] }: RecordContent): Promise<void> {
   const { record } = await readReview(job, pull);
-  const earlier = new Map(record?.states);
-  const [name] = states.find(([root, state]) => state && (earlier.get(root) || state) !== state) ?? [];
+  const own = new Map(states);
+  const differs = ([root, state]: readonly [string, string]): boolean =>
+    !own.has(root) || (state !== "" && (own.get(root) || state) !== state);
+  const [name] = record?.states?.find(differs) ?? [];
   if (name === undefined) return;
-  const detail = `Another job has planned this commit with another state for "${name}", and its comment stays. Give each pipeline its own -name. If the state has moved on purpose, push a new commit.`;
+  const difference = own.has(name) ? `another state for "${name}"` : `"${name}", which this job does not plan`;
+  const detail = `Another job has planned this commit with ${difference}, and its comment stays. Give each pipeline its own -name. If there is only one, and the state or the base branch has moved, push a new commit.`;
   throw new CiFailure("Two pipelines have the same name", detail);
 }
 
@@ -169,6 +172,7 @@ async function planSince(
   if (key.secret === undefined && withSecrets.length > 0)
     run.report(undefined, [keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic]);
   const leftOut = roots.map((root) => root.leftOut);
+  notes.push(...outsideNote(job, roots));
   return {
     ...planned,
     notes: [...notes, ...leftOutNotes(leftOut, code)],
@@ -233,6 +237,14 @@ function notPlanned(reason: string, names: readonly string[]): readonly string[]
   if (names.length === 0) return [];
   const named = names.slice(0, 10).map(code).join(", ");
   return [`**Not planned,** because ${reason}: ${named}${names.length > 10 ? " and more" : ""}.`];
+}
+
+/** A pipeline sees only the roots below its directory, and that of a reader finds no changed file. */
+function outsideNote({ checkout }: CiJob, roots: readonly RootChanges[]): readonly string[] {
+  if (checkout.directory === checkout.top || !roots.some(({ changes }) => changes.some(altersOutput))) return [];
+  return [
+    "**Outputs change.** Roots outside of this pipeline's directory that read them are neither planned nor applied with this pull request, also not by their own pipeline. To include them, run one pipeline in a directory above them all.",
+  ];
 }
 
 function othersNote(count: number): readonly string[] {

@@ -14,7 +14,7 @@ import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
 import { leftOutNotes } from "../review/left-out.js";
-import { changesOfPlan } from "../review/root-changes.js";
+import { altersOutput, changesOfPlan } from "../review/root-changes.js";
 import { isFinding, isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
 
 // More people read a pull request than a run's log, so a review hides more: also former secrets, and keys that hold one.
@@ -23,6 +23,9 @@ const mostFindings = 100;
 
 const doubtNote =
   "Some old values may be hidden, because the state has no current record of where its secrets are. The run's page shows them, and the next apply of a commit writes the record.";
+
+const readersNote =
+  "Outputs change. Workspaces that read this state are not planned with the new values, and get a run after the apply only through a run trigger.";
 
 /** What a pull request shows of a plan. `redacted` has the schemas, and `remarks` join its notes. */
 export async function storePlan(
@@ -82,7 +85,11 @@ export async function storeChanges(
     changes: changesOfPlan(content.plan, undefined, definitions),
   };
   const { digest, changes = [] } = recordRoot(root, { secret: undefined, isExplicit: false, scope: "" }, false);
-  return { changes: { version: 2, digest, changes }, remarks: leftOutNotes([definitions?.leftOut()], (name) => name) };
+  const remarks = [
+    ...(root.changes.some(altersOutput) ? [readersNote] : []),
+    ...leftOutNotes([definitions?.leftOut()], (each) => each),
+  ];
+  return { changes: { version: 2, digest, changes }, remarks };
 }
 
 /** An error can quote anything, so only a policy's keeps its detail. A denied plan keeps its changes too. */

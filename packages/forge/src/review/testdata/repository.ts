@@ -18,6 +18,9 @@ export type JobOptions = Partial<ApplyMergedRequest> & {
   readonly at?: string;
   /** Run in a clone of depth 1. */
   readonly isShallow?: boolean;
+  /** The job's directory in the checkout. */
+  readonly below?: string;
+  readonly varFile?: string;
   /** Called with the job's checkout before it starts. */
   readonly prepare?: (directory: string) => void;
 };
@@ -67,10 +70,12 @@ export function repository(files: Files) {
 
   let jobs = 0;
   const job = async <T>(command: string, at: string, options: JobOptions, work: (request: ApplyMergedRequest) => Promise<T>) => {
-    const directory = path.join(top, `job-${++jobs}`);
-    if (options.isShallow) gitIn(top, "clone", "--depth=1", "--template=", `--branch=${at}`, `file://${origin}`, directory);
-    else git("worktree", "add", "--detach", directory, options.at ?? at);
-    options.prepare?.(directory);
+    const clone = path.join(top, `job-${++jobs}`);
+    if (options.isShallow) gitIn(top, "clone", "--depth=1", "--template=", `--branch=${at}`, `file://${origin}`, clone);
+    else git("worktree", "add", "--detach", clone, options.at ?? at);
+    options.prepare?.(clone);
+    const directory = path.join(clone, options.below ?? "");
+    const variables = options.varFile ? [{ kind: "file", path: path.join(clone, options.varFile) } as const] : [];
     const env = { ...baseEnv, LANDFORM_FORGE_TOKEN: "a-lasting-token", ...options.env };
     const log: string[] = [];
     const { signal } = new AbortController();
@@ -89,7 +94,7 @@ export function repository(files: Files) {
         rootParallelism: 4,
       },
       openRoots: (own) =>
-        openRoots({ directory, env: own, variables: [], units: { command, args: [], print() {} }, project: () => ({}) }),
+        openRoots({ directory, env: own, variables, units: { command, args: [], print() {} }, project: () => ({}) }),
       showPlan: async () => {},
       say: (line) => log.push(line),
       ...options,
