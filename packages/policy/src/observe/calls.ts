@@ -1,6 +1,7 @@
 // The calls that make a test or lose a failure out of sight of the policy's own operations.
 import assert from "node:assert";
 import { types } from "node:util";
+import { isRecord } from "@landform/diagnostics";
 import type { Callable } from "@landform/typescript";
 import { valueAt } from "../policy-value.js";
 import { viewKind } from "../strict-members.js";
@@ -76,6 +77,8 @@ export function observedCall(call: Call, observation: Observation): Callable | u
     return (promises) => Promise.allSettled(Object(promises)).then((outcomes) => failures.settled(outcomes));
   if (takesPredicate.test(name))
     return (...args) => {
+      if (seeksOneAction(args))
+        observation.fail('actions is a list, so a string never matches it. Write { actions: ["create"] }.');
       const result = invoke(args.map((each) => asPredicate(each, observation)));
       const isOfContext = viewKind(receiver) === "item" || observation.selections.has(Object(receiver));
       if (isOfContext && Array.isArray(result)) observation.selections.add(result);
@@ -94,6 +97,14 @@ function search({ callee, receiver }: Call, args: readonly unknown[], observatio
   if (result === true && observation.nearMisses.lacks(listed.get(Object(receiver)), sought)) return false;
   if ((result !== false && result !== -1) || !observation.nearMisses.contains(has, sought)) return result;
   return result === false ? true : 0;
+}
+
+/** lodash takes `{ name: value }` or `[name, value]` in place of a predicate. */
+function seeksOneAction([list, pattern]: readonly unknown[]): boolean {
+  if (!isRecord(pattern) && !Array.isArray(pattern)) return false;
+  if (types.isProxy(pattern) || !Array.isArray(list)) return false;
+  const sought: unknown = Array.isArray(pattern) ? pattern[0] === "actions" && pattern[1] : pattern.actions;
+  return typeof sought === "string" && list.some((item) => viewKind(item) === "item");
 }
 
 function asPredicate(callback: unknown, { failures }: Observation): unknown {

@@ -137,12 +137,11 @@ export function isFailedValidation(result: unknown): boolean {
   return memberOf("success") === false || memberOf("valid") === false || isViolation(memberOf("error"));
 }
 
-/** A generator, or a chain of lodash with steps that wait for `value()`. */
+/** A generator, or a chain of lodash, which waits for `value()`. */
 function isLazy(result: unknown): boolean {
   if (types.isGeneratorObject(result)) return true;
-  if (types.isProxy(result) || !isRecord(result) || !Object.hasOwn(result, "__wrapped__")) return false;
-  const { __wrapped__: inner, __actions__: steps } = result;
-  return (Array.isArray(steps) && steps.length > 0) || isLazy(inner);
+  if (types.isProxy(result) || !isRecord(result)) return false;
+  return ["value", "commit", "plant"].every((name) => name in result && typeof result[name] === "function");
 }
 
 /** Other errors may be those of work that is optional, such as a notification. A failed `fetch` has a cause. */

@@ -24,6 +24,7 @@ export class Observation {
   readonly copies: Copies;
   readonly types: SoughtTypes;
   readonly lastRead: LastRead;
+  readonly fail: ObservationOptions["fail"];
   /** What `filter` has given for a list of the context. */
   readonly selections = new WeakSet<object>();
   /** By their place, the names of the empty lists of blocks that it has taken. `undefined` once it has looked into one. */
@@ -41,6 +42,7 @@ export class Observation {
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
     this.nearMisses = new NearMisses(files, trialSite);
     this.copies = new Copies(files, fail);
+    this.fail = fail;
     this.lastRead = new LastRead(fail);
     this.types = new SoughtTypes(types, files);
   }
