@@ -40,6 +40,40 @@ it.each([
   expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
 });
 
+const withPackage = (code, options = "{}") =>
+  sandbox({
+    "main.tf.ts": `${head}\nawait bundle("a.ts", ${options});`,
+    "a.ts": code,
+    "node_modules/@x/fonts/index.js": 'exports.load = (name) => require("fs").readFileSync(__dirname + "/" + name);',
+    "node_modules/plain/index.js": '// __dirname\nexports.load = () => require("node:os").EOL;',
+    "node_modules/plugins/index.js": "exports.load = (name) => require(name);",
+  });
+
+it.each([
+  ['export { load } from "@x/fonts"; export { load as b } from "plain";', "@x/fonts"],
+  ['export { load } from "plugins";', "plugins"],
+  ["export const handler = (name) => read(path.join(import.meta.dirname, name));", "a.ts"],
+  ['import { readFileSync } from "node:fs"; export const handler = () => readFileSync("./page.html");', "a.ts"],
+])("warns that the bundle of %s may lack files", async (code, seeker) => {
+  const { stdout } = await withPackage(code).run(["validate", "-json"]);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject([
+    {
+      severity: "warning",
+      detail: expect.stringContaining(`selfContained: ["${seeker}"]`),
+      range: { start: { line: 3 } },
+    },
+  ]);
+});
+
+it.each([
+  ['export { load } from "plain";', "{}"],
+  ['import fs from "node:fs"; export const handler = () => fs.readFileSync("/tmp/a");', "{}"],
+  ['export { load } from "@x/fonts";', '{ selfContained: ["@x/fonts"] }'],
+])("does not warn of %s with %s", async (code, options) => {
+  const { stdout } = await withPackage(code, options).run(["validate", "-json"]);
+  expect(JSON.parse(stdout).diagnostics).toEqual([]);
+});
+
 it.skipIf(process.platform === "darwin")("refuses an asset whose path the engine would normalize", async () => {
   const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "" });
   expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });

@@ -20,6 +20,8 @@ export interface Asset {
 export interface BundleOptions {
   /** Packages that the function's runtime provides. The default is `["@aws-sdk/*"]`. */
   readonly external?: readonly string[];
+  /** Packages and files that get no warning, because they need no file that the archive lacks. */
+  readonly selfContained?: readonly string[];
 }
 
 /** A file, relative to the file that calls this. */
@@ -43,16 +45,23 @@ export function assets(directory: string, ...extra: never[]): readonly Asset[] {
 /** A ZIP archive with `index.mjs`, or `index.js` for CommonJS, which holds a function's code and all that it imports. Equal code gives equal bytes. */
 export async function bundle(entry: string, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
   checkArity("bundle", extra);
-  const { external = ["@aws-sdk/*"], ...unknown } = options;
+  const { external = ["@aws-sdk/*"], selfContained = [], ...unknown } = options;
   const [name] = Object.keys(unknown);
-  if (name !== undefined) throw new Error(`bundle has no option "${name}". Its only option is "external".`);
+  if (name !== undefined)
+    throw new Error(`bundle has no option "${name}". Its options are "external" and "selfContained".`);
   const file = locate(entry);
+  const atCall = collector().fromThisLine();
   const directory = path.resolve(collector().directory, ".terraform", "assets");
   const [{ bundleFunction }, { replaceFile }] = await Promise.all([
     import("./bundle-function.js"),
     import("@landform/system"),
   ]);
-  const archive = await bundleFunction(file, external);
+  const { archive, fileSeekers } = await bundleFunction(file, external);
+  const doubtful = fileSeekers.filter((each) => !selfContained.includes(each));
+  if (doubtful.length > 0) {
+    const detail = `${new Intl.ListFormat("en").format(doubtful)} may look for files when the function runs, but the archive has only what is imported. Import those files, or build the archive yourself and use asset. If the function needs none, pass { selfContained: ${JSON.stringify(doubtful)} }.`;
+    atCall(() => collector().warn("Bundle may lack files", detail));
+  }
   const target = path.join(directory, `${createHash("sha256").update(archive).digest("hex").slice(0, 32)}.zip`);
   mkdirSync(directory, { recursive: true });
   await replaceFile(target, archive);

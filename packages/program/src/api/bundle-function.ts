@@ -1,7 +1,7 @@
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
-import { unbundledFile } from "./unbundled-files.js";
+import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
 const banner =
@@ -12,18 +12,24 @@ const define = { __dirname: "import.meta.dirname", __filename: "import.meta.file
 
 let runningBuilds = 0;
 
+export interface Bundle {
+  readonly archive: Buffer;
+  /** The packages and own files whose code may look for files that the archive lacks. */
+  readonly fileSeekers: readonly string[];
+}
+
 /** The archive for `bundle`. Nothing in it depends on the time, the time zone or the directory of the build. */
-export async function bundleFunction(entry: string, external: readonly string[]): Promise<Buffer> {
+export async function bundleFunction(entry: string, external: readonly string[]): Promise<Bundle> {
   const [code, { default: yazl }] = await Promise.all([compile(entry, external), import("yazl")]);
   const archive = new yazl.ZipFile();
   // Stored, because the bytes of compressed data depend on Node's release.
   const options = { mtime: new Date(1980, 0, 1), mode: 0o100644, compress: false, forceDosTimestamp: true };
   archive.addBuffer(Buffer.from(code.contents), code.name, options);
   archive.end();
-  return buffer(archive.outputStream);
+  return { archive: await buffer(archive.outputStream), fileSeekers: code.fileSeekers };
 }
 
-interface Code {
+interface Code extends Pick<Bundle, "fileSeekers"> {
   readonly name: string;
   readonly contents: Uint8Array;
 }
@@ -60,7 +66,14 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
           `${input} opens "${missing}" when it runs, but the archive has only what is imported. Import the file, or build the archive yourself and use asset.`,
         );
     }
-    return { name: isCommonJs ? "index.js" : "index.mjs", contents: output.contents };
+    const annotated = maySeekFiles(output.text)
+      ? await esbuild.build({ ...settings, format: "esm", minifyWhitespace: false, legalComments: "none" })
+      : undefined;
+    return {
+      name: isCommonJs ? "index.js" : "index.mjs",
+      contents: output.contents,
+      fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs))),
+    };
   } catch (error) {
     throw new Error(`${path.basename(entry)} cannot be bundled: ${messageOf(error)}`);
   } finally {

@@ -70,6 +70,8 @@ export interface Collector {
   callerDirectory(): string;
   /** Do not end the program before `promise` has resolved. */
   waitFor(promise: Promise<void>): void;
+  /** Report a warning at the calling line. */
+  warn(summary: string, detail: string): void;
   /** End the program with `error`, even if it catches that. */
   fail(error: Error): void;
 }

@@ -20,3 +20,29 @@ export function unbundledFile(source: string, bundled: string): string | undefin
     required.find((name) => bundled.includes(`("${name}")`))
   );
 }
+
+/** What lets code find a file when it runs: its own place, or a module whose name is not a constant. */
+const usesOwnPlace =
+  /\b__(?:dir|file)name\b|\bimport\.meta\.(?:dirname|filename|resolve)\b|(?<!createRequire\d*\()\bimport\.meta\.url\b(?!\s*[!=]=)|(?<![\w$.])(?:__)?require\d*\.resolve\(|(?<![\w$.])(?:(?:__)?require\d*|import)\((?!\s*(?:"[^"\n]*"|'[^'\n]*')\s*[,)])/;
+/** A runtime starts the function in the directory of its archive. */
+const usesWorkingDirectory =
+  /\bprocess\.cwd\(\)|\bLAMBDA_TASK_ROOT\b|\b(?:readFile|readdir|createReadStream)(?:Sync)?\d*\)?\(\s*(?:[\w.]+\.(?:join|resolve)\(\s*)?["'`](?![/$])/;
+
+/** A quick test of a whole bundle, which spares most the build that `fileSeekers` needs. */
+export function maySeekFiles(bundled: string): boolean {
+  return usesOwnPlace.test(bundled) || usesWorkingDirectory.test(bundled);
+}
+
+/** The packages and own files whose code may look for files. In `bundled`, a comment names one of `inputs` before its code. */
+export function fileSeekers(bundled: string, inputs: ReadonlySet<string>): readonly string[] {
+  const found = new Set<string>();
+  let input: string | undefined;
+  for (const line of bundled.split("\n")) {
+    if (line.startsWith("// ") && inputs.has(line.slice(3))) input = line.slice(3);
+    if (input === undefined || /^\s*(?:\/[/*]|\*)/.test(line)) continue;
+    const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1];
+    if (usesOwnPlace.test(line) || (packageName === undefined && usesWorkingDirectory.test(line)))
+      found.add(packageName ?? input);
+  }
+  return [...found];
+}

@@ -8,7 +8,7 @@ import { type Watch, type WatchOptions, watchCaptures, watchInput } from "../gua
 import { functionName } from "../guard/rule-table.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
-import type { Declaration, DeferredCall, PackageCalls, Place, Program } from "./program.js";
+import type { Declaration, DeferredCall, PackageCalls, Place, Program, ProgramWarning } from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
 export type FindKnown = (code: string, declarations: readonly Declaration[]) => unknown;
@@ -32,6 +32,7 @@ export interface Problem extends Place {
 export class DeclarationCollector implements Collector {
   readonly directory: string;
   readonly facts = new Map<string, Facts>();
+  readonly warnings: ProgramWarning[] = [];
   /** The file that is being loaded. */
   entry = "";
   readonly #surroundings: Surroundings;
@@ -198,6 +199,10 @@ export class DeclarationCollector implements Collector {
 
   waitFor(promise: Promise<void>): void {
     this.#surroundings.loader.waitFor(promise);
+  }
+
+  warn(summary: string, detail: string): void {
+    this.warnings.push({ summary, detail, ...this.place() });
   }
 
   fail(error: unknown): void {

@@ -160,7 +160,7 @@ class Run {
     return {
       value,
       diagnostics: problem === undefined ? diagnostics : [problem],
-      warnings: [...this.#unconfirmedCalls(), ...this.#warnings],
+      warnings: [...this.#unconfirmedCalls(), ...this.#warnings, ...collector.warnings],
       loader,
       packageCalls,
       isInline,
