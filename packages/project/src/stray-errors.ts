@@ -2,9 +2,22 @@ import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import type { Diagnostic } from "@landform/diagnostics";
 
+const unfinishedWork: Diagnostic = {
+  severity: "warning",
+  summary: "Provider left work unfinished",
+  detail:
+    "A provider that runs from source has started a promise or an async function that no hook awaits, and that is still running. It ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns.",
+};
+
 /** The errors that a project's source providers throw outside of their hooks. They fail the operation that is running. */
 export class StrayErrors {
   readonly #operations = new Set<Diagnostic[]>();
+  readonly #finishWork: () => Promise<boolean>;
+
+  /** `finishWork` waits for what the hooks have not awaited, and tells whether that has ended. */
+  constructor(finishWork: () => Promise<boolean>) {
+    this.#finishWork = finishWork;
+  }
 
   /** False if no operation is there to report it. */
   add(problem: Diagnostic): boolean {
@@ -21,6 +34,9 @@ export class StrayErrors {
     this.#operations.add(found);
     try {
       const result = await operation();
+      // The hooks of another operation would count as unfinished.
+      const isLast = this.#operations.size === 1;
+      if (isLast && !(await this.#finishWork()) && found.length === 0) found.push(unfinishedWork);
       // Node reports an unhandled rejection only when the current task has ended.
       await setImmediate();
       return found.length === 0 ? result : { ...result, diagnostics: [...result.diagnostics, ...found] };
@@ -32,7 +48,10 @@ export class StrayErrors {
 
 /** For an error that comes when nothing is left to fail. */
 export function warnOfStrayError({ detail, subject }: Diagnostic): void {
-  process.emitWarning(subject === undefined ? detail : `${subject.filename}:${subject.start.line}: ${detail}`);
+  const message = subject === undefined ? detail : `${subject.filename}:${subject.start.line}: ${detail}`;
+  // The command line does not print Node's warnings.
+  if (process.listenerCount("warning") > 0) process.emitWarning(message);
+  else process.stderr.write(`Warning: ${message}\n`);
 }
 
 /** The result of an operation on `project`, with the stray errors of its providers. */

@@ -24,7 +24,7 @@ export function encodeResult<S extends SchemaDefinition>(
   );
 }
 
-/** Members outside the schema are dropped, so that a hook can return a service's answer. One such as `createdAt` was meant to be kept. */
+/** The schema selects what is stored, so that a hook can return a service's answer. A member such as `createdAt` was meant to be kept. */
 function warnOfOtherSpellings(result: Readonly<Record<string, unknown>>, type: Type, report: Report): void {
   if (type.kind !== "object") return;
   for (const key of Object.keys(result)) {

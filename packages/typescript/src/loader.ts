@@ -17,6 +17,7 @@ import { type Observer, type Operations, operationRuntime } from "./operations.j
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
+import type { UnawaitedWork } from "./unawaited-work.js";
 import { UserFiles } from "./user-files.js";
 import {
   assertingConsole,
@@ -43,8 +44,8 @@ export interface LoaderOptions {
    * an exit code is a failure, and installed packages are loaded afresh too.
    */
   readonly awaitsBackgroundWork?: boolean;
-  /** In place of `awaitsBackgroundWork`, for code that stays loaded: `process.exit` throws. */
-  readonly refusesExit?: boolean;
+  /** In place of `awaitsBackgroundWork`, for code that stays loaded: counts its work. `process.exit` throws. */
+  readonly unawaitedWork?: UnawaitedWork;
   /** With `awaitsBackgroundWork`: `load` also waits until the file's sockets and pipes are closed, as Node does. */
   readonly awaitsConnections?: boolean;
   /** With `awaitsBackgroundWork`: a failed `console.assert` is a failure. */
@@ -168,8 +169,8 @@ async function createModuleSystem(
     observer,
     onRead,
     operations,
-    refusesExit,
     structuredClone = globalThis.structuredClone,
+    unawaitedWork,
   }: LoaderOptions,
   { files, fileChanges, effects }: Pick<Loader, "effects" | "fileChanges" | "files">,
   work: BackgroundWork | undefined,
@@ -178,7 +179,7 @@ async function createModuleSystem(
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
   const process =
-    refusesExit === true
+    unawaitedWork !== undefined
       ? processWithoutExit()
       : userProcess(
           { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath },
@@ -193,11 +194,11 @@ async function createModuleSystem(
     console: enforcesAssertions === true && work !== undefined ? assertingConsole(console, work) : console,
     process,
     structuredClone,
-    work,
+    work: work ?? unawaitedWork,
     /** Takes a global that makes connections. */
     connecting: (original: unknown): unknown =>
       dryRun?.blocked(original) ?? (operations ? effects.global(original) : original),
-    drop: (result: unknown): void => work?.track(result),
+    drop: (result: unknown): void => (work ?? unawaitedWork)?.track(result),
     /** For the handler of a dropped promise that prints the error: the work has failed all the same. */
     logged: (handler: (error: unknown) => unknown) => (error: unknown) => {
       work?.fail(error);
@@ -208,6 +209,7 @@ async function createModuleSystem(
     compiler,
     files,
     runtime,
+    work,
     fileChanges: (operations ?? onRead) && fileChanges,
     effects: operations && effects,
     dryRun,

@@ -27,6 +27,16 @@ it.each([
   { name: "a rejection as the hook returns", create: "Promise.resolve().then(fail)", want: both },
   { name: "an exception in a timer", create: "setTimeout(fail); await pause()", want: both },
   {
+    name: "a rejection after the hook has returned",
+    create: "new Promise((done) => setTimeout(done, 500)).then(fail)",
+    want: both,
+  },
+  {
+    name: "an async function that fails after the hook has returned",
+    create: "[1].forEach(async () => { await new Promise((done) => setTimeout(done, 500)); fail(); })",
+    want: both,
+  },
+  {
     name: "an exception that leaves the hook waiting",
     create: "await new Promise(() => setTimeout(fail))",
     want: [both[1]],
@@ -70,6 +80,24 @@ it("reports a hook that calls process.exit, and saves the state", async () => {
   const result = await box.run(["apply", "-auto-approve", "-no-color"]);
   expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("process.exit would end") });
   expect(stored(box)).toEqual([both[1]]);
+});
+
+it("fails if a provider's package calls process.exit, and recovers the state", async () => {
+  const box = sandbox({
+    ...project("if (process.env.QUIT) quit()", 'import quit from "quit";'),
+    "node_modules/quit/package.json": "{}",
+    "node_modules/quit/index.js": "module.exports = () => process.exit(0);",
+  });
+  const apply = (env) => box.run(["apply", "-auto-approve", "-no-color"], { env });
+  expect(await apply({ QUIT: "1" })).toMatchObject({ code: 1, stderr: expect.stringContaining("called process.exit") });
+  expect(await apply({})).toMatchObject({ code: 0, stdout: expect.stringContaining("1 added") });
+});
+
+it("warns once of work that does not end", async () => {
+  const box = sandbox(project("void new Promise(() => {})"));
+  const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };
+  const { code, stdout } = await box.run(["apply", "-auto-approve", "-no-color"], { env });
+  expect([code, stdout.match(/Provider left work unfinished/g)?.length]).toEqual([0, 1]);
 });
 
 it("warns of a result that spells an attribute in another case", async () => {

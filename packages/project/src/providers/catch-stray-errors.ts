@@ -12,7 +12,7 @@ const currentHandler = new AsyncLocalStorage<StrayHandler>();
  */
 export function catchStrayErrors<T>(handler: StrayHandler, action: () => T): T {
   if (!process.listeners("uncaughtExceptionMonitor").includes(onException))
-    process.on("uncaughtExceptionMonitor", onException);
+    process.on("uncaughtExceptionMonitor", onException).on("exit", onExit);
   // Node raises an unhandled rejection as an exception only if nobody listens for it.
   const listeners = process.listeners("unhandledRejection");
   if (listeners.length > 0 && !listeners.includes(onRejection)) process.on("unhandledRejection", onRejection);
@@ -25,6 +25,15 @@ function onException(error: unknown): void {
   if (handler === undefined) return;
   claimException();
   handler(error);
+}
+
+/** Packages have the real `process`, whose `exit` cannot be stopped. The journal has the changes so far. */
+function onExit(): void {
+  if (currentHandler.getStore() === undefined) return;
+  process.stderr.write(
+    "Error: A provider's package called process.exit, so the operation is incomplete. Make it throw an error instead. The next plan or apply recovers the changes so far.\n",
+  );
+  process.exitCode = 1;
 }
 
 function onRejection(reason: unknown): void {

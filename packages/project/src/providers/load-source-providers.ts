@@ -18,7 +18,7 @@ import {
 import type { Dialect } from "@landform/dialect";
 import type { ProviderDefinition } from "@landform/provider-sdk";
 import type { Environment } from "@landform/system";
-import type { Loader } from "@landform/typescript";
+import { type Loader, UnawaitedWork } from "@landform/typescript";
 import { StrayErrors } from "../stray-errors.js";
 import { openLoader, timeLimitMs } from "../typescript-loader.js";
 import { catchStrayErrors } from "./catch-stray-errors.js";
@@ -60,10 +60,11 @@ export async function loadProviders(
   env: Environment,
 ): Promise<WithDiagnostics<LoadedProviders>> {
   const diags = new DiagnosticList();
-  const loader = await openLoader(env, { refusesExit: true });
+  const unawaitedWork = new UnawaitedWork();
+  const loader = await openLoader(env, { unawaitedWork });
   const providers: SourceProvider[] = [];
-  const errors = new StrayErrors();
   const timeoutMs = timeLimitMs(env);
+  const errors = new StrayErrors(() => unawaitedWork.finish(timeoutMs / 10));
   for (const module of modules) {
     const guard = { name: formatProvider(module.address), files: loader.files, errors, graceMs: timeoutMs / 3 };
     const { value: exports, diagnostics } = await errors.during(() =>

@@ -35,7 +35,9 @@ export interface ModuleSystemOptions {
   /** Leave installed JavaScript to Node, which loads it once for the process. */
   readonly sharesPackages: boolean;
   /** What compiled code finds on its runtime, besides `require` and `import`. */
-  readonly runtime: { readonly process: NodeJS.Process; readonly work: BackgroundWork | undefined };
+  readonly runtime: { readonly process: NodeJS.Process };
+  /** For code that runs to an end. */
+  readonly work: BackgroundWork | undefined;
   /** What the user's files and their packages get as `globalThis`. */
   readonly global: object;
   /** The real paths of the files that count as the main module. */
@@ -242,7 +244,8 @@ export class ModuleSystem {
   }
 
   #builtIn(id: string): unknown {
-    const { process, work } = this.#options.runtime;
+    const { runtime, work } = this.#options;
+    const { process } = runtime;
     if (id === "node:process") return process;
     if (work === undefined) return nativeRequire(id);
     if (id !== "node:module") {
