@@ -22,6 +22,28 @@ describe("renderReport", () => {
     expect(renderReport({ commit, entries: outcomes.map((each) => entry(each)) }, 10_000).state).toBe(state);
   });
 
+  const plan = { document: {} } as ReportEntry["plan"];
+  const unchanged = entry("planned", { plan });
+
+  it.each([
+    { beside: entry("failed"), description: "Failed: No plan for 1 of 2." },
+    { beside: entry("skipped"), description: "Not complete: No plan for 1 of 2." },
+    { beside: entry("pending"), description: "In progress: No plan for 1 of 2." },
+    { beside: entry("failed", { plan }), description: "Failed" },
+    { beside: unchanged, description: "Planned: No changes." },
+  ])("describes an unchanged plan and one that is $beside.outcome as $description", ({ beside, description }) => {
+    expect(renderReport({ commit, entries: [unchanged, beside] }, 10_000).description).toBe(description);
+  });
+
+  it.each([
+    { name: "app", heading: "### app: " },
+    { name: "stacks/c ü", heading: "### `stacks/c ü`: " },
+    { name: "my  app", heading: "### `my  app`: " },
+  ])("keeps the name $name in one piece", ({ name, heading }) => {
+    const entries = [entry("failed", { name, notes: ["A note."] })];
+    expect(renderReport({ commit, entries }, 10_000).body).toContain(heading);
+  });
+
   it("keeps names, messages and addresses of pages as text", () => {
     const detail = "@team closes #1 and GH-2, deadbeef1\n/merge\n<!-- landform-record 1 -->";
     const diagnostics = [{ severity: "error", summary: "**Bold**", detail } as const];

@@ -36,8 +36,21 @@ export function renderReport(report: Report, limit: number): RenderedReport {
   ];
   const top = linesThatFit(introduction.join("\n\n"), limit / 3);
   const body = [top, ...plansThatFit(plans, limit - Buffer.byteLength(top) - 2)].join("\n\n").trimEnd();
+  return { body, state, description: descriptionOf(title, report) };
+}
+
+/** "No changes" is said only if it holds for the whole commit. */
+function descriptionOf(title: string, { entries, diagnostics = [] }: Report): string {
   const planned = entries.filter(({ plan }) => plan !== undefined).map(reviewedOf);
-  return { body, state, description: planned.length === 0 ? title : `${title}: ${totalsOf(planned)}` };
+  if (planned.length === 0) return title;
+  const lacking = entries.filter(({ plan, outcome }) => plan === undefined && outcome !== "planned").length;
+  const isWhole = lacking === 0 && !hasErrors(diagnostics) && !entries.some(({ outcome }) => outcome === "failed");
+  const hasTotals = isWhole || entries.some(({ plan }) => plan !== undefined && hasChanges(plan));
+  const parts = [
+    ...(lacking > 0 ? [`No plan for ${formatCount(lacking)} of ${formatCount(entries.length)}.`] : []),
+    ...(hasTotals ? [totalsOf(planned)] : []),
+  ];
+  return parts.length === 0 ? title : `${title}: ${parts.join(" ")}`;
 }
 
 /** The plans of a report, as the views of `plan-view` take them. */

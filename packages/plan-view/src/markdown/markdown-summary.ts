@@ -16,11 +16,17 @@ export interface SummaryPart {
 const ranks = { total: 0, headline: 1, title: 2, error: 3, destructive: 4, warning: 5, other: 6 };
 
 export function summaryParts(plans: readonly ReviewedPlan[], leadsWithDestructions: boolean): readonly SummaryPart[] {
-  const total = { text: `### ${prose(titleOf(plans))}: ${totalsOf(plans)}`, rank: ranks.total };
+  const total = { text: `### ${heading(plans)}: ${totalsOf(plans)}`, rank: ranks.total };
   const headline = (plan: ReviewedPlan): readonly SummaryPart[] =>
     plans.length === 1 ? [] : [{ text: `\n#### ${code(titleOf([plan]))}: ${totalsOf([plan])}`, rank: ranks.headline }];
   const lead = leadsWithDestructions && plans.length > 1 ? destructions(plans) : [];
   return [total, ...lead, ...plans.flatMap((plan) => [...headline(plan), ...planParts(plan)])];
+}
+
+/** The name of a single plan is one code span, unless it is an ordinary word. */
+function heading(plans: readonly ReviewedPlan[]): string {
+  const title = titleOf(plans);
+  return plans.length === 1 && (/\s/.test(title) || prose(title) !== title) ? code(title) : prose(title);
 }
 
 const mostDestructions = 20;
