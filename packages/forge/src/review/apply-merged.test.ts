@@ -40,6 +40,21 @@ describe("applyMerged", () => {
     expect(repo.inputs("a")).toEqual({});
   });
 
+  it.each([
+    { problem: "was planned for another base branch.", planned: { baseBranch: "pull-1" } },
+    { problem: "has no plan from this account." },
+  ])("says in every job that a pull request $problem", async ({ problem, planned }) => {
+    const repo = repository(root("a"));
+    repo.open({});
+    const pull = repo.pullRequest(repo.open(root("a", object("x", "1"))));
+    repo.state.pulls[1] = { ...pull, ...planned };
+    if (planned) await repo.plan(2);
+    repo.state.pulls[1] = pull;
+    repo.merge(2);
+    for (let job = 0; job < 3; job++) expect((await repo.apply()).log).toContain(`Pull request 2 ${problem}`);
+    expect(repo.inputs("a")).toEqual({});
+  });
+
   it("applies a changed plan only when a writer has approved exactly that", async () => {
     const repo = await merged();
     repo.push("main", root("a", object("x", "2"), object("z", "3")));

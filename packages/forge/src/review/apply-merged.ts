@@ -278,7 +278,7 @@ class MergedApply {
     if (resetTo !== undefined && isComplete) await markReset(job, this.#branch, resetTo);
     await this.#setStatus(state, description);
     const roots = isComplete ? [] : this.#started;
-    for (const { pull, record } of this.#reviews) {
+    for (const { pull, record, reason } of this.#reviews) {
       const earlier = record?.apply?.isComplete
         ? (record.reviewed ?? []).map(({ name }) => name)
         : record?.apply?.finished;
@@ -286,8 +286,7 @@ class MergedApply {
         ? { isAsReviewed: this.#isAsReviewed }
         : { finished: [...new Set([...(earlier ?? []), ...this.#finished])] };
       const apply = roots ? { commit: checkout.head, isComplete, roots: [...roots], ...outcome } : record?.apply;
-      const content = record || apply ? { ...record, apply } : undefined;
-      await writeComment(job, pull, renderComment(job, pull, report, content));
+      await writeComment(job, pull, renderComment(job, pull, report, { ...record, apply, reason }));
     }
     if (state !== "pending") job.say(description);
   }

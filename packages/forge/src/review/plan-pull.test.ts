@@ -21,6 +21,34 @@ describe("planPull", () => {
     expect([repo.status("pull-1"), repo.comment(pull).body]).toEqual(["failure", expect.stringContaining("Denied")]);
   });
 
+  const modify = (clone) => writeFileSync(path.join(clone, "a/main.tf"), "");
+  const inWorkspaces = (more = "") => ({
+    "a/main.tf": `terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\nvariable "v" {}\n${more}`,
+  });
+  const job = (workspace: string, more = {}) => ({ env: { TF_WORKSPACE: workspace, TF_VAR_v: "1" }, ...more });
+
+  it.each([
+    { when: "before it plans", failing: job("dev", { prepare: modify }) },
+    { when: "in its root", failing: { env: { TF_WORKSPACE: "dev" } } },
+  ])("keeps a denial when the job of another pipeline fails $when, and is run again", async ({ failing }) => {
+    const repo = repository({ ...inWorkspaces(), ".landform/policies/p.ts": policy("true") });
+    const pull = repo.open(inWorkspaces(object("x", "var.v", 'count = terraform.workspace == "prod" ? 1 : 0')));
+    for (const options of [job("prod"), failing, job("dev")]) {
+      expect((await repo.plan(pull, options)).result).toBe(false);
+      expect([repo.status("pull-1"), repo.comment(pull).body]).toEqual(["failure", expect.stringContaining("Denied")]);
+    }
+  });
+
+  it("lets only the same pipeline pass after a job that has failed without a plan", async () => {
+    const repo = repository(inWorkspaces());
+    const pull = repo.open(inWorkspaces(object("x", "var.v")));
+    expect((await repo.plan(pull, job("prod"))).result).toBe(true);
+    await repo.plan(pull, job("prod", { prepare: modify }));
+    expect(repo.comment(pull).body).toContain("uncommitted changes");
+    expect((await repo.plan(pull, job("dev"))).log).toContain("Two pipelines have the same name");
+    expect((await repo.plan(pull, job("prod"))).result).toBe(true);
+  });
+
   it.each([
     { below: "global", output: "2", isNoted: true },
     { below: "global", output: "1", isNoted: false },

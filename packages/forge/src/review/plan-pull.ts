@@ -3,6 +3,7 @@ import { markdownCode as code, renderHtml } from "@landform/plan-view/review";
 import { noPolicies, type Policies } from "@landform/project";
 import { isUnplanned } from "@landform/stacks";
 import type { PullRequest, StatusState } from "../forge.js";
+import { notPlanned } from "../report/not-planned.js";
 import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
@@ -20,6 +21,7 @@ import { type RecordContent, readReview, renderComment, writeComment } from "./r
 import { keyAdvice } from "./review-key.js";
 import { altersOutput, changesOf, type RootChanges } from "./root-changes.js";
 import { recordStates } from "./root-state.js";
+import { checkSameStates, keepsFailure, withEarlierStates } from "./same-pipeline.js";
 
 export interface PlanPullRequest extends CiRequest {
   /** Receives the HTML page before anything is published, and returns the problems of saving it. */
@@ -52,8 +54,14 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     };
     try {
       const content = states && { base, states, reviewed: run.errors.size === 0 ? reviewed : undefined };
-      if (content) await checkSameStates(job, pull, content);
-      return await publish(job, pull, report, content);
+      const { record: earlier } = await readReview(job, pull);
+      if (content) checkSameStates(earlier, content);
+      if (!keepsFailure(earlier, content)) return await publish(job, pull, report, content, earlier);
+      await setStatus(job, pull, "failure", "Failed, as an earlier job has");
+      job.say(
+        "An earlier job has failed for this commit with states that this one has not reached. Its comment stays.",
+      );
+      return false;
     } catch (error) {
       await setStatus(job, pull, "failure", `The plan could not be published: ${diagnosticOf(error).summary}`).catch(
         diagnosticOf,
@@ -87,19 +95,6 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
   if (headCommit === commit) return;
   const detail = `The head of pull request ${number} is now ${headCommit}, so the comment is left to the job of that commit.`;
   throw new CiFailure("Pull request has a newer commit", detail);
-}
-
-/** A job must not replace the comment and the status of one that has planned other states, or more roots. */
-async function checkSameStates(job: CiJob, pull: PullRequest, { states = [] }: RecordContent): Promise<void> {
-  const { record } = await readReview(job, pull);
-  const own = new Map(states);
-  const differs = ([root, state]: readonly [string, string]): boolean =>
-    !own.has(root) || (state !== "" && (own.get(root) || state) !== state);
-  const [name] = record?.states?.find(differs) ?? [];
-  if (name === undefined) return;
-  const difference = own.has(name) ? `another state for "${name}"` : `"${name}", which this job does not plan`;
-  const detail = `Another job has planned this commit with ${difference}, and its comment stays. Give each pipeline its own -name. If there is only one, and the state or the base branch has moved, push a new commit.`;
-  throw new CiFailure("Two pipelines have the same name", detail);
 }
 
 /** `reviewed` is set if every root has a plan that passed. */
@@ -186,8 +181,15 @@ function keyNeeded(reason: string): CiFailure {
 }
 
 /** The status follows the comment, so it is a success only when the record is stored. */
-async function publish(job: CiJob, pull: PullRequest, report: Report, content: RecordContent | undefined) {
+async function publish(
+  job: CiJob,
+  pull: PullRequest,
+  report: Report,
+  own: RecordContent | undefined,
+  earlier: RecordContent | undefined,
+) {
   const { forge, key, run } = job;
+  const unreviewed = withEarlierStates(earlier, own && { states: own.states });
   const write = async (rendered: RenderedReport) => {
     checkCurrent(await forge.pullRequest(pull.number), pull.headCommit);
     return writeComment(job, pull, rendered);
@@ -195,17 +197,16 @@ async function publish(job: CiJob, pull: PullRequest, report: Report, content: R
   const failed = (error: unknown): RenderedReport => {
     const diagnostic = diagnosticOf(error);
     run.report(undefined, [diagnostic]);
-    return renderComment(job, pull, { ...report, diagnostics: [diagnostic] });
+    return renderComment(job, pull, { ...report, diagnostics: [diagnostic] }, unreviewed);
   };
   let rendered: RenderedReport;
   try {
-    const hasRecord = content !== undefined && !run.signal.aborted;
     const verdict = { state: "failure", title: "Interrupted" } as const;
     rendered = renderComment(
       job,
       pull,
       run.signal.aborted ? { ...report, verdict } : report,
-      hasRecord ? content : undefined,
+      run.signal.aborted ? unreviewed : withEarlierStates(earlier, own),
     );
   } catch (error) {
     rendered = failed(error);
@@ -231,12 +232,6 @@ function waitingNote(entries: readonly ReportEntry[]): readonly string[] {
   return [
     `Part of this plan waits for values that exist only after the apply. ${code("landform ci apply")} then plans it, checks the policies, and asks for approval if it does more than the deferred changes below.`,
   ];
-}
-
-function notPlanned(reason: string, names: readonly string[]): readonly string[] {
-  if (names.length === 0) return [];
-  const named = names.slice(0, 10).map(code).join(", ");
-  return [`**Not planned,** because ${reason}: ${named}${names.length > 10 ? " and more" : ""}.`];
 }
 
 /** A pipeline sees only the roots below its directory, and that of a reader finds no changed file. */

@@ -32,6 +32,8 @@ const reviewRecord = z.object({
   baseBranch: z.string(),
   /** The roots with changes. Absent unless the plan of `head` passed. */
   reviewed: z.optional(z.array(recordedRoot)),
+  /** Why an earlier comment did not count, wholly or in part. Set by the job that has replaced it after the merge. */
+  reason: z.optional(z.string()),
   /** The commit of the base branch that was merged for the plan. */
   base: z.optional(z.string()),
   /** Each root that was planned or removed, and the digest of its state's location or "". Left out if the record would be too long. */

@@ -17,36 +17,51 @@ export interface PullReview {
   readonly record?: ReviewRecord;
   /** Why all or part of the review does not count, as the end of a sentence about the pull request. */
   readonly problem?: string;
+  /** The name of that problem. A comment that replaces this one records it, because the evidence is then gone. */
+  readonly reason?: string;
 }
 
-export type RecordContent = Pick<ReviewRecord, "reviewed" | "base" | "states" | "apply">;
+export type RecordContent = Pick<ReviewRecord, "reviewed" | "base" | "states" | "apply" | "reason">;
+
+/** Records have these names, so they must not change. */
+const problems = {
+  "no-comment": "has no plan from this account.",
+  edited: "has a plan that somebody has edited.",
+  "newer-release": "was planned by a newer release of landform.",
+  "not-passed": "has no plan that passed.",
+  "other-key": `was planned with another key or token. ${keyAdvice}`,
+  "other-pull": "has the plan of another pull request.",
+  "other-commit": "was last planned for another commit than the one that was merged.",
+  "other-base": "was planned for another base branch.",
+};
+
+function isReason(name: string): name is keyof typeof problems {
+  return Object.hasOwn(problems, name);
+}
 
 export async function readReview({ forge, key, context }: CiJob, pull: PullRequest): Promise<PullReview> {
   const comments = await forge.comments(pull.number);
   const [comment] = await ownComments(forge, comments, context);
   const known = { pull, comments, hasComment: comment !== undefined };
-  const refuse = (problem: string): PullReview => ({ ...known, problem });
-  if (comment === undefined) return refuse("has no plan from this account.");
+  const refuse = (reason: keyof typeof problems): PullReview => ({ ...known, reason, problem: problems[reason] });
+  if (comment === undefined) return refuse("no-comment");
   const opened = openRecord(afterMarker(comment.body, context) ?? "", key);
   const isEdited = await forge.editedByOthers(pull.number, comment);
-  if (isEdited === true || opened.kind === "altered") return refuse("has a plan that somebody has edited.");
-  if (opened.kind === "unsupported") return refuse("was planned by a newer release of landform.");
-  if (!("record" in opened)) return refuse("has no plan that passed.");
-  const otherKey = `was planned with another key or token. ${keyAdvice}`;
-  const isSigned = opened.kind === "signed";
-  if (!isSigned && (key.isExplicit || isEdited === undefined)) return refuse(otherKey);
+  if (isEdited === true || opened.kind === "altered") return refuse("edited");
+  if (opened.kind === "unsupported") return refuse("newer-release");
+  if (!("record" in opened)) return refuse("not-passed");
   const { record } = opened;
-  if (record.scope !== key.scope || record.pull !== pull.number) return refuse("has the plan of another pull request.");
-  if (record.head !== pull.headCommit)
-    return refuse("was last planned for another commit than the one that was merged.");
-  if (record.baseBranch !== pull.baseBranch) return refuse("was planned for another base branch.");
-  if (record.reviewed === undefined) return { ...known, record, problem: "has no plan that passed." };
-  if (isSigned || !record.reviewed.some(({ keyed }) => keyed)) return { ...known, record };
-  return {
-    ...known,
-    record: { ...record, reviewed: record.reviewed.filter(({ keyed }) => !keyed) },
-    problem: otherKey,
-  };
+  const recorded = record.reason === undefined || isReason(record.reason) ? record.reason : "not-passed";
+  const isSigned = opened.kind === "signed";
+  // A reason only chooses the words of a refusal, so it needs no signature.
+  if (!isSigned && (key.isExplicit || isEdited === undefined)) return refuse(recorded ?? "other-key");
+  if (record.scope !== key.scope || record.pull !== pull.number) return refuse("other-pull");
+  if (record.head !== pull.headCommit) return refuse("other-commit");
+  if (record.baseBranch !== pull.baseBranch) return refuse("other-base");
+  if (record.reviewed === undefined) return { ...refuse(recorded ?? "not-passed"), record };
+  if (!isSigned && record.reviewed.some(({ keyed }) => keyed))
+    return { ...refuse("other-key"), record: { ...record, reviewed: record.reviewed.filter(({ keyed }) => !keyed) } };
+  return { ...(recorded === undefined ? known : refuse(recorded)), record };
 }
 
 /** The comment of a pull request. Its record takes at most half of the room. */
