@@ -17,6 +17,7 @@ export {
 } from "./forge.js";
 export { ForgeError, type ForgeErrorReason } from "./forge-error.js";
 export { isLfsPointer } from "./lfs-pointer.js";
+export { notPlanned } from "./report/not-planned.js";
 export { keepComment, ownComments, publishReport, roomOf } from "./report/publish-report.js";
 export { type RenderedReport, renderReport } from "./report/render-report.js";
 export type { Report, ReportEntry, ReportOutcome } from "./report/report.js";

@@ -112,6 +112,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       repository = await gitea.createRepository(gitea.admin, "infra", {
         "envs/prod/main.tf": root,
         "envs/test/main.tf": root,
+        "envs/test/release.tf": 'output "release" { value = 1 }',
         "envs/dns/main.tf": note("zone"),
         "modules/app/main.tf": app("small"),
       });
@@ -151,7 +152,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(planned).toContain('"large"');
       expect(planned).toContain('keyed["(sensitive value 2)"]');
       expect(planned).toContain("Not small.");
-      expect(planned).not.toContain("dns");
+      expect(planned).not.toMatch(/dns|Not planned|Outputs change/);
 
       const merged = await repository.merge(pull, { style: "squash" });
       await commentOn(pull, "Waiting for a person", merged);
@@ -281,6 +282,21 @@ describe.skipIf(!havePostgres || !haveGitea)(
       const docs = await propose("docs", { "docs/notes.md": "Notes" });
       await commentOn(docs.pull, "Nothing is affected", docs.commit);
       expect(await status(docs.commit)).toBe("success");
+    });
+
+    it("names the configuration files of no workspace, and says that outputs change", async () => {
+      const unread = "**Not planned,** because no workspace of this branch reads them: `envs/new/main.tf`.";
+      const { pull, commit } = await propose("new", { "envs/new/main.tf": note("new"), "envs/new/notes.md": "" });
+      expect(await commentOn(pull, "Nothing is affected", commit)).toContain(unread);
+      const called = await repository.commit("new", {
+        "envs/test/extra.tf": 'module "extra" { source = "../../modules/extra" }',
+        "envs/test/release.tf": 'output "release" { value = 2 }',
+        "modules/extra/main.tf": note("extra"),
+      });
+      const planned = await commentOn(pull, "Planned", called);
+      expect(planned).toContain(unread);
+      expect(planned).toContain("Outputs change. Workspaces that read this state are not planned with the new values");
+      await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
     const provisioned = (name: string, command: string) => `resource "terraform_data" "${name}" {

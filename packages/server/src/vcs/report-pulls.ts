@@ -10,6 +10,7 @@ import { hasResult } from "./run-entry.js";
 import { reportOf, type Standing } from "./standings.js";
 import { commentDigestOf, isCurrent } from "./track-pulls.js";
 import { triggerParagraphs } from "./triggered-runs.js";
+import { unreadParagraphs } from "./unread-files.js";
 
 interface Subject {
   readonly pull: Pull;
@@ -112,7 +113,9 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
   const { forge, context } = check;
   const statuses = [];
   for (const subject of subjects) {
-    const { pull, standings, paragraphs } = subject;
+    const { pull, standings } = subject;
+    // The digest can do without these, because a workspace that starts to read such a file gets a standing.
+    const paragraphs = [...(await unreadParagraphs(check, pull, standings)), ...subject.paragraphs];
     const report = await reportOf(check, pull.mergeCommit ?? pull.headCommit, standings, serverUrl, paragraphs);
     const { body, state, description } = renderReport(report, roomOf(forge, context));
     const comment = await keepComment(forge, pull.number, context, body);

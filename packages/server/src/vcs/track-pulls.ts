@@ -26,7 +26,8 @@ import { findLink } from "../store/repository-links.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { saveCommit, startCommitRun } from "./commit-runs.js";
-import { mergeSnapshots, type Snapshot, takeSnapshot, usableBy } from "./snapshot.js";
+import { changedFiles, pullSnapshot } from "./pull-files.js";
+import { type Snapshot, usableBy } from "./snapshot.js";
 import { triggersOf } from "./triggers.js";
 
 /** Record a pull request that is open or merged, if a workspace that plans pull requests follows its base. */
@@ -99,8 +100,7 @@ export async function planPull(check: Check, pull: PullRequest): Promise<void> {
   if (undecided.length === 0) return;
   const base = await check.headOf(pull.baseBranch);
   const files = await changedFiles(check, base, pull.headCommit);
-  // The server does not even download the files of a fork.
-  const snapshot = await (pull.fromFork ? check.snapshotOf(base) : mergedSnapshot(check, pull.headCommit, base, files));
+  const snapshot = await pullSnapshot(check, pull, base, files);
   for (const { workspace, link } of undecided) {
     const isAffected = await check.affects(workspace, files, snapshot);
     await check.write(async (transaction) => {
@@ -119,20 +119,6 @@ export async function planPull(check: Check, pull: PullRequest): Promise<void> {
       await savePullPlan(transaction, { ...key, ...subject, runId: null, refusal: null, ...decision });
     });
   }
-}
-
-function changedFiles({ forge }: Check, from: string, to: string): Promise<readonly string[] | undefined> {
-  return forge.changedFiles(from, to).catch((error: unknown) => {
-    if (error instanceof ForgeError && ["not-found", "invalid"].includes(error.reason)) return undefined;
-    throw error;
-  });
-}
-
-/** A plan of the head alone would undo what the base branch has applied since. */
-async function mergedSnapshot(check: Check, head: string, base: string, ofHead: readonly string[] | undefined) {
-  const ofBase = await changedFiles(check, head, base);
-  if (ofBase?.length === 0) return check.snapshotOf(head);
-  return mergeSnapshots(await takeSnapshot(check.forge, head), await check.snapshotOf(base), ofHead, ofBase);
 }
 
 async function startPlan(
