@@ -13,6 +13,7 @@ const neverSearched = /^(?:\.git|\.terraform|\.terragrunt-cache|node_modules|ter
 const copyMarks = /^\.terragrunt-source-(?:manifest|version)$/;
 const configurationFiles = /\.(?:tf|tofu)(?:\.json|\.m?ts)?$/;
 const samples = /^(?:examples?|tests?|testdata|(?:test[-_])?fixtures?)$/;
+const environments = /^(?:prod(?:uction)?|stag(?:e|ing)|dev(?:elopment)?|qa|uat)\//;
 const libraries = /^_?modules?$/;
 
 export interface FoundRoots {
@@ -64,14 +65,21 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
       .filter(({ name, hasOwnState }) => isCalled(path.join(base, name)) && hasOwnState())
       .map(({ name }) => [name, rootOrModule(name)]),
   );
+  const withBackend = (test: (name: string) => boolean) =>
+    modules.filter((each) => test(each.name) && each.hasBackend());
+  // `test/network` beside `prod/network` shows that a top-level `test` holds an environment, not fixtures.
+  const inTest = new Set(withBackend((name) => name.startsWith("test/")).map(({ name }) => name));
+  const isTestEnvironment =
+    withBackend((name) => environments.test(name) && inTest.has(name.replace(environments, "test/"))).length > 0;
+  const environmentStep = isTestEnvironment ? /(?:^|\/)test(?=\/|$)/ : /\/test(?=\/|$)|^test$/;
   const isRoot = (module: (typeof modules)[number]): boolean => {
     const { name, hasBackend, hasTerragruntFile } = module;
     if (labelled.has(name) || hasTerragruntFile || doubts.has(name)) return true;
     if (isCalled(path.join(base, name))) return false;
     if (linked.size > 0 && onlySharesFiles(base, module, linked) && !hasBackend()) return false;
     if (!hasStep(name, samples) && !hasStep(name, libraries)) return true;
-    // With a backend, `envs/test` is an environment. Directories below a top-level `test` are always fixtures.
-    return !hasStep(name.replace(/\/test(?=\/|$)|^test$/, ""), samples) && hasBackend();
+    // With a backend, `envs/test` is an environment.
+    return !hasStep(name.replace(environmentStep, ""), samples) && hasBackend();
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
   return { paths: paths.sort(compareStrings), doubts, directories };

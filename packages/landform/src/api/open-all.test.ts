@@ -83,6 +83,17 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect(roots.names).toEqual(["app", "envs/test"]);
   });
 
+  it.each([
+    { beside: "prod/network", found: ["prod/network", "test/extra", "test/network"] },
+    { beside: "prod/other", found: ["prod/other"] },
+    { beside: "stacks/network", found: ["stacks/network"] },
+  ])("finds $found in a top-level test directory beside $beside", async ({ beside, found }) => {
+    const withBackend = [beside, "test/network", "test/extra", "test/fixtures/network"];
+    const files = withBackend.map((name) => [`${name}/main.tf`, 'terraform {\n backend "local" {}\n}']);
+    const { roots } = await setUp({ ...Object.fromEntries(files), "test/plain/main.tf": "" });
+    expect(roots.names).toEqual(found);
+  });
+
   it("asks whether a called directory with a backend is a root", async () => {
     const files = {
       "copy/main.tf": 'module "m" { source = "../prod" }',
