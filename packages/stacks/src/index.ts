@@ -9,7 +9,7 @@ export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-r
 export { initUsableRoots } from "./init-usable-roots.js";
 export type { Outputs } from "./load-root.js";
 export { concealingOptions, hideInLoneRoot } from "./lone-root.js";
-export { changeDefinitions, filesReadBy } from "./on-demand.js";
+export { changeDefinitions, declaredLocations, filesReadBy } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
 export { type PlanRootsOptions, planRoots } from "./plan-roots.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./review-roots.js";

@@ -1,7 +1,9 @@
-import { existsSync } from "node:fs";
+import { existsSync, lstatSync } from "node:fs";
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { type Environment, type FinishedProgram, mergeEnvironments, runProgram } from "@landform/system";
+import { withTemporaryDirectory } from "@landform/installer";
+import { type Environment, type FinishedProgram, mergeEnvironments, runProgram, writeInPlace } from "@landform/system";
+import { upFrom } from "../file-index.js";
 import type { ForgeSettings } from "../forge.js";
 import { CiFailure } from "./ci-failure.js";
 
@@ -112,6 +114,38 @@ export class Checkout {
     }
   }
 
+  /** Run `work` while the tracked files are those of `commit`. Untracked and modified ones stay, and so do submodules. */
+  async whileAt<T>(commit: string, work: () => Promise<T>): Promise<T> {
+    const tree = outputOf(await this.#git(["write-tree"]), "read the index").trim();
+    const diff = ["diff", "--name-only", "--no-renames", "--ignore-submodules", "-z"];
+    const list = async (...args: readonly string[]): Promise<readonly string[]> =>
+      outputOf(await this.#git([...diff, ...args, "--"]), "compare files")
+        .split("\0")
+        .slice(0, -1);
+    const obstructed = (await list("--diff-filter=D", commit, tree)).filter((name) => !isVacant(this.top, name));
+    const skipped = (await this.skippedFiles(this.top)).map((file) =>
+      path.relative(this.top, file).replaceAll(path.sep, "/"),
+    );
+    const kept = new Set([...(await list()), ...obstructed, ...skipped]);
+    const files = (await list(commit, tree)).filter((name) => !kept.has(name));
+    if (files.length === 0) return work();
+    return withTemporaryDirectory(async (directory) => {
+      const paths = path.join(directory, "paths");
+      await writeInPlace(paths, files.map((name) => `:(top,literal)${name}\0`).join(""));
+      const named = [`--pathspec-from-file=${paths}`, "--pathspec-file-nul"];
+      const command = ["restore", "--staged", "--worktree", "--ignore-skip-worktree-bits", ...named];
+      // Git does not remove the directory that it runs in, even if that becomes empty.
+      const restore = async (source: string, env: Environment) =>
+        outputOf(await git(this.directory, [...command, `--source=${source}`], env), "switch files");
+      try {
+        await restore(commit, mergeEnvironments(this.#env, { GIT_LFS_SKIP_SMUDGE: "1" }));
+        return await work();
+      } finally {
+        await restore(tree, this.#env);
+      }
+    });
+  }
+
   /** Write the files of `commit` below the empty directory `target`, and return their top. */
   async export(commit: string, target: string): Promise<string> {
     // An index of our own leaves the repository as it is.
@@ -191,6 +225,15 @@ export class Checkout {
   #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
     return git(this.top, args, mergeEnvironments(this.#env, env));
   }
+}
+
+/** Whether a file can be written at this path of Git's without replacing anything. */
+function isVacant(top: string, name: string): boolean {
+  for (const step of upFrom(name).toReversed().slice(1)) {
+    const found = lstatSync(path.join(top, step), { throwIfNoEntry: false });
+    if (!found?.isDirectory()) return found === undefined;
+  }
+  return false;
 }
 
 function isRepository(directory: string): boolean {

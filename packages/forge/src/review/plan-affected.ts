@@ -45,6 +45,7 @@ export interface Scope {
 }
 
 export interface AffectedPlan {
+  readonly set: RootSet;
   readonly first: RootsPlan;
   /** The changed configuration files that no root reads. */
   readonly unread: readonly string[];
@@ -93,7 +94,7 @@ export async function planAffected(
     return plan;
   };
   const others = set.roots.size - names.length - excluded.length;
-  return { first: await replan(linked.selected, []), unread, excluded, others, replan };
+  return { set, first: await replan(linked.selected, []), unread, excluded, others, replan };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

@@ -16,6 +16,7 @@ import {
 } from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
 import { leftOutNotes } from "./left-out.js";
+import { movedStateNotes } from "./moved-states.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import { type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { keyAdvice } from "./review-key.js";
@@ -49,7 +50,7 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const report = {
       commit: pull.headCommit,
       url: job.runUrl,
-      paragraphs: [...waitingNote(entries), ...notes],
+      paragraphs: [...notes, ...waitingNote(entries)],
       ...withErrors(entries, run),
     };
     try {
@@ -147,15 +148,20 @@ async function planSince(
 ): Promise<Planned> {
   const { key } = job;
   const {
+    set,
     first: plan,
     unread = [],
     excluded = [],
     others = 0,
   } = (await planAffected(job, { since }, policies, run)) ?? {};
-  if (plan === undefined) return { entries: [] };
+  if (set === undefined || plan === undefined) return { entries: [] };
   await job.showPlan(plan);
   const entries = await entriesOf(job, plan, withGraph);
+  const names = plan.roots.flatMap((root) => (isUnplanned(root) && root.content === undefined ? [] : root.name));
+  const moved = await movedStateNotes(job, set, names, since);
+  for (const note of moved) job.say(note.replaceAll("**", ""));
   const notes = [
+    ...moved,
     ...notPlanned("no root reads them", unread),
     ...notPlanned(`an ${code("exclude")} block leaves them out`, excluded),
     ...othersNote(others),

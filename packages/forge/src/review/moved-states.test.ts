@@ -1,0 +1,61 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { object, repository, root } from "./testdata/repository.js";
+
+const backend = (settings: string) => `terraform {\n backend "local" { ${settings} }\n}\n${object("x", "1")}\n`;
+const layouts = {
+  "its backend block": (key) => ({ "a/main.tf": backend(`path = "STATES/${key}.tfstate"`) }),
+  "a backend file": (key) => ({
+    "a/main.tf": backend(""),
+    "a/backend.hcl": `path = "STATES/${key}.tfstate"`,
+    "landform.roots.hcl": 'root "a" { backend_files = ["backend.hcl"] }',
+  }),
+  "a Terragrunt include": (key) => ({
+    "a/terragrunt.hcl": 'include { path = find_in_parent_folders("root.hcl") }\nterraform { source = "../modules/m" }',
+    "modules/m/main.tf": object("x", "1"),
+    "root.hcl": `remote_state {
+      backend  = "local"
+      generate = { path = "backend.tf", if_exists = "overwrite" }
+      config   = { path = "STATES/\${path_relative_to_include()}-${key}.tfstate" }
+    }`,
+  }),
+};
+
+describe("a pull request that gives a root another state", () => {
+  it.each(Object.entries(layouts))("is named first in the comment, if it changes %s", async (_, files) => {
+    const repo = repository(files("old"));
+    await repo.applyByHand();
+    expect((await repo.plan(repo.open(files("new")), { isShallow: true })).result).toBe(true);
+    expect(repo.comment(1).body).toMatch(/Commit `\w+`\n\n\*\*Another state than on the base branch:\*\* `a`\. /);
+    const other = repo.open({ "a/more.tf": object("y", "1"), ...root("b", object("z", "1")) });
+    expect((await repo.plan(other)).result).toBe(true);
+    expect(repo.comment(other).body).not.toMatch(/another state/i);
+  });
+
+  it.each([false, true])("is looked for without a trace in the checkout (sparse: %s)", async (isSparse) => {
+    const repo = repository({
+      ...root("a"),
+      "gone.txt": "1",
+      "built.txt": "1",
+      swapped: "1",
+      "far/gone": "1",
+      "far/changed": "1",
+    });
+    const changes = { "gone.txt": null, "built.txt": null, "new/[x]*.txt": "2", swapped: null, "swapped/in.txt": "2" };
+    const pull = repo.open({ ...root("a", object("x", "1")), ...changes, "far/gone": null, "far/changed": "2" });
+    repo.push("main", { "later.txt": "3" });
+    let clone = "";
+    const prepare = (directory) => {
+      clone = directory;
+      if (isSparse) repo.git(clone, "sparse-checkout", "set", "a");
+      writeFileSync(path.join(clone, "built.txt"), "untracked");
+    };
+    expect(await repo.plan(pull, { prepare, below: "a" })).toEqual({
+      result: true,
+      log: expect.not.stringContaining("state"),
+    });
+    expect(repo.git(clone, "status", "--porcelain", "--", ":!a/.terraform")).toBe("?? built.txt");
+    expect(readFileSync(path.join(clone, "built.txt"), "utf8")).toBe("untracked");
+  });
+});

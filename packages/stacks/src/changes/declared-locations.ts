@@ -1,0 +1,31 @@
+import { Limiter } from "@landform/dag";
+import type { Root, RootSet, RootsRun } from "../root.js";
+import { sketchRoot } from "../sketch-root.js";
+import type { StateLocation } from "../state-location.js";
+import { RemoteModules } from "./remote-modules.js";
+
+/** Where the files put the states of those of the named roots that `set` has. Undefined where they do not tell. No state is read. */
+export async function declaredLocations(
+  set: RootSet,
+  names: readonly string[],
+  { signal, rootParallelism }: RootsRun,
+): Promise<ReadonlyMap<string, StateLocation | undefined>> {
+  const [limiter, remote] = [new Limiter(rootParallelism), new RemoteModules(signal)];
+  const roots = names.flatMap((name) => set.roots.get(name) ?? []);
+  try {
+    const locate = async (root: Root) => [root.name, await locationOf(root, remote)] as const;
+    return new Map(await Promise.all(roots.map((root) => limiter.run(() => locate(root)))));
+  } finally {
+    await remote.close();
+  }
+}
+
+async function locationOf(root: Root, remote: RemoteModules): Promise<StateLocation | undefined> {
+  if (root.unit === undefined) return (await sketchRoot(root)).location;
+  const { sketch, fetchSource } = root.unit;
+  const first = await sketch?.(root);
+  const mayLackBackend = first?.isPartial && (first.location === undefined || first.location.file !== undefined);
+  if (!mayLackBackend) return first?.location;
+  // The backend block can be in a source that has not been fetched.
+  return (await fetchSource?.()) === undefined ? undefined : (await sketch?.(root, remote))?.location;
+}
