@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -7,7 +7,10 @@ import { createLoader, runUserCode } from "./index.js";
 async function load(files: Record<string, string>, timeoutMs = 60_000) {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-loader-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    writeFileSync(path.join(directory, name), text);
+  }
   const loader = await createLoader({ modules: { "landform/answer": async () => ({ answer: 42 }) } });
   const { value, diagnostics } = await loader.load(path.join(directory, "main.ts"), { what: "The file", timeoutMs });
   const problems = diagnostics.map(({ summary, subject }) =>
@@ -61,10 +64,120 @@ describe("load", () => {
     ["\nconst a = ;", "Invalid TypeScript syntax at main.ts:2"],
     ["import './broken';", "Invalid TypeScript syntax at broken.ts:3"],
     ["\nimport { a } from './missing';\na();", "Import not found at main.ts:2"],
+    ["const a = () => {};\n@a class A {}", "Invalid TypeScript syntax at main.ts:2"],
     ["throw 'text';", "TypeScript code failed"],
   ])("reports %j", async (source, want) => {
     const other = "export function fail() {\n  null.a;\n}";
     expect((await load({ "main.ts": source, "other.ts": other, "broken.ts": "\n\nlet let" })).problems).toEqual([want]);
+  });
+});
+
+describe("imports", () => {
+  const slow = "await new Promise((done) => setTimeout(done, 5));";
+  it.each<[string, string, Record<string, string>, unknown]>([
+    [
+      "two at once both wait",
+      'await Promise.all([1, 2].map(async () => (await import("./a.js")).size))',
+      { "a.ts": `${slow} export const size = "large";` },
+      ["large", "large"],
+    ],
+    [
+      "files that load at once wait for what they share",
+      'await (await import("./all.js")).all()',
+      {
+        "all.ts":
+          'export const all = () => Promise.all(["a", "b"].map(async (n) => (await import("./" + n)).default));',
+        "a.ts": 'import { size } from "./c.js"; export default size;',
+        "b.ts": 'import { size } from "./c.js"; export default size;',
+        "c.ts": `import "./all.js"; import "./main.js"; ${slow} export const size = "large";`,
+      },
+      ["large", "large"],
+    ],
+    [
+      "a cycle does not wait, from whichever side it is entered",
+      '(await Promise.all([import("./a.js"), import("./b.js")])).map((each) => each.other())',
+      {
+        "a.ts": 'import "./c.js"; import { b } from "./b.js"; export const a = 1, other = () => b;',
+        "b.ts": 'import "./c.js"; import { a } from "./a.js"; export const b = 2, other = () => a;',
+        "c.ts": slow,
+      },
+      [2, 1],
+    ],
+    [
+      "a file that has failed fails again",
+      '[await import("./a.js").catch(() => "no"), await import("./a.js").catch(() => "no"), await import("./b.cjs").catch(() => "no"), await import("./b.cjs").catch(() => "no")]',
+      { "a.ts": 'export const a = 1; throw new Error("x");', "b.cjs": 'exports.a = 1; throw new Error("x");' },
+      ["no", "no", "no", "no"],
+    ],
+    [
+      "the source comes before what tsc has written",
+      '[require("./a").size, require("./a.js").size, require("./b").size]',
+      {
+        "a.ts": 'export const size = "large";',
+        "a.js": 'exports.size = "small";',
+        "b/index.ts": 'export const size = "large";',
+        "b/index.js": 'exports.size = "small";',
+      },
+      ["large", "large", "large"],
+    ],
+    [
+      "JSON and main come before index.js",
+      '[require("./a"), require("./b")]',
+      {
+        "a.json": '"json"',
+        "a/index.js": 'module.exports = "index";',
+        "b/package.json": '{ "main": "main.js" }',
+        "b/main.js": 'module.exports = "main";',
+        "b/index.js": 'module.exports = "index";',
+      },
+      ["json", "main"],
+    ],
+    [
+      "a file that is deleted from the cache is loaded again",
+      '[1, 2].map(() => (delete require.cache[require.resolve("./a")], ++require("./a").n))',
+      { "a.json": '{ "n": 1 }' },
+      [2, 2],
+    ],
+    [
+      "clearing the cache does not repeat the main file",
+      "(Object.keys(require.cache).forEach((id) => delete require.cache[id]), Object.keys(require.cache).length)",
+      {},
+      1,
+    ],
+    [
+      "each query is an instance",
+      '[(await import("./a.js?x")).next(), (await import("./a.js?y")).next(), (await import("./a.js?x")).next()]',
+      { "a.ts": "let n = 0; export const next = () => ++n;" },
+      [1, 1, 2],
+    ],
+    [
+      "a namespace lists its names in order",
+      '[Object.keys(await import("./a.js")), Object.keys(await import("./c.cjs")), Object.keys(await import("p"))]',
+      {
+        "a.ts": 'export function web() {} export * from "./b.js"; export const db = 1;',
+        "b.ts": "export const api = 1;",
+        "c.cjs": "exports.web = 1; exports.api = 1;",
+        "node_modules/p/package.json": '{ "type": "module", "main": "index.js" }',
+        "node_modules/p/index.js": "export const a = 1;",
+      },
+      [["api", "db", "web"], ["api", "default", "web"], ["a"]],
+    ],
+    ["a missing file has Node's code", 'await import("./a.js").catch(({ code }) => code)', {}, "ERR_MODULE_NOT_FOUND"],
+    [
+      "a required file has a parent",
+      'module.require("./a.cjs")',
+      { "a.cjs": "module.exports = !module.parent;" },
+      false,
+    ],
+    [
+      "experimental decorators run if they are asked for",
+      "((names) => { class A { @((_, name) => void names.push(name)) size() {} } return names; })([])",
+      { "tsconfig.json": '{ "compilerOptions": { "experimentalDecorators": true } }' },
+      ["size"],
+    ],
+  ])("%s", async (_, expression, files, want) => {
+    const { value, problems } = await load({ ...files, "main.ts": `export default ${expression};` }, 20_000);
+    expect({ value, problems }).toEqual({ value: { default: want }, problems: [] });
   });
 });
 

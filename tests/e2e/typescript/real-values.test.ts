@@ -103,6 +103,9 @@ describe("the library", () => {
       'import { missing } from "./lib/a.js"; output("a", [missing]);': 'no export named "missing"',
       'import { acl } from "./lib/b.cjs"; acl(variable("b", { default: false }));': "lib/b.cjs line 1",
       'output("a", `${() => 1}`);': "source text of a function",
+      'output("a", btoa(`${() => 1}`));': "source text of a function",
+      'output("a", btoa((() => 1).toString()));': "source text of a function",
+      'output("a", btoa(require("text").of(() => 1)));': "source text of a function",
       'import { team } from "@lib/a"; output("a", team);': '{"a":"web"}',
       'import { greet } from "parts"; greet("a");': '{"a":"hello"}',
       'const s = variable("s", { default: "x" }); output("a", expr`"app-${s}"`);': '{"a":"app-x"}',
@@ -131,6 +134,7 @@ describe("the library", () => {
       "infra/lib/b.cjs": 'exports.acl = (open) => (open ? "public" : "private");',
       "infra/tsconfig.json":
         '{ "extends": "./missing.json", /* aliases */ "compilerOptions": { "paths": { "@lib/*": ["./lib/*"], } } }',
+      "infra/node_modules/text/index.js": "exports.of = (value) => String(value);",
       "infra/node_modules/parts/index.js":
         'const { output } = require("landform/config"); exports.greet = (name) => output(name, "hello");',
     });

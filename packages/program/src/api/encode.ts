@@ -116,10 +116,13 @@ function assumeDistinctKeys(names: readonly string[]): void {
   assume(`length(distinct(${encodeExpression(names)})) == ${names.length}`, problem);
 }
 
+export const functionTextProblem =
+  "The source text of a function cannot be deployed. Put it in a file, and use bundle or asset.";
+
 /** The text of a program's function is that of its compiled form, which runs only here. */
 function withoutCode(text: string): string {
   if (!text.includes(originMark("checked"))) return text;
-  throw new Error("The source text of a function cannot be deployed. Put it in a file, and use bundle or asset.");
+  throw new Error(functionTextProblem);
 }
 
 function isPlain(value: unknown): value is object {

@@ -12,6 +12,7 @@ import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
+import { refuseFunctionText, refuseTextResult } from "./function-text.js";
 import { afterBuiltInCall, keptBy, noteIteration } from "./hidden-state.js";
 import { jsonRules } from "./json-rules.js";
 import { languageRules } from "./language-rules.js";
@@ -68,6 +69,7 @@ export function createGuard(options: GuardOptions): Operations {
   };
   /** An object that holds references and has a `toString` of a package, as the result of that call. */
   const printed = (value: unknown): unknown => {
+    refuseFunctionText(value);
     if (typeof value !== "object" || value === null || Symbol.toPrimitive in value) return value;
     const method: unknown = Reflect.get(value, "toString");
     const isPackage = isCallable(method) && !rules.has(method) && ruleFor(method, "") === packageRule;
@@ -89,6 +91,7 @@ export function createGuard(options: GuardOptions): Operations {
     const onReturn = rule === packageRule || isBound ? options.onPackageCall(call) : undefined;
     if (call.callee === Object.assign || call.callee === Object.defineProperty) options.onWrite(call.args[0]);
     const result = rule(call, checks);
+    refuseTextResult(call, result, rule === packageRule);
     onReturn?.();
     if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);
     return result;

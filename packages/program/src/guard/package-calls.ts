@@ -3,11 +3,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { encodeExpression } from "../api/encode.js";
-import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "../api/real-values.js";
+import { findSymbolic, isPlainObject, mapLeaves, snapshotOf } from "../api/real-values.js";
 import { type Computation, collector, trusted } from "../api/shared.js";
-import { type Call, invoke, isCallable } from "./call.js";
+import { type Call, invoke } from "./call.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
+import { isOwnFunction } from "./function-text.js";
 import { afterPackageCall } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { isObject, refuseValue } from "./symbolic.js";
@@ -85,10 +86,6 @@ function record(call: Call, passed: unknown): { readonly result: unknown; readon
   }
 }
 
-function isOwnFunction(value: unknown): value is Callable {
-  return isCallable(value) && !isSymbolic(value) && isChecked(value);
-}
-
 const recorders = new WeakMap<Callable, Callable>();
 const thrownByProgram = new WeakSet<object>();
 
@@ -107,7 +104,12 @@ function recorded(callback: Callable): Callable {
       throw error;
     }
   };
-  const recorder = recorders.get(callback) ?? trusted(new Proxy(callback, { apply }));
+  // The text of a proxy is "[native code]", which nothing would recognize in the package's result.
+  const get = (_: Callable, name: PropertyKey, receiver: unknown): unknown => {
+    const member: unknown = Reflect.get(callback, name, receiver);
+    return member === Function.prototype.toString ? () => Function.prototype.toString.call(callback) : member;
+  };
+  const recorder = recorders.get(callback) ?? trusted(new Proxy(callback, { apply, get }));
   recorders.set(callback, recorder).set(recorder, recorder);
   return recorder;
 }

@@ -12,8 +12,10 @@ import { markOrigin } from "../instrument/origin-marks.js";
 import { instrumentOutcomes } from "../instrument/outcomes.js";
 import { instrumentReturns } from "../instrument/returns.js";
 import { instrumentOperations } from "../instrument/rewrite-operations.js";
+import { refuseDecorators } from "../instrument/standard-decorators.js";
+import { isOwnTypeScript, meantFile } from "./meant-file.js";
 import { packageDirectory } from "./packages.js";
-import { assignsClassFields, tsconfigCandidates } from "./tsconfig.js";
+import { assignsClassFields, hasExperimentalDecorators, tsconfigCandidates } from "./tsconfig.js";
 
 const plugins = {
   checked: [
@@ -54,18 +56,21 @@ export class Compiler {
 
   evaluate({ filename, source, treatment, async, cache, serve }: Compilation): unknown {
     const directory = this.#cacheDirectory;
-    const isOwnTypeScript = /\.[cm]?tsx?$/.test(filename) && packageDirectory(filename) === undefined;
-    const fields = isOwnTypeScript && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
+    const isOwn = isOwnTypeScript(filename);
+    const fields = isOwn && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
+    const isStandard = isOwn && !hasExperimentalDecorators(path.dirname(filename));
+    const variant = isStandard ? `${fields}-standard` : fields;
+    const syntax = [...(isStandard ? [refuseDecorators] : []), ...(fields === "assigned" ? [assignFields] : [])];
     // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
     const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
     const jiti = this.#createJiti(filename, {
-      fsCache: directory !== undefined && path.join(directory, instrumentationVersion, treatment, fields, digest),
+      fsCache: directory !== undefined && path.join(directory, instrumentationVersion, treatment, variant, digest),
       moduleCache: false,
       tryNative: false,
       interopDefault: false,
       virtualModules: new Proxy({}, { has: () => true, get: (_, specifier) => serve(String(specifier)) }),
       transformOptions: {
-        babel: { plugins: [...(fields === "assigned" ? [assignFields] : []), ...plugins[treatment]] },
+        babel: { plugins: [...syntax, ...plugins[treatment]] },
       },
     });
     return jiti.evalModule(source, { filename, cache, async, forceTranspile: true });
@@ -79,9 +84,9 @@ export class Compiler {
     const jiti = this.#resolverFor(directory);
     for (const candidate of isAliasable ? tsconfigCandidates(name, directory) : []) {
       const found = jiti.esmResolve(candidate, { try: true });
-      if (found !== undefined) return fileURLToPath(found).replaceAll(path.sep, "/");
+      if (found !== undefined) return meantFile(fileURLToPath(found).replaceAll(path.sep, "/"), name, importer);
     }
-    return jiti.resolve(name).replaceAll(path.sep, "/");
+    return meantFile(jiti.resolve(name).replaceAll(path.sep, "/"), name, importer);
   }
 
   /** Load through Node, which keeps the module for the life of the process. */

@@ -15,7 +15,10 @@ import type { UserFiles } from "../user-files.js";
 import { adaptBuiltIn, withWatchedFiles } from "./adapted-built-ins.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
+import { LoadedFiles } from "./loaded-files.js";
+import { asCompiled, namespaceOf } from "./namespaces.js";
 import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.js";
+import { PendingImports } from "./pending-imports.js";
 
 export interface ModuleSystemOptions {
   readonly compiler: Compiler;
@@ -48,9 +51,8 @@ export interface ModuleSystemOptions {
 export class ModuleSystem {
   readonly names = new ImportedNames();
   readonly #options: ModuleSystemOptions;
-  readonly #compiled: ModuleCache = {};
-  /** JSON files, CommonJS files of packages, and entries of `landform`. */
-  readonly #others = new Map<string, { exports: unknown }>();
+  readonly #loaded = new LoadedFiles();
+  readonly #pending = new PendingImports(this.#loaded);
   readonly #loading = new Set<string>();
   readonly #forLandform = new Map<string, boolean>();
   readonly #packageSources: string[] = [];
@@ -65,9 +67,10 @@ export class ModuleSystem {
   /** The exports of a file whose text is given. */
   async importSource(filename: string, source: string): Promise<Record<string, unknown>> {
     if (this.#options.mainFiles.has(filename)) this.#entry = filename;
-    if (!(filename in this.#compiled)) await this.#compile(filename, source, this.#options.treatment, true);
+    this.#loaded.keep(filename);
+    if (this.#loaded.get(filename) === undefined) await this.#compile(filename, source, this.#options.treatment, true);
     this.names.verify(() => false);
-    const exports: unknown = this.#compiled[filename]?.exports;
+    const exports: unknown = this.#loaded.get(filename)?.exports;
     return typeof exports === "function" ? { default: exports } : { ...Object(exports) };
   }
 
@@ -82,8 +85,9 @@ export class ModuleSystem {
   }
 
   async import(specifier: string, importer: string): Promise<object> {
-    const id = this.#identify(specifier, importer);
-    return namespaceOf(this.#noteState(id, importer, await this.#load(id, true)), id);
+    const { id, query } = this.#identifyImport(specifier, importer);
+    const exports = this.#pending.awaitedBy(importer, id + query, false) ?? this.#load(id, true, query);
+    return namespaceOf(this.#noteState(id, importer, await exports), id);
   }
 
   /** Whether code that is not checked may read `object` at any time: it is `process.env`, or a package exports it. */
@@ -132,14 +136,32 @@ export class ModuleSystem {
     return isEntry(specifier) ? specifier : this.#options.compiler.resolve(specifier, importer);
   }
 
+  /** As in Node, each query in `./file.js?query` gives another instance of an ES module or a JSON file. */
+  #identifyImport(specifier: string, importer: string): { readonly id: string; readonly query: string } {
+    const [, name = specifier, query = ""] = /^((?:[./]|file:).*?)(\?.*)$/.exec(specifier) ?? [];
+    try {
+      const id = this.#identify(name, importer);
+      const text = query === "" ? "" : readFileSync(id, "utf8");
+      if (/\bimport\.meta\.url\b/.test(text) && /\.search(?:Params)?\b/.test(text))
+        throw new Error(
+          `import.meta.url does not have the query of "${specifier}". Export a function, and pass it the value.`,
+        );
+      return { id, query: id.endsWith(".json") || /\b(?:export|import)\s/.test(text) ? query : "" };
+    } catch (error) {
+      if (Object(error).code === "MODULE_NOT_FOUND") Object(error).code = "ERR_MODULE_NOT_FOUND";
+      throw error;
+    }
+  }
+
   /** With `async`, the result may be a promise. */
-  #load(id: string, async: boolean): unknown {
-    const known = this.#compiled[id] ?? this.#others.get(id);
+  #load(id: string, async: boolean, query = ""): unknown {
+    const key = id + query;
+    const known = this.#loaded.get(key);
     if (known !== undefined) return known.exports;
     if (id.startsWith("node:")) return this.#builtIn(id);
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
     this.#options.fileChanges?.note("readFile", [id]);
-    if (id.endsWith(".json")) return this.#remember(id, parseJsonFile(id));
+    if (id.endsWith(".json")) return this.#remember(key, parseJsonFile(id));
     if (id.endsWith(".node")) return nativeRequire(id);
     if (!/\.[cm]?[jt]sx?$/.test(id) && packageDirectory(id) === undefined)
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
@@ -148,10 +170,14 @@ export class ModuleSystem {
     const { sharesPackages, compiler, treatment, global, replacedGlobals } = this.#options;
     if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
       return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
-    if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id));
+    const compile = (as: Compilation["treatment"], isAsync: boolean): unknown => {
+      const result = this.#compile(id, source, as, isAsync, key);
+      return isAsync ? this.#pending.add(key, result) : result;
+    };
+    if (this.#isUsersCode(id, source)) return compile(treatment, async && !/\.c[jt]s$/.test(id));
     const globals = { ...replacedGlobals, global, globalThis: global };
     const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
-    return script === undefined ? this.#compile(id, source, "package", async) : this.#runScript(id, source, script);
+    return script === undefined ? compile("package", async) : this.#runScript(id, source, script);
   }
 
   #isUsersCode(file: string, source: string): boolean {
@@ -170,7 +196,14 @@ export class ModuleSystem {
     return !searched.some((directory) => existsSync(path.join(directory, "landform")));
   }
 
-  #compile(filename: string, source: string, treatment: Compilation["treatment"], async: boolean): unknown {
+  #compile(
+    filename: string,
+    source: string,
+    treatment: Compilation["treatment"],
+    async: boolean,
+    key = filename,
+  ): unknown {
+    const cache: ModuleCache = {};
     if (treatment !== "package") this.#options.files.add(filename);
     let imported: readonly ImportedName[] = [];
     const link = (specifier: string, target: string, exports: unknown): object => {
@@ -183,22 +216,26 @@ export class ModuleSystem {
     };
     const importStatically = (prefixed: string): unknown => {
       const specifier = prefixed.slice(importPrefix.length);
-      const target = this.#identify(specifier, filename);
-      const exports = this.#load(target, async);
-      if (!async) return link(specifier, target, exports);
+      const { id: target, query } = this.#identifyImport(specifier, filename);
+      if (!async) return link(specifier, target, this.#load(target, false, query));
+      const exports = this.#pending.awaitedBy(key, target + query, true) ?? this.#load(target, true, query);
       return Promise.resolve(exports).then((loaded) => link(specifier, target, loaded));
     };
     const enter = (names: readonly ImportedName[]): object => {
       if (treatment !== "package") imported = names;
       const require = this.#requireFor(filename, importStatically);
       const main = this.#options.mainFiles.has(filename);
+      const module = Object.assign(cache[filename] ?? { exports: {} }, { require });
+      // Older scripts take `!module.parent` for being the main module.
+      if (!main) Object.defineProperty(module, "parent", { value: { children: [] } });
+      this.#loaded.set(key, module);
       const { global } = this.#options;
       return {
         ...this.#options.runtime,
         global,
         globalThis: global,
         main,
-        require: Object.assign(require, main && { main: this.#compiled[filename] }),
+        require: Object.assign(require, main && { main: module }),
         import: (specifier: string) => this.import(String(specifier), filename),
       };
     };
@@ -206,29 +243,31 @@ export class ModuleSystem {
       specifier === runtimeSpecifier ? enter : importStatically(specifier);
     const finish = (): unknown => {
       this.#loading.delete(filename);
-      return this.#compiled[filename]?.exports;
+      return cache[filename]?.exports;
+    };
+    const fail = (error: unknown): never => {
+      this.#loading.delete(filename);
+      this.#loaded.delete(key);
+      throw error;
     };
     this.#loading.add(filename);
-    const result = this.#options.compiler.evaluate({
-      filename,
-      source,
-      treatment,
-      async,
-      cache: this.#compiled,
-      serve,
-    });
-    return async ? Promise.resolve(result).then(finish) : finish();
+    try {
+      const result = this.#options.compiler.evaluate({ filename, source, treatment, async, cache, serve });
+      return async ? Promise.resolve(result).then(finish, fail) : finish();
+    } catch (error) {
+      return fail(error);
+    }
   }
 
   #runScript(filename: string, source: string, script: Script): unknown {
     const require = this.#requireFor(filename);
-    const module = { id: filename, filename, exports: {}, require, parent: {}, children: [], paths: [] };
-    this.#others.set(filename, module);
+    const module = { id: filename, filename, exports: {}, require, parent: { children: [] }, children: [], paths: [] };
+    this.#loaded.set(filename, module);
     this.#packageSources.push(source);
     try {
       Reflect.apply(script, module.exports, [module.exports, require, module, filename, path.dirname(filename)]);
     } catch (error) {
-      this.#others.delete(filename);
+      this.#loaded.delete(filename);
       throw error;
     }
     return module.exports;
@@ -240,7 +279,15 @@ export class ModuleSystem {
       const id = this.#identify(specifier, importer);
       return this.#noteState(id, importer, this.#load(id, false));
     };
-    return Object.assign(require, createRequire(importer), { cache: {} });
+    const native = createRequire(importer);
+    const resolve = (specifier: string, options?: { paths?: string[] }): string =>
+      options === undefined && specifier.startsWith(".")
+        ? path.normalize(this.#identify(specifier, importer))
+        : native.resolve(specifier, options);
+    return Object.assign(require, native, {
+      cache: this.#loaded.requireCache,
+      resolve: Object.assign(resolve, native.resolve),
+    });
   }
 
   #builtIn(id: string): unknown {
@@ -265,7 +312,7 @@ export class ModuleSystem {
   }
 
   #remember(id: string, exports: unknown): unknown {
-    this.#others.set(id, { exports });
+    this.#loaded.set(id, { exports });
     return exports;
   }
 }
@@ -295,23 +342,4 @@ function compileScript(filename: string, source: string, globals: object): Scrip
   } catch {
     return undefined;
   }
-}
-
-/** A namespace of Node's, in the form that compiled ES modules have. */
-function asCompiled(namespace: unknown): unknown {
-  const isNamespace = Object.prototype.toString.call(namespace) === "[object Module]";
-  return isNamespace ? Object.defineProperty({ ...Object(namespace) }, "__esModule", { value: true }) : namespace;
-}
-
-/** What `import * as` gives. The exports of CommonJS, or of a package without a default export, are also the default. */
-function namespaceOf(exports: unknown, id: string): object {
-  const object: object = Object(exports);
-  const isModule = Reflect.get(object, "__esModule") === true;
-  if (isModule && ("default" in object || packageDirectory(id) === undefined)) return object;
-  const namespace = { default: exports };
-  // Getters, because some of Node's members load code or warn when they are read.
-  for (const name of Array.isArray(object) ? [] : Object.keys(object))
-    if (name !== "default")
-      Object.defineProperty(namespace, name, { get: () => Reflect.get(object, name), enumerable: true });
-  return namespace;
 }

@@ -6,6 +6,7 @@ import { isRecord } from "@landform/diagnostics";
 interface Settings {
   readonly target?: string;
   readonly useDefineForClassFields?: boolean;
+  readonly experimentalDecorators?: boolean;
   readonly baseUrl?: string;
   readonly paths?: { readonly directory: string; readonly patterns: Readonly<Record<string, unknown>> };
 }
@@ -39,6 +40,10 @@ export function assignsClassFields(directory: string): boolean {
   return !(useDefineForClassFields ?? !/^es(?:[356]|201\d|202[01])$/i.test(target));
 }
 
+export function hasExperimentalDecorators(directory: string): boolean {
+  return nearestSettings(directory).experimentalDecorators === true;
+}
+
 function nearestSettings(directory: string): Settings {
   const file = path.join(directory, "tsconfig.json");
   if (existsSync(file)) return readSettings(file, []);
@@ -48,7 +53,9 @@ function nearestSettings(directory: string): Settings {
 /** A missing base is skipped: the one that `landform types` writes is not there in a fresh clone. */
 function readSettings(file: string, extending: readonly string[]): Settings {
   const { extends: bases = [], compilerOptions } = parseWithComments(file);
-  const { baseUrl, paths, target, useDefineForClassFields } = isRecord(compilerOptions) ? compilerOptions : {};
+  const { baseUrl, experimentalDecorators, paths, target, useDefineForClassFields } = isRecord(compilerOptions)
+    ? compilerOptions
+    : {};
   const directory = path.dirname(file);
   const inherited = [bases]
     .flat()
@@ -60,6 +67,7 @@ function readSettings(file: string, extending: readonly string[]): Settings {
     ...inherited,
     typeof target === "string" && { target },
     typeof useDefineForClassFields === "boolean" && { useDefineForClassFields },
+    typeof experimentalDecorators === "boolean" && { experimentalDecorators },
     typeof baseUrl === "string" && { baseUrl: path.resolve(directory, baseUrl) },
     isRecord(paths) && { paths: { directory, patterns: paths } },
   );

@@ -1,0 +1,35 @@
+import { existsSync, realpathSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { packageDirectory } from "./packages.js";
+
+/** The file that `importer` means by `specifier`, where jiti has `found` one of several. */
+export function meantFile(found: string, specifier: string, importer: string): string {
+  const file = beforeIndex(found, specifier, importer) ?? found;
+  return (isOwnTypeScript(importer) ? sourceOf(file) : undefined) ?? file;
+}
+
+export function isOwnTypeScript(file: string): boolean {
+  return /\.[cm]?tsx?$/.test(file) && packageDirectory(file) === undefined;
+}
+
+/** Node prefers `name.json` and the `main` of a directory to its `index.js`. */
+function beforeIndex(found: string, specifier: string, importer: string): string | undefined {
+  if (!found.endsWith("/index.js") || !/^\.(?!.*\/index(?:\.js)?$)/.test(specifier)) return undefined;
+  try {
+    return withForwardSlashes(createRequire(importer).resolve(specifier));
+  } catch {
+    return undefined;
+  }
+}
+
+/** What `tsc` has written beside a file is outdated after each edit, and `tsc` itself reads the source. */
+function sourceOf(file: string): string | undefined {
+  if (packageDirectory(file) !== undefined || !/\.[cm]?js$/.test(file)) return undefined;
+  const source = [file.replace(/js$/, "ts"), file.replace(/js$/, "tsx")].find((each) => existsSync(each));
+  return source && withForwardSlashes(realpathSync(source));
+}
+
+function withForwardSlashes(file: string): string {
+  return file.replaceAll(path.sep, "/");
+}
