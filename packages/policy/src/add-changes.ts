@@ -16,16 +16,18 @@ import type { BlockSchema } from "@landform/schema";
 import { actionList } from "./action-list.js";
 import { type EarlyValues, nearestModule } from "./early-values.js";
 import type { PlanToCheck } from "./plan-to-check.js";
+import { plannedReads } from "./planned-reads.js";
 import type { PolicyChange, PolicyProvisioner } from "./policy.js";
 import { keyOf, type PolicyInput } from "./policy-input.js";
 import type { PolicyObject, PolicyValue } from "./policy-value.js";
 import { SchemaFamily } from "./schema-family.js";
 
-/** Add the plan's `changes` and `resources`, with their provisioners. */
+/** Add the plan's `changes`, `resources` and `dataSources`, with their provisioners. */
 export function addChanges(input: PolicyInput, subject: PlanToCheck, root: EarlyValues): void {
   const removed = removedBlocks(subject.root, subject.dialect);
   const families = resourceFamilies(subject);
-  for (const each of subject.plan.changes) {
+  const reads = new Set(plannedReads(subject));
+  for (const each of [...subject.plan.changes, ...reads]) {
     const { module, resource } = each.address;
     const isManaged = resource.mode === "managed";
     // Dropping a data source from the state deletes nothing.
@@ -33,11 +35,14 @@ export function addChanges(input: PolicyInput, subject: PlanToCheck, root: Early
     const { values, isExact } = nearestModule(root, moduleOf(module));
     const { managedResources, dataResources } = values.node.module;
     const block = isExact ? (isManaged ? managedResources : dataResources).get(formatResource(resource)) : undefined;
+    // The state may still have a data source that the configuration has lost.
+    if (block === undefined && reads.has(each)) continue;
     const declaring = block ?? provisioningRemovalOf(removed, configResourceOf(each.address), subject.dialect);
     const provisioners = (declaring?.provisioners ?? []).map((config) => provisioner(input, each, config, values));
     const change = policyChange(input, each, { schema: schemaOf(subject, each), families, provisioners });
     input.types.add(resource.type);
-    input.add(change.address, (block ?? values.node.call)?.range, ({ changes, resources }) => {
+    input.add(change.address, (block ?? values.node.call)?.range, ({ changes, resources, dataSources }) => {
+      if (!isManaged) dataSources.push(change);
       if (hasEffect(each)) changes.push(change);
       if (isManaged && each.change.after.kind !== "null" && each.change.action !== "forget") resources.push(change);
     });

@@ -57,5 +57,7 @@ export function listIn(node: Node, source: PolicySource): string | undefined {
     return listIn(list.callee.object, source);
   const isOfContext =
     !isMember(list) || (list.object.type === "Identifier" && /^c(?:tx|ontext)$/.test(list.object.name));
-  return isOfContext ? /^(?:changes|resources|modules|outputs|providers)$/.exec(nameOf(list))?.[0] : undefined;
+  return isOfContext
+    ? /^(?:changes|resources|dataSources|modules|outputs|providers)$/.exec(nameOf(list))?.[0]
+    : undefined;
 }

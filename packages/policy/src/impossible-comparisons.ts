@@ -39,7 +39,7 @@ export function impossibleComparisons({ files, checks }: Texts, subject: PlanToC
 }
 
 /** Also writes each simple string with double quotes, so that the rules need only one form. */
-function withoutComments(text: string): string {
+export function withoutComments(text: string): string {
   return text.replaceAll(/(["'`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*[\s\S]*?\*\//g, (found) =>
     found.startsWith("/") ? " " : `"${found.slice(1, -1).replaceAll('"', "'")}"`,
   );
@@ -169,7 +169,7 @@ function absentForNull(code: string, subject: PlanToCheck): readonly string[] {
 }
 
 function asyncPredicates(code: string): readonly string[] {
-  return /\b(?:changes|resources|outputs|providers|modules|invocations)\.every\(\s*async\b/.test(code)
+  return /\b(?:changes|resources|dataSources|outputs|providers|modules|invocations)\.every\(\s*async\b/.test(code)
     ? ["A policy passes an async function to every, which takes each promise for true. Use a loop with await."]
     : [];
 }

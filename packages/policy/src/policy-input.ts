@@ -7,7 +7,10 @@ import { Slot, type SlotOptions } from "./slot.js";
 import { asView, type Reader, strictMembers } from "./strict-members.js";
 
 /** The lists of a policy's context. */
-export type Items = Pick<PolicyContext, "changes" | "resources" | "outputs" | "invocations" | "providers" | "modules">;
+export type Items = Pick<
+  PolicyContext,
+  "changes" | "resources" | "dataSources" | "outputs" | "invocations" | "providers" | "modules"
+>;
 
 type ItemLists = { readonly [List in keyof Items]: Items[List][number][] };
 
@@ -82,10 +85,11 @@ export class PolicyInput {
     const renewed = new Map<object, object>();
     const renew = <T extends object>(list: readonly T[]): T[] =>
       list.map((item) => Object(renewed.get(item) ?? renewed.set(item, asView(new Proxy(item, {}), "item")).get(item)));
-    const { changes, resources, outputs, invocations, providers, modules } = items;
+    const { changes, resources, dataSources, outputs, invocations, providers, modules } = items;
     return this.#frozen({
       changes: renew(changes),
       resources: renew(resources),
+      dataSources: renew(dataSources),
       outputs: renew(outputs),
       invocations: renew(invocations),
       providers: renew(providers),
@@ -93,10 +97,11 @@ export class PolicyInput {
     });
   }
 
-  #frozen({ changes, resources, outputs, invocations, providers, modules }: ItemLists): Items {
+  #frozen({ changes, resources, dataSources, outputs, invocations, providers, modules }: ItemLists): Items {
     return {
       changes: this.item("The list of changes", changes),
       resources: this.item("The list of resources", resources),
+      dataSources: this.item("The list of data sources", dataSources),
       outputs: this.item("The list of outputs", outputs),
       invocations: this.item("The list of invocations", invocations),
       providers: this.item("The list of providers", providers),
@@ -106,7 +111,7 @@ export class PolicyInput {
 }
 
 function emptyLists(): ItemLists {
-  return { changes: [], resources: [], outputs: [], invocations: [], providers: [], modules: [] };
+  return { changes: [], resources: [], dataSources: [], outputs: [], invocations: [], providers: [], modules: [] };
 }
 
 export const variablesKey = "var";

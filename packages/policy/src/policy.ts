@@ -22,6 +22,8 @@ export interface PolicyContext {
   readonly changes: readonly PolicyChange[];
   /** The managed objects of the plan that exist after it is applied, also those that do not change. */
   readonly resources: readonly PolicyChange[];
+  /** All data sources. One that was read during the plan has the action `no-op`, and its result in `after`. */
+  readonly dataSources: readonly PolicyChange[];
   readonly outputs: readonly PolicyOutput[];
   /** The provider actions that applying the plan runs. */
   readonly invocations: readonly PolicyInvocation[];

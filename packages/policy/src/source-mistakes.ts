@@ -1,8 +1,9 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { impossibleComparisons } from "./impossible-comparisons.js";
+import { impossibleComparisons, withoutComments } from "./impossible-comparisons.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import { lostFindings } from "./lost-findings.js";
 import type { PlanToCheck } from "./plan-to-check.js";
+import { unseenReads } from "./planned-reads.js";
 import type { Policy } from "./policy.js";
 import type { PolicyInput } from "./policy-input.js";
 import { PolicySource } from "./policy-source.js";
@@ -32,6 +33,7 @@ export async function sourceMistakes(
   const texts = { files: files.map(({ text }) => text), checks: checks.map(({ text }) => text) };
   return [
     ...impossibleComparisons(texts, subject),
+    ...[...own, ...checks].flatMap(({ text }) => unseenReads(withoutComments(text), subject)),
     ...Array.from(details, (detail): Diagnostic => ({ severity: "error", summary: "Invalid policy", detail })),
   ];
 }

@@ -70,8 +70,8 @@ function prefixesOf(address: string): readonly string[] {
 
 function presentValues(member: string, { ranges, whole }: PolicyInput): readonly string[] {
   if (member === "address") return [...ranges.keys()];
-  const { changes, resources, providers, modules, outputs } = whole;
-  const placed = [...changes, ...resources, ...providers];
+  const { changes, resources, dataSources, providers, modules, outputs } = whole;
+  const placed = [...changes, ...resources, ...dataSources, ...providers];
   const values =
     member === "module"
       ? placed.map(({ module }) => module)

@@ -81,6 +81,22 @@ it("checks a saved plan before the reviewers, and changes nothing", async () => 
   expect({ reviewed, state: await project.state.list() }).toEqual({ reviewed: [], state: [] });
 });
 
+it.each([
+  [({ dataSources, warn }) => dataSources.map((d) => warn(`${d.name} ${d.actions}`)), ["late read", "early no-op"]],
+  [({ dataSources, warn }) => warn(dataSources.find((d) => d.name === "early").after.outputs.owner), ["self"]],
+  [({ resources, deny }) => resources.filter((r) => r.mode === "data").map((r) => deny(r, "No.")), ["dataSources"]],
+  [({ changes }) => changes.every((c) => c.type !== "null_data_source" || c.name === "late"), ["dataSources"]],
+  [({ changes }) => changes.filter((c) => c.mode !== "data").length === 1, []],
+])("data sources: %s", async (check, want) => {
+  const main = `
+    resource "terraform_data" "a" {}
+    data "null_data_source" "early" { inputs = { owner = "self" } }
+    data "null_data_source" "late" { inputs = { id = terraform_data.a.id } }`;
+  const { warnings } = await (await open({ files: { "main.tf": main }, policies: [{ name: "p", check }] })).plan();
+  const details = warnings.filter(({ summary }) => summary.includes("policy")).map(({ detail }) => detail);
+  expect(details).toEqual(want.map((text) => expect.stringContaining(text)));
+});
+
 const valid = 'export const a = { name: "a", check() {} };';
 
 it.each([
