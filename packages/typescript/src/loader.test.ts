@@ -162,6 +162,12 @@ describe("imports", () => {
       },
       [["api", "db", "web"], ["api", "default", "web"], ["a"]],
     ],
+    [
+      "a file starts after the statements that follow its import",
+      'await ((started, names) => (names.push("next"), started.then((a) => a.default)))(import("./a.js"), require("./names.json"))',
+      { "a.ts": 'export default [...require("./names.json")];', "names.json": "[]" },
+      ["next"],
+    ],
     ["a missing file has Node's code", 'await import("./a.js").catch(({ code }) => code)', {}, "ERR_MODULE_NOT_FOUND"],
     [
       "a required file has a parent",

@@ -42,7 +42,9 @@ export class PendingCallbacks {
   /** As for the end of a Node.js process, what has been `unref`ed does not count. */
   get isEmpty(): boolean {
     return [...this.#resources.values()].every(
-      (resource) => "hasRef" in resource && typeof resource.hasRef === "function" && resource.hasRef() === false,
+      (resource) =>
+        isUnreadInput(resource) ||
+        ("hasRef" in resource && typeof resource.hasRef === "function" && resource.hasRef() === false),
     );
   }
 
@@ -56,4 +58,10 @@ export class PendingCallbacks {
     this.#hook.disable();
     this.#context.disable();
   }
+}
+
+/** Packages such as execa open standard input by naming it. Node waits for it only while something reads it. */
+function isUnreadInput(resource: object): boolean {
+  if (!("fd" in resource) || resource.fd !== 0) return false;
+  return process.stdin.readableFlowing !== true && process.stdin.listenerCount("readable") === 0;
 }

@@ -114,6 +114,8 @@ describe("the library", () => {
       'output("a", String(require("child_process").execFileSync(process.execPath, ["-p", "process.env.GIVEN"])));':
         "yes",
       'process.env.STAGE = variable("s", { default: "x" });': "another process reads it",
+      'output("a", process.stdin.isTTY === true);': '{"a":false}',
+      'output("a", (await require("plugins").load("node:os")).EOL.length > 0);': '{"a":true}',
       'require("zlib").gzip("x", () => output("a", 1));': '{"a":1}',
       'new (require("worker_threads").Worker)("", { eval: true }).on("exit", () => output("a", 1));': '{"a":1}',
       'process.once("beforeExit", () => output("a", 1));': "at the end of the file",
@@ -134,6 +136,7 @@ describe("the library", () => {
       "infra/lib/b.cjs": 'exports.acl = (open) => (open ? "public" : "private");',
       "infra/tsconfig.json":
         '{ "extends": "./missing.json", /* aliases */ "compilerOptions": { "paths": { "@lib/*": ["./lib/*"], } } }',
+      "infra/node_modules/plugins/index.js": "exports.load = (name) => { return import(name); };",
       "infra/node_modules/text/index.js": "exports.of = (value) => String(value);",
       "infra/node_modules/parts/index.js":
         'const { output } = require("landform/config"); exports.greet = (name) => output(name, "hello");',

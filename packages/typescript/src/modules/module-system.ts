@@ -85,6 +85,8 @@ export class ModuleSystem {
   }
 
   async import(specifier: string, importer: string): Promise<object> {
+    // The file must not start before the importer's next statements.
+    await Promise.resolve();
     const { id, query } = this.#identifyImport(specifier, importer);
     const exports = this.#pending.awaitedBy(importer, id + query, false) ?? this.#load(id, true, query);
     return namespaceOf(this.#noteState(id, importer, await exports), id);
@@ -331,7 +333,7 @@ type Script = ReturnType<typeof vm.compileFunction>;
 
 /** `undefined` if the text is not CommonJS, or uses `import()`. */
 function compileScript(filename: string, source: string, globals: object): Script | undefined {
-  if (/\bawait import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
+  if (/\b(?:await|return) import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
   try {
     const parameters = ["exports", "require", "module", "__filename", "__dirname"];
     // Unlike a parameter, this lets the file declare its own `process`.
