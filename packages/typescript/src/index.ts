@@ -6,6 +6,7 @@ export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPa
 export type { Captured } from "./modules/closures.js";
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";
+export { isOwnTypeScript, sourceOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
 export { operate } from "./native-operators.js";
 export {

@@ -9,11 +9,14 @@ const withHandler = (name, code) =>
     "main.tf.ts": `${head}output("path", (await bundle("code/${name}")).path);`,
     [`code/${name}`]: code,
     "code/other.js": 'exports.handler = () => require("node:path").basename("a/ok");',
+    "code/compiled.ts": 'export const handler = () => "ok";',
+    "code/compiled.js": 'exports.handler = () => "outdated";',
     "code/page.html": "",
   });
 
 it.each([
   ["a.js", 'exports.handler = () => "ok";', "index.js"],
+  ["b.ts", 'export { handler } from "./compiled.js";', "index.mjs"],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {

@@ -1,6 +1,8 @@
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
+import { isOwnTypeScript, sourceOf } from "@landform/typescript";
+import type { Plugin } from "esbuild-wasm";
 import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
@@ -9,6 +11,20 @@ const banner =
 
 /** A module has neither. */
 const define = { __dirname: "import.meta.dirname", __filename: "import.meta.filename" };
+
+/** As in a program, TypeScript that imports `./a.js` gets `a.ts`, although `tsc` has left an `a.js` beside it. */
+const preferSources: Plugin = {
+  name: "prefer-sources",
+  setup(build): void {
+    build.onResolve({ filter: /\.[cm]?js$/ }, async ({ path: specifier, importer, kind, resolveDir }) => {
+      if (!isOwnTypeScript(importer.replaceAll(path.sep, "/"))) return undefined;
+      // Without an importer, this call does not come back here.
+      const found = await build.resolve(specifier, { kind, resolveDir });
+      const source = found.external ? undefined : sourceOf(found.path.replaceAll(path.sep, "/"));
+      return source === undefined ? undefined : { path: path.normalize(source) };
+    });
+  },
+};
 
 let runningBuilds = 0;
 
@@ -42,6 +58,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     absWorkingDir: directory,
     external: [...external],
     bundle: true,
+    plugins: [preferSources],
     write: false as const,
     metafile: true as const,
     platform: "node" as const,

@@ -24,7 +24,7 @@ function beforeIndex(found: string, specifier: string, importer: string): string
 }
 
 /** What `tsc` has written beside a file is outdated after each edit, and `tsc` itself reads the source. */
-function sourceOf(file: string): string | undefined {
+export function sourceOf(file: string): string | undefined {
   if (packageDirectory(file) !== undefined || !/\.[cm]?js$/.test(file)) return undefined;
   const source = [file.replace(/js$/, "ts"), file.replace(/js$/, "tsx")].find((each) => existsSync(each));
   return source && withForwardSlashes(realpathSync(source));
