@@ -83,17 +83,21 @@ async function findReaders(set: RootSet, changes: GitChanges) {
     if (isInDoubt) doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
     if (isInDoubt || read.length > 0) names.push(root.name);
   }
-  const ignored = new ChangeIndex({ ...changes, files: changes.ignored }, modules, tree);
+  // From configuration files, a step can only have copied or rendered other configuration.
+  const isConfiguration = (file: string): boolean =>
+    configurationFiles.test(file) || modules.some((module) => isWithin(module, file));
+  const built = hasOtherFiles ? changes.ignored : changes.ignored.filter(isConfiguration);
+  const ignored = new ChangeIndex({ ...changes, files: built }, modules, tree);
   const namesWhere = (test: (each: (typeof readers)[number]) => boolean): readonly string[] =>
-    hasOtherFiles ? readers.filter(test).map(({ root }) => root.name) : [];
+    readers.filter(test).map(({ root }) => root.name);
   return {
     names,
     doubts,
     searched: new Map(readers.map(({ root, reads }) => [root.name, reads])),
     unread: [...unread],
     // The relative paths of a unit start in its working copy.
-    uninstalled: namesWhere(({ root, reads }) => reads.missingModules.length > 0 && !root.unit),
-    withBuiltFiles: namesWhere(({ reads }) => changes.ignored.length > 0 && ignored.readBy(reads, []).length > 0),
+    uninstalled: namesWhere(({ root, reads }) => hasOtherFiles && reads.missingModules.length > 0 && !root.unit),
+    withBuiltFiles: namesWhere(({ reads }) => built.length > 0 && ignored.readBy(reads, []).length > 0),
   };
 }
 

@@ -3,6 +3,7 @@
 // Part of what the released `loadStacks` returns.
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { applyRoots, type RootOutcome, type RootsProgress, type RootsResult, type RootsReview } from "./apply-roots.js";
+export { lookupReaders } from "./changes/lookup-readers.js";
 export { checkPolicies } from "./check-roots.js";
 export type { ChangeDefinitions, LeftOut } from "./definitions/change-definitions.js";
 export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-root.js";

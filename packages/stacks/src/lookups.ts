@@ -33,6 +33,12 @@ export function isLookup(type: string): boolean {
   return !constantTypes.has(type);
 }
 
+/** Whether a data source is named like a resource type, as `aws_subnets` is like `aws_subnet`, and so may find its objects. */
+export function mayLookUp(dataType: string, resourceType: string): boolean {
+  const stem = (type: string): string => type.replace(/(?:y|ies|s)$/, "");
+  return isLookup(dataType) && (dataType.startsWith(stem(resourceType)) || resourceType.startsWith(stem(dataType)));
+}
+
 const stateOnlyTypes = /^(?:terraform_data$|null_resource$|random_|time_|tls_)/;
 
 /** Whether applying `plan` changes anything besides its state. */

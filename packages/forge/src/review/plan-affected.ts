@@ -2,6 +2,7 @@ import { addToGroup, type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Policies } from "@landform/project";
 import {
   initRoots,
+  lookupReaders,
   planRoots,
   type RootPlan,
   type RootSet,
@@ -53,6 +54,8 @@ export interface AffectedPlan {
   readonly excluded: readonly string[];
   /** How many other roots are not planned. */
   readonly others: number;
+  /** Those of them that may look up a changed object with a data source. */
+  readonly lookingUp: readonly string[];
   readonly replan: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
 }
 
@@ -94,7 +97,10 @@ export async function planAffected(
     return plan;
   };
   const others = set.roots.size - names.length - excluded.length;
-  return { set, first: await replan(linked.selected, []), unread, excluded, others, replan };
+  const first = await replan(linked.selected, []);
+  const lookingUp = lookupReaders(first, affected.searched).filter((name) => !excluded.includes(name));
+  if (lookingUp.length > 0) job.say(`Not planned, but may look up a changed object: ${lookingUp.join(", ")}`);
+  return { set, first, unread, excluded, others, lookingUp, replan };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { openRecord } from "./record.js";
@@ -73,7 +73,7 @@ describe("planPull", () => {
     expect([result, repo.status("pull-1")]).toEqual([true, "success"]);
     expect(log).toContain("Planning 2 of 4 roots: app, net");
     expect(repo.comment(pull).body).toContain("**Not planned,** because no root reads them: `examples/main.tf`.");
-    expect(repo.comment(pull).body).toMatch(/2 roots are not affected .* such as to a CI variable/);
+    expect(repo.comment(pull).body).toMatch(/2 roots are not known to read .* `landform ci drift` .* a CI variable/);
     expect(repo.comment(pull).body).toContain("### 2 plans: 2 to add, 0 to change, 0 to destroy.");
   });
 
@@ -142,7 +142,7 @@ describe("planPull", () => {
     const unit = (x) => ({ "u/terragrunt.hcl": `inputs = { x = ${x} }\nexclude {\n if = true\n actions = ["all"]\n}` });
     const repo = repository({ ...root("a"), ...root("u"), ...unit(1) });
     expect((await repo.plan(repo.open(unit(2)))).result).toBe(true);
-    expect(repo.comment(1).body).toMatch(/an `exclude` block leaves them out: `u`\.\s+1 root is not affected/);
+    expect(repo.comment(1).body).toMatch(/an `exclude` block leaves them out: `u`\.\s+1 root is not known to read/);
   });
 
   it("fails a pull request that breaks the policies, and passes one that only corrects them", async () => {
@@ -173,6 +173,29 @@ describe("planPull", () => {
       writeFileSync(path.join(clone, "build/app"), "2");
     };
     expect((await repo.plan(repo.open({ "src/app.js": "2" }), { prepare })).log).toContain("Planning 1 of 2 roots: a");
+  });
+
+  it.each([
+    { copy: "a/common.tf", ignored: "a/common.tf", call: "" },
+    { copy: "vendor/m/common.tf", ignored: "vendor", call: 'module "m" { source = "../vendor/m" }' },
+  ])("plans and applies a root for which a step has copied $copy", async ({ copy, ignored, call }) => {
+    const common = (value) => ({ "modules/common/main.tf": object("x", value) });
+    const repo = repository({ ...root("a", call), ...root("b"), ...common("1"), ".gitignore": ignored });
+    const prepare = (clone) => cpSync(path.join(clone, "modules/common/main.tf"), path.join(clone, copy));
+    await repo.applyByHand({ prepare });
+    const pull = repo.open(common("2"));
+    expect((await repo.plan(pull, { prepare })).log).toContain("Planning 1 of 2 roots: a");
+    repo.merge(pull);
+    expect((await repo.apply({ prepare })).log).toContain("Applied: 0 to add, 1 to change");
+  });
+
+  it.each([
+    { type: "terraform_data", isNamed: true },
+    { type: "terraform_other", isNamed: false },
+  ])("names a root that may look up a changed object: %o", async ({ type, isNamed }) => {
+    const repo = repository({ ...root("a"), ...root("b", `data "${type}" "found" {}`) });
+    expect((await repo.plan(repo.open(root("a", object("x", "1"))))).result).toBe(true);
+    expect(repo.comment(1).body.includes("may look up a changed object** with a data source: `b`")).toBe(isNamed);
   });
 
   it("keeps the statuses of one commit apart by base branch", async () => {

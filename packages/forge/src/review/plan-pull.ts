@@ -3,7 +3,7 @@ import { markdownCode as code, renderHtml } from "@landform/plan-view/review";
 import { noPolicies, type Policies } from "@landform/project";
 import { isUnplanned } from "@landform/stacks";
 import type { PullRequest, StatusState } from "../forge.js";
-import { notPlanned } from "../report/not-planned.js";
+import { firstNames, notPlanned } from "../report/not-planned.js";
 import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
@@ -153,6 +153,7 @@ async function planSince(
     unread = [],
     excluded = [],
     others = 0,
+    lookingUp = [],
   } = (await planAffected(job, { since }, policies, run)) ?? {};
   if (set === undefined || plan === undefined) return { entries: [] };
   await job.showPlan(plan);
@@ -164,6 +165,7 @@ async function planSince(
     ...moved,
     ...notPlanned("no root reads them", unread),
     ...notPlanned(`an ${code("exclude")} block leaves them out`, excluded),
+    ...lookupNote(lookingUp),
     ...othersNote(others),
   ];
   const planned = { entries, notes, base: since, states: await recordStates(job, plan) };
@@ -248,10 +250,17 @@ function outsideNote({ checkout }: CiJob, roots: readonly RootChanges[]): readon
   ];
 }
 
+function lookupNote(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `**Not planned, but may look up a changed object** with a data source: ${firstNames(names)}. To plan and apply such a root with this one, give it ${code("depends_on")} in ${code("landform.roots.hcl")}.`,
+  ];
+}
+
 function othersNote(count: number): readonly string[] {
   if (count === 0) return [];
   return [
-    `${count === 1 ? "1 root is" : `${count} roots are`} not affected by the changed files. Only ${code("landform ci drift")} finds what a change outside of the repository, such as to a CI variable, does there.`,
+    `${count === 1 ? "1 root is" : `${count} roots are`} not known to read a changed file or output. Only ${code("landform ci drift")} finds what changes there through a data source, a CI variable, or a file that only the pipeline reads.`,
   ];
 }
 
