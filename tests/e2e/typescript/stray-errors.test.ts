@@ -93,6 +93,14 @@ it("fails if a provider's package calls process.exit, and recovers the state", a
   expect(await apply({})).toMatchObject({ code: 0, stdout: expect.stringContaining("1 added") });
 });
 
+it("runs a provider whose configure hook returns no client", async () => {
+  const files = project("");
+  files["provider.ts"] = files["provider.ts"].replace("resources:", "schema: {}, configure() {}, resources:");
+  const box = sandbox(files);
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject({ code: 0 });
+  expect(stored(box)).toEqual(both);
+});
+
 it("warns once of work that does not end", async () => {
   const box = sandbox(project("void new Promise(() => {})"));
   const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };

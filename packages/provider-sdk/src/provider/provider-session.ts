@@ -91,7 +91,8 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     const { signal } = this.#stop;
     const context = { config: model.config(config), terraformVersion, signal, log: this.#log, error, warning };
     const client = await report.run(`Could not configure ${options.name}`, () => configure(context));
-    if (client !== undefined && !report.hasErrors) this.#configured = { client };
+    // A hook that neither reports an error nor defers may return nothing, and `Client` is then `undefined`.
+    if (!report.hasErrors && report.deferral === undefined) this.#configured = { client: client as Client };
     this.#deferral = report.deferral;
     return { diagnostics: report.diagnostics };
   }
