@@ -68,6 +68,7 @@ it.each([
 
 it.each([
   [() => ({ id: make("a").id }), ["The program's result is not used"]],
+  [() => ({ stage: "dev" }), ["The program's result is not used"]],
   [() => make("a"), []],
   [() => ({ id: make("a").id, declared: output("o", 1) }), []],
 ])("warns if %s takes its result for outputs", async (program, want) => {

@@ -16,7 +16,7 @@ export function returnsOutputs(program: object, result: unknown, declarations: r
   return (
     isPlainObject(result) &&
     /\breturn\s*\{|=>\s*\(\{/.test(Function.prototype.toString.call(program)) &&
-    findSymbolic(result) !== undefined &&
+    (declarations.length === 0 || findSymbolic(result) !== undefined) &&
     declarations.every(({ path }) => path[0] !== "output")
   );
 }
