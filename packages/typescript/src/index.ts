@@ -8,6 +8,7 @@ export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";
 export { isOwnTypeScript, sourceOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
+export { emitsDecoratorMetadata } from "./modules/tsconfig.js";
 export { operate } from "./native-operators.js";
 export {
   type Callable,

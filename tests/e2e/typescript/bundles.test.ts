@@ -11,12 +11,19 @@ const withHandler = (name, code) =>
     "code/other.js": 'exports.handler = () => require("node:path").basename("a/ok");',
     "code/compiled.ts": 'export const handler = () => "ok";',
     "code/compiled.js": 'exports.handler = () => "outdated";',
+    "code/named.ts": "export class ok {}",
     "code/page.html": "",
   });
 
 it.each([
   ["a.js", 'exports.handler = () => "ok";', "index.js"],
   ["b.ts", 'export { handler } from "./compiled.js";', "index.mjs"],
+  ["c.ts", 'export * from "./other.js";', "index.js"],
+  [
+    "d.ts",
+    'import * as o from "./named.js"; class ok {} export const handler = () => o.ok.name === ok.name && ok.name;',
+    "index.mjs",
+  ],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
@@ -41,6 +48,13 @@ it.each([
 ])("refuses to bundle %s", async (code) => {
   const result = await apply(withHandler("a.ts", code));
   expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
+});
+
+it("refuses decorators that would lack their metadata", async () => {
+  const box = withHandler("a.ts", "@((type) => type) export class Service {}");
+  const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
+  box.write({ "code/tsconfig.json": JSON.stringify({ compilerOptions }) });
+  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("emitDecoratorMetadata") });
 });
 
 const withPackage = (code, options = "{}") =>

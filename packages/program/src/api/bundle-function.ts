@@ -1,7 +1,7 @@
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
-import { isOwnTypeScript, sourceOf } from "@landform/typescript";
+import { emitsDecoratorMetadata, isOwnTypeScript, sourceOf } from "@landform/typescript";
 import type { Plugin } from "esbuild-wasm";
 import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
@@ -65,18 +65,31 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     target: "node20",
     // Also drops the comments that name each source file.
     minifyWhitespace: true,
+    // Otherwise the second class of a name is renamed, which its `name` shows.
+    keepNames: true,
     logLevel: "silent" as const,
   };
   runningBuilds++;
   try {
     const asModule = await esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
     const { inputs, outputs } = asModule.metafile;
-    // As a module, CommonJS has only a default export, where a runtime would not find the handler.
-    const isCommonJs = Object.values(outputs).some(({ entryPoint = "" }) => inputs[entryPoint]?.format === "cjs");
+    // As a module, CommonJS has only a default export, and `export *` of it none. A runtime would not find the handler.
+    const isCommonJs = Object.values(outputs).some(
+      ({ entryPoint = "", exports }) =>
+        inputs[entryPoint]?.format === "cjs" ||
+        (exports.length === 0 && asModule.outputFiles.some(({ text }) => text.includes("__reExport("))),
+    );
     const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
     for (const input of Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name))) {
+      if (
+        output.text.includes("__decorateClass(") &&
+        emitsDecoratorMetadata(path.dirname(path.resolve(directory, input)))
+      )
+        throw new Error(
+          `its decorators would lack the types that "emitDecoratorMetadata" asks for. Compile it with tsc into another directory and bundle that, or turn the option off.`,
+        );
       const missing = unbundledFile(path.resolve(directory, input), output.text);
       if (missing !== undefined)
         throw new Error(

@@ -7,6 +7,7 @@ interface Settings {
   readonly target?: string;
   readonly useDefineForClassFields?: boolean;
   readonly experimentalDecorators?: boolean;
+  readonly emitDecoratorMetadata?: boolean;
   readonly baseUrl?: string;
   readonly paths?: { readonly directory: string; readonly patterns: Readonly<Record<string, unknown>> };
 }
@@ -44,6 +45,10 @@ export function hasExperimentalDecorators(directory: string): boolean {
   return nearestSettings(directory).experimentalDecorators === true;
 }
 
+export function emitsDecoratorMetadata(directory: string): boolean {
+  return nearestSettings(directory).emitDecoratorMetadata === true;
+}
+
 function nearestSettings(directory: string): Settings {
   const file = path.join(directory, "tsconfig.json");
   if (existsSync(file)) return readSettings(file, []);
@@ -53,7 +58,9 @@ function nearestSettings(directory: string): Settings {
 /** A missing base is skipped: the one that `landform types` writes is not there in a fresh clone. */
 function readSettings(file: string, extending: readonly string[]): Settings {
   const { extends: bases = [], compilerOptions } = parseWithComments(file);
-  const { baseUrl, experimentalDecorators, paths, target, useDefineForClassFields } = isRecord(compilerOptions)
+  const { baseUrl, emitDecoratorMetadata, experimentalDecorators, paths, target, useDefineForClassFields } = isRecord(
+    compilerOptions,
+  )
     ? compilerOptions
     : {};
   const directory = path.dirname(file);
@@ -68,6 +75,7 @@ function readSettings(file: string, extending: readonly string[]): Settings {
     typeof target === "string" && { target },
     typeof useDefineForClassFields === "boolean" && { useDefineForClassFields },
     typeof experimentalDecorators === "boolean" && { experimentalDecorators },
+    typeof emitDecoratorMetadata === "boolean" && { emitDecoratorMetadata },
     typeof baseUrl === "string" && { baseUrl: path.resolve(directory, baseUrl) },
     isRecord(paths) && { paths: { directory, patterns: paths } },
   );
