@@ -101,6 +101,15 @@ it("runs a provider whose configure hook returns no client", async () => {
   expect(stored(box)).toEqual(both);
 });
 
+it.each(["new Map([['a', 'b']])", "Promise.resolve({})"])("refuses %s as the value of a map", async (value) => {
+  const files = project(`return { id: "1", tags: ${value} }`);
+  files["provider.ts"] = files["provider.ts"]
+    .replace("schema: {", "schema: { tags: attr.map(types.string, { computed: true }),")
+    .replace("{ attr,", "{ attr, types,");
+  const result = await sandbox(files).run(["apply", "-auto-approve", "-no-color"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/expected\san\sobject,\sgot\sa\s/) });
+});
+
 it("warns once of work that does not end", async () => {
   const box = sandbox(project("void new Promise(() => {})"));
   const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };

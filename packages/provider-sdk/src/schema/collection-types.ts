@@ -59,7 +59,7 @@ export function keyedType<W, P, C>(
       return decoded;
     },
     encode: (input) => {
-      if (!isRecord(input)) return encodeProblem(`expected an object, got ${describeInput(input)}`);
+      if (!hasMembers(input)) return encodeProblem(`expected an object, got ${describeInput(input)}`);
       const encoded = new Map<string, Value>();
       for (const [key, part] of Object.entries(input)) {
         const value = encodePart(element, part);
@@ -139,7 +139,7 @@ export function encodeRecord(
   input: unknown,
   kept: (name: string, part: unknown) => Value | undefined = () => undefined,
 ): ReadonlyMap<string, Value> | EncodeProblem {
-  if (!isRecord(input)) return encodeProblem(`expected an object, got ${describeInput(input)}`);
+  if (!hasMembers(input)) return encodeProblem(`expected an object, got ${describeInput(input)}`);
   const encoded = new Map<string, Value>();
   for (const { name, field } of fields) {
     const part = input[name];
@@ -199,4 +199,11 @@ export function define(record: Record<string, unknown>, key: string, value: unkn
   if (key === "__proto__")
     Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true });
   else record[key] = value;
+}
+
+/** A promise, a `Map` and `Headers` have no members of their own, and would be stored as empty. */
+function hasMembers(input: unknown): input is Readonly<Record<string, unknown>> {
+  return (
+    isRecord(input) && !(input instanceof Promise) && !(Symbol.iterator in input && Object.keys(input).length === 0)
+  );
 }

@@ -61,5 +61,7 @@ export function inside(step: string | number, problem: EncodeProblem): EncodePro
 export function describeInput(input: unknown): string {
   if (input === null || input === undefined) return String(input);
   if (Array.isArray(input)) return "an array";
+  if (input instanceof Promise) return "a promise";
+  if (typeof input === "object" && Symbol.iterator in input) return "a collection such as a Map";
   return typeof input === "object" ? "an object" : `a ${typeof input}`;
 }
