@@ -83,3 +83,49 @@ it.each([
   await expect(applied(program, { env: { TF_VAR_v: text } })).rejects.toThrow(reason);
   expect((await applied(program)).outputs.o).toBe(fallback);
 });
+
+class Part {}
+class Database extends Part {}
+Object.assign(Part.prototype, { tag: () => "mixed in" });
+
+it("keeps the identity and the mixins of the classes around the program", async () => {
+  const program = () => {
+    const database = new Database();
+    output("o", [
+      database instanceof Database,
+      database instanceof Part,
+      new Part() instanceof Database,
+      database.constructor === Database,
+      database.tag(),
+    ]);
+  };
+  expect((await applied(program)).outputs.o).toEqual([true, true, false, true, "mixed in"]);
+});
+
+const isProduction = () => variable("stage", { default: "prod" }) === "prod";
+const outer = {
+  get isLarge() {
+    return isProduction();
+  },
+  get name() {
+    return `${this.prefix}-1`;
+  },
+  prefix: "web",
+};
+class Sized {
+  isLarge = isProduction();
+}
+class Service extends Sized {}
+
+it.each([
+  ["a getter", () => output("o", outer.isLarge)],
+  ["a base class", () => output("o", new Service().isLarge)],
+])("checks %s around the program", async (_name, program) => {
+  await expect(applied(program)).rejects.toThrow("cannot compare");
+});
+
+it("reads the getters of the objects around the program, and of Node", async () => {
+  const address = new URL("https://example.com/a");
+  const { outputs } = await applied(() => output("o", [outer.name, address.pathname, new Set([1]).size]));
+  expect(outputs.o).toEqual(["web-1", "/a", 1]);
+});

@@ -1,5 +1,6 @@
 // The invariant of programs (docs/decisions/2026-12-26-references-in-javascript.md): an operation on a reference gives
 // what it would give for the real value, or stops the program.
+import { types } from "node:util";
 import type { Callable, Operations, Origin } from "@landform/typescript";
 import { assumePresent } from "../api/facts.js";
 import * as api from "../api/index.js";
@@ -37,6 +38,8 @@ export interface GuardOptions {
   onUncheckedCall?(call: Call): void;
   /** The checked form of a function that Node has loaded, if one can be made. */
   checkedCopy?(callee: Callable): Callable | undefined;
+  /** Objects may have getters that Node has loaded, of which `checkedCopy` makes copies. */
+  readonly hasOuterCode?: boolean;
   /** Receives each function that the program calls, or passes to another. */
   onUse?(callee: object): void;
 }
@@ -54,6 +57,15 @@ const storingMethods = new Set([
   ...membersOf(Set.prototype, "add"),
 ]);
 
+function getterOf(object: unknown, key: unknown): unknown {
+  if (typeof key !== "string" || isSymbolic(object)) return undefined;
+  for (let owner = object; Object(owner) === owner && !types.isProxy(owner); owner = Object.getPrototypeOf(owner)) {
+    const member = Object.getOwnPropertyDescriptor(owner, key);
+    if (member !== undefined) return Reflect.get(member, "get");
+  }
+  return undefined;
+}
+
 /** The operations for one run of a program. */
 export function createGuard(options: GuardOptions): Operations {
   trustApi(api);
@@ -61,6 +73,12 @@ export function createGuard(options: GuardOptions): Operations {
   const origins = new WeakMap<object, Rule>();
   const checkedForm = (value: unknown): unknown =>
     isCallable(value) && !isSymbolic(value) && !isChecked(value) ? (options.checkedCopy?.(value) ?? value) : value;
+  /** In an inline program, `new` makes an instance of the checked copy of a class. */
+  const isInstanceOfCopy = (value: unknown, type: unknown): boolean => {
+    if (typeof value !== "object" || value === null || isSymbolic(value)) return false;
+    const copy = checkedForm(type);
+    return copy !== type && isCallable(copy) && isChecked(copy) && value instanceof copy;
+  };
   const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) });
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
@@ -117,9 +135,14 @@ export function createGuard(options: GuardOptions): Operations {
     hasType,
     binary(operator, left, right) {
       if (operator === "in") return members.has(right, left);
+      if (operator === "instanceof") return binary(operator, left, right) || isInstanceOfCopy(left, right);
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
-    get: (object, key) => members.get(object, key),
+    get(object, key) {
+      const getter = options.hasOuterCode === true ? getterOf(object, key) : undefined;
+      const copy = checkedForm(getter);
+      return copy !== getter && isCallable(copy) && isChecked(copy) ? copy.call(object) : members.get(object, key);
+    },
     place(object, key) {
       options.onWrite(object);
       return members.place(object, key);

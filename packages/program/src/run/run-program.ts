@@ -127,6 +127,7 @@ class Run {
             if (isInline && replaying !== undefined)
               this.#reportEffect(effectOfCall(String(callee.name), args, receiver));
           },
+          hasOuterCode: isInline,
           checkedCopy: (callee) =>
             callee === fetch
               ? loader.effects.global(callee)

@@ -41,12 +41,15 @@ export class FunctionCopies {
     // Beside the original, so that relative imports and assets are found.
     const filename = `${file ?? path.resolve(this.#file)}.${this.#known.size}.cjs`.replaceAll(path.sep, "/");
     this.#loader.files.addEntry(filename, name, Buffer.from(text));
-    const base = /^class\b[^{]*\bextends ([\w$]+)/.exec(text)?.[1];
-    const values = Array.from(variables, ([key, value]) =>
-      key === base && isCallable(value) ? (this.copyOf(value) ?? value) : value,
-    );
-    const copy = this.#compile(filename, text, [...variables.keys()], callee.name)(...values);
-    return isCallable(copy) ? { origin: "checked", copy: Object.assign(copy, callee) } : { origin: "builtIn" };
+    const base = /^class\b[^{]*\bextends ([\w$]+)\s*\{/.exec(text)?.[1];
+    const scope = new Map(variables);
+    // The name after `extends` is read once, so it need not be among the captured variables.
+    const parent: unknown = Object.getPrototypeOf(callee);
+    if (base !== undefined && isCallable(parent)) scope.set(base, this.copyOf(parent) ?? parent);
+    const copy = this.#compile(filename, text, [...scope.keys()], callee.name)(...scope.values());
+    if (!isCallable(copy)) return { origin: "builtIn" };
+    copyLaterMembers(callee.prototype, copy.prototype, text);
+    return { origin: "checked", copy: Object.assign(copy, callee) };
   }
 
   /** Captured variables become constants, because an assignment to the copy would be lost. */
@@ -61,10 +64,23 @@ export class FunctionCopies {
   }
 }
 
+/** What has been put on a prototype after its class was declared, as by a mixin, is not in the class's `text`. */
+function copyLaterMembers(original: object | undefined, copy: object | undefined, text: string): void {
+  if (!original || !copy) return;
+  for (const key of Reflect.ownKeys(original)) {
+    const member = Reflect.getOwnPropertyDescriptor(original, key) ?? {};
+    const code: unknown = member.value ?? member.get ?? member.set;
+    if (key === "constructor" || !isCallable(code) || !text.includes(Function.prototype.toString.call(code)))
+      Reflect.defineProperty(copy, key, member);
+  }
+}
+
 /** The text of a method is not an expression. */
 export function expressionOfFunction(text: string): string {
   const isExpression = /^(?:class\b|(?:async\s*)?(?:function\b|\(|[\w$]+\s*=>))/.test(text);
-  return isExpression ? `(${text}\n)` : `Object.values({ ${text}\n})[0]`;
+  if (isExpression) return `(${text}\n)`;
+  if (/^get\s+[^\s(]/.test(text)) return `Object.values(Object.getOwnPropertyDescriptors({ ${text}\n}))[0].get`;
+  return `Object.values({ ${text}\n})[0]`;
 }
 
 function isCallable(value: unknown): value is Callable {
