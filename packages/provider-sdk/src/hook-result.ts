@@ -14,6 +14,7 @@ export function encodeResult<S extends SchemaDefinition>(
   const encoded = model.encode(result, like);
   if (encoded.kind !== "encodeProblem") {
     warnOfOtherSpellings(Object(result), model.type, report);
+    warnOfWrapper(Object(result), model.type, report);
     const stored = withoutWriteOnly(model.planShape, encoded);
     return like === undefined ? stored : writtenAs(model.planShape, stored, like.value);
   }
@@ -36,4 +37,23 @@ function warnOfOtherSpellings(result: Readonly<Record<string, unknown>>, type: T
         `The result has "${key}" but no "${name}", which is therefore null. This is a bug in the provider.`,
       );
   }
+}
+
+/** The members in which HTTP clients and other tools' providers put the object itself. */
+const wrappers = ["body", "data", "outs", "props", "result"];
+
+function warnOfWrapper(result: Readonly<Record<string, unknown>>, type: Type, report: Report): void {
+  if (type.kind !== "object") return;
+  const missing = [...type.attributes.keys()].filter((name) => result[name] === undefined);
+  const wrapper = wrappers.find(
+    (key) =>
+      !type.attributes.has(key) &&
+      typeof result[key] === "object" &&
+      missing.some((name) => result[key] instanceof ReadableStream || Object.hasOwn(Object(result[key]), name)),
+  );
+  if (wrapper === undefined) return;
+  report.warning(
+    "Incomplete provider result",
+    `The result has attributes inside of "${wrapper}", which are therefore null. Return the object itself. This is a bug in the provider.`,
+  );
 }

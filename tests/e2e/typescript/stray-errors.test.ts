@@ -110,6 +110,14 @@ it.each(["new Map([['a', 'b']])", "Promise.resolve({})"])("refuses %s as the val
   expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/expected\san\sobject,\sgot\sa\s/) });
 });
 
+it.each([
+  ['{ status: 200, data: { id: "1" } }', "data"],
+  ['new Response("{}")', "body"],
+])("warns of the wrapped result %s", async (value, member) => {
+  const result = await sandbox(project(`return ${value}`)).run(["apply", "-auto-approve", "-no-color"]);
+  expect(result.stdout + result.stderr).toContain(`attributes inside of "${member}"`);
+});
+
 it("warns once of work that does not end", async () => {
   const box = sandbox(project("void new Promise(() => {})"));
   const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };
