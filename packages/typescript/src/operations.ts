@@ -53,6 +53,8 @@ export interface Operations {
   callee(callee: unknown, receiver: unknown, name: string): Callable;
   /** Returns the function to construct with in place of `callee`. */
   constructorOf(callee: unknown, name: string): unknown;
+  /** Returns the class to extend in place of `base`. */
+  readonly superclass?: (base: unknown) => unknown;
   /** Returns `value`, which a function is about to return or yield to a caller that may not be checked. */
   returned(value: unknown): unknown;
   /** Receives the value of a parameter that has a default. */
@@ -101,6 +103,7 @@ export function originMark(origin: Exclude<Origin, "builtIn">): string {
 /** Adds the steps that the compiler composes from `Operations`. */
 export function operationRuntime(operations: Operations | Observer): object {
   const runtime = {
+    superclass: (base: unknown): unknown => base,
     ...operations,
     /** A register for a value that the generated code needs twice. It is read before anything else is evaluated. */
     held: undefined as unknown,

@@ -1,8 +1,13 @@
 // An inline program shares the variables around it with its caller, and with its own later runs.
+import { EventEmitter } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { open } from "landform";
-import { known, output, resource, variable } from "landform/config";
+import { compute, known, output, resource, variable } from "landform/config";
 import _ from "lodash";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 
 const make = (name) => resource("terraform_data", name, {});
 const applied = async (program, options = {}) => (await open({ program, ...options })).apply();
@@ -31,7 +36,7 @@ it.each([
   ],
   [
     "the cache of a package",
-    (names, shared = _.once(() => make(names[0]))) =>
+    (names, shared = _.once(() => output("o", names[0]))) =>
       () =>
         shared(),
   ],
@@ -40,6 +45,14 @@ it.each([
   const program = create(["a", "b", "c"]);
   await expect(applied(program)).rejects.toThrow("not repeatable");
   await expect(applied(program)).rejects.toThrow("not repeatable");
+});
+
+it("warns of a program that has used up its data in a run that failed", async () => {
+  const names = ["a", "b"];
+  const program = () => {
+    for (const name of names.splice(0)) if (name === "b") throw new Error("The service is busy.");
+  };
+  expect((await applied(program)).warnings.map(({ summary }) => summary)).toEqual(["The program may be incomplete"]);
 });
 
 it("allows changes that the result does not depend on, and those of the caller", async () => {
@@ -97,9 +110,10 @@ it("keeps the identity and the mixins of the classes around the program", async 
       new Part() instanceof Database,
       database.constructor === Database,
       database.tag(),
+      compute(make("a").id, () => new Database() instanceof Part),
     ]);
   };
-  expect((await applied(program)).outputs.o).toEqual([true, true, false, true, "mixed in"]);
+  expect((await applied(program)).outputs.o).toEqual([true, true, false, true, "mixed in", true]);
 });
 
 const isProduction = () => variable("stage", { default: "prod" }) === "prod";
@@ -128,4 +142,167 @@ it("reads the getters of the objects around the program, and of Node", async () 
   const address = new URL("https://example.com/a");
   const { outputs } = await applied(() => output("o", [outer.name, address.pathname, new Set([1]).size]));
   expect(outputs.o).toEqual(["web-1", "/a", 1]);
+});
+
+const stage = () => variable("stage", { default: "prod" });
+const sizeOf = (given) => (given === "prod" ? "large" : "small");
+
+it.each([
+  [
+    "toString",
+    (size, box = { toString: size }) =>
+      () =>
+        `${box}`,
+  ],
+  [
+    "toString in a list",
+    (size, box = { toString: size }) =>
+      () =>
+        [box].join(),
+  ],
+  [
+    "toString for a built-in",
+    (size, box = { toString: size }) =>
+      () =>
+        encodeURI(box),
+  ],
+  [
+    "valueOf",
+    (size, box = { valueOf: size }) =>
+      () =>
+        box + 1,
+  ],
+  [
+    "toJSON",
+    (size, box = { toJSON: size }) =>
+      () =>
+        JSON.stringify(box),
+  ],
+  [
+    "toJSON of a member",
+    (size, box = { toJSON: size }) =>
+      () =>
+        JSON.stringify({ list: [box] }),
+  ],
+  [
+    "an iterator",
+    (size, box = { [Symbol.iterator]: () => [size()].values() }) =>
+      () => [...box],
+  ],
+  [
+    "an iterator for a built-in",
+    (size, box = { [Symbol.iterator]: () => [size()].values() }) =>
+      () =>
+        Array.from(box),
+  ],
+  [
+    "a spread getter",
+    (size, box = withGetter(size)) =>
+      () => ({ ...box }),
+  ],
+  [
+    "a getter of a value",
+    (size, box = withGetter(size)) =>
+      () =>
+        box,
+  ],
+  [
+    "a getter for a package",
+    (size, box = withGetter(size)) =>
+      () =>
+        _.cloneDeep(box),
+  ],
+  [
+    "a setter",
+    (size, box = Object.defineProperty({}, "a", { set: size })) =>
+      () =>
+        (box.a = 1),
+  ],
+  [
+    "a trap",
+    (size, box = new Proxy({}, { get: size })) =>
+      () =>
+        box.size,
+  ],
+  [
+    "the base of an inner class",
+    (size, Base = withField(size)) =>
+      () =>
+        new (class extends Base {})().size,
+  ],
+])("checks %s around the program, which reads a stored reference", async (_name, create) => {
+  const context = {};
+  const read = create(() => sizeOf(context.stage));
+  const program = () => {
+    context.stage = stage();
+    output("o", read());
+  };
+  await expect(applied(program)).rejects.toThrow("cannot compare");
+  context.stage = "prod";
+  expect((await applied(() => output("o", read()))).outputs.o).toEqual(read());
+});
+
+function withGetter(get) {
+  return Object.defineProperty({}, "size", { get, enumerable: true });
+}
+
+function withField(size) {
+  return class {
+    size = size();
+  };
+}
+
+it.each([
+  ["bound", (size) => size.bind(undefined)],
+  ["wrapped to run once", (size) => _.once(size)],
+  ["wrapped by a package", (size) => _.partial(size)],
+  [
+    "a listener",
+    (size, events = new EventEmitter().on("size", size)) =>
+      () =>
+        events.emit("size"),
+  ],
+])("refuses references in a function that is %s outside of the program", async (_name, wrap) => {
+  const read = wrap(() => sizeOf(stage()));
+  await expect(applied(() => output("o", read()))).rejects.toThrow(
+    /code at inline-programs.test.ts:\d+ uses references/,
+  );
+});
+
+it("finds a function of the program in a list that a package gets", async () => {
+  const [web, database] = [() => "web", () => "database"];
+  const program = () => {
+    const own = () => "own";
+    const kept = _.without([web, database, own], database, own).map((name) => name());
+    output("o", [kept, _.identity(web) === web, _.concat([], own).includes(own)]);
+  };
+  expect((await applied(program)).outputs.o).toEqual([["web"], true, true]);
+});
+
+it("shows copies the state and the file of their originals", async () => {
+  const directory = mkdtempSync(path.join(tmpdir(), "inline-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(
+    path.join(directory, "parts.mjs"),
+    `const declared = [];
+     const kinds = new Map();
+     const library = { Base: class { constructor() { this.kind = kinds.get(new.target); } } };
+     class Queue extends library.Base {
+       static region = "east";
+       static #zones = [];
+       static { declared.push("Queue"); }
+       static addZone(zone) { Queue.#zones.push(zone); }
+       constructor() { super(); this.place = [Queue.region, ...Queue.#zones]; this.isOwn = kinds.has(Queue); }
+     }
+     function Old() {}
+     Object.setPrototypeOf(Old.prototype, { inherited: true });
+     kinds.set(Queue, "queue");
+     Queue.region = "west";
+     Queue.addZone("a");
+     export const describe = () => [{ ...new Queue() }, declared, new Old().inherited, import.meta.url, "import.meta"];`,
+  );
+  const { describe } = createRequire(import.meta.url)(path.join(directory, "parts.mjs"));
+  const want = structuredClone(describe());
+  expect(want[0]).toEqual({ kind: "queue", place: ["west", "a"], isOwn: true });
+  expect((await applied(() => output("o", describe()))).outputs.o).toEqual(want);
 });

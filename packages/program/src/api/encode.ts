@@ -1,5 +1,6 @@
 import { originMark } from "@landform/typescript";
 import { assume, factsOf } from "./facts.js";
+import { withCheckedAccess } from "./outer-code.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
 import { bareTemplate, expressionOf, quotedTemplate, reference } from "./reference.js";
 import type { Json } from "./shared.js";
@@ -103,7 +104,8 @@ export function encodeAddress(value: unknown): string {
 
 /** The members of a plain object or a `Map`, without those that are `undefined`. */
 export function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
-  const entries = value instanceof Map ? [...value] : isPlain(value) ? Object.entries(value) : invalid(value);
+  const entries =
+    value instanceof Map ? [...value] : isPlain(value) ? Object.entries(withCheckedAccess(value)) : invalid(value);
   const kept = entries.flatMap(([name, item]) => (item === undefined ? [] : [[String(name), item] as const]));
   if (kept.length < entries.length) assumeDistinctKeys(entries.map(([name]) => String(name)));
   return kept;

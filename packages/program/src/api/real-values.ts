@@ -1,6 +1,7 @@
 // Data that holds references, and the same data with their real values.
 import { copyOfBuiltIn } from "./built-in-values.js";
 import { factsOf } from "./facts.js";
+import { checkedForm, withCheckedAccess } from "./outer-code.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
 import { expressionOf } from "./reference.js";
 
@@ -16,7 +17,7 @@ export function isPlainObject(value: unknown): value is Record<PropertyKey, unkn
 }
 
 /** The first reference, or string with one, among the keys and members of `value` at any depth. */
-export function findSymbolic(value: unknown, readsGetter: (getter: object) => boolean = () => false): unknown {
+export function findSymbolic(value: unknown, readsGetter?: (getter: object) => boolean): unknown {
   const reached = new Set([value]);
   // A set's iterator also visits what is added during the loop.
   for (const item of reached) {
@@ -25,8 +26,10 @@ export function findSymbolic(value: unknown, readsGetter: (getter: object) => bo
     if (item instanceof Map) for (const [key, member] of item) reached.add(key).add(member);
     else if (item instanceof Set || Array.isArray(item)) for (const member of item) reached.add(member);
     else {
-      for (const [key, { value: member, get }] of Object.entries(Object.getOwnPropertyDescriptors(item)))
-        reached.add(key).add(get !== undefined && readsGetter(get) ? get.call(item) : member);
+      for (const [key, { value: member, get }] of Object.entries(Object.getOwnPropertyDescriptors(item))) {
+        const getter = readsGetter && checkedForm(get);
+        reached.add(key).add(typeof getter === "function" && readsGetter?.(getter) ? getter.call(item) : member);
+      }
     }
   }
   return undefined;
@@ -44,7 +47,7 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown): 
     if (item instanceof Map && target instanceof Map)
       for (const [key, member] of item) target.set(copy(key), copy(member));
     if (item instanceof Set && target instanceof Set) for (const member of item) target.add(copy(member));
-    for (const [key, member] of Object.entries(item))
+    for (const [key, member] of Object.entries(withCheckedAccess(item)))
       Object.defineProperty(target, String(replace(key)), {
         value: copy(member),
         enumerable: true,

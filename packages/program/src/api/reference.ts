@@ -1,6 +1,7 @@
 import { quoteText } from "@landform/hcl";
 import { factsOf, useRealValue, valueName } from "./facts.js";
 import { textFunction } from "./function-names.js";
+import { refuseUncheckedCaller } from "./outer-code.js";
 import { jsonPlaceholderFor, placeholderFor, templateParts } from "./placeholder.js";
 import { refuse } from "./shared.js";
 
@@ -14,6 +15,7 @@ export function expressionOf(value: unknown): string | undefined {
 /** A reference to the HCL expression `code`, which must bind as tightly as an attribute access. */
 export function reference<R>(code: string): R;
 export function reference(code: string): unknown {
+  refuseUncheckedCaller();
   // The target is a function so that calling a method, as in `ids.map(...)`, gets an explanation.
   const target = (): string => code;
   Reflect.set(target, inspectKey, () => `Ref<${code}>`);
@@ -97,6 +99,7 @@ export function notKnown(code: string, attempt: string, remedy = useRealValue): 
 
 /** The placeholder for a reference in a string. */
 function asText(code: string): string {
+  refuseUncheckedCaller();
   const { kind } = factsOf(code);
   if (kind === "array" || kind === "object") notKnown(code, "turn it into text", "Use JSON.stringify, or compute.");
   return placeholderFor(code);

@@ -33,10 +33,22 @@ export interface Computation {
   readonly approximation?: string | undefined;
 }
 
+/** The user's code around an inline program, which Node has loaded. */
+export interface OuterCode {
+  /** The checked copy of a function, or `value` itself. Throws if the function needs a copy and cannot have one. */
+  checkedForm(value: unknown): unknown;
+  /** The same for the traps of a proxy. */
+  checkedProxy(proxy: object): object;
+  /** The file and line of the user's code that is running, if that is not checked. */
+  uncheckedCaller(): string | undefined;
+}
+
 /** Receives what a running program declares. */
 export interface Collector {
   /** The module's directory. */
   readonly directory: string;
+  /** Set once an inline program runs. */
+  readonly outer: OuterCode | undefined;
   /** By the code of a reference. */
   readonly facts: Map<string, Facts>;
   /** `path` is the block's type and labels. `isRepeatable`: several blocks may have this path. */

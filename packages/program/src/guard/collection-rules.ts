@@ -5,7 +5,7 @@ import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js
 import { compareTexts, strictlyEqual } from "./comparison.js";
 import { mapLazily } from "./patterns.js";
 import { always, membersOf, moving, type RuleTable } from "./rule-table.js";
-import { refuseSymbolic, refuseValue } from "./symbolic.js";
+import { hasOwnConversion, refuseSymbolic, refuseValue } from "./symbolic.js";
 
 const arrays = Array.prototype;
 const iterators: unknown = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
@@ -15,7 +15,8 @@ const keyed = (names: string): readonly unknown[] => [Map, Set].flatMap(({ proto
 const mapping = moving({ callbacks: [0], isValue: (index) => index === 1 });
 
 export const collectionRules: RuleTable = [
-  [[Array.of, ...membersOf(arrays, "push unshift join")], moving({ isValue: always })],
+  [[Array.of, ...membersOf(arrays, "push unshift")], moving({ isValue: always })],
+  [[arrays.join], join],
   [membersOf(arrays, "at copyWithin entries keys pop reverse shift slice toReversed toString values"), moving()],
   [membersOf(arrays, "splice toSpliced"), moving({ isValue: (index) => index >= 2 })],
   [[arrays.with], moving({ isValue: (index) => index === 1 })],
@@ -62,6 +63,13 @@ function unflattened(value: unknown): unknown {
   return value;
 }
 
+function join(call: Call, checks: Checks): unknown {
+  const { receiver } = call;
+  const converts = Array.isArray(receiver) && receiver.some(hasOwnConversion);
+  const items = converts ? receiver.map(checks.operations.text) : receiver;
+  return moving({ isValue: always })({ ...call, receiver: items }, checks);
+}
+
 function flat(call: Call, checks: Checks): unknown {
   const result = moving()(call, checks);
   const visit = (items: unknown, depth: number): void => {
@@ -105,10 +113,10 @@ function groupKey(key: unknown): unknown {
 export function iterating(rule: Rule): Rule {
   return (call, checks) => {
     const [items] = call.args;
-    checks.operations.iterate(items);
+    const checked = checks.operations.iterate(items);
     if (typeof items === "object" && items !== null && !(Symbol.iterator in items))
       refuseSymbolic(Reflect.get(items, "length"), "use it as a length");
-    return rule(call, checks);
+    return rule(checked === items ? call : { ...call, args: call.args.with(0, checked) }, checks);
   };
 }
 

@@ -1,9 +1,9 @@
 // The invariant of programs (docs/decisions/2026-12-26-references-in-javascript.md): an operation on a reference gives
 // what it would give for the real value, or stops the program.
-import { types } from "node:util";
 import type { Callable, Operations, Origin } from "@landform/typescript";
 import { assumePresent } from "../api/facts.js";
 import * as api from "../api/index.js";
+import { checkedForm, descriptorOf, outerCode } from "../api/outer-code.js";
 import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
 import { refuse, trusted } from "../api/shared.js";
@@ -24,7 +24,7 @@ import { callPackage } from "./package-calls.js";
 import { destructure } from "./patterns.js";
 import { membersOf, unlisted } from "./rule-table.js";
 import { stringRules, textMethods } from "./string-rules.js";
-import { refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
+import { isObject, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 
 export interface GuardOptions {
   originOf(callee: object): Origin;
@@ -38,8 +38,6 @@ export interface GuardOptions {
   onUncheckedCall?(call: Call): void;
   /** The checked form of a function that Node has loaded, if one can be made. */
   checkedCopy?(callee: Callable): Callable | undefined;
-  /** Objects may have getters that Node has loaded, of which `checkedCopy` makes copies. */
-  readonly hasOuterCode?: boolean;
   /** Receives each function that the program calls, or passes to another. */
   onUse?(callee: object): void;
 }
@@ -57,29 +55,17 @@ const storingMethods = new Set([
   ...membersOf(Set.prototype, "add"),
 ]);
 
-function getterOf(object: unknown, key: unknown): unknown {
-  if (typeof key !== "string" || isSymbolic(object)) return undefined;
-  for (let owner = object; Object(owner) === owner && !types.isProxy(owner); owner = Object.getPrototypeOf(owner)) {
-    const member = Object.getOwnPropertyDescriptor(owner, key);
-    if (member !== undefined) return Reflect.get(member, "get");
-  }
-  return undefined;
-}
-
 /** The operations for one run of a program. */
 export function createGuard(options: GuardOptions): Operations {
   trustApi(api);
   const members = new Members(options.isSharedState);
   const origins = new WeakMap<object, Rule>();
-  const checkedForm = (value: unknown): unknown =>
-    isCallable(value) && !isSymbolic(value) && !isChecked(value) ? (options.checkedCopy?.(value) ?? value) : value;
-  /** In an inline program, `new` makes an instance of the checked copy of a class. */
-  const isInstanceOfCopy = (value: unknown, type: unknown): boolean => {
-    if (typeof value !== "object" || value === null || isSymbolic(value)) return false;
-    const copy = checkedForm(type);
-    return copy !== type && isCallable(copy) && isChecked(copy) && value instanceof copy;
-  };
-  const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) });
+  const copyOf = (callee: Callable): Callable =>
+    isChecked(callee) ? callee : (options.checkedCopy?.(callee) ?? callee);
+  /** In an inline program, `new` makes an instance of the checked copy of a class, also inside of `compute`. */
+  const isInstanceOfCopy = (value: unknown, type: unknown): boolean =>
+    isObject(value) && isCallable(type) && copyOf(type) !== type && value instanceof copyOf(type);
+  const packageRule: Rule = (call) => callPackage(call, copyOf);
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
     // A bound function does not show whose it is.
@@ -138,11 +124,8 @@ export function createGuard(options: GuardOptions): Operations {
       if (operator === "instanceof") return binary(operator, left, right) || isInstanceOfCopy(left, right);
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
-    get(object, key) {
-      const getter = options.hasOuterCode === true ? getterOf(object, key) : undefined;
-      const copy = checkedForm(getter);
-      return copy !== getter && isCallable(copy) && isChecked(copy) ? copy.call(object) : members.get(object, key);
-    },
+    get: (object, key) => members.get(object, key),
+    superclass: checkedForm,
     place(object, key) {
       options.onWrite(object);
       return members.place(object, key);
@@ -156,7 +139,7 @@ export function createGuard(options: GuardOptions): Operations {
       refuseSymbolic(value, "iterate over it", "Use for_each, map or dynamic, known(...) for a variable, or compute.");
       members.observe(value);
       noteIteration(value);
-      return value;
+      return withCheckedIterator(value);
     },
     callee(given, receiver, name) {
       const code = expressionOf(given);
@@ -187,6 +170,17 @@ export function createGuard(options: GuardOptions): Operations {
 export function trustApi(entry: { readonly t: object }): void {
   for (const member of [...Object.values(entry), ...Object.values(entry.t)])
     if (isCallable(member) && !isSymbolic(member)) trusted(member);
+}
+
+/** Stands for an object whose iterator is from around an inline program. */
+function withCheckedIterator(value: unknown): unknown {
+  if (outerCode() === undefined) return value;
+  for (const key of [Symbol.asyncIterator, Symbol.iterator]) {
+    const original: unknown = descriptorOf(value, key)?.value;
+    const copy = checkedForm(original);
+    if (copy !== original && isCallable(copy)) return { [key]: copy.bind(value) };
+  }
+  return value;
 }
 
 function listenToProcess(call: Call): unknown {

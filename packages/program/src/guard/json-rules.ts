@@ -1,6 +1,7 @@
 import { assumePresent, factsOf, valueName } from "../api/facts.js";
 import { textFunction } from "../api/function-names.js";
 import { fromJsonText, jsonText } from "../api/json-text.js";
+import { checkedForm, descriptorOf, outerCode } from "../api/outer-code.js";
 import { hasPlaceholder, jsonPlaceholderFor, placeholderFor, replacePlaceholders } from "../api/placeholder.js";
 import { isSymbolic, mapLeaves } from "../api/real-values.js";
 import { expressionOf, reference } from "../api/reference.js";
@@ -8,7 +9,7 @@ import { collector } from "../api/shared.js";
 import { assumeNoMatch, assumePrimitive } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable } from "./call.js";
 import { type RuleTable, unlisted } from "./rule-table.js";
-import { refuseSymbolic, refuseValue } from "./symbolic.js";
+import { isObject, refuseSymbolic, refuseValue } from "./symbolic.js";
 
 export const jsonRules: RuleTable = [
   [[JSON.stringify], stringify],
@@ -27,12 +28,13 @@ function stringify(call: Call, { operations }: Checks): unknown {
     const member = expressionOf(held) === undefined ? converted : held;
     const result = isCallable(replacer) ? operations.callee(replacer, this, "the replacer")(key, member) : member;
     const code = expressionOf(result);
-    if (code === undefined) return typeof result === "object" ? operations.enumerate(result) : result;
+    if (code === undefined)
+      return typeof result === "object" ? withCheckedToJson(operations.enumerate(result)) : result;
     if (!Array.isArray(this)) assumePresent(code);
     if (!isCompact) assumePrimitive(code, "indent it or apply a replacer to it");
     return jsonPlaceholderFor(code);
   }
-  const text = invoke(call, [value, replace, indent]);
+  const text = invoke(call, [checkedToJson(value), replace, indent]);
   if (typeof text !== "string") return text;
   return replacePlaceholders(text, (code, isJson) => {
     const { kind } = factsOf(code);
@@ -40,6 +42,21 @@ function stringify(call: Call, { operations }: Checks): unknown {
     if (collector().isComputed(code)) return placeholderFor(deferredJson(code, isJson));
     return placeholderFor(needsNoEscapes ? code : jsonText(code, isJson ? "value" : "inString"));
   });
+}
+
+/** Stands for an object whose `toJSON` is from around an inline program. */
+function checkedToJson(value: unknown): unknown {
+  const original: unknown = isObject(value) ? descriptorOf(value, "toJSON")?.value : undefined;
+  const copy = checkedForm(original);
+  return copy !== original && isCallable(copy) ? { toJSON: copy.bind(value) } : value;
+}
+
+/** The same for the members of `value`. */
+function withCheckedToJson(value: unknown): unknown {
+  if (outerCode() === undefined || !isObject(value)) return value;
+  if (Object.values(value).every((member) => checkedToJson(member) === member)) return value;
+  if (Array.isArray(value)) return value.map(checkedToJson);
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, checkedToJson(member)]));
 }
 
 /** The engine's own function would see the result of `compute` with sorted keys and normalized strings. */

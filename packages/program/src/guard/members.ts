@@ -1,6 +1,7 @@
 import type { Place } from "@landform/typescript";
 import { encodeExpression } from "../api/encode.js";
 import { factsOf, isBlock } from "../api/facts.js";
+import { checkedForm, descriptorOf, withCheckedAccess } from "../api/outer-code.js";
 import { hasPlaceholder } from "../api/placeholder.js";
 import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown, reference, step } from "../api/reference.js";
@@ -28,7 +29,7 @@ export class Members {
     if (code !== undefined) return memberOfReference(code, propertyKey(key));
     const name = this.#existingKey(object, key);
     if (name === "size") this.observe(object);
-    return read(object, name);
+    return read(withCheckedAccess(object, [name]), name);
   }
 
   has(object: unknown, key: unknown): boolean {
@@ -65,7 +66,7 @@ export class Members {
     const symbolic = isObject(object) && convertsValue(object, name) ? findSymbolic(value) : undefined;
     if (symbolic !== undefined) refuseValue(symbolic, `assign it to "${String(name)}" of this object`);
     this.checkStored(object, [name, value]);
-    write(object, name, value);
+    write(withCheckedAccess(object, [name]), name, value);
   }
 
   /** For values that are about to join `object`. */
@@ -89,7 +90,7 @@ export class Members {
   /** For a value whose members are about to be listed. */
   enumerate(value: unknown): unknown {
     refuseSymbolic(value, "list or spread its attributes");
-    if (!this.#hasSymbolicKeys || !isPlainObject(value)) return value;
+    if (!this.#hasSymbolicKeys || !isPlainObject(value)) return withCheckedAccess(value);
     const keys = Object.keys(value);
     assumeDistinct(keys, "keys of an object");
     for (const key of keys.length > 1 ? keys.filter(mayBeIndex) : [])
@@ -98,7 +99,7 @@ export class Members {
         "^(0|[1-9][0-9]*)$",
         "A key is a number, which JavaScript would list before the other keys.",
       );
-    return value;
+    return withCheckedAccess(value);
   }
 
   /** For a map or set whose size or elements are about to be read. */
@@ -160,11 +161,8 @@ function propertyKey(key: unknown): PropertyKey {
 /** Whether a setter that is not the program's own gets the value, as that of `URL.hostname` does. */
 function convertsValue(object: object, name: PropertyKey): boolean {
   if (ArrayBuffer.isView(object) || (Array.isArray(object) && name === "length")) return true;
-  for (let owner: unknown = object; isObject(owner); owner = Object.getPrototypeOf(owner)) {
-    const found = Object.getOwnPropertyDescriptor(owner, name);
-    if (found !== undefined) return found.set !== undefined && name !== "__proto__" && !isChecked(found.set);
-  }
-  return false;
+  const setter = checkedForm(Reflect.get(descriptorOf(object, name) ?? {}, "set"));
+  return typeof setter === "function" && name !== "__proto__" && !isChecked(setter);
 }
 
 /** These throw what JavaScript throws for `undefined`, `null` and frozen objects. */

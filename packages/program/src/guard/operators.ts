@@ -13,8 +13,7 @@ import {
   assumeWhetherArray,
 } from "./assumptions.js";
 import { compareTexts, looselyEqual, strictlyEqual } from "./comparison.js";
-import { isChecked } from "./origins.js";
-import { isObject, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
+import { hasOwnConversion, isObject, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 
 export function test(value: unknown): unknown {
   if (!isSymbolic(value)) return value;
@@ -87,8 +86,7 @@ function awaited(value: unknown): unknown {
 
 /** JavaScript would reject a reference as the result of a `toString`. */
 export function text(value: unknown): unknown {
-  const method: unknown = isObject(awaited(value)) ? Reflect.get(Object(value), "toString") : undefined;
-  return typeof method === "function" && isChecked(method) ? toPrimitive(value, "string") : value;
+  return hasOwnConversion(awaited(value)) ? toPrimitive(value, "string") : value;
 }
 
 export function number(value: unknown): unknown {

@@ -3,9 +3,9 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { encodeExpression } from "../api/encode.js";
-import { findSymbolic, isPlainObject, mapLeaves, snapshotOf } from "../api/real-values.js";
+import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "../api/real-values.js";
 import { type Computation, collector, trusted } from "../api/shared.js";
-import { type Call, invoke } from "./call.js";
+import { type Call, invoke, isCallable } from "./call.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isOwnFunction } from "./function-text.js";
@@ -25,14 +25,29 @@ const copy = (value: unknown): unknown => mapLeaves(value, (leaf) => leaf);
 /** The callbacks of the package call that is running. */
 let recording: Callback[] | undefined;
 
-export function callPackage(call: Call): unknown {
-  const result = callAndVerify(call);
+/** `checkedForm` gives what to call in place of a function among the arguments. */
+export function callPackage(given: Call, checkedForm: (callee: Callable) => Callable): unknown {
+  const isCallback = (value: unknown): value is Callable =>
+    isCallable(value) && !isSymbolic(value) && !isElementOfAny(value, given.args);
+  const call = { ...given, args: given.args.map((value) => (isCallback(value) ? checkedForm(value) : value)) };
+  const args = call.args.map((value) => (isCallback(value) && isOwnFunction(value) ? recorded(value) : value));
+  const result = callAndVerify(call, { ...call, args });
   afterPackageCall(call, result);
-  return result;
+  // The package may hand back what it got in place of a function.
+  const restored = (value: unknown): unknown =>
+    isCallable(value) ? (given.args[args.indexOf(value)] ?? value) : value;
+  return Array.isArray(result) && result.some((item) => restored(item) !== item)
+    ? result.map(restored)
+    : restored(result);
 }
 
-function callAndVerify(given: Call): unknown {
-  const plain = { ...given, args: given.args.map((value) => (isOwnFunction(value) ? recorded(value) : value)) };
+/** Then the package may look for it there, as in `without(list, item)`, and has to get the function itself. */
+function isElementOfAny(value: unknown, args: readonly unknown[]): boolean {
+  return args.some((list) => Array.isArray(list) && list.includes(value));
+}
+
+/** `plain` is `given` with recorders in place of its callbacks. */
+function callAndVerify(given: Call, plain: Call): unknown {
   const call = watched(plain);
   const data = [call.receiver, call.args];
   const passed = findSymbolic(data, isChecked);

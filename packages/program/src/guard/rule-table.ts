@@ -2,7 +2,7 @@ import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
 import { isChecked } from "./origins.js";
 import { mapLazily } from "./patterns.js";
-import { isObject, refuseValue, toPrimitive } from "./symbolic.js";
+import { hasOwnConversion, isObject, refuseValue, toPrimitive } from "./symbolic.js";
 
 export type RuleTable = readonly (readonly [callees: readonly unknown[], rule: Rule])[];
 
@@ -29,9 +29,7 @@ export function unlisted(call: Call): unknown {
 
 /** What a `toString` or `valueOf` of the program gives. */
 function ownText(value: unknown): unknown {
-  if (typeof value !== "object" || value === null) return undefined;
-  const methods = [Symbol.toPrimitive, "toString", "valueOf"].map((name): unknown => Reflect.get(value, name));
-  const isOwn = methods.some((method) => isCallable(method) && isChecked(method));
+  const isOwn = typeof value === "object" && hasOwnConversion(value);
   return isOwn ? [toPrimitive(value, "string"), toPrimitive(value, "number")] : undefined;
 }
 

@@ -1,7 +1,9 @@
 import { useRealValue } from "../api/facts.js";
+import { checkedForm } from "../api/outer-code.js";
 import { templateParts } from "../api/placeholder.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
+import { isChecked } from "./origins.js";
 
 /** Stop the program, because it tried to do something with a reference or with a string that holds one. */
 export function refuseValue(value: unknown, attempt: string, remedy = useRealValue): never {
@@ -18,13 +20,22 @@ export function isObject(value: unknown): value is object {
   return (typeof value === "object" && value !== null) || (typeof value === "function" && !isSymbolic(value));
 }
 
+/** Whether the program's own code converts `value` to a primitive. */
+export function hasOwnConversion(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  return [Symbol.toPrimitive, "toString", "valueOf"].some((name) => {
+    const method = checkedForm(Reflect.get(value, name));
+    return typeof method === "function" && isChecked(method);
+  });
+}
+
 /** The primitive that JavaScript converts an object to, which may be a string that holds a reference. */
 export function toPrimitive(value: unknown, hint: "default" | "number" | "string"): unknown {
   if (!isObject(value)) return value;
-  const own: unknown = Reflect.get(value, Symbol.toPrimitive);
+  const own: unknown = checkedForm(Reflect.get(value, Symbol.toPrimitive));
   if (typeof own === "function") return Reflect.apply(own, value, [hint]);
   for (const name of hint === "string" ? ["toString", "valueOf"] : ["valueOf", "toString"]) {
-    const method: unknown = Reflect.get(value, name);
+    const method: unknown = checkedForm(Reflect.get(value, name));
     const result: unknown = typeof method === "function" ? Reflect.apply(method, value, []) : value;
     if (!isObject(result)) return result;
   }

@@ -1,11 +1,20 @@
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
-import type { Loader, Operations, SourceLine, UserFiles } from "@landform/typescript";
+import type { Loader, Operations } from "@landform/typescript";
 import { computeFunction } from "../api/function-names.js";
-import { type Collector, type Computation, type Facts, type Json, refuse, shared } from "../api/shared.js";
+import {
+  type Collector,
+  type Computation,
+  type Facts,
+  type Json,
+  type OuterCode,
+  refuse,
+  shared,
+} from "../api/shared.js";
 import { type Watch, type WatchOptions, watchCaptures, watchInput } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
+import { callerIn } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
 import type { Declaration, DeferredCall, PackageCalls, Place, Program, ProgramWarning } from "./program.js";
@@ -35,6 +44,7 @@ export class DeclarationCollector implements Collector {
   readonly warnings: ProgramWarning[] = [];
   /** The file that is being loaded. */
   entry = "";
+  outer: OuterCode | undefined;
   readonly #surroundings: Surroundings;
   readonly #declarations: Declaration[] = [];
   readonly #allowed: string[] = [];
@@ -291,31 +301,5 @@ export class DeclarationCollector implements Collector {
       );
     }
     this.#unique.set(key, declaration);
-  }
-}
-
-/** The innermost frame of the current stack that is in a user's file. Most calls find it among the first few. */
-function callerIn(files: UserFiles): (SourceLine & { readonly realPath: string }) | undefined {
-  for (const limit of [8, 100]) {
-    for (const frame of currentFrames(limit)) {
-      const realPath = frame.getFileName() ?? "";
-      const line = files.lineOf(realPath, frame.getLineNumber() ?? 1);
-      if (line !== undefined) return { ...line, realPath };
-    }
-  }
-  return undefined;
-}
-
-/** Structured frames spare formatting the trace. */
-function currentFrames(limit: number): readonly NodeJS.CallSite[] {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
-  try {
-    Error.prepareStackTrace = (_, frames) => frames;
-    Error.stackTraceLimit = limit;
-    Error.captureStackTrace(holder, callerIn);
-    return holder.stack ?? [];
-  } finally {
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }
 }

@@ -28,6 +28,27 @@ export function earlierProblem(program: object): Diagnostic | undefined {
   return unrepeatable.get(program);
 }
 
+/** What a run of each program has changed around it before it failed. No replay has confirmed that this is harmless. */
+const leftBehind = new WeakMap<object, string>();
+
+export function noteFailedRun(program: object, changed: string): void {
+  leftBehind.set(program, changed);
+}
+
+/** Why a run that has changed nothing may lack declarations. */
+export function doubtAfterFailure(program: object): string | undefined {
+  const changed = leftBehind.get(program);
+  return (
+    changed &&
+    `An earlier run of the inline program failed after it had changed ${changed}, so this run may declare less than the first would have. Create that value inside of the program, or change a copy.`
+  );
+}
+
+/** A wrapper such as `once` may not call the code again, which would hide it. */
+export function noteUncheckedCode(program: object, problem: Diagnostic): void {
+  unrepeatable.set(program, problem);
+}
+
 /** An error unless `again`, the run after the one that changed the variable `changed`, declares what `first` does. */
 export function repetitionProblem(
   program: object,

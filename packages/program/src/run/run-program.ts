@@ -2,30 +2,22 @@ import path from "node:path";
 import { inlineProgramName } from "@landform/config";
 import { type Diagnostic, invariant, type WithDiagnostics } from "@landform/diagnostics";
 import {
-  type Callable,
   effectOfCall,
-  type FunctionCopies,
   type Loader,
   type LoaderOptions,
   type Operations,
   realPathOf,
-  runUserCode,
   withAnnouncedEffects,
 } from "@landform/typescript";
-import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
+import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
-import { type Call, isCallable } from "../guard/call.js";
-import { watchCaptures } from "../guard/captures.js";
+import { isCallable } from "../guard/call.js";
 import { createGuard } from "../guard/guard.js";
-import { isChecked } from "../guard/origins.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
-import { checkReturned, earlierProblem, repetitionProblem, returnsOutputs } from "./inline-results.js";
-import type { PackageCalls, Place, Program, ProgramWarning } from "./program.js";
+import { type InlineProgram, InlineRun } from "./inline-run.js";
+import type { PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
-
-/** A program that is a function. `env` is the environment of the project. */
-export type InlineProgram = (context: { readonly env: Readonly<Record<string, string | undefined>> }) => unknown;
 
 export interface RunRequest {
   readonly directory: string;
@@ -80,13 +72,8 @@ class Run {
   readonly #used = new WeakSet<object>();
   readonly #builtIns = new WeakMap<object, boolean>();
   #setsGlobals = false;
-  /** The first call with references of a package that Node has loaded, and the first one without that follows it. */
-  readonly #sharedCalls: { deferred?: string; later?: Place & { readonly name: string } } = {};
-  readonly #warnings: ProgramWarning[] = [];
-  /** A variable around the inline program that the run has changed. */
-  #changedCapture: string | undefined;
   #collector: DeclarationCollector | undefined;
-  #copies: FunctionCopies | undefined;
+  #inline: InlineRun | undefined;
   #operations: Operations | undefined;
 
   constructor(request: RunRequest, replaying?: Replaying) {
@@ -110,7 +97,8 @@ class Run {
       preload: ["landform/config"],
       operations: (modules) =>
         (this.#operations = createGuard({
-          originOf: (callee) => (this.#copies?.originOf(callee) === "package" ? "package" : modules.originOf(callee)),
+          originOf: (callee) =>
+            this.#inline?.copies.originOf(callee) === "package" ? "package" : modules.originOf(callee),
           isSharedState: (object) => modules.isSharedState(object),
           onWrite: (object) => {
             this.#setsGlobals ||= modules.isAmbient(object);
@@ -119,19 +107,19 @@ class Run {
             packageCalls.all++;
             if (!isInline || modules.isFromPackage(call.callee)) return undefined;
             packageCalls.shared++;
-            this.#noteSharedCall(call);
-            return this.#watchWrapper(call);
+            // The loader has not adapted the modules of this package, so any call may have an effect.
+            if (!this.#inline?.noteSharedCall(call)) this.#reportEffect(`a call of ${call.name}`);
+            return this.#inline?.watchWrapper(call);
           },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           onUncheckedCall: ({ callee, args, receiver }) => {
             if (isInline && replaying !== undefined)
               this.#reportEffect(effectOfCall(String(callee.name), args, receiver));
           },
-          hasOuterCode: isInline,
           checkedCopy: (callee) =>
             callee === fetch
               ? loader.effects.global(callee)
-              : this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
+              : this.#inline && (this.#inline.copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
           onUse: (callee) => this.#used.add(callee),
         })),
     });
@@ -139,7 +127,7 @@ class Run {
     invariant(operations !== undefined, "the loader asks for its operations");
     const watching = {
       isBuiltIn: (callee: object): boolean => this.#isBuiltIn(callee, loader),
-      checkedForm: isInline ? (value: unknown): unknown => this.#checkedForm(value) : undefined,
+      checkedForm: isInline ? (value: unknown): unknown => this.#inline?.copyIfAny(value) ?? value : undefined,
     };
     const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
     const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
@@ -157,33 +145,20 @@ class Run {
       return again.diagnostics.length === 0 ? again.value : undefined;
     };
     const value = collector.result();
-    const problem = diagnostics.length === 0 ? await this.#repetitionProblem(value, replay) : undefined;
+    const inline = replaying === undefined ? this.#inline : undefined;
+    const [failure] = diagnostics;
+    const problem =
+      failure === undefined ? await inline?.repetitionProblem(value, replay) : inline?.afterFailure(failure);
     return {
       value,
       diagnostics: problem === undefined ? diagnostics : [problem],
-      warnings: [...this.#unconfirmedCalls(), ...this.#warnings, ...collector.warnings],
+      warnings: [...(this.#inline?.warnings ?? []), ...collector.warnings],
       loader,
       packageCalls,
       isInline,
       setsGlobals: this.#setsGlobals,
       replay,
     };
-  }
-
-  /** The variables around an inline program outlive its run, so the next operation would see what it has changed. */
-  async #repetitionProblem(first: Program, replay: Replay): Promise<Diagnostic | undefined> {
-    const { inline } = this.#request;
-    const changed = this.#changedCapture;
-    if (inline === undefined || this.#replaying !== undefined) return undefined;
-    const earlier = earlierProblem(inline);
-    if (earlier !== undefined || changed === undefined) return earlier;
-    const effects = new Set<string>();
-    const again = await replay({ onDefer: async () => {}, hasEffects: false, onEffect: (each) => effects.add(each) });
-    if (effects.size > 0) {
-      const detail = `The inline program changes ${changed}, so it ran again to confirm its result, and repeated ${new Intl.ListFormat("en").format([...effects].sort())}. If that is not safe, let it change nothing around it.`;
-      this.#warnings.push({ summary: "The program's effects were repeated", detail, file: inlineProgramName, line: 1 });
-    }
-    return repetitionProblem(inline, changed, first, again);
   }
 
   /** The engine, other runs and the functions of `compute` are outside of this run's scope. */
@@ -193,34 +168,6 @@ class Run {
       this.#replaying?.onEffect(effect);
   };
 
-  #noteSharedCall({ name, receiver, args }: Call): void {
-    if (findSymbolic([receiver, args], isChecked) !== undefined) {
-      this.#sharedCalls.deferred ??= name;
-      return;
-    }
-    // The loader has not adapted the modules of this package, so any call may have an effect.
-    this.#reportEffect(`a call of ${name}`);
-    if (this.#sharedCalls.deferred !== undefined && this.#collector !== undefined)
-      this.#sharedCalls.later ??= { name, ...this.#collector.place() };
-  }
-
-  /** A package that declares without being given a function has kept one, as `once` does, and may not call it again. */
-  #watchWrapper({ name, args }: Call): (() => void) | undefined {
-    if (args.some((value) => isCallable(value) && !isSymbolic(value))) return undefined;
-    const before = this.#collector?.size;
-    return () => {
-      if (this.#collector?.size !== before) this.#changedCapture ??= `the state of ${name}`;
-    };
-  }
-
-  /** No replay can undo what the later call has changed. Most calls change nothing, so this is no error. */
-  #unconfirmedCalls(): readonly ProgramWarning[] {
-    const { deferred, later } = this.#sharedCalls;
-    if (later === undefined) return [];
-    const detail = `The inline program calls ${deferred} with a reference, and ${later.name} after that. The engine repeats the first call with the real values, and so with any setting that the second has changed. Load the package inside of the program, with await import(...), or make the second call first.`;
-    return [{ summary: "Package call cannot be confirmed", detail, file: later.file, line: later.line }];
-  }
-
   #inlineAt(file: string): InlineProgram | undefined {
     return path.basename(file) === inlineProgramName ? this.#request.inline : undefined;
   }
@@ -229,19 +176,10 @@ class Run {
     const isBuiltIn =
       this.#builtIns.get(callee) ??
       (modules.originOf(callee) === "builtIn" &&
-        this.#checkedForm(callee) === callee &&
-        this.#copies?.originOf(callee) !== "package");
+        (this.#inline?.copyIfAny(callee) ?? callee) === callee &&
+        this.#inline?.copies.originOf(callee) !== "package");
     this.#builtIns.set(callee, isBuiltIn);
     return isBuiltIn;
-  }
-
-  #checkedForm(value: unknown): unknown {
-    try {
-      return (isCallable(value) && !isSymbolic(value) && !isChecked(value) && this.#copies?.copyOf(value)) || value;
-    } catch {
-      // Calling it reports why there is no copy.
-      return value;
-    }
   }
 
   async #runEntries(loader: Loader, collector: DeclarationCollector): Promise<readonly Diagnostic[]> {
@@ -272,29 +210,8 @@ class Run {
     loader: Loader,
     collector: DeclarationCollector,
   ): Promise<WithDiagnostics<Record<string, unknown> | undefined>> {
-    const { env, timeoutMs } = this.#request;
-    const copies = await loader.functionCopies(file);
-    this.#copies = copies;
-    const run = async (): Promise<Record<string, unknown>> => {
-      const copy: Callable | undefined = copies.copyOf(Object(program));
-      if (copy === undefined)
-        throw new Error("It is a bound or built-in function. Pass an arrow function that calls it.");
-      const { findChange } = watchCaptures(copy, {
-        isBuiltIn: () => true,
-        checkedForm: (value) => this.#checkedForm(value),
-      });
-      let result: unknown;
-      await loader.complete(async () => (result = await copy({ env }))).catch(explainAssignment);
-      this.#changedCapture ??= findChange();
-      const { declarations } = collector.result();
-      checkReturned(result, declarations);
-      if (returnsOutputs(program, result, declarations)) {
-        const detail = "landform ignores what an inline program returns. Call output(name, value) for each output.";
-        this.#warnings.push({ summary: "The program's result is not used", detail, file: inlineProgramName, line: 1 });
-      }
-      return {};
-    };
-    return runUserCode(run, { what: "The inline program", timeoutMs, files: loader.files });
+    this.#inline = new InlineRun(program, await loader.functionCopies(file), loader, collector);
+    return this.#inline.run(this.#request.env, this.#request.timeoutMs);
   }
 
   /** Whoever exports a function that nothing uses expects it to be called, and would get an empty configuration. */
@@ -312,11 +229,4 @@ class Run {
       return [{ severity: "error", summary: "Exported function is never called", detail, subject }];
     });
   }
-}
-
-function explainAssignment(error: unknown): never {
-  if (error instanceof TypeError && error.message.startsWith("Assignment to constant"))
-    error.message +=
-      " An inline program cannot assign to the variables around it. Change a member of an object instead.";
-  throw error;
 }

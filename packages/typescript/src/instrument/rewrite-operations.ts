@@ -89,6 +89,7 @@ class OperationRewriter {
     if ("test" in node && node.test && node.type !== "SwitchCase") node.test = check("test", node.test);
     if ("computed" in node && node.computed && "key" in node && types.isExpression(node.key))
       node.key = check("newKey", node.key);
+    if (types.isClass(node) && node.superClass) node.superClass = check("superclass", node.superClass);
     if (types.isFunction(node)) moveParameters(node, build);
     if (types.isForXStatement(node)) {
       node.right = check(node.type === "ForInStatement" ? "enumerate" : "iterate", node.right);

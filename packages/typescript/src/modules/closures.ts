@@ -79,14 +79,25 @@ function fieldsOf(value: object, file: unknown, inspector: Inspector): readonly 
   if (prototype === null || prototype === Object.prototype) return membersOf(value);
   if (typeof prototype.constructor !== "function" || inspect(prototype.constructor, inspector).scriptId !== file)
     return [];
-  const { privateProperties = [] }: { privateProperties?: Runtime.PropertyDescriptor[] } = Object(
-    inspector.properties(inspector.remote(value)),
-  );
-  return [
-    ...membersOf(value),
-    ...membersOf(prototype),
-    ...privateProperties.map((each): Member => [each.name, inspector.local(each.value)]),
-  ];
+  return [...membersOf(value), ...membersOf(prototype), ...hiddenMembers(value, "privateProperties", inspector)];
+}
+
+type HiddenKind = "internalProperties" | "privateProperties";
+
+/** The private fields of `value`, or its internal slots, such as `[[Handler]]`. */
+export function hiddenMembersOf(value: object, kind: HiddenKind): Readonly<Record<string, unknown>> {
+  const inspector = new Inspector();
+  try {
+    return Object.fromEntries(hiddenMembers(value, kind, inspector));
+  } finally {
+    inspector.close();
+  }
+}
+
+function hiddenMembers(value: object, kind: HiddenKind, inspector: Inspector): readonly Member[] {
+  const members: readonly Runtime.PropertyDescriptor[] =
+    Reflect.get(inspector.properties(inspector.remote(value)), kind) ?? [];
+  return members.map((each) => [each.name, inspector.local(each.value)]);
 }
 
 function inspect(

@@ -7,6 +7,7 @@ import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
 import { instrumentConnections } from "../instrument/connections.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
+import { instrumentCopy } from "../instrument/function-copy.js";
 import { instrumentImports } from "../instrument/imports.js";
 import { markOrigin } from "../instrument/origin-marks.js";
 import { instrumentOutcomes } from "../instrument/outcomes.js";
@@ -19,6 +20,7 @@ import { assignsClassFields, hasExperimentalDecorators, tsconfigCandidates } fro
 
 const plugins = {
   checked: [
+    instrumentCopy,
     instrumentImports,
     instrumentCaptures,
     instrumentControlFlow,
