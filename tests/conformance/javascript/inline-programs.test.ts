@@ -116,6 +116,33 @@ it("keeps the identity and the mixins of the classes around the program", async 
   expect((await applied(program)).outputs.o).toEqual([true, true, false, true, "mixed in", true]);
 });
 
+class Named {
+  #name = "base";
+  name() {
+    return this.#name;
+  }
+}
+class Derived extends Named {
+  name() {
+    return `${super.name()} derived`;
+  }
+  extra() {
+    return super.extra?.() ?? "none";
+  }
+}
+
+it("makes instances that code without checks recognizes", async () => {
+  const isDerived = _.partial((value) => value instanceof Derived);
+  const isA = _.partial((value, type) => value instanceof type);
+  const program = () => {
+    class Inner extends Derived {}
+    const [inner, derived] = [new Inner(), new Derived()];
+    const kinds = [isDerived(inner), isA(inner, Named), isA(new Named(), Derived), derived instanceof Inner];
+    output("o", [...kinds, inner.name(), inner.extra(), inner instanceof Inner]);
+  };
+  expect((await applied(program)).outputs.o).toEqual([true, true, false, false, "base derived", "none", true]);
+});
+
 const isProduction = () => variable("stage", { default: "prod" }) === "prod";
 const outer = {
   get isLarge() {

@@ -24,7 +24,7 @@ import { callPackage } from "./package-calls.js";
 import { destructure } from "./patterns.js";
 import { membersOf, unlisted } from "./rule-table.js";
 import { stringRules, textMethods } from "./string-rules.js";
-import { isObject, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
+import { refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 
 export interface GuardOptions {
   originOf(callee: object): Origin;
@@ -62,9 +62,6 @@ export function createGuard(options: GuardOptions): Operations {
   const origins = new WeakMap<object, Rule>();
   const copyOf = (callee: Callable): Callable =>
     isChecked(callee) ? callee : (options.checkedCopy?.(callee) ?? callee);
-  /** In an inline program, `new` makes an instance of the checked copy of a class, also inside of `compute`. */
-  const isInstanceOfCopy = (value: unknown, type: unknown): boolean =>
-    isObject(value) && isCallable(type) && copyOf(type) !== type && value instanceof copyOf(type);
   const packageRule: Rule = (call) => callPackage(call, copyOf);
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
@@ -121,7 +118,6 @@ export function createGuard(options: GuardOptions): Operations {
     hasType,
     binary(operator, left, right) {
       if (operator === "in") return members.has(right, left);
-      if (operator === "instanceof") return binary(operator, left, right) || isInstanceOfCopy(left, right);
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
     get: (object, key) => members.get(object, key),

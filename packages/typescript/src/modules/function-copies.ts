@@ -5,6 +5,7 @@ import { copyDirective, type Original, originalName } from "../instrument/functi
 import type { Loader } from "../loader.js";
 import type { Callable, Origin } from "../operations.js";
 import { closureOf, hiddenMembersOf } from "./closures.js";
+import { copyMembers } from "./copied-members.js";
 import { dependsOnLandform, packageDirectory } from "./packages.js";
 
 /** Compiles checked copies of the functions that Node has loaded: an inline program, and what it calls. */
@@ -103,7 +104,7 @@ export class FunctionCopies {
     const copy = this.#compile(filename, text, [...variables.keys()])(original, ...variables.values());
     if (!isCallable(copy)) return { origin: "builtIn" };
     this.#originals.set(copy, callee);
-    copyLaterMembers(callee, copy, text);
+    copyMembers(callee, copy, text);
     return { origin: "checked", copy };
   }
 
@@ -131,27 +132,6 @@ function importMetaOf(filename: string): object {
       return "main" in import.meta ? isMain() : undefined;
     },
   };
-}
-
-/** What has been put on a class or its prototype after its declaration, as by a mixin, is not in the class's `text`. */
-function copyLaterMembers(original: Callable, copy: Callable, text: string): void {
-  for (const key of Reflect.ownKeys(original)) {
-    if (["arguments", "caller", "prototype"].includes(String(key))) continue;
-    Reflect.defineProperty(copy, key, Reflect.getOwnPropertyDescriptor(original, key) ?? {});
-  }
-  const [from, to]: readonly (object | undefined)[] = [original.prototype, copy.prototype];
-  if (!from || !to) return;
-  // A constructor function has one prototype with its original, and so inherits what that does.
-  if (!text.startsWith("class")) {
-    copy.prototype = from;
-    return;
-  }
-  for (const key of Reflect.ownKeys(from)) {
-    const member = Reflect.getOwnPropertyDescriptor(from, key) ?? {};
-    const code: unknown = member.value ?? member.get ?? member.set;
-    if (key === "constructor" || !isCallable(code) || !text.includes(Function.prototype.toString.call(code)))
-      Reflect.defineProperty(to, key, member);
-  }
 }
 
 /** The text of a method is not an expression. */
