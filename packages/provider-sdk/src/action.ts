@@ -1,11 +1,15 @@
 import type { ActionEvent, DiagnosticsResponse, TypedConfigRequest } from "@landform/provider-protocol";
 import { emptyValue, type Schema } from "@landform/schema";
 import type { Call } from "./call.js";
+import { warnOfChanges } from "./changed-arguments.js";
 import type { Awaitable, HookContext, ValidateHook } from "./hooks.js";
+import { definitionMistakes } from "./mistakes/definition-mistakes.js";
+import { actionMembers } from "./mistakes/known-members.js";
 import { Report } from "./report.js";
 import { createModel } from "./schema/model.js";
 import type { ConfigOf, PlannedOf, SchemaDefinition } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
+import { reportVerdict } from "./validation/verdict.js";
 
 /** The argument of `defineAction`. An action is an operation that leaves nothing in the state, such as a restart. */
 export interface ActionDefinition<S extends SchemaDefinition, Client> {
@@ -47,17 +51,30 @@ export function defineAction<const S extends SchemaDefinition, Client = undefine
   const model = createModel(schema, { description, deprecated });
   // Terraform sends null for an action without a `config` block.
   const configOf = ({ config }: TypedConfigRequest) => (config.kind === "null" ? emptyValue(model.block) : config);
+  const mistakes = definitionMistakes(`action type "${type}"`, definition, actionMembers, schema);
   return {
     kind: "action",
     typeName: type,
     schema: { version: 0, block: model.block },
-    validate: (request) => validateConfig(model, definition, configOf(request)),
+    validate: (request) => validateConfig(model, definition, mistakes, configOf(request)),
     async plan(request, call) {
       const report = new Report();
       const { error, warning } = report;
-      await report.run(`Could not plan ${type}`, () =>
-        definition.plan?.({ config: model.config(configOf(request)), error, warning, ...call }),
-      );
+      await report.run(`Could not plan ${type}`, async () => {
+        const { plan } = definition;
+        if (plan === undefined) return;
+        const value = configOf(request);
+        const view = model.config(value);
+        const result = await plan.call(definition, { config: view, error, warning, ...call });
+        if (!report.hasErrors) reportVerdict(result, plan, "The `plan` hook", report);
+        warnOfChanges(
+          model,
+          "`config`",
+          { value, view },
+          "`invoke` gets the values as they are configured, so change them there.",
+          report,
+        );
+      });
       return { diagnostics: report.diagnostics };
     },
     async *invoke(request, call) {

@@ -9,6 +9,8 @@ import type { Schema } from "@landform/schema";
 import type { Call } from "./call.js";
 import { encodeResult } from "./hook-result.js";
 import type { Awaitable, HookContext, ValidateHook } from "./hooks.js";
+import { definitionMistakes } from "./mistakes/definition-mistakes.js";
+import { dataSourceMembers } from "./mistakes/known-members.js";
 import { Report } from "./report.js";
 import { createModel } from "./schema/model.js";
 import { checkReservedNames } from "./schema/reserved-names.js";
@@ -51,12 +53,13 @@ export function defineDataSource<const S extends SchemaDefinition, Client = unde
   const { type, schema, description, deprecated } = definition;
   const model = createModel(schema, { description, deprecated });
   checkReservedNames("data source", definition.type, model.block);
+  const mistakes = definitionMistakes(`data source "${type}"`, definition, dataSourceMembers, schema);
   return {
     kind: "dataSource",
     typeName: type,
     schema: { version: 0, block: model.block },
     decodeState: model.state,
-    validate: (request) => validateConfig(model, definition, request.config),
+    validate: (request) => validateConfig(model, definition, mistakes, request.config),
     async read(request, call) {
       const report = new Report(request);
       const { error, warning } = report;

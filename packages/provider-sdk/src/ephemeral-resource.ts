@@ -12,6 +12,8 @@ import type { Schema } from "@landform/schema";
 import type { Call } from "./call.js";
 import { encodeResult } from "./hook-result.js";
 import type { Awaitable, HookContext, StoredContext, ValidateHook } from "./hooks.js";
+import { definitionMistakes } from "./mistakes/definition-mistakes.js";
+import { ephemeralMembers } from "./mistakes/known-members.js";
 import { PrivateStore } from "./private-data.js";
 import { Report } from "./report.js";
 import { createModel } from "./schema/model.js";
@@ -56,11 +58,12 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
   const { type, schema, description } = definition;
   const model = createModel(schema, { description });
   checkReservedNames("ephemeral resource", definition.type, model.block);
+  const mistakes = definitionMistakes(`ephemeral resource type "${type}"`, definition, ephemeralMembers, schema);
   return {
     kind: "ephemeralResource",
     typeName: type,
     schema: { version: 0, block: model.block },
-    validate: (request) => validateConfig(model, definition, request.config),
+    validate: (request) => validateConfig(model, definition, mistakes, request.config),
     async open(request, call) {
       const report = new Report(request);
       const store = new PrivateStore(noBytes);

@@ -1,4 +1,5 @@
 import type { Type, Value } from "@landform/cty";
+import { withoutChanges } from "./changed-arguments.js";
 import type { Report } from "./report.js";
 import { withoutWriteOnly, writtenAs } from "./resource/plan-object.js";
 import type { Likeness, Model } from "./schema/model.js";
@@ -11,7 +12,7 @@ export function encodeResult<S extends SchemaDefinition>(
   report: Report,
   like?: Likeness,
 ): Value | undefined {
-  const encoded = model.encode(result, like);
+  const encoded = model.encode(result, like && withoutChanges(model, like, Object(result), report));
   if (encoded.kind !== "encodeProblem") {
     warnOfOtherSpellings(Object(result), model.type, report);
     warnOfWrapper(Object(result), model.type, report);

@@ -32,7 +32,7 @@ export interface PlanContext<S extends SchemaDefinition, Client> extends StoredC
   readonly prior: StateOf<S> | null;
   readonly config: ConfigOf<S>;
   /**
-   * The plan derived from the schema, configuration and prior state. Return a modified copy, or nothing to accept it.
+   * The plan derived from the schema, configuration and prior state. Return a modified copy, or nothing to accept it as the hook leaves it.
    */
   readonly planned: DraftOf<S>;
   /**

@@ -2,6 +2,10 @@ import { type FunctionError, isWhollyKnown, type Parameter, type Value } from "@
 import type { CallFunctionRequest, CallFunctionResponse, FunctionSignature } from "@landform/provider-protocol";
 import { describeError } from "./describe-error.js";
 import type { Awaitable } from "./hooks.js";
+import { definitionMistakes } from "./mistakes/definition-mistakes.js";
+import { ignoredOptions } from "./mistakes/ignored-options.js";
+import { functionMembers, parameterOptions } from "./mistakes/known-members.js";
+import { type Ignored, type Mistake, mistakesOf, withIgnored } from "./mistakes/mistake.js";
 import type { Unknown } from "./schema/unknown.js";
 import { decodePart, encodePart, type ValueType } from "./schema/value-type.js";
 import { argumentContext } from "./validation/validation-context.js";
@@ -13,8 +17,10 @@ export interface FunctionParameter<T = unknown> {
   /** An error message if the value does not fit the parameter's type. */
   readonly check: (value: Value) => string | undefined;
   /** The validators' error messages; empty if the value is valid. */
-  readonly validate: (value: Value) => readonly string[];
+  readonly validate: (value: Value) => Awaitable<readonly string[]>;
   readonly decode: (value: Value) => T;
+  /** The options that have no effect. */
+  readonly ignored?: readonly Ignored[];
 }
 
 export interface ParameterOptions<C = never> {
@@ -58,11 +64,13 @@ export function parameter(
     },
     validate: (value) => {
       const problems: string[] = [];
-      const context = argumentContext(value, (problem) => problems.push(problem));
+      const pending: Promise<void>[] = [];
+      const context = argumentContext(value, (problem) => problems.push(problem), pending);
       for (const validate of validators) validate(value, context);
-      return problems;
+      return pending.length === 0 ? problems : Promise.all(pending).then(() => problems);
     },
     decode: (value) => decodePart(valueType, value),
+    ...withIgnored(ignoredOptions(options, parameterOptions, false)),
   };
 }
 
@@ -91,6 +99,8 @@ export interface ProviderFunction {
   readonly name: string;
   readonly signature: FunctionSignature;
   readonly call: (request: CallFunctionRequest) => Promise<CallFunctionResponse>;
+  /** A call has no warnings, so these are reported with the provider's configuration. */
+  readonly mistakes?: readonly Mistake[];
 }
 
 /** Define a function of the provider. */
@@ -109,14 +119,23 @@ export function defineFunction<const P extends Parameters, W, V = never>(
       returnType: returns.type,
     },
     call: ({ args }) => callFunction(definition, args),
+    mistakes: [
+      ...definitionMistakes(`function "${name}"`, definition, functionMembers),
+      ...[...parameters, ...(variadic ? [variadic] : [])].flatMap(({ signature, ignored }) =>
+        mistakesOf(`The parameter "${signature.name}" of the function "${name}"`, ignored),
+      ),
+    ],
   };
 }
 
 async function callFunction<P extends Parameters, V, W>(
-  { parameters, variadic, returns, call }: FunctionDefinition<P, V, W>,
+  definition: FunctionDefinition<P, V, W>,
   args: readonly Value[],
 ): Promise<CallFunctionResponse> {
-  const problems = args.flatMap((arg, index) => problemsOf(parameters[index] ?? variadic, arg, index));
+  const { parameters, variadic, returns } = definition;
+  const problems = (
+    await Promise.all(args.map((arg, index) => problemsOf(parameters[index] ?? variadic, arg, index)))
+  ).flat();
   const [first] = problems;
   // All are told, and the first argument is to blame: so does the Go framework.
   if (first !== undefined) return { error: { ...first, message: problems.map(({ message }) => message).join("\n") } };
@@ -128,7 +147,7 @@ async function callFunction<P extends Parameters, V, W>(
     return { error: { message: `expected ${parameters.length} arguments, got ${args.length}` } };
   const rest = variadic === undefined ? [] : args.slice(parameters.length).map(variadic.decode);
   try {
-    const result = await call(positional, rest);
+    const result = await definition.call(positional, rest);
     if (isFunctionError(result)) return { error: errorOf(result) };
     const value = encodePart(returns, result);
     return value.kind === "encodeProblem" ? { error: { message: value.message } } : { result: value };
@@ -137,9 +156,10 @@ async function callFunction<P extends Parameters, V, W>(
   }
 }
 
-function problemsOf(parameter: FunctionParameter | undefined, arg: Value, argumentIndex: number) {
+async function problemsOf(parameter: FunctionParameter | undefined, arg: Value, argumentIndex: number) {
   const mismatch = parameter?.check(arg);
-  const messages = mismatch === undefined ? (parameter?.validate(arg) ?? []) : [unreadable(argumentIndex, mismatch)];
+  const messages =
+    mismatch === undefined ? ((await parameter?.validate(arg)) ?? []) : [unreadable(argumentIndex, mismatch)];
   return messages.map((message) => ({ message, argumentIndex }));
 }
 

@@ -1,4 +1,6 @@
 import type { PluginLog, Provider } from "@landform/provider-protocol";
+import { definitionMistakes, schemaMistakes } from "../mistakes/definition-mistakes.js";
+import { providerMembers } from "../mistakes/known-members.js";
 import { createModel, noMembers } from "../schema/model.js";
 import { checkReservedNames } from "../schema/reserved-names.js";
 import type { SchemaDefinition } from "../schema/view.js";
@@ -23,7 +25,7 @@ export function defineProvider<const S extends SchemaDefinition, Client = undefi
 ): ProviderDefinition {
   return options.configure === undefined
     ? createDefinition(options, () => undefined, { client: undefined })
-    : createDefinition(options, options.configure);
+    : createDefinition(options, options.configure.bind(options));
 }
 
 function createDefinition<S extends SchemaDefinition, Client>(
@@ -35,7 +37,12 @@ function createDefinition<S extends SchemaDefinition, Client>(
   const model = createModel<S>(schema ?? noMembers, { description });
   checkReservedNames("provider", name, model.block);
   const catalog = createCatalog(model.block, options, metaSchema && createModel(metaSchema).block);
-  const parts = { model, catalog, options, configure, ...(initial !== undefined && { initial }) };
+  const mistakes = [
+    ...definitionMistakes(`provider "${name}"`, options, providerMembers, schema),
+    ...schemaMistakes(`metaSchema of the provider "${name}"`, metaSchema),
+    ...[...catalog.functions.values()].flatMap((each) => each.mistakes ?? []),
+  ];
+  const parts = { model, mistakes, catalog, options, configure, ...(initial !== undefined && { initial }) };
   return { name, version, open: (log) => new ProviderSession(parts, providerLog(name, log)) };
 }
 

@@ -40,6 +40,7 @@ import type {
   ValidateResourceRequest,
 } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
+import type { Mistake } from "../mistakes/mistake.js";
 import { type Deferral, Report } from "../report.js";
 import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
@@ -52,6 +53,7 @@ import type { Configure, ProviderOptions } from "./provider-options.js";
 /** What all sessions of a provider share. */
 export interface SessionParts<S extends SchemaDefinition, Client> {
   readonly model: Model<S>;
+  readonly mistakes: readonly Mistake[];
   readonly catalog: Catalog<Client>;
   readonly options: Pick<ProviderOptions<S, Client>, "name" | "validate" | "metaSchema">;
   readonly configure: Configure<S, Client>;
@@ -81,7 +83,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   }
 
   validateProviderConfig({ config }: ConfigRequest): Promise<DiagnosticsResponse> {
-    return validateConfig(this.#parts.model, this.#parts.options, config);
+    return validateConfig(this.#parts.model, this.#parts.options, this.#parts.mistakes, config);
   }
 
   async configure({ config, terraformVersion, ...request }: ConfigureRequest): Promise<DiagnosticsResponse> {

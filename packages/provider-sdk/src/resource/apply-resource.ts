@@ -1,11 +1,11 @@
-import { nullValue, type Value } from "@landform/cty";
+import { isWhollyKnown, nullValue, type Value } from "@landform/cty";
 import type { ApplyResourceRequest, ApplyResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { encodeResult } from "../hook-result.js";
 import type { CreateContext } from "../hooks.js";
 import { PrivateStore } from "../private-data.js";
 import { Report } from "../report.js";
-import type { Likeness, Model } from "../schema/model.js";
+import { attributeOf, type Likeness, type Model } from "../schema/model.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
 import type { ResourceDefinition } from "./resource-definition.js";
 
@@ -34,7 +34,7 @@ async function applyDelete<S extends SchemaDefinition, Client>(
   if (hook !== undefined && priorState.kind !== "null") {
     const { error, warning } = report;
     await report.run(`Could not delete ${definition.type}`, () =>
-      hook({ prior: model.state(priorState), private: store, error, warning, ...call }),
+      hook.call(definition, { prior: model.state(priorState), private: store, error, warning, ...call }),
     );
   }
   return report.hasErrors ? priorState : nullValue(model.type);
@@ -56,7 +56,11 @@ async function applyChange<S extends SchemaDefinition, Client>(
   let like: Likeness | undefined;
   const result = await report.run(`Could not ${isNew ? "create" : "update"} ${type}`, () => {
     const planned = model.planned(plannedState);
-    like = { value: plannedState, view: planned };
+    like = {
+      value: plannedState,
+      view: planned,
+      isFixed: (name) => isWhollyKnown(attributeOf(plannedState, name) ?? plannedState),
+    };
     const context: CreateContext<S, Client> = {
       planned,
       config: model.config(request.config),
@@ -69,8 +73,8 @@ async function applyChange<S extends SchemaDefinition, Client>(
       ...call,
     };
     return isNew || typeof update !== "function"
-      ? create(context)
-      : update({ ...context, prior: model.state(priorState) });
+      ? create.call(definition, context)
+      : update.call(definition, { ...context, prior: model.state(priorState) });
   });
   const state = result ?? kept;
   if (state !== undefined) return encodeResult(model, state, report, like) ?? priorState;

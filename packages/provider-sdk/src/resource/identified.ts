@@ -46,7 +46,7 @@ export async function upgradeIdentity<S extends SchemaDefinition>(
   const report = new Report();
   const { error, warning } = report;
   const result = await report.run("Unable to upgrade the stored identity", () =>
-    hook({ stored: JSON.parse(json), error, warning }),
+    hook.call(identity?.upgrades, { stored: JSON.parse(json), error, warning }),
   );
   const object = report.hasErrors ? undefined : encodeResult(model, result, report);
   const upgradedIdentity = object && identity?.of(object);

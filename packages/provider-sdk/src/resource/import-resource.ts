@@ -28,7 +28,7 @@ export async function importResource<S extends SchemaDefinition, Client>(
   const named = request.identity && identity?.decode(request.identity);
   const { error, warning } = report;
   const result = await report.run(`Could not import ${definition.type}`, () =>
-    hook?.({ id, identity: named, private: store, error, warning, ...call }),
+    hook?.call(definition, { id, identity: named, private: store, error, warning, ...call }),
   );
   const state = result === undefined || report.hasErrors ? undefined : encodeResult(model, result, report);
   const known = request.identity ?? (state && identity?.of(state));

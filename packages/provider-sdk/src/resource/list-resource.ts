@@ -5,6 +5,8 @@ import type { Schema } from "@landform/schema";
 import type { Call } from "../call.js";
 import { encodeResult } from "../hook-result.js";
 import type { HookContext, ValidateHook } from "../hooks.js";
+import { definitionMistakes } from "../mistakes/definition-mistakes.js";
+import { listMembers } from "../mistakes/known-members.js";
 import { Report } from "../report.js";
 import { attributeOf, createModel, type Model, noMembers } from "../schema/model.js";
 import type { PlannedOf, SchemaDefinition, StateOf } from "../schema/view.js";
@@ -45,15 +47,22 @@ export interface ListResource<in Client> {
 
 /** Throws if the type has no identity, which every result needs. */
 export function createListResource<S extends SchemaDefinition, L extends SchemaDefinition, Client>(
+  type: string,
   model: Model<S>,
   identity: Identity<S> | undefined,
   definition: ListDefinition<S, L, Client>,
 ): ListResource<Client> {
   invariant(identity !== undefined, 'a resource type with "list" needs an "identity"');
   const search = createModel<L>(definition.schema ?? noMembers, { description: definition.description });
+  const mistakes = definitionMistakes(
+    `list of the resource type "${type}"`,
+    definition,
+    listMembers,
+    definition.schema,
+  );
   return {
     schema: { version: 0, block: search.block },
-    validate: ({ config }) => validateConfig(search, definition, config),
+    validate: ({ config }) => validateConfig(search, definition, mistakes, config),
     async *find({ typeName, config, includeObjects, limit }, call) {
       const report = new Report();
       const { error, warning } = report;

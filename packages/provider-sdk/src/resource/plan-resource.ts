@@ -1,12 +1,16 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Path } from "@landform/cty";
 import { noBytes } from "@landform/diagnostics";
 import type { PlanResourceRequest, PlanResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
+import { changedMembers, configIsFixed, warnOfChanges } from "../changed-arguments.js";
 import { encodeResult } from "../hook-result.js";
+import type { PlanContext } from "../hooks.js";
 import { PrivateStore } from "../private-data.js";
 import { pathOf, Report } from "../report.js";
-import type { Model } from "../schema/model.js";
+import { attributeOf, type Likeness, type Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
+import { reportVerdict } from "../validation/verdict.js";
 import { type DraftPlan, planObject, type Stage } from "./plan-object.js";
 import { changesOf, planWithoutUpdate } from "./plan-without-update.js";
 import type { ResourceDefinition } from "./resource-definition.js";
@@ -43,20 +47,22 @@ export async function planResource<S extends SchemaDefinition, Client>(
 
 async function planByHook<S extends SchemaDefinition, Client>(
   model: Model<S>,
-  { type, plan }: ResourceDefinition<S, Client>,
+  definition: ResourceDefinition<S, Client>,
   request: PlanResourceRequest,
   draft: DraftPlan,
   call: Call<Client>,
   report: Report,
   store: PrivateStore,
 ): Promise<DraftPlan> {
+  const { type, plan } = definition;
   if (plan === undefined) return draft;
   const requiresReplace: Path[] = [...draft.requiresReplace];
   const planned = await report.run(`Could not plan ${type}`, async () => {
     const view = model.draft(draft.planned);
-    const result = await plan({
+    const config = model.config(request.config);
+    const context: PlanContext<S, Client> = {
       prior: request.priorState.kind === "null" ? null : model.state(request.priorState),
-      config: model.config(request.config),
+      config,
       planned: view,
       requireReplace: (place) => requiresReplace.push(pathOf(place)),
       private: store,
@@ -67,10 +73,29 @@ async function planByHook<S extends SchemaDefinition, Client>(
       error: report.error,
       warning: report.warning,
       ...call,
-    });
-    return result === undefined ? undefined : encodeResult(model, result, report, { value: draft.planned, view });
+    };
+    const result = await plan.call(definition, context);
+    if (result !== config)
+      warnOfChanges(model, "`config`", { value: request.config, view: config }, configIsFixed, report);
+    const given = { value: draft.planned, view, isFixed: (name: string) => isConfigured(model, request, view, name) };
+    if (result !== undefined) return encodeResult(model, result, report, given);
+    const isChanged = context.planned !== view || changedMembers(model, given).length > 0;
+    return isChanged ? encodeResult(model, context.planned, report, given) : undefined;
   });
   return { planned: planned ?? draft.planned, requiresReplace };
+}
+
+/** Whether the configuration decides the attribute. A plan may still keep its prior value. */
+function isConfigured<S extends SchemaDefinition>(
+  model: Model<S>,
+  { config, priorState }: PlanResourceRequest,
+  planned: Likeness["view"],
+  name: string,
+): boolean {
+  const attribute = model.block.attributes.get(name);
+  if (attribute === undefined || attribute.nestedType !== undefined) return false;
+  if (attribute.computed === true && attributeOf(config, name)?.kind === "null") return false;
+  return priorState.kind === "null" || !isDeepStrictEqual(model.state(priorState)[name], planned[name]);
 }
 
 async function planDelete<S extends SchemaDefinition, Client>(
@@ -84,7 +109,8 @@ async function planDelete<S extends SchemaDefinition, Client>(
   const hook = definition.planDelete;
   if (hook === undefined || request.priorState.kind === "null") return;
   const { error, warning } = report;
-  await report.run(`Could not plan ${definition.type}`, () =>
-    hook({ prior: model.state(request.priorState), private: store, error, warning, ...call }),
+  const result = await report.run(`Could not plan ${definition.type}`, () =>
+    hook.call(definition, { prior: model.state(request.priorState), private: store, error, warning, ...call }),
   );
+  if (!report.hasErrors) reportVerdict(result, hook, "The `planDelete` hook", report);
 }

@@ -1,6 +1,7 @@
 import { nullValue } from "@landform/cty";
 import type { ReadResourceRequest, ReadResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
+import { warnOfChanges } from "../changed-arguments.js";
 import { encodeResult } from "../hook-result.js";
 import { PrivateStore } from "../private-data.js";
 import { Report } from "../report.js";
@@ -10,10 +11,11 @@ import type { ResourceDefinition } from "./resource-definition.js";
 
 export async function readResource<S extends SchemaDefinition, Client>(
   model: Model<S>,
-  { type, read }: ResourceDefinition<S, Client>,
+  definition: ResourceDefinition<S, Client>,
   request: ReadResourceRequest,
   call: Call<Client>,
 ): Promise<ReadResourceResponse> {
+  const { type, read } = definition;
   const { currentState } = request;
   if (read === undefined || currentState.kind === "null")
     return { newState: currentState, private: request.private, diagnostics: [] };
@@ -22,9 +24,18 @@ export async function readResource<S extends SchemaDefinition, Client>(
   const { error, warning } = report;
   const newState = await report.run(`Could not read ${type}`, async () => {
     const prior = model.state(currentState);
-    const result = await read({ prior, private: store, error, warning, ...call });
-    if (result === undefined) return report.hasErrors ? undefined : nullValue(model.type);
-    return encodeResult(model, result, report, { value: currentState, view: prior });
+    const result = await read.call(definition, { prior, private: store, error, warning, ...call });
+    const given = { value: currentState, view: prior };
+    if (result !== undefined) return encodeResult(model, result, report, given);
+    if (report.hasErrors) return undefined;
+    warnOfChanges(
+      model,
+      "`prior`",
+      given,
+      "`read` returned nothing, which says that the object is gone. If it exists, return it.",
+      report,
+    );
+    return nullValue(model.type);
   });
   const isUsable = newState !== undefined && !report.hasErrors;
   return { newState: isUsable ? newState : currentState, private: store.bytes, ...report.outcome };

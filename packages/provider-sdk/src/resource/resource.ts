@@ -21,6 +21,7 @@ import type {
 } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { Call } from "../call.js";
+import { resourceMistakes } from "../mistakes/resource-mistakes.js";
 import { createModel, type noMembers } from "../schema/model.js";
 import { checkReservedNames } from "../schema/reserved-names.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
@@ -71,18 +72,19 @@ export function defineResource<
   const model = createModel<S>(schema, { description, deprecated });
   checkReservedNames("resource", definition.type, model.block);
   const identity = definition.identity && createIdentity(model, definition.identity);
+  const mistakes = resourceMistakes(definition);
   return {
     kind: "resource",
     typeName: type,
     schema: { version, block: model.block },
     decodeState: model.state,
     ...(identity !== undefined && { identitySchema: identity.schema }),
-    ...(definition.list && { list: createListResource(model, identity, definition.list) }),
+    ...(definition.list && { list: createListResource(type, model, identity, definition.list) }),
     plansDeletes: definition.planDelete !== undefined,
     generatesConfig: definition.generateConfig !== undefined,
     generateConfig: (request) => generateConfig(model, definition, request),
     validate: ({ config, capabilities }) =>
-      validateConfig(model, definition, config, capabilities?.computedBlocksAllowed === true),
+      validateConfig(model, definition, mistakes, config, capabilities?.computedBlocksAllowed === true),
     upgrade: (request) => upgradeState(model, definition, request),
     upgradeIdentity: ({ stored }) => upgradeIdentity(model, identity, stored),
     move: (request) => moveState(model, definition, request),

@@ -23,7 +23,7 @@ export async function upgradeState<S extends SchemaDefinition, Client>(
   const upgradedState =
     request.version === version
       ? (request.decodedState ?? readStored(model, request.rawState, report))
-      : await upgrade(model, type, upgrades?.[request.version], request, report);
+      : await upgrade(model, type, upgrades?.[request.version]?.bind(upgrades), request, report);
   return { upgradedState: upgradedState ?? nullValue(model.type), diagnostics: report.diagnostics };
 }
 
@@ -57,21 +57,27 @@ async function upgrade<S extends SchemaDefinition>(
   const result = await report.run(`Could not upgrade ${type}`, () =>
     hook({ ...parseStored(rawState), error, warning }),
   );
-  return result === undefined || report.hasErrors ? undefined : encodeResult(model, result, report);
+  if (report.hasErrors) return undefined;
+  if (result !== undefined) return encodeResult(model, result, report);
+  return error(
+    "Invalid provider result",
+    `The upgrade of ${type} from version ${version} returned nothing. It must return the object, also if it changes \`stored\` in place. This is a bug in the provider.`,
+  );
 }
 
 /** Take over an object that another resource type stored. */
 export async function moveState<S extends SchemaDefinition, Client>(
   model: Model<S>,
-  { type, moves = [] }: ResourceDefinition<S, Client>,
+  definition: ResourceDefinition<S, Client>,
   request: MoveStateRequest,
 ): Promise<MoveStateResponse> {
   const report = new Report();
   const { error, warning } = report;
+  const { type, moves = [] } = definition;
   let targetState: Value | undefined;
   for (const move of moves) {
     const result = await report.run(`Could not move ${request.sourceTypeName} to ${type}`, () =>
-      move({
+      move.call(definition, {
         ...parseStored(request.sourceState),
         sourceType: request.sourceTypeName,
         sourceVersion: request.sourceSchemaVersion,

@@ -1,5 +1,8 @@
 import { unknownValue, type Value } from "@landform/cty";
 import type { AttributeSchema, NestedAttributeType } from "@landform/schema";
+import { ignoredOptions } from "../mistakes/ignored-options.js";
+import { attributeOptions } from "../mistakes/known-members.js";
+import { type Ignored, withIgnored } from "../mistakes/mistake.js";
 import { type ErasedValidator, eraseValidators, type Validators } from "../validation/validator.js";
 import { decodePart, type EncodeProblem, encodePart, type Part, type ValueType } from "./value-type.js";
 
@@ -22,6 +25,8 @@ export interface Attribute<Whole = unknown, Planned = unknown, Config = unknown,
   /** Semantic equality of two known values. */
   readonly meansSame?: (a: Value, b: Value) => boolean;
   readonly validators: readonly ErasedValidator[];
+  /** The options that have no effect. */
+  readonly ignored?: readonly Ignored[];
   /** For inference only: never set. */
   readonly presence?: P;
 }
@@ -100,19 +105,23 @@ export function createAttribute<W, P, C, M extends Presence>(
     ...(deprecated !== undefined && { deprecated }),
     ...(options.default !== undefined && { defaultValue: () => encodePart(valueType, options.default) }),
     useStateForUnknown: options.useStateForUnknown ?? false,
-    ...(onChange !== undefined && { requiresReplace: replaceCondition(valueType, onChange) }),
-    ...(meansSame !== undefined && { meansSame: (a, b) => meansSame(valueType.decode(a), valueType.decode(b)) }),
+    ...(onChange !== undefined && { requiresReplace: replaceCondition(valueType, onChange, options) }),
+    ...(meansSame !== undefined && {
+      meansSame: (a, b) => meansSame.call(options, valueType.decode(a), valueType.decode(b)),
+    }),
     validators: eraseValidators(valueType, options.validate),
+    ...withIgnored(ignoredOptions(options, attributeOptions)),
   };
 }
 
 function replaceCondition<W, P, C>(
   valueType: ValueType<W, P, C>,
   onChange: "replace" | ((change: AttributeChange<Part<C>>) => boolean),
+  options: object,
 ): (change: AttributeChange<Value>) => boolean {
   if (onChange === "replace") return () => true;
   return ({ prior, planned, config }) =>
-    onChange({
+    onChange.call(options, {
       prior: decodePart(valueType, prior),
       planned: decodePart(valueType, planned),
       config: decodePart(valueType, config),

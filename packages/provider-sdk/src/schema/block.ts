@@ -1,4 +1,7 @@
 import type { BlockSchema, NestedBlockSchema } from "@landform/schema";
+import { ignoredOptions } from "../mistakes/ignored-options.js";
+import { blockOptions } from "../mistakes/known-members.js";
+import { type Ignored, withIgnored } from "../mistakes/mistake.js";
 import { type ErasedValidator, eraseValidators, type Validators } from "../validation/validator.js";
 import { type Attribute, attributeSchemas } from "./attribute.js";
 import { membersListType, membersMapType, membersSetType, membersType } from "./nested.js";
@@ -14,6 +17,8 @@ export interface Block<Whole = unknown, Planned = unknown, Config = unknown> {
   readonly members: SchemaDefinition;
   readonly deprecated?: string;
   readonly validators: readonly ErasedValidator[];
+  /** The options that have no effect. */
+  readonly ignored?: readonly Ignored[];
   /** The block configures operations, not the object, so changing it never forces replacement. */
   readonly stateOnly?: true;
   readonly useStateForUnknown?: true;
@@ -49,7 +54,7 @@ export const block = {
     options: BlockOptions<ConfigOf<S> | null> & { readonly required?: boolean } & ComputedOptions<Computed> = {},
   ): Block<StateOf<S> | null, PlannedOf<S> | null | UnknownIf<Computed>, ConfigOf<S> | null> => {
     const items = options.required === true ? 1 : 0;
-    return createBlock("single", membersType(members), members, { ...options, minItems: items, maxItems: items });
+    return createBlock("single", membersType(members), members, options, { minItems: items, maxItems: items });
   },
   /** Like `single`, but never null: an absent block has null attributes. */
   group: <S extends SchemaDefinition>(
@@ -82,8 +87,9 @@ function createBlock<W, P, C>(
   valueType: ValueType<W, P, C>,
   members: SchemaDefinition,
   options: BlocksOptions<C> & ComputedOptions<boolean>,
+  { minItems = 0, maxItems = 0 }: BlocksOptions<C> = options,
 ): Block<W, P, C> {
-  const { minItems = 0, maxItems = 0, description, deprecated, computed, useStateForUnknown } = options;
+  const { description, deprecated, computed, useStateForUnknown } = options;
   const block = { ...blockSchema(members, { description, deprecated }), ...(computed === true && { computed }) };
   return {
     kind: "block",
@@ -93,6 +99,7 @@ function createBlock<W, P, C>(
     ...(deprecated !== undefined && { deprecated }),
     ...(useStateForUnknown === true && { useStateForUnknown }),
     validators: eraseValidators(valueType, options.validate),
+    ...withIgnored(ignoredOptions(options, blockOptions[nesting])),
   };
 }
 

@@ -29,6 +29,8 @@ export interface Model<S extends SchemaDefinition> {
 export interface Likeness {
   readonly value: Value;
   readonly view: Readonly<Record<string, unknown>>;
+  /** Whether the engine would refuse what the hook has made of this member of `view`. */
+  readonly isFixed?: (name: string) => boolean;
 }
 
 /** The schema of something that has nothing to configure. */

@@ -1,8 +1,9 @@
 import { asString, elementsOf, rawEquals, stringValue, type Value } from "@landform/cty";
+import { madeOf } from "../mistakes/ignored-options.js";
 import { isUnknown } from "../schema/unknown.js";
 import type { Part } from "../schema/value-type.js";
 import { describeValue } from "./describe-value.js";
-import type { Validator } from "./validator.js";
+import { runValidator, type Validator } from "./validator.js";
 
 // The messages are those of the Go framework's validators.
 
@@ -57,34 +58,29 @@ export const noNullValues: Validator<Collection<unknown>> = {
 
 /** Each element of a list, a set or a map passes `validators`: `each(lengthAtLeast(2))`. */
 export function each<C>(...validators: readonly Validator<C>[]): Validator<Collection<Part<C>>> {
-  return {
+  return madeOf(validators, {
     known: (collection, context) => {
       let position = 0;
       for (const [key, element] of elementsOf(context.value)) {
         const part = isList(collection) ? collection[position++] : collection[asString(key)];
         const inner = context.at({ kind: "index", key }, element);
-        for (const { known, always } of validators) {
-          always?.(element, inner);
-          if (element.kind === "known" && part !== undefined && part !== null && !isUnknown(part)) known?.(part, inner);
-        }
+        const decoded = part === undefined || part === null || isUnknown(part) ? undefined : part;
+        for (const validator of validators) runValidator(validator, element, () => decoded, inner);
       }
     },
-  };
+  });
 }
 
 /** Each key of a map passes `validators`. */
 export function eachKey(...validators: readonly Validator<string>[]): Validator<Readonly<Record<string, unknown>>> {
-  return {
+  return madeOf(validators, {
     known: (_entries, context) => {
       for (const key of [...elementsOf(context.value)].map(([key]) => asString(key))) {
         const inner = context.at({ kind: "index", key: stringValue(key) }, stringValue(key));
-        for (const { known, always } of validators) {
-          always?.(inner.value, inner);
-          known?.(key, inner);
-        }
+        for (const validator of validators) runValidator(validator, inner.value, () => key, inner);
       }
     },
-  };
+  });
 }
 
 function isList<T>(collection: Collection<T>): collection is readonly T[] {

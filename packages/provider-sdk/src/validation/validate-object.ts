@@ -1,15 +1,19 @@
+import { isDeepStrictEqual } from "node:util";
 import { elementsOf, type Path, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import { isLeftToProvider } from "@landform/schema";
+import { configIsFixed, warnOfChanges } from "../changed-arguments.js";
 import type { ValidateHook } from "../hooks.js";
+import type { Mistake } from "../mistakes/mistake.js";
 import { type Place, pathTo } from "../place.js";
 import { describePath, Report } from "../report.js";
 import type { Attribute } from "../schema/attribute.js";
 import type { Block } from "../schema/block.js";
 import { attributeOf, type Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
-import { attributeContext } from "./validation-context.js";
+import { attributeContext, type Validation as ValidatorsRun } from "./validation-context.js";
+import { reportVerdict } from "./verdict.js";
 
 /**
  * Check what a user wrote: the rules that the engine leaves to providers, the types that are narrower than those of
@@ -18,24 +22,34 @@ import { attributeContext } from "./validation-context.js";
 export async function validateConfig<S extends SchemaDefinition>(
   model: Model<S>,
   definition: { readonly validate?: ValidateHook<S>; readonly deprecated?: string },
+  mistakes: readonly Mistake[],
   config: Value,
   computedBlocksAllowed = true,
 ): Promise<DiagnosticsResponse> {
   const report = new Report();
   if (definition.deprecated !== undefined) report.warning("Deprecated", definition.deprecated);
-  validateMembers(model.definition, config, undefined, { config, report, computedBlocksAllowed });
+  for (const { severity, summary, detail } of mistakes) report.add(severity, summary, detail, undefined);
+  const pending: Promise<void>[] = [];
+  validateMembers(model.definition, config, undefined, { config, report, pending, computedBlocksAllowed });
+  if (pending.length > 0) await Promise.all(pending);
   const { validate } = definition;
   // A hook can rely on what the schema says.
   if (validate !== undefined && !report.hasErrors)
-    await report.run("Validation failed", () =>
-      validate({ config: model.config(config), error: report.error, warning: report.warning }),
-    );
+    await report.run("Validation failed", async () => {
+      const view = model.config(config);
+      const result: unknown = await validate.call(definition, {
+        config: view,
+        error: report.error,
+        warning: report.warning,
+      });
+      if (!report.hasErrors && !isDeepStrictEqual(result, view))
+        reportVerdict(result, validate, "The `validate` hook", report);
+      warnOfChanges(model, "`config`", { value: config, view }, configIsFixed, report);
+    });
   return { diagnostics: report.diagnostics };
 }
 
-interface Validation {
-  readonly config: Value;
-  readonly report: Report;
+interface Validation extends ValidatorsRun {
   readonly computedBlocksAllowed: boolean;
 }
 
@@ -87,9 +101,9 @@ function readError(problem: string): string {
   return `The provider cannot read this value: ${problem}`;
 }
 
-function runValidators(member: Attribute | Block, value: Value, place: Place, { config, report }: Validation): void {
+function runValidators(member: Attribute | Block, value: Value, place: Place, validation: Validation): void {
   if (member.validators.length === 0) return;
-  const context = attributeContext(value, pathTo(place), config, report);
+  const context = attributeContext(value, pathTo(place), validation);
   for (const validate of member.validators) validate(value, context);
 }
 

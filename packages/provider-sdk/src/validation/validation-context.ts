@@ -1,15 +1,25 @@
 import type { Path, Value } from "@landform/cty";
+import { describeError } from "../describe-error.js";
 import { describePath, describeStep, type Report } from "../report.js";
 import type { ValidationContext } from "./validator.js";
 
 /** The context in which the value at `path` of a configuration is checked. */
-export function attributeContext(value: Value, path: Path, config: Value, report: Report): ValidationContext {
-  return contextAt({ value, path, place: describePath(path) }, config, report);
+export function attributeContext(value: Value, path: Path, validation: Validation): ValidationContext {
+  return contextAt({ value, path, place: describePath(path) }, validation);
+}
+
+/** The check of one configuration. */
+export interface Validation {
+  readonly config: Value;
+  readonly report: Report;
+  /** The work of async validators. It does not reject. */
+  readonly pending: Promise<void>[];
 }
 
 type Position = Pick<ValidationContext, "value" | "path" | "place">;
 
-function contextAt(position: Position, config: Value, report: Report): ValidationContext {
+function contextAt(position: Position, validation: Validation): ValidationContext {
+  const { config, report, pending } = validation;
   const { value, path, place } = position;
   const error: ValidationContext["error"] = (summary, detail, at = path) => report.add("error", summary, detail, at);
   return {
@@ -21,8 +31,9 @@ function contextAt(position: Position, config: Value, report: Report): Validatio
     at(step, element) {
       const isOfSet = step.kind === "index" && value.type.kind === "set";
       const inner = { value: element, path: [...path, step], place: place + describeStep(step, isOfSet) };
-      return contextAt(inner, config, report);
+      return contextAt(inner, validation);
     },
+    waitFor: (work) => void pending.push(work.catch((thrown) => error("Validation failed", describeError(thrown)))),
   };
 }
 
@@ -30,6 +41,7 @@ function contextAt(position: Position, config: Value, report: Report): Validatio
 export function argumentContext(
   argument: Value,
   tell: (message: string) => void,
+  pending: Promise<void>[],
   value: Value = argument,
 ): ValidationContext {
   const error = (summary: string, detail: string) => tell(`${summary}: ${detail}`);
@@ -41,7 +53,8 @@ export function argumentContext(
     error,
     warning: () => undefined,
     invalid: (rule, about) => error(summaryOf("Parameter", about), rule),
-    at: (_step, element) => argumentContext(argument, tell, element),
+    at: (_step, element) => argumentContext(argument, tell, pending, element),
+    waitFor: (work) => void pending.push(work.catch((thrown) => tell(describeError(thrown)))),
   };
 }
 

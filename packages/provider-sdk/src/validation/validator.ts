@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Path, PathStep, Value } from "@landform/cty";
 import type { ValueType } from "../schema/value-type.js";
+import { reportVerdict } from "./verdict.js";
 
 /** Validates a configured value. */
 export interface Validator<in T> {
@@ -31,6 +33,8 @@ export interface ValidationContext {
   readonly invalid: (rule: string, about?: "Length" | "Match") => void;
   /** The context of an element. */
   readonly at: (step: PathStep, element: Value) => ValidationContext;
+  /** Keep the validation open until `work` ends. The promise of an async validator is passed here. */
+  readonly waitFor?: (work: Promise<void>) => void;
 }
 
 /** A validator that reads the value itself. */
@@ -42,10 +46,39 @@ export function eraseValidators<C>(
 ): readonly ErasedValidator[] {
   if (validate === undefined) return [];
   const validators = isList(validate) ? validate : [validate];
-  return validators.map(({ known, always }) => (value, context) => {
-    always?.(value, context);
-    if (value.kind === "known") known?.(valueType.decode(value), context);
-  });
+  return validators.map((validator) => (value, context) => runValidator(validator, value, valueType.decode, context));
+}
+
+/** Run a validator, and report what it returns. `decode` is called for a known value. */
+export function runValidator<C>(
+  validator: Validator<C>,
+  value: Value,
+  decode: (value: Value) => C | undefined,
+  context: ValidationContext,
+): void {
+  const { known, always } = validator;
+  if (always !== undefined) settle(always.call(validator, value, context), always, value, context);
+  if (known === undefined || value.kind !== "known") return;
+  const decoded = decode(value);
+  if (decoded !== undefined) settle(known.call(validator, decoded, context), known, decoded, context);
+}
+
+function settle(
+  result: unknown,
+  check: (...args: never[]) => unknown,
+  given: unknown,
+  context: ValidationContext,
+): void {
+  // A parser that throws for a bad value returns a good one. `false` may as well be the verdict on `false`.
+  if (result === undefined || (result !== false && isDeepStrictEqual(result, given))) return;
+  if (result instanceof Promise) {
+    context.waitFor?.(result.then((verdict) => settle(verdict, check, given, context)));
+    return;
+  }
+  // The argument of a function has no place, and cannot have warnings.
+  const { place, error } = context;
+  const [who, warning] = place === "" ? ["A validator", error] : [`A validator of ${place}`, context.warning];
+  reportVerdict(result, check, who, { error, warning });
 }
 
 function isList<C>(validate: Validators<C>): validate is readonly Validator<C>[] {
