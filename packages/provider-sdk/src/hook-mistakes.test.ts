@@ -1,7 +1,10 @@
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import {
+  alsoRequires,
+  atLeastOneOf,
   attr,
+  conflictsWith,
   defineAction,
   defineDataSource,
   defineFunction,
@@ -9,6 +12,7 @@ import {
   defineResource,
   each,
   eachKey,
+  exactlyOneOf,
   parameter,
   type ResourceDefinition,
   types,
@@ -126,6 +130,10 @@ describe("a check that returns its verdict", () => {
   it.each([each({ known: () => false }), eachKey({ known: () => false })])("of an element", async (validate) => {
     const tags = attr.map(types.string, { optional: true, validate });
     expect(await outcome({ schema: { tags } }, { tags: { k: "v" } })).toMatch(/check is ignored/);
+  });
+
+  it.each([alsoRequires, atLeastOneOf, conflictsWith, exactlyOneOf])("or names no attribute: %o", async (build) => {
+    expect(await outcome(named(build("hsah")))).toMatch(/names "hsah", which is not/);
   });
 
   it("fails a function, which has no warnings", async () => {

@@ -7,6 +7,7 @@ import { PrivateStore } from "../private-data.js";
 import { Report } from "../report.js";
 import { attributeOf, type Likeness, type Model } from "../schema/model.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
+import { warnOfFilledBlocks } from "./filled-blocks.js";
 import type { ResourceDefinition } from "./resource-definition.js";
 
 export async function applyResource<S extends SchemaDefinition, Client>(
@@ -77,7 +78,11 @@ async function applyChange<S extends SchemaDefinition, Client>(
       : update.call(definition, { ...context, prior: model.state(priorState) });
   });
   const state = result ?? kept;
-  if (state !== undefined) return encodeResult(model, state, report, like) ?? priorState;
+  if (state !== undefined) {
+    const newState = encodeResult(model, state, report, like);
+    if (newState !== undefined && !report.hasErrors) warnOfFilledBlocks(model.block, request.config, newState, report);
+    return newState ?? priorState;
+  }
   if (!report.hasErrors) report.error(`Missing Resource State After ${isNew ? "Create" : "Update"}`, noState(isNew));
   return priorState;
 }

@@ -121,6 +121,7 @@ export function atLeastOneOf(...names: readonly string[]): Validator<unknown> {
 export function conflictsWith(...names: readonly string[]): Validator<unknown> {
   return {
     always: (value, context) => {
+      warnOfAbsent(names, context);
       if (value.kind === "null") return;
       for (const name of names) {
         const other = attributeOf(context.config, name);
@@ -138,6 +139,7 @@ export function conflictsWith(...names: readonly string[]): Validator<unknown> {
 export function alsoRequires(...names: readonly string[]): Validator<unknown> {
   return {
     always: (value, context) => {
+      warnOfAbsent(names, context);
       if (value.kind === "null") return;
       for (const name of names)
         if (attributeOf(context.config, name)?.kind === "null")
@@ -149,7 +151,19 @@ export function alsoRequires(...names: readonly string[]): Validator<unknown> {
   };
 }
 
-function survey(value: Value, { place, config }: ValidationContext, names: readonly string[]) {
+/** A name that the schema lacks counts as never set, or as always set. */
+function warnOfAbsent(names: readonly string[], { config, place, warning }: ValidationContext): void {
+  for (const name of names)
+    if (attributeOf(config, name) === undefined)
+      warning(
+        "Provider's check is ignored",
+        `A validator of ${place} names ${quoted(String(name))}, which is not a top-level attribute or block of the schema. Correct the name, or check nested attributes in a \`validate\` hook. This is a bug in the provider.`,
+      );
+}
+
+function survey(value: Value, context: ValidationContext, names: readonly string[]) {
+  warnOfAbsent(names, context);
+  const { place, config } = context;
   const others = names.map((name) => attributeOf(config, name));
   const values = [value, ...others];
   return {
