@@ -4,3 +4,10 @@ export function callerOf(callee: (...args: never[]) => unknown): string {
   Error.captureStackTrace(trace, callee);
   return trace.stack?.split("\n").find((line, index) => index > 0 && !line.endsWith("(<anonymous>)")) ?? "";
 }
+
+/** The innermost line of the stack trace that is not of this package, which may itself be installed in `node_modules`. */
+export function outsideCaller(): string {
+  const frames = (new Error().stack ?? "").split("\n").filter((line) => /:\d+:\d+\)?$/.test(line));
+  const [, ownDirectory = ""] = /at (?:.*? \()?(.*[\\/])/.exec(frames[0] ?? "") ?? [];
+  return frames.find((line) => !line.includes(ownDirectory)) ?? "";
+}

@@ -1,7 +1,7 @@
 import type { Type } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
-import { callerOf } from "./caller-of.js";
+import { callerOf, outsideCaller } from "./caller-of.js";
 import { notFound } from "./policy-value.js";
 
 /** Receives what the running policy reads. */
@@ -32,6 +32,8 @@ export interface MemberHooks {
   readonly onAbsent?: (name: string, isByNode: () => boolean) => void;
   /** After `onAbsent`, if it was `valueAt` that asked. */
   readonly onNotFound?: (name: string) => void;
+  /** A member that does not exist is tested for with `in`. */
+  readonly onTested?: (name: string) => void;
   readonly onList?: Reader["listed"];
 }
 
@@ -64,20 +66,26 @@ export function isPrimitiveAttribute(view: unknown, name: string): boolean {
 }
 
 /** What `await`, `JSON.stringify` and common libraries look for in any object, and indexes past the end of a list. */
-export const probed = /^(?:then|toJSON|length|inspect|nodeType|asymmetricMatch|-?\d+)$|^[$@_]/;
+export const probed = /^(?:then|toJSON|length|inspect|nodeType|asymmetricMatch|-?\d+)$|^[$@_]|^fantasy-land\//;
 
 /** Mistakes in a policy, but Node reads them when it compares or prints objects. */
 const probedByNode = /^(?:size|href)$/;
 
-/** `target`, reporting the use of its members. The `in` operator is not reported. */
+/**
+ * Methods to which a package hands over if a value has them. Those that suit only lists, such as `any`, are left out:
+ * on an object they are a mistake.
+ */
+const probedByPackages = /^(?:equals|hashCode|clone|empty|map|filter)$/;
+
+/** `target`, reporting the use of its members. */
 export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T {
-  const { onRead, onMissing, onAbsent, onNotFound, onList } = hooks;
+  const { onRead, onMissing, onAbsent, onNotFound, onTested, onList } = hooks;
   const lacks = (name: string): boolean => !(name in target) && !probed.test(name);
   const get = (_: T, name: string | symbol): unknown => {
     const member: unknown = Reflect.get(target, name);
     if (typeof name !== "string") return name === notFound ? onNotFound : member;
     if (member !== undefined || !lacks(name)) onRead?.(name, member);
-    else if (!(probedByNode.test(name) && isCalledByNode(get))) onMissing?.(name);
+    else if (!isProbe(name, get)) onMissing?.(name);
     return member;
   };
   const getOwnPropertyDescriptor = (_: T, name: string | symbol): PropertyDescriptor | undefined => {
@@ -90,6 +98,10 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
   };
   const view: T = new Proxy(target, {
     get,
+    has(_, name) {
+      if (typeof name === "string" && lacks(name)) onTested?.(name);
+      return name in target;
+    },
     ownKeys() {
       onList?.(view, Array.isArray(target) ? [] : Object.keys(target).filter(hasValue));
       return Reflect.ownKeys(target);
@@ -97,6 +109,15 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
     getOwnPropertyDescriptor,
   });
   return view;
+}
+
+function isProbe(name: string, trap: (...args: never[]) => unknown): boolean {
+  return probedByNode.test(name) ? isCalledByNode(trap) : isProbeOfPackage(name);
+}
+
+/** Whether an installed package is looking for a method `name` that a value need not have. */
+export function isProbeOfPackage(name: string): boolean {
+  return probedByPackages.test(name) && /[\\/]node_modules[\\/]/.test(outsideCaller());
 }
 
 function isCalledByNode(trap: (...args: never[]) => unknown): boolean {

@@ -141,6 +141,11 @@ function objectHooks(
     onList,
     onMissing: check,
     onAbsent: (name) => void (misspelledName(name, attributes.keys()) !== undefined && check(name)),
+    onTested(name) {
+      const meant = misspelledName(name, attributes.keys());
+      if (meant === undefined || isExpected([...path, name])) return;
+      doubt(`${quoted(name)} is never in ${[owner, ...path].join(".")}. Did you mean ${quoted(meant)}?`);
+    },
     // A policy for many configurations may use valueAt for just this reason, so an error would refuse correct ones.
     onNotFound: (name) => check(name, (message) => doubt(`Its valueAt can only give null: ${message}`)),
   };

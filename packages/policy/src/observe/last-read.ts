@@ -1,5 +1,5 @@
 import { quoted } from "@landform/diagnostics";
-import { isPrimitiveAttribute, probed, viewKind } from "../strict-members.js";
+import { isPrimitiveAttribute, isProbeOfPackage, probed, viewKind } from "../strict-members.js";
 
 /** A string or a number cannot report its use, so the read that gave it is remembered until the next one. */
 export class LastRead {
@@ -13,7 +13,7 @@ export class LastRead {
   }
 
   note(object: unknown, name: string, member: unknown): void {
-    if (member === undefined && this.isAttribute(object) && !probed.test(name)) {
+    if (member === undefined && this.isAttribute(object) && !probed.test(name) && !isProbeOfPackage(name)) {
       const advice = /^\s*[[{]/.test(String(object)) ? " Parse it first, with JSON.parse." : "";
       this.#fail(`${this.#name} is a ${typeof object}, and has no member ${quoted(name)}.${advice}`);
     }

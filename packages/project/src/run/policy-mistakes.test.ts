@@ -93,7 +93,7 @@ it.each([
 it.each([
   [(_, a, b) => [a.after.tags.other, b.after.input.other, a.after.versioning[1], a.reason], [null, null, null, null]],
   [(_, a, b) => [b.type, b.after.tags, a.after.encrypted], ["terraform_data", null, null]],
-  [({ variables }, a) => [variables.other, valueAt(a.after, "encrypted"), "tgas" in a.after], [null, null, false]],
+  [({ variables }, a) => [variables.other, valueAt(a.after, "encrypted"), "acl" in a.after], [null, null, false]],
   [(_, a) => [{ ...a }.name, isDeepStrictEqual(a.after.versioning, [{ enabled: true }])], ["a", true]],
   [({ providers }) => providers.map(({ name, config }) => [name, config]), [["demo", { region: "PROD-1" }]]],
   [(_, a) => [a.actions.includes("create"), isDeepStrictEqual(a.actions, ["create"])], [true, true]],
@@ -105,6 +105,28 @@ it.each([
   ],
 ])("allows %s", async (read, want) => {
   expect(await outcome([reading(read)])).toBe(`warning ${JSON.stringify(want)}`);
+});
+
+it("warns of a misspelled name before `in`", async () => {
+  const text = await outcome([reading((_, a) => "tgas" in a.after)]);
+  expect(text).toMatch(/^warning .*"tgas" is never in demo_bucket. Did you mean "tags"\?\nwarning false$/);
+});
+
+it.each([
+  ['probe(a.after.versioning, "fantasy-land/equals")', ""],
+  ['probe(a.after.versioning, "equals")', ""],
+  ['probe(a.after, "map")', ""],
+  ['probe(a, "clone")', ""],
+  ['probe(a.after, "any")', 'no attribute "any"'],
+  ['probe(a.after, "tgas")', 'no attribute "tgas"'],
+  ["a.after.filter", 'no attribute "filter"'],
+])("lets only a package probe for a method: %s", async (read, want) => {
+  write({
+    "node_modules/prober/index.js": "exports.probe = (value, name) => value[name];",
+    "a.ts": `import { probe } from "prober";
+      export default { name: "p", check({ changes: [a], deny }) { if (${read}) deny("No."); } };`,
+  });
+  expect(await outcome([path.resolve("policies")])).toEqual(want && expect.stringContaining(want));
 });
 
 it.each([
