@@ -22,6 +22,14 @@ describe("renderReport", () => {
     expect(renderReport({ commit, entries: outcomes.map((each) => entry(each)) }, 10_000).state).toBe(state);
   });
 
+  it("shows the paragraphs of an error's summary as prose", () => {
+    const summary = "The bucket does not exist.\n\nCreate it, and wait\na minute.\n";
+    const diagnostics = [{ severity: "error", summary, detail: "See the log." }] as const;
+    expect(renderReport({ commit, entries: [entry("failed", { diagnostics })] }, 10_000).body).toContain(
+      "**Error:** The bucket does not exist.\n  - Create it, and wait a minute. See the log.",
+    );
+  });
+
   const plan = { document: {} } as ReportEntry["plan"];
   const unchanged = entry("planned", { plan });
 

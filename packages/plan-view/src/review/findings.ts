@@ -8,10 +8,12 @@ export function findingsOf({ findings }: ReviewedPlan): readonly Finding[] {
 }
 
 function findingOf({ severity, summary, detail, address = "", subject }: Diagnostic): Finding {
+  // The summary of a backend or a provider can have several paragraphs.
+  const [first = "", ...rest] = summary.trim().split(/\n\s*\n/);
   return {
     severity,
-    summary: escapeLine(summary),
-    detail: escapeMessage(detail).trim(),
+    summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
+    detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,
   };
