@@ -10,6 +10,7 @@ export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-r
 export { initUsableRoots } from "./init-usable-roots.js";
 export type { Outputs } from "./load-root.js";
 export { concealingOptions, hideInLoneRoot } from "./lone-root.js";
+export { type LookupReaders, type Lookups, lookupReadersAmong, type PlanTypes, typesInPlan } from "./lookups.js";
 export { changeDefinitions, declaredLocations, filesReadBy } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
 export { type PlanRootsOptions, planRoots } from "./plan-roots.js";

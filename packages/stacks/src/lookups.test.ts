@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { mayLookUp } from "./lookups.js";
+import { lookupReadersAmong, mayLookUp } from "./lookups.js";
 
 it.each([
   ["aws_ssm_parameter", "aws_ssm_parameter", true],
@@ -12,4 +12,22 @@ it.each([
   ["terraform_remote_state", "terraform_data", false],
 ])("data %s may look up %s: %s", (dataType, resourceType, expected) => {
   expect(mayLookUp(dataType, resourceType)).toBe(expected);
+});
+
+it.each([
+  { changed: ["aws_vpc"], ordered: [], want: { unplanned: ["reader"], planned: ["app"], unsearched: ["sealed"] } },
+  { changed: ["aws_vpc"], ordered: ["net"], want: { unplanned: ["reader"], planned: [], unsearched: ["sealed"] } },
+  { changed: ["aws_eip"], ordered: [], want: { unplanned: [], planned: [], unsearched: ["reader", "sealed"] } },
+  { changed: [], ordered: [], want: { unplanned: [], planned: [], unsearched: [] } },
+])("finds who may look up $changed, if app is ordered with $ordered", ({ changed, ordered, want }) => {
+  const planned = new Map([
+    ["net", { changed, read: ["aws_vpc"] }],
+    ["app", { changed: [], read: ["aws_vpcs"] }],
+  ]);
+  const others = new Map([
+    ["reader", { dataTypes: new Set(["aws_vpc"]), isComplete: false }],
+    ["sealed", { dataTypes: new Set<string>(), isComplete: false }],
+    ["other", { dataTypes: new Set(["aws_ami"]), isComplete: true }],
+  ]);
+  expect(lookupReadersAmong(planned, others, () => new Set(ordered))).toEqual(want);
 });

@@ -1,6 +1,7 @@
 import { reachable } from "@landform/dag";
 import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { ChangedRoots } from "./changed-roots.js";
+import type { Dependents } from "./changes/find-dependents.js";
 import { someNames } from "./left-out-roots.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "./link-roots.js";
 import type { Purpose } from "./load-root.js";
@@ -102,14 +103,14 @@ export async function affectedRoots(
   changedSince: string | undefined,
   also: readonly string[],
   run: RootsRun,
-): Promise<(ChangedRoots & Pick<SelectedRoots, "unlinked">) | undefined> {
+): Promise<(ChangedRoots & Partial<Pick<Dependents, "unlinked" | "lookups">>) | undefined> {
   const changed = await matchRoots(set, { changedSince }, run);
   const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name))];
   if (changed === undefined || changedSince === undefined || start.length === 0) return changed;
   const { findDependents } = await import("./changes/find-dependents.js");
-  const { names, unlinked } = await findDependents(set, start, changed.searched, run);
+  const { names, ...others } = await findDependents(set, start, changed.searched, run);
   const matched = await matchRoots(set, { names }, run);
-  return matched && { ...changed, names: matched.names, unlinked };
+  return matched && { ...changed, names: matched.names, ...others };
 }
 
 export function followsEdges({ withDependencies, withDependents }: RootSelection): boolean {

@@ -63,10 +63,13 @@ export const ciDrift = ciCommand({
   synopsis: "ci drift [options]",
   summary: "Keep an issue open while anything has drifted",
   description: [
-    "Plans every root. One issue shows the changes and the roots that cannot be planned, and is closed when there are none.",
+    "Plans every root. One issue shows the changes, the failed check blocks and the roots that cannot be planned, and is closed when there are none.",
   ],
   options: [
-    { flag: "-detailed-exitcode", text: "Exit with 0 if nothing has drifted, 2 if something has, and 1 on error." },
+    {
+      flag: "-detailed-exitcode",
+      text: "Exit with 0 if nothing has drifted, 2 if something has or a check block fails, and 1 on error.",
+    },
     branchOption,
   ],
   flags: { "detailed-exitcode": flag.bool() },

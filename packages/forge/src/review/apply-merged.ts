@@ -30,6 +30,7 @@ import type { StartedRoot } from "./record.js";
 import { type PullReview, readReview, renderComment, writeComment } from "./recorded-comment.js";
 import { unrecordedRoot } from "./remainder.js";
 import { changesOf } from "./root-changes.js";
+import { scopeNotes } from "./scope-notes.js";
 
 export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProgress"> {
   /** The codes of plans that a person has approved. */
@@ -156,6 +157,7 @@ class MergedApply {
     const planned = await planAffected(job, { since, also, attempted }, policies, this.#run);
     if (planned === undefined) return undefined;
     const { first, replan } = planned;
+    for (const note of scopeNotes(planned)) this.#notes.add(note);
     const onPlan = async (plan: RootsPlan): Promise<void> => {
       await job.showPlan(plan);
       this.#rounds.push(await entriesOf(job, plan));

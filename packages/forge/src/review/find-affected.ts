@@ -3,6 +3,8 @@ import { affectedRoots, fetchModules, type Root, type RootSet, type RootsRun } f
 import type { CiJob } from "./ci-job.js";
 import { hasNewJobInputs } from "./job-inputs.js";
 
+type Affected = NonNullable<Awaited<ReturnType<typeof affectedRoots>>> & { readonly hasNewInputs: boolean };
+
 /** Like `affectedRoots`, but also for changes to the pipeline, to built files, and to what only a downloaded module reads. */
 export async function findAffected(
   { checkout, say }: CiJob,
@@ -10,7 +12,7 @@ export async function findAffected(
   since: string | undefined,
   also: readonly string[],
   run: RootsRun,
-): ReturnType<typeof affectedRoots> {
+): Promise<Affected | undefined> {
   const hasNewInputs = since !== undefined && (await hasNewJobInputs(checkout, since));
   if (hasNewInputs) say("A file that can set the job's variables has changed, which can affect every root.");
   const start = hasNewInputs ? [...set.roots.keys()] : also;
@@ -22,7 +24,15 @@ export async function findAffected(
   if (unclear.length > 0)
     say(`Fetching the modules of ${unclear.length} roots, to see whether they read the changed files`);
   const more = [...built, ...(await readersAmong(unclear, set, since, { ...run, report() {} }))];
-  return more.length === 0 ? affected : affectedRoots(set, since, [...start, ...more], run);
+  const all = more.length === 0 ? affected : await affectedRoots(set, since, [...start, ...more], run);
+  return all && { ...all, hasNewInputs, otherFiles: await committedAmong(all.otherFiles ?? [], checkout, since) };
+}
+
+/** Without the files that the job's other steps have left in the checkout. */
+async function committedAmong(files: readonly string[], checkout: CiJob["checkout"], since: string | undefined) {
+  if (files.length === 0) return [];
+  const changed = new Set((await checkout.modifiedFiles(since)).map((file) => path.resolve(checkout.top, file)));
+  return files.filter((file) => changed.has(path.resolve(checkout.directory, file)));
 }
 
 /** Those of the roots whose downloaded modules read a changed file, or cannot be fetched. */

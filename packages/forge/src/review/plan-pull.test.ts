@@ -189,15 +189,6 @@ describe("planPull", () => {
     expect((await repo.apply({ prepare })).log).toContain("Applied: 0 to add, 1 to change");
   });
 
-  it.each([
-    { type: "terraform_data", isNamed: true },
-    { type: "terraform_other", isNamed: false },
-  ])("names a root that may look up a changed object: %o", async ({ type, isNamed }) => {
-    const repo = repository({ ...root("a"), ...root("b", `data "${type}" "found" {}`) });
-    expect((await repo.plan(repo.open(root("a", object("x", "1"))))).result).toBe(true);
-    expect(repo.comment(1).body.includes("may look up a changed object** with a data source: `b`")).toBe(isNamed);
-  });
-
   it("keeps the statuses of one commit apart by base branch", async () => {
     const repo = repository(root("a"));
     repo.open({});
@@ -358,33 +349,5 @@ describe("planPull", () => {
     const key = { secret: undefined, isExplicit: false, scope: "" };
     const records = repo.state.comments.map(({ body }) => openRecord(body.replace("<!-- landform -->\n", ""), key));
     expect(records.filter((each) => "record" in each && each.record.reviewed)).toEqual([]);
-  });
-});
-
-describe("the drift issue", () => {
-  it("is open while a root has changes or cannot be planned", async () => {
-    const repo = repository({ ...root("a", object("x", "1")), "b/main.tf": "resource {" });
-    expect((await repo.drift()).result).toBe("failed");
-    expect(repo.state.issues).toMatchObject([
-      { open: true, body: expect.stringMatching(/terraform_data\.x[\s\S]*Unclosed/) },
-    ]);
-    const older = repo.tip("main");
-    repo.push("main", { ...root("a", object("x", "2")), "b/main.tf": null });
-    expect((await repo.drift()).result).toBe("drifted");
-    await repo.applyByHand();
-    expect((await repo.drift({ at: older })).log).toContain("the issue stays as it is");
-    expect(repo.state.issues).toMatchObject([{ open: true }]);
-    expect((await repo.drift()).result).toBe("none");
-    expect(repo.state.issues).toMatchObject([{ open: false }]);
-  });
-
-  it("is not closed by the job for another state", async () => {
-    const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
-    const repo = repository({
-      "a/main.tf": backend + object("x", "1", 'count = terraform.workspace == "prod" ? 1 : 0'),
-    });
-    expect((await repo.drift({ env: { TF_WORKSPACE: "prod" } })).result).toBe("drifted");
-    expect((await repo.drift({ env: { TF_WORKSPACE: "dev" } })).log).toContain("Two pipelines have the same name");
-    expect(repo.state.issues).toMatchObject([{ open: true }]);
   });
 });

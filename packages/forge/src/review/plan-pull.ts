@@ -3,7 +3,6 @@ import { markdownCode as code, renderHtml } from "@landform/plan-view/review";
 import { noPolicies, type Policies } from "@landform/project";
 import { isUnplanned } from "@landform/stacks";
 import type { PullRequest, StatusState } from "../forge.js";
-import { firstNames, notPlanned } from "../report/not-planned.js";
 import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
@@ -23,6 +22,7 @@ import { keyAdvice } from "./review-key.js";
 import { altersOutput, changesOf, type RootChanges } from "./root-changes.js";
 import { recordStates } from "./root-state.js";
 import { checkSameStates, keepsFailure, withEarlierStates } from "./same-pipeline.js";
+import { scopeNotes } from "./scope-notes.js";
 
 export interface PlanPullRequest extends CiRequest {
   /** Receives the HTML page before anything is published, and returns the problems of saving it. */
@@ -147,27 +147,14 @@ async function planSince(
   withGraph: boolean,
 ): Promise<Planned> {
   const { key } = job;
-  const {
-    set,
-    first: plan,
-    unread = [],
-    excluded = [],
-    others = 0,
-    lookingUp = [],
-  } = (await planAffected(job, { since }, policies, run)) ?? {};
-  if (set === undefined || plan === undefined) return { entries: [] };
+  const affected = await planAffected(job, { since }, policies, run);
+  if (affected === undefined) return { entries: [] };
+  const { first: plan, others } = affected;
   await job.showPlan(plan);
   const entries = await entriesOf(job, plan, withGraph);
-  const names = plan.roots.flatMap((root) => (isUnplanned(root) && root.content === undefined ? [] : root.name));
-  const moved = await movedStateNotes(job, set, names, since);
+  const moved = await movedStateNotes(job, affected, since);
   for (const note of moved) job.say(note.replaceAll("**", ""));
-  const notes = [
-    ...moved,
-    ...notPlanned("no root reads them", unread),
-    ...notPlanned(`an ${code("exclude")} block leaves them out`, excluded),
-    ...lookupNote(lookingUp),
-    ...othersNote(others),
-  ];
+  const notes = [...moved, ...scopeNotes(affected), ...othersNote(others)];
   const planned = { entries, notes, base: since, states: await recordStates(job, plan) };
   if (plan.roots.some(isUnplanned)) return planned;
   const roots = await changesOf(plan, job.checkout);
@@ -244,16 +231,14 @@ function waitingNote(entries: readonly ReportEntry[]): readonly string[] {
 
 /** A pipeline sees only the roots below its directory, and that of a reader finds no changed file. */
 function outsideNote({ checkout }: CiJob, roots: readonly RootChanges[]): readonly string[] {
-  if (checkout.directory === checkout.top || !roots.some(({ changes }) => changes.some(altersOutput))) return [];
+  const changes = checkout.directory === checkout.top ? [] : roots.flatMap((root) => root.changes);
+  if (changes.length === 0) return [];
+  if (!changes.some(altersOutput))
+    return [
+      "Roots outside of this pipeline's directory are not searched for data sources that look up a changed object.",
+    ];
   return [
-    "**Outputs change.** Roots outside of this pipeline's directory that read them are neither planned nor applied with this pull request, also not by their own pipeline. To include them, run one pipeline in a directory above them all.",
-  ];
-}
-
-function lookupNote(names: readonly string[]): readonly string[] {
-  if (names.length === 0) return [];
-  return [
-    `**Not planned, but may look up a changed object** with a data source: ${firstNames(names)}. To plan and apply such a root with this one, give it ${code("depends_on")} in ${code("landform.roots.hcl")}.`,
+    "**Outputs change.** Roots outside of this pipeline's directory that read them, or look up a changed object, are neither planned nor applied with this pull request, also not by their own pipeline. To include them, run one pipeline in a directory above them all.",
   ];
 }
 

@@ -1,21 +1,39 @@
 import { noPolicies } from "@landform/project";
-import { hasChanges, isUnplanned } from "@landform/stacks";
+import { hasChanges, isUnplanned, type RootsPlan } from "@landform/stacks";
 import { afterMarker, markerOf } from "../report/publish-report.js";
 import { renderReport } from "../report/render-report.js";
 import { supersedingCommit } from "./branch-history.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { checkSameStates, statesLine, statesOf } from "./drift-states.js";
 import { entriesOf, planAffected, recordingRun, withErrors } from "./plan-affected.js";
+import { excludedNote } from "./scope-notes.js";
 
-/** `failed`: some root could not be checked. */
+/** `drifted`: also if only a `check` block fails. `failed`: some root could not be checked. */
 export type DriftResult = "none" | "drifted" | "failed";
 
-/** Plan every root, and keep one issue open while any has changes or cannot be planned. */
+/** Plan every root, and keep one issue open while any has changes, fails a `check` block or cannot be planned. */
 export async function reportDrift(request: CiRequest): Promise<DriftResult> {
   return (await runJob(request, checkDrift)) ?? "failed";
 }
 
-const titles = { none: "No drift", drifted: "Drift found", failed: "Some roots could not be checked" };
+const ofChanges = ["An apply would make the changes below. This issue is closed when there are none."];
+
+const outcomes = {
+  none: { result: "none", title: "No drift", paragraphs: [] },
+  changes: { result: "drifted", title: "Drift found", paragraphs: ofChanges },
+  check: {
+    result: "drifted",
+    title: "A check block fails",
+    paragraphs: ["An apply would change nothing. This issue is closed when the checks below pass."],
+  },
+  failed: { result: "failed", title: "Some roots could not be checked", paragraphs: ofChanges },
+} as const;
+
+function outcomeOf({ roots }: RootsPlan): keyof typeof outcomes {
+  if (roots.some(hasChanges)) return "changes";
+  const checks = roots.flatMap(({ content }) => content?.plan.checkResults ?? []);
+  return checks.some(({ status }) => status === "fail" || status === "error") ? "check" : "none";
+}
 
 async function checkDrift(job: CiJob): Promise<DriftResult> {
   const { forge, checkout, context } = job;
@@ -28,11 +46,12 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   };
   if (await isOutdated()) return "failed";
   const run = recordingRun(job.run);
-  const plan = (await planAffected(job, { isDriftCheck: true }, noPolicies, run))?.first;
+  const affected = await planAffected(job, { isDriftCheck: true }, noPolicies, run);
+  const plan = affected?.first;
   if (plan) await job.showPlan(plan);
   if (run.signal.aborted || (await isOutdated())) return "failed";
   const hasFailed = plan === undefined || run.errors.size > 0 || plan.roots.some(isUnplanned);
-  const result = hasFailed ? "failed" : plan.roots.some(hasChanges) ? "drifted" : "none";
+  const { result, title: heading, paragraphs } = outcomes[hasFailed ? "failed" : outcomeOf(plan)];
   const marked = statusName(job, "drift", branch);
   const states = plan ? await statesOf(job, plan) : new Map<string, string>();
   const head = markerOf(marked) + statesLine(states);
@@ -40,9 +59,8 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
     {
       commit: checkout.head,
       url: job.runUrl,
-      verdict: { state: result === "none" ? "success" : "failure", title: titles[result] },
-      paragraphs:
-        result === "none" ? [] : ["An apply would make the changes below. This issue is closed when there are none."],
+      verdict: { state: result === "none" ? "success" : "failure", title: heading },
+      paragraphs: [...paragraphs, ...excludedNote(affected?.excluded ?? [])],
       ...withErrors(plan ? await entriesOf(job, plan) : [], run),
     },
     forge.commentLimit - head.length,

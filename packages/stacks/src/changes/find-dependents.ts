@@ -1,19 +1,19 @@
-import { readdirSync } from "node:fs";
-import path from "node:path";
 import { Limiter, reachable } from "@landform/dag";
 import { declaredDependencies, graphOf, linkLoaded } from "../link-roots.js";
 import { loadRoot, sharedVariableNames } from "../load-root.js";
+import type { Lookups } from "../lookups.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
-import { stateReaders } from "../state-readers.js";
 import type { Reads } from "./reads.js";
 import { RemoteModules } from "./remote-modules.js";
-import { configurationFiles } from "./removed-roots.js";
+import { searchModules } from "./search-modules.js";
 
 export interface Dependents {
   /** With the roots that were asked about. */
   readonly names: readonly string[];
   /** The other roots that may read one of them, because their links could not be resolved. */
   readonly unlinked: readonly string[];
+  /** Of at least the other roots. */
+  readonly lookups: ReadonlyMap<string, Lookups>;
 }
 
 /**
@@ -36,10 +36,14 @@ export async function findDependents(
   const certain = new Set([...start, ...reachable(declaredGraph, start, "dependents")]);
   try {
     const others = all.filter((name) => !certain.has(name));
-    const readers = (
-      await each(others, async (root) => ((await mayReadState(root, searched, modules)) ? [root.name] : []))
-    ).flat();
-    if (readers.length === 0) return { names: [...certain], unlinked: [] };
+    const lookups = new Map(
+      await each(
+        others,
+        async (root) => [root.name, await searchModules(root, searched?.get(root.name), modules)] as const,
+      ),
+    );
+    const readers = others.filter((name) => lookups.get(name)?.mayReadState);
+    if (readers.length === 0) return { names: [...certain], unlinked: [], lookups };
     const shared = await sharedVariableNames(set);
     const located = new Set([...certain, ...readers, ...reachable(declaredGraph, readers, "dependents")]);
     // Only the state of a certain root matters. That of a unit may be declared in its source.
@@ -53,33 +57,8 @@ export async function findDependents(
       const root = roots.get(name);
       return !names.has(name) && (root?.hasUnknownLinks || (hasUnlocatedState && root?.readsOtherStates));
     });
-    return { names: [...names], unlinked };
+    return { names: [...names], unlinked, lookups };
   } finally {
     await modules.close();
   }
-}
-
-const linkingText = new RegExp(`${[...stateReaders.keys()].join("|")}|\\bmodule\\b(?!\\.)`);
-
-async function mayReadState(
-  { name, options, unit }: Root,
-  searched: ReadonlyMap<string, Reads> | undefined,
-  modules: RemoteModules,
-): Promise<boolean> {
-  if (unit?.isExcluded) return false;
-  const reads = searched?.get(name);
-  if (reads === undefined || reads.mayReadState) return true;
-  for (const request of reads.missingModules)
-    if ((await modules.resolve(request, options)) !== "unrelated") return true;
-  if (unit?.described === undefined) return false;
-  // The search has loaded only a local source, or else the unit's own files.
-  const { directory, source, settings } = unit.described;
-  if (settings?.generated.some(({ text }) => linkingText.test(text)) !== false) return true;
-  if (source.package.kind === "local")
-    return (
-      path.join(source.package.directory, source.subdirectory) !== directory &&
-      readdirSync(directory).some((file) => configurationFiles.test(file) && !file.includes(".hcl"))
-    );
-  const fetched = await unit.fetchSource?.();
-  return fetched === undefined || modules.mayReadState(path.join(fetched, source.subdirectory), options);
 }

@@ -1,0 +1,46 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { object, repository, root } from "./testdata/repository.js";
+
+describe("the drift issue", () => {
+  it("is open while a root has changes or cannot be planned", async () => {
+    const repo = repository({ ...root("a", object("x", "1")), "b/main.tf": "resource {" });
+    expect((await repo.drift()).result).toBe("failed");
+    expect(repo.state.issues).toMatchObject([
+      { open: true, body: expect.stringMatching(/terraform_data\.x[\s\S]*Unclosed/) },
+    ]);
+    const older = repo.tip("main");
+    repo.push("main", { ...root("a", object("x", "2")), "b/main.tf": null });
+    expect((await repo.drift()).result).toBe("drifted");
+    await repo.applyByHand();
+    expect((await repo.drift({ at: older })).log).toContain("the issue stays as it is");
+    expect(repo.state.issues).toMatchObject([{ open: true }]);
+    expect((await repo.drift()).result).toBe("none");
+    expect(repo.state.issues).toMatchObject([{ open: false }]);
+  });
+
+  it("is open while a check block fails", async () => {
+    const check = 'check "c" {\n assert {\n condition = local.days != "0"\n error_message = "Expired."\n}\n}';
+    const repo = repository(root("a", 'locals { days = file("STATES/days") }', check));
+    const driftWith = async (days: string) => {
+      writeFileSync(path.join(repo.top, "days"), days);
+      return (await repo.drift()).result;
+    };
+    expect([await driftWith("9"), await driftWith("0")]).toEqual(["none", "drifted"]);
+    expect(repo.state.issues).toMatchObject([
+      { open: true, body: expect.stringMatching(/## A check block fails[\s\S]*Expired/) },
+    ]);
+    expect([await driftWith("9"), repo.state.issues[0]?.open]).toEqual(["none", false]);
+  });
+
+  it("is not closed by the job for another state", async () => {
+    const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
+    const repo = repository({
+      "a/main.tf": backend + object("x", "1", 'count = terraform.workspace == "prod" ? 1 : 0'),
+    });
+    expect((await repo.drift({ env: { TF_WORKSPACE: "prod" } })).result).toBe("drifted");
+    expect((await repo.drift({ env: { TF_WORKSPACE: "dev" } })).log).toContain("Two pipelines have the same name");
+    expect(repo.state.issues).toMatchObject([{ open: true }]);
+  });
+});
