@@ -23,6 +23,8 @@ export const configurationFile = /\.(?:tf|tofu)(?:\.json)?$|\.tf\.ts$/;
 export const wayOut = /(?<!\.)\.\.(?!\.)|\b(?:dirname|abspath|path\.cwd)\b|"external"|\\u002e/i;
 
 const mostParsedBytes = 1024 * 1024;
+/** Ends a cycle. */
+const mostLinks = 40;
 
 /**
  * The module calls of a commit, and the places where something may lead out of a directory. Paths start at its top.
@@ -33,14 +35,15 @@ export class FileIndex {
   readonly #callers = new Map<string, { readonly name: string; readonly text: string }[]>();
   readonly #calls = new Map<string, Reach>();
   readonly #directories = new Set<string>();
-  readonly #links = new Set<string>();
+  /** With their targets, where those are known. */
+  readonly #links = new Map<string, string | undefined>();
   /** Directories with a way out at any depth below them. */
   readonly #open = new Set<string>();
   /** Directories whose configuration files cannot all be read here. */
   readonly #opaque = new Set<string>();
 
-  addLink(name: string): void {
-    this.#links.add(name);
+  addLink(name: string, target?: string): void {
+    this.#links.set(name, target);
     this.#note(name, true);
     if (configurationFile.test(name)) this.#opaque.add(path.posix.dirname(name));
   }
@@ -73,6 +76,32 @@ export class FileIndex {
       downloads ||= calls.downloads;
     }
     return { modules: [...modules], isComplete, mayLeave, downloads };
+  }
+
+  /** Tells whether a configuration file is one of those of `modules`, directly or through links. */
+  configurationOf(modules: readonly string[]): (file: string) => boolean {
+    const directories = new Set(modules.map((module) => this.#follow(module).target));
+    const linked = [...this.#links.keys()]
+      .filter((name) => configurationFile.test(name) && directories.has(path.posix.dirname(name)))
+      .map((name) => this.#follow(name));
+    const files = new Set(linked.flatMap(({ target, links }) => [target, ...links]));
+    return (file) => files.has(file) || directories.has(path.posix.dirname(file));
+  }
+
+  /** The real path of `name`, and the links on the way to it. */
+  #follow(name: string): { readonly target: string; readonly links: readonly string[] } {
+    const [steps, links]: [string[], string[]] = [name.split("/"), []];
+    let target = ".";
+    for (let step = steps.shift(); step !== undefined; step = steps.shift()) {
+      const next = path.posix.join(target, step);
+      const linked = links.length < mostLinks ? this.#links.get(next) : undefined;
+      if (linked === undefined) target = next;
+      else {
+        links.push(next);
+        steps.unshift(...linked.split("/"));
+      }
+    }
+    return { target, links };
   }
 
   /** False only if the commit certainly has no such directory. */

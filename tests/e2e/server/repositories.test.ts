@@ -299,6 +299,36 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
+    it("names the workspaces that may look up a changed object, and those that their patterns leave out", async () => {
+      const target = { identifier: repository.fullName, "oauth-token-id": connection.id };
+      const states = {
+        finder: { resources: [{ mode: "data", type: "terraform_data", name: "found", instances: [{}] }] },
+        sealed: { encrypted_data: "AAAA" },
+      };
+      const added = [];
+      onTestFinished(async () => {
+        for (const { id } of added) await server.api("DELETE", `/workspaces/${id}`);
+      });
+      for (const [name, content] of Object.entries(states)) {
+        const workspace = await server.workspace({ name, "working-directory": `envs/${name}`, "vcs-repo": target });
+        added.push(workspace);
+        const state = Buffer.from(JSON.stringify({ version: 4, serial: 1, lineage: name, ...content }));
+        const md5 = createHash("md5").update(state).digest("hex");
+        await server.api("POST", `/workspaces/${workspace.id}/actions/lock`);
+        const version = resource({ serial: 1, md5, state: state.toString("base64") });
+        await server.api("POST", `/workspaces/${workspace.id}/state-versions`, version);
+        await server.api("POST", `/workspaces/${workspace.id}/actions/unlock`);
+      }
+      const picky = { name: "picky", "working-directory": "envs", "trigger-patterns": ["*.yaml"], "vcs-repo": target };
+      added.push(await server.workspace(picky));
+      const { pull, commit } = await propose("found", { "envs/test/found.tf": note("found") });
+      const planned = await commentOn(pull, "Planned", commit);
+      expect(planned).toContain("**Not planned, but may look up a changed object** with a data source: `finder`.");
+      expect(planned).toContain("so these may look up a changed object: `sealed`.");
+      expect(planned).toContain("match no changed file, although they may read one: `picky`.");
+      await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
+    });
+
     const provisioned = (name: string, command: string) => `resource "terraform_data" "${name}" {
       provisioner "local-exec" { command = "${command}" }
     }`;
@@ -325,6 +355,29 @@ describe.skipIf(!havePostgres || !haveGitea)(
         "showed: `terraform_data.file`, `terraform_data.input`, `terraform_data.local`. ",
       );
       await decide("test", "discard");
+    });
+
+    it("lists only the runs of a merge, and names the workspaces that are behind", async () => {
+      const { pull, commit } = await propose("late", { "envs/late/main.tf": note("late") });
+      await commentOn(pull, "Nothing is affected", commit);
+      const merged = await repository.merge(pull);
+      const body = await commentOn(pull, "Nothing is affected", merged);
+      expect(body).toContain("**Behind the branch,** because their last run has failed or been stopped: `test`.");
+      const late = await server.workspace({
+        name: "late",
+        "working-directory": "envs/late",
+        "queue-all-runs": true,
+        "vcs-repo": { identifier: repository.fullName, "oauth-token-id": connection.id },
+      });
+      const [first] = await server.api("GET", `/workspaces/${late.id}/runs`);
+      await server.settled(first.id);
+      await server.api("POST", `/runs/${first.id}/actions/discard`);
+      const { id } = await server.api("POST", "/runs", resource({}, { workspace: late.id }));
+      await server.settled(id);
+      await checkNow();
+      expect(await commentOn(pull, "Nothing is affected", merged)).not.toContain("`late`");
+      await server.api("POST", `/runs/${id}/actions/discard`);
+      await server.api("DELETE", `/workspaces/${late.id}`);
     });
 
     thorough(

@@ -8,6 +8,7 @@ import {
   hideInLoneRoot,
   maskKeys,
   type RootPlan,
+  typesInPlan,
   withoutKeys,
 } from "@landform/stacks";
 import { type Diagnostic, LandformError } from "landform";
@@ -61,6 +62,7 @@ export async function storePlan(
       document: formatJson({ plan_format_version, provider_schemas, ...changes }),
       causes: resource_changes.map((change) => details.causesOf(change)),
       outputCauses: Object.fromEntries(Object.keys(output_changes).map((name) => [name, details.outputCausesOf(name)])),
+      types: typesInPlan(content.plan),
     },
   };
 }

@@ -1,13 +1,15 @@
 import { createHash } from "node:crypto";
-import { keepComment, type Report, renderReport, roomOf, type StatusState } from "@landform/forge";
-import { runsOfCommit } from "../store/commit-runs.js";
-import { listPullPlans, markShown, type Pull, updatePull } from "../store/pull-requests.js";
-import { findLink } from "../store/repository-links.js";
+import { firstNames, keepComment, type Report, renderReport, roomOf, type StatusState } from "@landform/forge";
+import { runsOfCommit, startedByCommit } from "../store/commit-runs.js";
+import { listPullPlans, markShown, type Pull, type PullPlan, updatePull } from "../store/pull-requests.js";
+import { findLinks } from "../store/repository-links.js";
 import { findRuns } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
+import type { Workspace } from "../store/workspaces.js";
 import { type Check, CheckOvertaken } from "./check.js";
+import { lookupParagraphs } from "./lookup-readers.js";
 import { hasResult } from "./run-entry.js";
-import { reportOf, type Standing } from "./standings.js";
+import { namesBehind, reportOf, type Standing } from "./standings.js";
 import { commentDigestOf, isCurrent } from "./track-pulls.js";
 import { triggerParagraphs } from "./triggered-runs.js";
 import { unreadParagraphs } from "./unread-files.js";
@@ -15,7 +17,7 @@ import { unreadParagraphs } from "./unread-files.js";
 interface Subject {
   readonly pull: Pull;
   readonly standings: readonly Standing[];
-  /** About the runs that the applies trigger. */
+  /** About the workspaces that are behind, and the runs that the applies trigger. */
   readonly paragraphs: readonly string[];
 }
 
@@ -41,7 +43,12 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
   const subjects: Subject[] = [];
   for (const pull of pulls) {
     const standings = await standingsOf(check, pull);
-    subjects.push({ pull, standings, paragraphs: await triggerParagraphs(check.database, standings) });
+    const behind = await behindParagraphs(check, pull, standings);
+    subjects.push({
+      pull,
+      standings,
+      paragraphs: [...behind, ...(await triggerParagraphs(check.database, standings))],
+    });
   }
   const reportDigest = digestOf(serverUrl, subjects);
   const isOutdated = pulls.some((pull) => pull.reportDigest !== reportDigest);
@@ -64,30 +71,50 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
 }
 
 async function standingsOf(check: Check, pull: Pull): Promise<readonly Standing[]> {
-  const { database } = check;
+  const plans = new Map((await listPullPlans(check.database, pull)).map((plan) => [plan.workspaceId, plan]));
   const workspaces = check.followersOf(pull.baseBranch).map(({ workspace }) => workspace);
-  const plans = new Map((await listPullPlans(database, pull)).map((plan) => [plan.workspaceId, plan]));
-  const runs = await (pull.mergeCommit === null
-    ? findRuns(
-        database,
-        [...plans.values()].flatMap(({ runId }) => runId ?? []),
-      )
-    : runsOfCommit(
-        database,
-        workspaces.map(({ id }) => id),
-        pull.mergeCommit,
-      ));
-  const standings: Standing[] = [];
-  for (const workspace of workspaces) {
+  if (pull.mergeCommit !== null) return mergedStandings(check, workspaces, pull.mergeCommit, plans);
+  const runs = await findRuns(
+    check.database,
+    [...plans.values()].flatMap(({ runId }) => runId ?? []),
+  );
+  return workspaces.flatMap((workspace): readonly Standing[] => {
     const [plan, run] = [plans.get(workspace.id), runs.find(({ workspaceId }) => workspaceId === workspace.id)];
-    if (pull.mergeCommit === null && !isCurrent(plan, pull, workspace)) standings.push({ workspace });
-    else if (run !== undefined) standings.push({ workspace, run });
-    else if (plan === undefined || (plan.runId ?? plan.refusal) === null) continue;
-    else if (pull.mergeCommit === null)
-      standings.push({ workspace, ...(plan.refusal !== null && { refusal: plan.refusal }) });
-    else standings.push({ workspace, refusal: (await findLink(database, workspace.id))?.problem ?? noRunOfItsOwn });
-  }
-  return standings;
+    if (!isCurrent(plan, pull, workspace)) return [{ workspace }];
+    if (run !== undefined) return [{ workspace, run }];
+    return isAffected(plan) ? [{ workspace, ...(plan?.refusal && { refusal: plan.refusal }) }] : [];
+  });
+}
+
+/** Of the workspaces that the merge affects. Any other can get a run of the same commit while that is the branch's newest. */
+async function mergedStandings(
+  { database }: Check,
+  workspaces: readonly Workspace[],
+  commit: string,
+  plans: ReadonlyMap<string, PullPlan>,
+): Promise<readonly Standing[]> {
+  const ids = workspaces.map(({ id }) => id);
+  const [runs, started] = [await runsOfCommit(database, ids, commit), await startedByCommit(database, ids, commit)];
+  const links = new Map((await findLinks(database, ids)).map((link) => [link.workspaceId, link]));
+  return workspaces.flatMap((workspace): readonly Standing[] => {
+    const [link, run] = [links.get(workspace.id), runs.find(({ workspaceId }) => workspaceId === workspace.id)];
+    const isRefused = link?.seenCommit === commit && link.problem !== null;
+    if (!isAffected(plans.get(workspace.id)) && !started.includes(workspace.id) && !isRefused) return [];
+    return [run ? { workspace, run } : { workspace, refusal: link?.problem ?? noRunOfItsOwn }];
+  });
+}
+
+function isAffected(plan: PullPlan | undefined): boolean {
+  return plan !== undefined && (plan.runId ?? plan.refusal) !== null;
+}
+
+/** The status of a merge covers only its own runs. */
+async function behindParagraphs(check: Check, pull: Pull, standings: readonly Standing[]): Promise<readonly string[]> {
+  const names = pull.mergeCommit === null ? [] : await namesBehind(check, [pull.baseBranch], standings);
+  if (names.length === 0) return [];
+  return [
+    `**Behind the branch,** because their last run has failed or been stopped: ${firstNames(names)}. This merge starts no run there.`,
+  ];
 }
 
 const noRunOfItsOwn = "This merge has no run of its own. The workspace's next run includes its changes.";
@@ -115,7 +142,14 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
   for (const subject of subjects) {
     const { pull, standings } = subject;
     // The digest can do without these, because a workspace that starts to read such a file gets a standing.
-    const paragraphs = [...(await unreadParagraphs(check, pull, standings)), ...subject.paragraphs];
+    const unread = await unreadParagraphs(check, pull, standings);
+    // Like the plans, these are about the states of their time.
+    const workspaces = check.followersOf(pull.baseBranch).map(({ workspace }) => workspace);
+    const paragraphs = [
+      ...unread,
+      ...(await lookupParagraphs(check.database, workspaces, standings)),
+      ...subject.paragraphs,
+    ];
     const report = await reportOf(check, pull.mergeCommit ?? pull.headCommit, standings, serverUrl, paragraphs);
     const { body, state, description } = renderReport(report, roomOf(forge, context));
     const comment = await keepComment(forge, pull.number, context, body);

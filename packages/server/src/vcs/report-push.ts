@@ -4,7 +4,7 @@ import { branchesMergedBy } from "../store/pull-requests.js";
 import { publishedUrl } from "../store/settings.js";
 import { addUnreported, removeUnreported } from "../store/unreported-commits.js";
 import { type Check, CheckOvertaken } from "./check.js";
-import { reportOf, type Standing } from "./standings.js";
+import { namesBehind, reportOf, type Standing } from "./standings.js";
 
 /** Bring the status of a commit up to date, for the branches that it has reached without a pull request. */
 export async function reportPush(check: Check, commit: string): Promise<void> {
@@ -32,7 +32,14 @@ async function publish(check: Check, commit: string): Promise<void> {
   const context = `${check.context}/${merged.length === 0 ? "apply" : "push"}`;
   const report = await reportOf(check, commit, standings, await publishedUrl(database));
   const { state, description: title } = renderReport(report, roomOf(forge, context));
-  const description = [title, ...standings.flatMap(({ refusal }) => refusal ?? []).slice(0, 1)].join(". ");
+  const behind = (await namesBehind(check, pushed, standings)).length;
+  const remarks = [
+    ...standings.flatMap(({ refusal }) => refusal ?? []).slice(0, 1),
+    ...(behind === 0
+      ? []
+      : [`${behind === 1 ? "1 other workspace is" : `${behind} other workspaces are`} behind the branch.`]),
+  ];
+  const description = remarks.reduce((text, remark) => `${text.replace(/\.$/, "")}. ${remark}`, title);
   const entry =
     report.entries.find((_, index) => standings[index]?.run?.status === "planned") ??
     report.entries.find(({ outcome, url }) => outcome !== "applied" && url !== undefined);

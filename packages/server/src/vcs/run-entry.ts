@@ -18,8 +18,7 @@ type RunEntry = Omit<ReportEntry, "name" | "url">;
 export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   const { id, kind, status, holdReason } = run;
   if (!hasResult(run)) return { outcome: "pending", diagnostics: [] };
-  const stored = await readArtifact(store, id, "review");
-  const review: StoredReview | undefined = stored && JSON.parse(stored.toString());
+  const review = await readReview(store, id);
   const plan = review?.plan && (await detailsOf(review.plan));
   const diagnostics = review?.plan ? review.findings : withoutKeys(review?.findings ?? []);
   const entry = (outcome: ReportOutcome, ...notes: readonly string[]): RunEntry => ({
@@ -42,6 +41,11 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");
   if (status === "planned") return entry("pending", "This run waits for a person.", ...linesOf(holdReason));
   return entry(kind === "speculative" ? "planned" : "applied");
+}
+
+export async function readReview(store: Store, runId: string): Promise<StoredReview | undefined> {
+  const stored = await readArtifact(store, runId, "review");
+  return stored && JSON.parse(stored.toString());
 }
 
 export function hasResult({ endedAt, status }: Run): boolean {

@@ -133,7 +133,7 @@ async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise
     const { name } = entry;
     if (entry.kind === "directory") return add({ name, type: "directory" });
     if (entry.kind === "link") {
-      index.addLink(name);
+      index.addLink(name, entry.target);
       digests.set(name, `link ${entry.target}`);
       return add({ name, type: "symlink", linkname: entry.target });
     }

@@ -1,38 +1,77 @@
 import path from "node:path";
-import { configurationFile, notPlanned } from "@landform/forge";
+import { configurationFile, firstNames, notPlanned } from "@landform/forge";
 import type { Pull } from "../store/pull-requests.js";
+import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { changedFiles, pullSnapshot } from "./pull-files.js";
-import { hasResult } from "./run-entry.js";
-import type { Standing } from "./standings.js";
+import type { Snapshot } from "./snapshot.js";
+import { haveResults, type Standing } from "./standings.js";
 import { triggersOf } from "./triggers.js";
 
 /**
- * About the changed configuration files of an open pull request that are in no workspace's directory or module. This may
- * download the commit, so it waits until every plan has ended.
+ * About the changed files of an open pull request that no plan may cover. This may download the commit, so it waits until
+ * every plan has ended.
  */
 export async function unreadParagraphs(
   check: Check,
   { number, headCommit, baseBranch, mergeCommit }: Pull,
   standings: readonly Standing[],
 ): Promise<readonly string[]> {
-  const hasEnded = standings.every(({ run, refusal }) => (run ? hasResult(run) : refusal !== undefined));
-  if (mergeCommit !== null || !hasEnded) return [];
+  if (mergeCommit !== null || !haveResults(standings)) return [];
   const base = await check.headOf(baseBranch);
   const files = await changedFiles(check, base, headCommit);
-  const outside = (directories: readonly string[]): readonly string[] =>
-    (files ?? []).filter((file) => configurationFile.test(file) && !directories.includes(path.posix.dirname(file)));
-  const directories = check.followersOf(baseBranch).map(({ workspace }) => triggersOf(workspace).directory);
-  if (outside(directories).length === 0) return [];
+  if (files === undefined) return [cannotTell("the forge cannot list the changed files")];
+  const workspaces = check.followersOf(baseBranch).map(({ workspace }) => workspace);
+  const directories = workspaces.map((workspace) => triggersOf(workspace).directory);
+  const outside = files.filter(
+    (file) => configurationFile.test(file) && !directories.includes(path.posix.dirname(file)),
+  );
+  const filtered = workspaces.filter(
+    (workspace) => hasFilter(workspace) && !standings.some((each) => each.workspace.id === workspace.id),
+  );
+  if (outside.length + filtered.length === 0) return [];
   const { fromFork } = await check.forge.pullRequest(number);
-  // It is not known which modules a fork makes the affected workspaces call, and none of those is planned.
-  if (fromFork && standings.length > 0) return [];
+  if (fromFork && standings.length > 0) return [cannotTell("the files of a fork are not downloaded")];
   const snapshot = await pullSnapshot(check, { headCommit, fromFork }, base, files);
-  if (snapshot.kind === "refused") return [];
-  const reaches = directories.map((directory) => snapshot.index.reachOf(directory));
-  const doubt = reaches.every(({ isComplete }) => isComplete)
-    ? ""
-    : ", unless through a link, a program or a call that could not be followed";
-  const unread = outside(reaches.flatMap(({ modules }) => modules));
-  return notPlanned(`no workspace of this branch reads them${doubt}`, unread);
+  const leftOut: string[] = [];
+  for (const workspace of filtered)
+    if (await check.affects(withoutFilter(workspace), files, snapshot)) leftOut.push(workspace.name);
+  return [
+    ...configurationParagraphs(outside, directories, snapshot),
+    ...notPlanned(
+      "their `trigger-patterns` or `trigger-prefixes` match no changed file, although they may read one",
+      leftOut,
+    ),
+  ];
+}
+
+/** About those of the changed configuration `files` that are in no module of the roots in `directories`. */
+export function configurationParagraphs(
+  files: readonly string[],
+  directories: readonly string[],
+  snapshot: Snapshot,
+): readonly string[] {
+  if (snapshot.kind === "refused") return [cannotTell("the commit's archive was refused")];
+  const { index } = snapshot;
+  const reaches = directories.map((directory) => index.reachOf(directory));
+  const isRead = index.configurationOf(reaches.flatMap(({ modules }) => modules));
+  const unread = files.filter((file) => !isRead(file));
+  if (unread.length === 0 || reaches.every(({ isComplete }) => isComplete))
+    return notPlanned("no workspace of this branch reads them", unread);
+  return [
+    `**Perhaps not planned,** because no workspace of this branch is known to read them: ${firstNames(unread)}. Those that may, through a link, a program or a call that could not be followed, count as affected.`,
+  ];
+}
+
+function cannotTell(reason: string): string {
+  return `**Some changed files may be in no plan.** It is not known whether a workspace reads each of them, because ${reason}.`;
+}
+
+function hasFilter(workspace: Workspace): boolean {
+  const triggers = triggersOf(workspace);
+  return triggers["trigger-patterns"].length + triggers["trigger-prefixes"].length > 0;
+}
+
+function withoutFilter(workspace: Workspace): Workspace {
+  return { ...workspace, notes: { ...workspace.notes, "trigger-patterns": [], "trigger-prefixes": [] } };
 }
