@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { attr, defineAction, defineProvider } from "@landform/provider-sdk";
+import { attr, defineAction, defineEphemeral, defineProvider } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
 import { inFolder } from "../../conformance/project-steps.js";
 import { runInProcess } from "../../run-tofu.js";
@@ -10,7 +10,17 @@ const say = defineAction({
   schema: { text: attr.string({ required: true }) },
   invoke: ({ config, progress }) => progress(`said ${config.text}, in ${config.text.length} letters`),
 });
-const demo = defineProvider({ name: "demo", version: "1.0.0", actions: [say] });
+const token = defineEphemeral({
+  type: "demo_token",
+  schema: { value: attr.string({ computed: true }) },
+  open: () => ({ value: "hunter2-token" }),
+});
+const signIn = defineAction({
+  type: "demo_sign_in",
+  schema: { token: attr.string({ optional: true, writeOnly: true }) },
+  invoke: ({ config, progress }) => progress(`using ${config.token}`),
+});
+const demo = defineProvider({ name: "demo", version: "1.0.0", actions: [say, signIn], ephemeralResources: [token] });
 
 async function run(command: string, code = 0): Promise<string> {
   const result = await runInProcess(["terraform-1.16", ...command.split(" ")], {}, [demo]);
@@ -116,6 +126,15 @@ it.each(["-destroy", "-invoke=action.demo_say.a -target=terraform_data.r"])(
     });
   },
 );
+
+it("hides an ephemeral resource's value in an action's progress", () => {
+  const text =
+    'ephemeral "demo_token" "t" {}\naction "demo_sign_in" "a" {\nconfig { token = ephemeral.demo_token.t.value }\n}';
+  return inFolder({ "main.tf": text }, async () => {
+    await run("init");
+    expect(await run("apply -auto-approve -invoke=action.demo_sign_in.a")).toContain("using (sensitive value)");
+  });
+});
 
 const withModule = {
   "main.tf": `${data("")}module "m" {\nsource = "./m"\ncount = 2\nv = count.index\ndepends_on = [terraform_data.r]\n}`,

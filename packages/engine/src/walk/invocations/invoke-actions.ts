@@ -7,7 +7,8 @@ import {
   joinDiagnostics,
   type SourceRange,
 } from "@landform/diagnostics";
-import type { ActionInvocation } from "@landform/plan";
+import { confidentialTexts } from "@landform/hcl";
+import { type ActionInvocation, createSecretMasker } from "@landform/plan";
 import {
   assertObjectCompatible,
   type BlockSchema,
@@ -56,9 +57,11 @@ export async function invoke(
   const config = isDestroy ? planned.config : await finalConfig(planned, cause, caller, run, diags);
   if (config === undefined) return;
   if (guard && !(await isAllowed(guard, { kind: "invocation", invocation: planned }, config, diags))) return;
+  // The run does not know the secrets that came from an ephemeral resource.
+  const { maskMessage } = createSecretMasker(confidentialTexts(config));
   for await (const event of actionProvider(cause.action, run).invokeAction(requestFor(cause.action, config))) {
     if (event.kind === "progress") {
-      onEvent?.({ kind: "invocationProgress", invocation, message: event.message });
+      onEvent?.({ kind: "invocationProgress", invocation, message: maskMessage(event.message) });
       continue;
     }
     const diagnostics = withoutSecrets(event.diagnostics, { sent: [config] });
