@@ -14,7 +14,7 @@ import {
 } from "@landform/stacks";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
 import { withoutKeys } from "../report/without-keys.js";
-import { isFinding, isOfCheckBlock } from "../stored/stored-plan.js";
+import { isFinding, isOfCheckBlock, withoutDetails } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
 import { checkPolicyPlaces } from "./committed-policies.js";
 import { directoryOf, findAffected } from "./find-affected.js";
@@ -169,5 +169,5 @@ export function withErrors(
 function withoutQuotes(diagnostic: Diagnostic): readonly Diagnostic[] {
   return isFinding(diagnostic)
     ? [diagnostic]
-    : withoutKeys([{ ...diagnostic, detail: "The job's log has the details." }]);
+    : withoutKeys([withoutDetails(diagnostic, "The job's log has the details.")]);
 }

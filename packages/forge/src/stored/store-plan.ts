@@ -16,7 +16,7 @@ import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
 import { leftOutNotes } from "../review/left-out.js";
 import { altersOutput, changesOfPlan } from "../review/root-changes.js";
-import { isFinding, isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
+import { isFinding, isOfPolicy, type StoredChanges, type StoredReview, withoutDetails } from "./stored-plan.js";
 
 // More people read a pull request than a run's log, so a review hides more: also former secrets, and keys that hold one.
 
@@ -104,7 +104,8 @@ export async function storeFailure(error: unknown, secrets: readonly string[]): 
   const [{ maskMessage }, maskKey] = [createSecretMasker(secrets), createKeyMask(secrets)];
   const findings = (error instanceof LandformError ? error.diagnostics : [])
     .filter((each) => each.severity === "error" || isOfPolicy(each))
-    .map((each) => ({ ...each, summary: maskMessage(each.summary), detail: isOfPolicy(each) ? each.detail : "" }));
+    .map((each) => ({ ...each, summary: maskMessage(each.summary) }))
+    .map((each) => (isOfPolicy(each) ? each : withoutDetails(each)));
   return { version: 1, findings: shown(findings, (text) => maskKeys(text, maskKey)) };
 }
 

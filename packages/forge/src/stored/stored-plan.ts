@@ -65,6 +65,12 @@ export function isFinding(diagnostic: Diagnostic): boolean {
   return isOfPolicy(diagnostic) || isOfCheckBlock(diagnostic);
 }
 
+/** An error without its details, which can quote anything. The later paragraphs of a summary are details too. */
+export function withoutDetails(diagnostic: Diagnostic, detail = ""): Diagnostic {
+  const [summary = ""] = diagnostic.summary.trim().split(/\n\s*\n/);
+  return { ...diagnostic, summary, detail };
+}
+
 export function isOfPolicy({ extra }: Diagnostic): boolean {
   return extra?.kind === "policy";
 }
