@@ -333,3 +333,52 @@ it("shows copies the state and the file of their originals", async () => {
   expect(want[0]).toEqual({ kind: "queue", place: ["west", "a"], isOwn: true });
   expect((await applied(() => output("o", describe()))).outputs.o).toEqual(want);
 });
+
+class Settings {
+  region = "west";
+  #zone = "a";
+  readRegion = () => this?.region;
+  zone() {
+    return this.#zone;
+  }
+}
+
+it.each([
+  ["an assignment", (cache) => () => (cache ??= "loaded"), "cannot assign to the variables around it, such as cache"],
+  [
+    "a counter",
+    (last = 0) =>
+      () =>
+        ++last,
+    "such as last",
+  ],
+  ["outer arguments", () => new Function("return () => arguments[0]")("a"), "does not compile apart"],
+  ["the this of an arrow function", () => new Settings().readRegion, 'cannot see the "this"'],
+  [
+    "a private member",
+    (settings = new Settings()) =>
+      () =>
+        settings.zone(),
+    "a private member",
+  ],
+])("refuses %s, also if the program catches the error", async (_name, create, reason) => {
+  const read = create();
+  const program = () => {
+    try {
+      output("o", read());
+    } catch {
+      output("o", "fallback");
+    }
+  };
+  await expect(applied(program)).rejects.toThrow(reason);
+});
+
+it("refuses a program whose variable is assigned by code that has no copy", async () => {
+  let region = "unset";
+  const load = _.once(() => (region = "west"));
+  const program = () => {
+    load();
+    output("o", region);
+  };
+  await expect(applied(program)).rejects.toThrow("changes region");
+});

@@ -35,7 +35,7 @@ export interface Computation {
 
 /** The user's code around an inline program, which Node has loaded. */
 export interface OuterCode {
-  /** The checked copy of a function, or `value` itself. Throws if the function needs a copy and cannot have one. */
+  /** The checked copy of a function, or `value` itself. */
   checkedForm(value: unknown): unknown;
   /** The same for the traps of a proxy. */
   checkedProxy(proxy: object): object;

@@ -41,9 +41,9 @@ export class InlineRun {
     this.#loader = loader;
     this.#collector = collector;
     collector.outer = {
-      checkedForm: this.#checkedForm,
+      checkedForm: this.checkedForm,
       checkedProxy: (proxy) =>
-        isSymbolic(proxy) || !copies.isApart ? proxy : copies.proxyLike(proxy, this.#checkedForm),
+        isSymbolic(proxy) || !copies.isApart ? proxy : copies.proxyLike(proxy, this.checkedForm),
       uncheckedCaller: () => (this.#uncheckedCaller ??= uncheckedCaller(loader.files, copies)),
     };
   }
@@ -104,28 +104,20 @@ export class InlineRun {
     };
   }
 
-  /** The checked copy of a function, or `value` itself if it has none. Calling it then reports why. */
-  readonly copyIfAny = (value: unknown): unknown => {
-    try {
-      return this.#checkedForm(value);
-    } catch {
-      return value;
-    }
-  };
-
-  readonly #checkedForm = (value: unknown): unknown =>
+  /** The checked copy of a function, or `value` itself. */
+  readonly checkedForm = (value: unknown): unknown =>
     (isCallable(value) && !isSymbolic(value) && !isChecked(value) && this.copies.copyOf(value)) || value;
 
   async #call(env: object): Promise<Record<string, unknown>> {
     const copy = this.copies.copyOf(Object(this.#program));
     if (copy === undefined)
       throw new Error("It is a bound or built-in function. Pass an arrow function that calls it.");
-    const { findChange } = watchCaptures(copy, { isBuiltIn: () => true, checkedForm: this.copyIfAny });
+    const { findChange } = watchCaptures(copy, { isBuiltIn: () => true, checkedForm: this.checkedForm });
     let result: unknown;
     try {
-      await this.#loader.complete(async () => (result = await copy({ env }))).catch(explainAssignment);
+      await this.#loader.complete(async () => (result = await copy({ env })));
     } finally {
-      this.#changedCapture ??= findChange();
+      this.#changedCapture ??= findChange() ?? this.copies.changedVariable();
     }
     const { declarations } = this.#collector.result();
     checkReturned(result, declarations);
@@ -149,11 +141,4 @@ export class InlineRun {
   #warn(summary: string, detail: string): void {
     this.#warnings.push({ summary, detail, file: inlineProgramName, line: 1 });
   }
-}
-
-function explainAssignment(error: unknown): never {
-  if (error instanceof TypeError && error.message.startsWith("Assignment to constant"))
-    error.message +=
-      " An inline program cannot assign to the variables around it. Change a member of an object instead.";
-  throw error;
 }

@@ -127,7 +127,7 @@ class Run {
     invariant(operations !== undefined, "the loader asks for its operations");
     const watching = {
       isBuiltIn: (callee: object): boolean => this.#isBuiltIn(callee, loader),
-      checkedForm: isInline ? (value: unknown): unknown => this.#inline?.copyIfAny(value) ?? value : undefined,
+      checkedForm: isInline ? (value: unknown): unknown => this.#inline?.checkedForm(value) ?? value : undefined,
     };
     const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
     const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
@@ -176,7 +176,7 @@ class Run {
     const isBuiltIn =
       this.#builtIns.get(callee) ??
       (modules.originOf(callee) === "builtIn" &&
-        (this.#inline?.copyIfAny(callee) ?? callee) === callee &&
+        (this.#inline?.checkedForm(callee) ?? callee) === callee &&
         this.#inline?.copies.originOf(callee) !== "package");
     this.#builtIns.set(callee, isBuiltIn);
     return isBuiltIn;

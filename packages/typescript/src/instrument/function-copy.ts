@@ -3,7 +3,7 @@ import type { Babel, NodePath } from "./babel.js";
 
 /** What the copy of a function knows of its original. */
 export interface Original {
-  readonly self: object;
+  readonly self: unknown;
   /** The class that it extends. */
   readonly base: unknown;
   readonly meta: object;
@@ -11,6 +11,8 @@ export interface Original {
   readonly privateFields: Readonly<Record<string, unknown>>;
   /** The function that `copy` was made from, or `copy` itself. */
   readonly of: (copy: unknown) => unknown;
+  /** Stop the program, even if it catches the error. `reason` continues "An inline program cannot". */
+  readonly refuse: (reason: string) => never;
 }
 
 /** The variable that holds the `Original`. */
@@ -18,6 +20,9 @@ export const originalName = "original$";
 
 /** The directive of a file that exports one function, which returns the copy. */
 export const copyDirective = "landform:copy";
+
+const outerThis =
+  'see the "this" of an arrow function around it. Write "const self = this" before that function and use self, or make it a method.';
 
 /** A Babel plugin with which the copy of a function sees its original, wherever it could tell the two apart. */
 export function instrumentCopy({ template, types }: Babel): object {
@@ -38,6 +43,22 @@ export function instrumentCopy({ template, types }: Babel): object {
       replace(use, original("self"));
     }
   };
+  const refusal = ({ loc }: t.Node, reason: string): t.Expression =>
+    Object.assign(types.callExpression(original("refuse"), [types.stringLiteral(reason)]), { loc });
+  /** The first statement of `wrapper` declares the captured variables. An assignment to one would be lost. */
+  const guardAssignments = ({ node: { body }, scope }: NodePath<t.ArrowFunctionExpression>): void => {
+    const [declaration] = body.type === "BlockStatement" ? body.body : [];
+    for (const name of Object.keys(declaration ? types.getBindingIdentifiers(declaration) : {})) {
+      const reason = `assign to the variables around it, such as ${name}. Change a member of an object instead.`;
+      for (const path of scope.getBinding(name)?.constantViolations ?? []) {
+        const { node } = path;
+        if (node.type === "AssignmentExpression") node.right = refusal(node, reason);
+        else if (node.type === "UpdateExpression") replace(path, refusal(node, reason));
+      }
+    }
+  };
+  const hasOwnThis = ({ node }: NodePath<t.Node>): boolean =>
+    node.type === "ClassBody" || (types.isFunction(node) && node.type !== "ArrowFunctionExpression");
   /** What ran when the class was declared must not run again. */
   const keepStatics = (node: t.ClassExpression): void => {
     node.superClass &&= original("base");
@@ -55,6 +76,12 @@ export function instrumentCopy({ template, types }: Babel): object {
       const metas: NodePath<t.MetaProperty>[] = [];
       const copies: NodePath<t.ClassExpression | t.FunctionExpression>[] = [];
       program.traverse({
+        ArrowFunctionExpression(path: NodePath<t.ArrowFunctionExpression>) {
+          if (path.parentPath.parentPath.parent.type === "Program") guardAssignments(path);
+        },
+        ThisExpression(path: NodePath<t.ThisExpression>) {
+          if (!path.getAncestry().some(hasOwnThis)) replace(path, refusal(path.node, outerThis));
+        },
         MetaProperty: (path: NodePath<t.MetaProperty>) => void metas.push(path),
         "ClassExpression|FunctionExpression"(path: NodePath<t.ClassExpression | t.FunctionExpression>) {
           const around = path.getAncestry().filter(({ node }) => types.isFunction(node) || types.isClass(node));

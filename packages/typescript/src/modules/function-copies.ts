@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { copyDirective, type Original, originalName } from "../instrument/function-copy.js";
 import type { Loader } from "../loader.js";
 import type { Callable, Origin } from "../operations.js";
-import { closureOf, hiddenMembersOf } from "./closures.js";
+import { type Closure, closureOf, hiddenMembersOf, scopeOf } from "./closures.js";
 import { copyMembers } from "./copied-members.js";
 import { dependsOnLandform, packageDirectory } from "./packages.js";
 
@@ -14,6 +14,7 @@ export class FunctionCopies {
   readonly #file: string;
   readonly #known = new Map<object, { readonly origin: Origin; readonly copy?: Callable }>();
   readonly #originals = new Map<unknown, Callable>();
+  readonly #variables = new Map<object, Closure["variables"]>();
   readonly #proxies = new WeakMap<object, object>();
   readonly #forLandform = new Map<string, boolean>();
   #ownDirectory: string | undefined;
@@ -24,7 +25,7 @@ export class FunctionCopies {
     this.#file = file;
   }
 
-  /** `undefined` for a function of Node or of a package. Throws if a copy would not behave alike. */
+  /** `undefined` for a function of Node or of a package. Where a copy would not behave alike, it stops the program. */
   copyOf(callee: Callable): Callable | undefined {
     const known = this.#known.get(callee) ?? this.#examine(callee);
     this.#known.set(callee, known);
@@ -35,8 +36,14 @@ export class FunctionCopies {
     return this.#known.get(callee)?.origin ?? "builtIn";
   }
 
-  /** The function that `copy` was made from, or `copy` itself. */
-  readonly originalOf = (copy: unknown): unknown => this.#originals.get(copy) ?? copy;
+  /** A variable that has been assigned since a copy took its value, as by code that has no copy. */
+  changedVariable(): string | undefined {
+    for (const [callee, before] of this.#variables) {
+      const { variables } = scopeOf(callee);
+      for (const [name, value] of before) if (!Object.is(variables.get(name), value)) return name;
+    }
+    return undefined;
+  }
 
   /** Whether landform's own code is in other files than the program, as it is unless the two are bundled together. */
   get isApart(): boolean {
@@ -83,35 +90,54 @@ export class FunctionCopies {
       return { origin: isInstalled ? "package" : "builtIn" };
     }
     const text = Function.prototype.toString.call(callee);
-    if (!text.startsWith("class") && /\bsuper\s*[.[]|\.#\w/.test(text)) {
-      throw new Error(
-        `An inline program cannot call the method ${callee.name}, which uses "super" or a private member. Call it before open, or load its file inside of the program, with await import(...).`,
-      );
-    }
     this.#known.set(callee, { origin: "checked" });
     const name = isProgram ? this.#file : `${this.#file} (${callee.name || "function"} ${this.#known.size})`;
     const originalFile = file ?? path.resolve(this.#file);
     // Beside the original, so that relative imports and assets are found.
     const filename = `${originalFile}.${this.#known.size}.cjs`.replaceAll(path.sep, "/");
     this.#loader.files.addEntry(filename, name, Buffer.from(text));
-    const original: Original = {
-      self: callee,
-      base: Object.getPrototypeOf(callee),
-      meta: importMetaOf(originalFile),
-      privateFields: /\bstatic\s*#/.test(text) ? hiddenMembersOf(callee, "privateProperties") : {},
-      of: this.originalOf,
-    };
-    const copy = this.#compile(filename, text, [...variables.keys()])(original, ...variables.values());
+    const copy = this.#compile(filename, text, variables, this.#original(callee, text, originalFile, variables));
     if (!isCallable(copy)) return { origin: "builtIn" };
     this.#originals.set(copy, callee);
+    if (variables.size > 0) this.#variables.set(callee, variables);
     copyMembers(callee, copy, text);
     return { origin: "checked", copy };
   }
 
-  /** Captured variables become constants, because an assignment to the copy would be lost. */
-  #compile(filename: string, text: string, names: readonly string[]): Callable {
-    const source = `"${copyDirective}"; module.exports = (${originalName}, ...captured$) => { const [${names.join(", ")}] = captured$; return ${expressionOfFunction(text)}; };`;
-    return Object(this.#loader.modules.requireSource(filename, source));
+  #original(callee: Callable, text: string, file: string, variables: Closure["variables"]): Original {
+    // The name of a declared function is a variable, which may hold a wrapper by now.
+    const name = /^(?:async\s+)?function[\s*]+([\w$]+)/.exec(text)?.[1] ?? "";
+    return {
+      self: variables.get(name) ?? callee,
+      base: Object.getPrototypeOf(callee),
+      meta: importMetaOf(file),
+      privateFields: /\bstatic\s*#/.test(text) ? hiddenMembersOf(callee, "privateProperties") : {},
+      of: (copy) => this.#originals.get(copy) ?? copy,
+      refuse: (reason) => {
+        const error = new Error(`An inline program cannot ${reason}`);
+        this.#loader.fail(error);
+        throw error;
+      },
+    };
+  }
+
+  /** A function that cannot be compiled by itself gets a copy that stops the program when it is called. */
+  #compile(filename: string, text: string, variables: Closure["variables"], original: Original): unknown {
+    const compile = (code: string, scope: Closure["variables"]): unknown => {
+      const source = `"${copyDirective}"; module.exports = (${originalName}, ...captured$) => { const [${[...scope.keys()].join(", ")}] = captured$; return ${code}; };`;
+      return Object(this.#loader.modules.requireSource(filename, source))(original, ...scope.values());
+    };
+    const refusing = (problem: string): unknown => {
+      const reason = `call ${Object(original.self).name || "this function"}, which ${problem}. Call it before open, create its object inside of the program, or load its file there with await import(...).`;
+      return compile(`function () { ${originalName}.refuse(${JSON.stringify(reason)}); }`, new Map());
+    };
+    // As a method of another object, it would compile and find another base.
+    if (!text.startsWith("class") && /\bsuper\s*[.[]/.test(text)) return refusing('uses "super"');
+    try {
+      return compile(expressionOfFunction(text), variables);
+    } catch {
+      return refusing(/#\w/.test(text) ? "uses a private member" : "does not compile apart from the code around it");
+    }
   }
 }
 
