@@ -143,6 +143,15 @@ describe("a check that returns its verdict", () => {
     expect(await tester.call("f", "good")).toBe("called");
     await expect(tester.call("f", "bad")).rejects.toThrow("returned false");
   });
+
+  it("tells the message of a function's validator from a text that it has parsed", async () => {
+    const known = (text: string) => (text.startsWith("https:") ? new URL(text).host : `${text} is not secure`);
+    const parameters = [parameter("url", types.string, { validate: { known } })];
+    const functions = [defineFunction({ name: "f", parameters, returns: types.string, call: () => "called" })];
+    const tester = await createProviderTester(defineProvider({ name: "x", version: "1.0.0", functions }));
+    expect(await tester.call("f", "https://example.com")).toBe("called");
+    await expect(tester.call("f", "ftp://example.com")).rejects.toThrow("returned a text");
+  });
 });
 
 it("calls the hooks of an instance with it as `this`", async () => {

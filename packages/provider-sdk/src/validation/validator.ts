@@ -77,8 +77,15 @@ function settle(
   }
   // The argument of a function has no place, and cannot have warnings.
   const { place, error } = context;
+  // A text that the validator has not written itself comes from a parser, as in `new URL(text).host`.
+  if (place === "" && typeof result === "string" && !hasLiteralOf(check, result)) return;
   const [who, warning] = place === "" ? ["A validator", error] : [`A validator of ${place}`, context.warning];
   reportVerdict(result, check, who, { error, warning });
+}
+
+function hasLiteralOf(check: object, text: string): boolean {
+  const pieces = Function.prototype.toString.call(check).match(/(?<=["'`}])[^"'`$}\\]{3,}/g) ?? [];
+  return pieces.some((piece) => text.startsWith(piece) || text.endsWith(piece));
 }
 
 function isList<C>(validate: Validators<C>): validate is readonly Validator<C>[] {
