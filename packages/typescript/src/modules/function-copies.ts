@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { copyDirective, type Original, originalName } from "../instrument/function-copy.js";
@@ -149,14 +149,12 @@ function ownDirectoryApartFrom(programFile: string): string | undefined {
 }
 
 function importMetaOf(filename: string): object {
-  const isMain = (): boolean => process.argv[1] !== undefined && realpathSync(process.argv[1]) === filename;
+  const [, script = ""] = process.argv;
   return {
     url: pathToFileURL(filename).href,
     filename,
     dirname: path.dirname(filename),
-    get main(): boolean | undefined {
-      return "main" in import.meta ? isMain() : undefined;
-    },
+    main: existsSync(script) && realpathSync(script) === filename,
   };
 }
 
