@@ -107,13 +107,13 @@ function seeksOneAction([list, pattern]: readonly unknown[]): boolean {
   return typeof sought === "string" && list.some((item) => viewKind(item) === "item");
 }
 
-function asPredicate(callback: unknown, { failures }: Observation): unknown {
+function asPredicate(callback: unknown, observation: Observation): unknown {
   if (typeof callback !== "function") return callback;
   return new Proxy(callback, {
     apply(_, receiver, args) {
       const result: unknown = Reflect.apply(callback, receiver, args);
-      if (result instanceof Promise) failures.tested(result, true, (value) => !value);
-      return result;
+      if (result instanceof Promise) observation.failures.tested(result, true, (value) => !value);
+      return result === "false" ? observation.test(result) : result;
     },
   });
 }

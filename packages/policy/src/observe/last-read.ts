@@ -29,8 +29,11 @@ export class LastRead {
 
   /** `operand` is compared with a number. */
   checkCount(operand: unknown): void {
-    if (operand !== undefined || this.#member !== undefined || viewKind(this.#object) !== "data") return;
-    if (this.#name === "length" || this.#name === "size")
-      this.#fail(`A map has no ${this.#name}. Write Object.keys(map).length.`);
+    if (operand !== undefined || this.#member !== undefined) return;
+    if (this.#name !== "length" && this.#name !== "size") return;
+    if (this.#object instanceof Set || this.#object instanceof Map)
+      this.#fail("A Set or Map has no length. Write size.");
+    if (Array.isArray(this.#object)) this.#fail("A list has no size. Write length.");
+    if (viewKind(this.#object) === "data") this.#fail(`A map has no ${this.#name}. Write Object.keys(map).length.`);
   }
 }

@@ -12,6 +12,9 @@ export const advice = {
   type: "A number or a boolean never equals a string. Compare values of one type.",
   list: "A list equals only itself, and `in` looks for an index. Use includes, some or every on the list.",
   falseText: 'This attribute is the string "false", which is true as a condition. Compare it with "true".',
+  notANumber:
+    "A number is NaN, as after adding undefined, and every comparison with it is false. Give the missing value a default.",
+  count: "A list is compared with a number. Compare its length.",
   selection: "An empty list is true as a condition. Test its length, or use some.",
   validation: "The result of a failed validation is an object, and true as a condition. Test its success or its error.",
 } as const;
@@ -51,6 +54,7 @@ export class NearMisses {
   /** The last null that the policy read was in its own data, where it may differ from `undefined` on purpose. */
   #isOwnNull = false;
   #isAfterAbsentKey = false;
+  #hasCalculatedWithUndefined = false;
 
   constructor(files: UserFiles, trialSite: string | undefined) {
     this.#files = files;
@@ -65,6 +69,10 @@ export class NearMisses {
     this.#isAfterAbsentKey = member === undefined && viewKind(source) === "data";
   }
 
+  noteCalculation(left: unknown, right: unknown, result: unknown): void {
+    if (Number.isNaN(result) && (left === undefined || right === undefined)) this.#hasCalculatedWithUndefined = true;
+  }
+
   // The methods below are for a test that has failed. Each returns whether it is to hold all the same.
 
   equals(left: unknown, right: unknown): boolean {
@@ -72,6 +80,14 @@ export class NearMisses {
     this.#isAfterAbsentKey = false;
     if (left === null && right === undefined) return this.isUndefined(left);
     return this.#meet(isAbsent ? advice.absent : (difference(left, right) ?? difference(right, left)));
+  }
+
+  /** For `<` and the like. NaN on the left may also come from parsing an attribute that is not set, which is no mistake. */
+  isOrdered(left: unknown, right: unknown): boolean {
+    if (typeof right !== "number") return false;
+    if (Array.isArray(left)) return left.some((each) => viewKind(each) !== undefined) && this.#meet(advice.count);
+    const isLost = Number.isNaN(left) ? this.#hasCalculatedWithUndefined : Number.isNaN(right);
+    return typeof left === "number" && isLost && this.#meet(advice.notANumber);
   }
 
   isUndefined(value: unknown): boolean {

@@ -87,7 +87,11 @@ export class PolicyObserver {
     if (operator === "!==" || operator === "!=") return !this.#equals(`=${operator.slice(1)}`, left, right);
     const result = operate(operator, left, right);
     const { current } = this;
-    if (/^[<>]=?$/.test(operator)) current?.lastRead.checkCount(left);
+    if (/^[<>]=?$/.test(operator)) {
+      current?.lastRead.checkCount(left);
+      return result === true || current?.nearMisses.isOrdered(left, right) === true;
+    }
+    current?.nearMisses.noteCalculation(left, right, result);
     if (operator !== "in" || current === undefined) return result;
     current.types.noteSearch(right, left);
     return result === true ? !current.nearMisses.lacks(right, left) : current.nearMisses.hasIndex(right, left);

@@ -317,6 +317,13 @@ it.each([
   ["const { encrypted = false } = disk; report(encrypted === false)", "never undefined"],
   ['assert(valueAt(disk, "encrypted") !== undefined)', "never undefined"],
   ["report(bucket.tags.other === null)", "a map lacks"],
+  ["let total = 0; for (const { type } of changes) total += table[type]; report(total > 50)", "NaN"],
+  ["report(changes.length > Number(table.most))", "NaN"],
+  ["report(Number(bucket.tags.days) > 30)", undefined],
+  ["report(changes.filter(({ name }) => name) > 1)", "Compare its length"],
+  ["report(new Set(changes).length > 1)", "Write size"],
+  ["report([c].size > 0)", "Write length"],
+  ["report(![disk].every(({ flag }) => flag))", 'the string "false"'],
   ["report(!disk.backup)", "Test its length"],
   ["report(disk.backup == null)", "Test its length"],
   ['report(bucket.versioning[0].enabled === "true")', "never equals a string"],
@@ -383,7 +390,7 @@ it.each([
       const [c] = changes, [bucket, disk] = changes.map(({ after }) => after), report = (isBad) => isBad && deny("No.");
       ${body} } });`,
   });
-  const disk = { "disk.tf": 'resource "demo_disk" "d" { zones = ["a"] }' };
+  const disk = { "disk.tf": 'resource "demo_disk" "d" {\nzones = ["a"]\nflag = "false"\n}' };
   const text = await outcome([path.resolve("policies")], disk);
   expect(text).toMatch(typeof want === "string" ? /^error / : (want ?? /^$/));
   if (typeof want === "string") expect(text).toContain(want);
