@@ -13,6 +13,9 @@ export interface Moment {
   readonly timeMs: number;
 }
 
+/** `mayBeRelative`: the path was relative, or the code has asked for the working directory. */
+export type OnRead = (file: string, mayBeRelative: boolean) => void;
+
 interface Reading {
   readonly since: Moment;
   stale?: string;
@@ -29,15 +32,20 @@ export class FileChanges {
   readonly #readings = new AsyncLocalStorage<Reading>();
   #running = 0;
   #endMs = Number.POSITIVE_INFINITY;
-  readonly #onRead: ((file: string) => void) | undefined;
+  #knowsCwd = false;
+  readonly #onRead: OnRead | undefined;
 
   /** `onRead` gets the absolute path of each file that is read, and of each word that is passed to a process. */
-  constructor(onRead?: (file: string) => void) {
+  constructor(onRead?: OnRead) {
     this.#onRead = onRead;
   }
 
   now(): Moment {
     return { changes: this.#changes.length, timeMs: Date.now() + 1 };
+  }
+
+  noteCwd(): void {
+    this.#knowsCwd = true;
   }
 
   /** The program has ended. What changes from now on, such as the file of a resource, is not its doing. */
@@ -66,7 +74,9 @@ export class FileChanges {
   note(name: string, args: readonly unknown[]): void {
     const { reads, writes } = filesUsed(name, args);
     if (this.#endMs === Number.POSITIVE_INFINITY) this.#changes.push(...writes);
-    if (this.#onRead) for (const file of startsProcess.test(name) ? pathsPassed(args) : reads) this.#onRead(file);
+    if (this.#onRead && startsProcess.test(name)) for (const file of pathsPassed(args)) this.#onRead(file, false);
+    const isRelative = typeof args[0] === "string" && !path.isAbsolute(args[0]);
+    for (const file of reads) this.#onRead?.(file, isRelative || this.#knowsCwd);
     const reading = this.#readings.getStore();
     if (reading === undefined) return;
     const stale = startsProcess.test(name)

@@ -7,7 +7,7 @@ import { BackgroundWork } from "./background-work.js";
 import { type BlockEffect, DryRun, noOutput } from "./dry-run.js";
 import { EffectLog } from "./effect-log.js";
 import type { ReportEffect } from "./effect-reports.js";
-import { FileChanges } from "./file-changes.js";
+import { FileChanges, type OnRead } from "./file-changes.js";
 import type { Captured } from "./modules/closures.js";
 import { Compiler } from "./modules/compiler.js";
 import type { DryCopies } from "./modules/dry-copies.js";
@@ -28,6 +28,9 @@ import {
   userProcess,
   withoutExitCode,
 } from "./user-globals.js";
+
+/** Receives an error on which the code does not act. */
+export type Attempt = (error: unknown) => void;
 
 export interface LoaderOptions {
   /**
@@ -60,7 +63,9 @@ export interface LoaderOptions {
   /** With `operations`: the processes, file operations and changing requests of this earlier run are not repeated. */
   readonly recorded?: EffectLog | undefined;
   /** With `awaitsBackgroundWork`: gets the paths that the code reads, or passes to a process. */
-  readonly onRead?: ((file: string) => void) | undefined;
+  readonly onRead?: OnRead | undefined;
+  /** With `operations`: code starts whose errors are only printed or dropped. `isDeclaring`: it calls `resource` or the like. */
+  readonly beginAttempt?: (isDeclaring: boolean) => Attempt;
   /** With `operations`: learns of the effects that the code has through Node's modules, except those that Node announces. */
   readonly reportEffect?: ReportEffect | undefined;
   /** The entries of `landform` that `require` can also load. */
@@ -159,6 +164,7 @@ async function createModuleSystem(
   {
     modules: entries = {},
     installationUrl = (url) => url,
+    beginAttempt = () => () => {},
     blockEffect,
     cacheDirectory,
     env,
@@ -182,7 +188,7 @@ async function createModuleSystem(
     unawaitedWork !== undefined
       ? processWithoutExit()
       : userProcess(
-          { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath },
+          { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath, onCwd: () => fileChanges.noteCwd() },
           work,
           (): string | undefined => modules.mainFile,
           quiet?.stream,
@@ -193,12 +199,21 @@ async function createModuleSystem(
     checkTimeLimit,
     console: enforcesAssertions === true && work !== undefined ? assertingConsole(console, work) : console,
     process,
+    // The exception of a microtask is raised outside of its async context, which says whose it is.
+    queueMicrotask: unawaitedWork
+      ? (task: () => void): void => void Promise.resolve().then(() => task())
+      : queueMicrotask,
     structuredClone,
     work: work ?? unawaitedWork,
     /** Takes a global that makes connections. */
     connecting: (original: unknown): unknown =>
       dryRun?.blocked(original) ?? (operations ? effects.global(original) : original),
     drop: (result: unknown): void => (work ?? unawaitedWork)?.track(result),
+    attempt: beginAttempt,
+    abandoned: (attempt: Attempt, error: unknown): void => attempt(error),
+    async settled(attempt: Attempt, outcomes: Promise<readonly PromiseSettledResult<unknown>[]>): Promise<void> {
+      for (const outcome of await outcomes) if (outcome.status === "rejected") attempt(outcome.reason);
+    },
     /** For the handler of a dropped promise that prints the error: the work has failed all the same. */
     logged: (handler: (error: unknown) => unknown) => (error: unknown) => {
       work?.fail(error);

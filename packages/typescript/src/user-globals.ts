@@ -38,7 +38,8 @@ export function userProcess(
   {
     env,
     execPath = process.execPath,
-  }: { readonly env: Environment | undefined; readonly execPath: string | undefined },
+    onCwd,
+  }: { readonly env: Environment | undefined; readonly execPath: string | undefined; readonly onCwd: () => void },
   work: BackgroundWork | undefined,
   mainFile: () => string | undefined,
   output?: Writable,
@@ -60,6 +61,10 @@ export function userProcess(
     },
     set argv(given: string[]) {
       argv.splice(0, argv.length, ...given);
+    },
+    cwd(): string {
+      onCwd();
+      return process.cwd();
     },
     chdir(directory: string): void {
       if (realpathSync(directory) !== realpathSync("."))

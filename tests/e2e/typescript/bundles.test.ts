@@ -50,6 +50,12 @@ it.each([
   expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
 });
 
+it("refuses a computed import that matches no file", async () => {
+  const box = withHandler("a.ts", 'export const handler = (name) => import("./texts/" + name + ".js");');
+  box.write({ "code/texts/de.ts": "export default 1;" });
+  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringMatching(/matches\sno\sfile/) });
+});
+
 it("refuses decorators that would lack their metadata", async () => {
   const box = withHandler("a.ts", "@((type) => type) export class Service {}");
   const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };

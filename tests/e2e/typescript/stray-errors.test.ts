@@ -25,6 +25,7 @@ const diagnostic = /Unhandled error in provider.*provider\.ts line 2.*example\.c
 
 it.each([
   { name: "a rejection as the hook returns", create: "Promise.resolve().then(fail)", want: both },
+  { name: "an exception in a microtask", create: "queueMicrotask(fail); await pause()", want: both },
   { name: "an exception in a timer", create: "setTimeout(fail); await pause()", want: both },
   {
     name: "a rejection after the hook has returned",

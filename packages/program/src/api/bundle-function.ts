@@ -72,6 +72,13 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
   runningBuilds++;
   try {
     const asModule = await esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
+    const unmatched = asModule.warnings.find(
+      ({ id, location }) => id === "empty-glob" && location?.file.includes("node_modules/") === false,
+    );
+    if (unmatched?.location)
+      throw new Error(
+        `${unmatched.location.file}:${unmatched.location.line} imports a computed path that matches no file, so it would fail when it runs. Write the extension that the files have, such as ".ts", or import each file by its name.`,
+      );
     const { inputs, outputs } = asModule.metafile;
     // As a module, CommonJS has only a default export, and `export *` of it none. A runtime would not find the handler.
     const isCommonJs = Object.values(outputs).some(

@@ -26,6 +26,16 @@ export function scopedName(name: unknown): string {
   return currentScope().prefix + checkName(name);
 }
 
+const blockTypes: Readonly<Record<string, string>> = { var: "variable", local: "locals", module: "module" };
+
+/** The block type and labels, joined by dots, that `address` would have if the current component had declared it. */
+export function pathInComponent(address: string): string | undefined {
+  const { prefix } = currentScope();
+  const [, mode, type = "", name] = /^(?:(data|ephemeral)\.)?([^.[]+)\.([^.[]+)/.exec(address) ?? [];
+  if (prefix === "" || name === undefined) return undefined;
+  return `${blockTypes[type] ?? `${mode ?? "resource"}.${type}`}.${prefix}${name}`;
+}
+
 /** Part of addresses in users' states: never change it. The hash keeps `a/b` and `a.b` apart. */
 function nameFor(key: string, isFirst: boolean): string {
   if ((isFirst ? /^[A-Za-z_][\w-]*$/ : /^[\w-]+$/).test(key)) return key;

@@ -2,7 +2,7 @@ import { encodeExpression } from "./encode.js";
 import { contextAtEnd } from "./hcl-contexts.js";
 import { hasPlaceholder } from "./placeholder.js";
 import { reference } from "./reference.js";
-import { checkArity, collector } from "./shared.js";
+import { checkArity, collector, shared } from "./shared.js";
 import type { AnyRef, ElementOf, Input, Ref, ValueOf } from "./value-types.js";
 
 /** In a block with `for_each`. */
@@ -20,6 +20,7 @@ export function ref<A extends keyof LandformReferences | (string & {})>(
   checkArity("ref", extra);
   if (!/^[\p{ID_Start}_][\p{ID_Continue}-]*[.[]/u.test(address) || hasPlaceholder(address))
     throw new Error('ref takes a constant address, such as "var.region" or "aws_vpc.main". Use expr for expressions.');
+  shared.scopes.getStore()?.collector.noteAddress(address);
   return reference(address);
 }
 

@@ -85,6 +85,8 @@ export function constant(value: unknown, name: string): Json {
 }
 
 export function addresses(value: unknown): Json {
+  for (const each of Array.isArray(value) ? value : [value])
+    if (typeof each === "string") collector().noteAddress(each);
   return Array.isArray(value) ? value.map(encodeAddress) : encodeAddress(value);
 }
 

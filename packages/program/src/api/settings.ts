@@ -43,7 +43,7 @@ export function terraform(settings: TerraformSettings, ...extra: never[]): void 
 /** A `moved` block: `moved({ from: "aws_instance.old", to: web })`. */
 export function moved(addressesOfMove: { readonly from: Address; readonly to: Address }, ...extra: never[]): void {
   checkArity("moved", extra);
-  collector().declare(["moved"], encodeBlock(addressesOfMove, { from: addresses, to: addresses }), true);
+  collector().declare(["moved"], encodeBlock(addressesOfMove, { from: encodeAddress, to: addresses }), true);
 }
 
 /** A `removed` block. With `destroy: false` the object is only dropped from the state. */

@@ -53,6 +53,10 @@ export interface Collector {
   readonly facts: Map<string, Facts>;
   /** `path` is the block's type and labels. `isRepeatable`: several blocks may have this path. */
   declare(path: readonly string[], body: Json, isRepeatable?: boolean): void;
+  /** Warn if the program changes `args` after the last block that got them. `address` is that of the block. */
+  holdArguments(address: string, args: unknown): void;
+  /** Warn if `address`, which is written as text, is also a name that the current component declares. */
+  noteAddress(address: string): void;
   allow(source: string): void;
   /** A number for the name of an iterator, new at each call. */
   nextId(): number;

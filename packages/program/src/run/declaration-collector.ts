@@ -2,6 +2,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations } from "@landform/typescript";
+import { pathInComponent } from "../api/components.js";
 import { computeFunction } from "../api/function-names.js";
 import {
   type Collector,
@@ -17,6 +18,7 @@ import { functionName } from "../guard/rule-table.js";
 import { callerIn } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
+import { PassedObjects } from "./passed-objects.js";
 import type { Declaration, DeferredCall, PackageCalls, Place, Program, ProgramWarning } from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
@@ -52,6 +54,9 @@ export class DeclarationCollector implements Collector {
   readonly #substitutes = new Map<string, () => string>();
   readonly #checks = new Checks<Place>();
   readonly #unique = new Map<string, Declaration>();
+  readonly #passed = new PassedObjects<Place>();
+  /** The addresses that components have written as text, and the path that each would have inside of its component. */
+  readonly #addresses: { readonly place: Place; readonly address: string; readonly inner: string }[] = [];
   readonly #relativeNames = new Map<string, string>();
   readonly #endChecks: { readonly place: Place; readonly findProblem: () => string | undefined }[] = [];
   /** The name of the template whose function is running for the second time, which must leave no trace. */
@@ -78,6 +83,17 @@ export class DeclarationCollector implements Collector {
     const declaration = { path: blockPath, body, isRepeatable, ...this.place() };
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
+  }
+
+  holdArguments(address: string, args: unknown): void {
+    const last = this.#declarations.at(-1);
+    if (last !== undefined && this.#repeating === undefined) this.#passed.note(args, address, last);
+  }
+
+  noteAddress(address: string): void {
+    const inner = pathInComponent(address);
+    if (inner !== undefined && this.#repeating === undefined)
+      this.#addresses.push({ place: this.place(), address, inner });
   }
 
   /** The number of declarations so far. */
@@ -234,6 +250,7 @@ export class DeclarationCollector implements Collector {
     this.#isFinished = true;
     this.#surroundings.loader.fileChanges.end();
     this.#keepUnusedComputations();
+    this.#warnAtEnd();
     for (const { place, findProblem } of this.#endChecks) {
       const detail = findProblem();
       if (detail !== undefined) return { ...place, detail };
@@ -255,6 +272,18 @@ export class DeclarationCollector implements Collector {
     });
     const declarations = [...this.#declarations, ...checks];
     return { declarations, allowed: this.#allowed, computations: this.#computations, knownAt: this.#knownAt };
+  }
+
+  #warnAtEnd(): void {
+    for (const [{ file, line }, name] of this.#passed.changed()) {
+      const detail = `The program changes ${name} after this line, but the block keeps what it got here. Complete the value first, or pass a copy.`;
+      this.warnings.push({ summary: "Change after a declaration has no effect", detail, file, line });
+    }
+    for (const { place, address, inner } of this.#addresses) {
+      if (!this.#unique.has(inner)) continue;
+      const detail = `An address in text is never relative to a component, so "${address}" is not the object of that name that this component declares. For that one, use the result of its declaration.`;
+      this.warnings.push({ summary: "Address names an object outside of the component", detail, ...place });
+    }
   }
 
   #substituted(input: string): string {

@@ -13,14 +13,18 @@ import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
 import { isCallable } from "../guard/call.js";
 import { createGuard } from "../guard/guard.js";
+import { beginAttempt } from "./attempts.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
 import { type InlineProgram, InlineRun } from "./inline-run.js";
+import { MisplacedReads } from "./misplaced-reads.js";
 import type { PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
 
 export interface RunRequest {
   readonly directory: string;
+  /** That of the root module, which is the working directory when the command line runs that root alone. */
+  readonly rootDirectory?: string | undefined;
   /** The content of each `*.tf.ts` file by its path, in the order in which they run. */
   readonly entries: ReadonlyMap<string, Uint8Array>;
   /** Runs in place of the entry that has the name `inlineProgramName`. */
@@ -82,12 +86,16 @@ class Run {
   }
 
   async start(): Promise<ProgramRun> {
-    const { directory, env, findKnown, openLoader } = this.#request;
+    const { directory, rootDirectory = ".", env, findKnown, openLoader } = this.#request;
     const replaying = this.#replaying;
     const packageCalls = { all: 0, shared: 0 };
     const isInline = [...this.#request.entries.keys()].some((file) => this.#inlineAt(file) !== undefined);
+    const isElsewhere = !isInline && replaying === undefined && realPathOf(rootDirectory) !== realPathOf(".");
+    const reads = isElsewhere ? new MisplacedReads(rootDirectory) : undefined;
     const loader: Loader = await openLoader({
       env,
+      onRead: reads && ((file, mayBeRelative) => this.#collector && reads.note(this.#collector, file, mayBeRelative)),
+      beginAttempt: (isDeclaring) => (this.#collector ? beginAttempt(this.#collector, isDeclaring) : () => {}),
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
       reportEffect: replaying && this.#reportEffect,
@@ -119,7 +127,7 @@ class Run {
           checkedCopy: (callee) =>
             callee === fetch
               ? loader.effects.global(callee)
-              : this.#inline && (this.#inline.copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
+              : this.#inline && (this.#inline.copies.copyOf(callee) ?? modules.adapt(callee)),
           onUse: (callee) => this.#used.add(callee),
         })),
     });

@@ -39,6 +39,7 @@ export async function runFiles(request: ProgramRequest, options: ProjectOptions)
   const known = await knownValues(request, options, (declarations) => bodyOf(declarations, directory, entries));
   const run = await runProgram({
     directory,
+    rootDirectory: options.directory,
     entries,
     inline,
     env: options.env ?? process.env,

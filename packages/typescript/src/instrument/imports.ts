@@ -19,7 +19,7 @@ export interface ImportedName {
 }
 
 /** The globals that a file gets from the loader, unless it declares them itself. */
-const providedGlobals = ["console", "global", "globalThis", "process", "structuredClone"];
+const providedGlobals = ["console", "global", "globalThis", "process", "queueMicrotask", "structuredClone"];
 
 /** A Babel plugin that routes every import through the loader, and lists the imported names for it to verify. */
 export function instrumentImports({ template, types }: Babel): object {

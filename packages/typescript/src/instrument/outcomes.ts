@@ -5,7 +5,7 @@ import { type Babel, type BabelFile, type NodePath, runtimeName } from "./babel.
 type Types = Babel["types"];
 
 /** What to call a handler that does nothing, and one that only prints. */
-interface Kinds {
+export interface Kinds {
   readonly silent: Handling;
   readonly printing: Handling;
 }
@@ -91,7 +91,11 @@ export function instrumentOutcomes({ template, types }: Babel): object {
 }
 
 /** `undefined` if the handler does more than print and go on. */
-function handlingIn({ body }: t.BlockStatement, { silent, printing }: Kinds, types: Types): Handling | undefined {
+export function handlingIn(
+  { body }: t.BlockStatement,
+  { silent, printing }: Kinds,
+  types: Types,
+): Handling | undefined {
   const acts = body.filter(
     (each) => each.type !== "ContinueStatement" && !types.isReturnStatement(each, { argument: null }),
   );

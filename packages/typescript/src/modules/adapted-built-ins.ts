@@ -1,4 +1,6 @@
 // Node's modules as a program gets them, where the originals would escape its environment or its end.
+// oxlint-disable-next-line no-restricted-imports -- only to recognize its functions when a program calls them
+import childProcess from "node:child_process";
 import { existsSync } from "node:fs";
 import { Duplex } from "node:stream";
 import { promisify } from "node:util";
@@ -10,10 +12,24 @@ type Adapt = (args: readonly unknown[]) => readonly unknown[];
 
 type OwnProcess = Pick<NodeJS.Process, "env" | "execPath">;
 
+const startsProcess = /^(?:exec|fork|spawn)/;
+
+/** For a function of Node that was imported outside of the program: `watched`, whose processes get the program's environment. */
+export function withOwnChildren(callee: Original, watched: Original, work: BackgroundWork, own: OwnProcess): Original {
+  const [name = ""] = Object.entries(childProcess).find(([, each]) => isFormOf(callee, each)) ?? [];
+  if (!startsProcess.test(name)) return watched;
+  const adapt = asChildOf(own, name === "fork", work);
+  return new Proxy(watched, { apply: (_, receiver, args) => Reflect.apply(watched, receiver, adapt(args)) });
+}
+
+function isFormOf(callee: Original, exported: unknown): boolean {
+  return callee === exported || callee === Reflect.get(Object(exported), promisify.custom);
+}
+
 /** `own` is the program's `process`. */
 export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, own: OwnProcess): object {
   if (id === "node:child_process")
-    return adapted(exports, /^(?:exec|fork|spawn)/, (original, name) =>
+    return adapted(exports, startsProcess, (original, name) =>
       withArguments(original, asChildOf(own, name === "fork", work)),
     );
   // Their requests run in the thread pool, and async hooks do not report when those end.

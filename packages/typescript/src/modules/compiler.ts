@@ -3,6 +3,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { createJiti, Jiti, ModuleCache } from "jiti";
 import { assignFields } from "../instrument/assigned-fields.js";
+import { instrumentAttempts } from "../instrument/attempts.js";
 import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
 import { instrumentConnections } from "../instrument/connections.js";
@@ -24,6 +25,7 @@ const plugins = {
     instrumentImports,
     instrumentCaptures,
     instrumentControlFlow,
+    instrumentAttempts,
     instrumentOperations,
     instrumentReturns,
     markOrigin("checked"),

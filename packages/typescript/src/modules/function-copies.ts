@@ -125,7 +125,9 @@ export class FunctionCopies {
   #compile(filename: string, text: string, variables: Closure["variables"], original: Original): unknown {
     const compile = (code: string, scope: Closure["variables"]): unknown => {
       const source = `"${copyDirective}"; module.exports = (${originalName}, ...captured$) => { const [${[...scope.keys()].join(", ")}] = captured$; return ${code}; };`;
-      return Object(this.#loader.modules.requireSource(filename, source))(original, ...scope.values());
+      const { modules } = this.#loader;
+      const values = Array.from(scope.values(), (value) => modules.ownForm(value));
+      return Object(modules.requireSource(filename, source))(original, ...values);
     };
     const refusing = (problem: string): unknown => {
       const reason = `call ${Object(original.self).name || "this function"}, which ${problem}. Call it before open, create its object inside of the program, or load its file there with await import(...).`;

@@ -10,9 +10,9 @@ import type { EffectLog } from "../effect-log.js";
 import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
-import { type Origin, originMark } from "../operations.js";
+import { type Callable, type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
-import { adaptBuiltIn, withWatchedFiles } from "./adapted-built-ins.js";
+import { adaptBuiltIn, withOwnChildren, withWatchedFiles } from "./adapted-built-ins.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
@@ -290,6 +290,20 @@ export class ModuleSystem {
       cache: this.#loaded.requireCache,
       resolve: Object.assign(resolve, native.resolve),
     });
+  }
+
+  /** What an inline program calls in place of a function that has no checked copy. */
+  adapt(callee: Callable): Callable {
+    const { fileChanges, runtime, work } = this.#options;
+    const watched = fileChanges?.watched(callee) ?? callee;
+    return work === undefined ? watched : withOwnChildren(callee, watched, work, runtime.process);
+  }
+
+  /** What an inline program gets for a variable around it: its own `process` and `env` in place of Node's. */
+  ownForm(value: unknown): unknown {
+    const { process } = this.#options.runtime;
+    if (value === globalThis.process) return process;
+    return value === globalThis.process.env ? process.env : value;
   }
 
   #builtIn(id: string): unknown {

@@ -1,0 +1,78 @@
+import { exec, execSync } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { env } from "node:process";
+import { promisify } from "node:util";
+import { open } from "landform";
+import { expect, it } from "vitest";
+import { useOwnFolders } from "../../../../tests/own-folder.js";
+
+useOwnFolders();
+
+/** The diagnostics of a plan for the directory `root`, each with its line. */
+async function outcome(code) {
+  mkdirSync("root");
+  const head = `import fs from "node:fs"; import path from "node:path"; import { component, compute, moved, ref, resource } from "landform/config"; const add = (name, args = {}) => resource("terraform_data", name, args), fail = () => JSON.parse("{");`;
+  const files = { "root/main.tf.ts": `${head}\n${code}`, "root/.env": "", "root/both": "", both: "", outer: "" };
+  for (const [name, text] of Object.entries(files)) writeFileSync(name, text);
+  const found = await open({ directory: "root" })
+    .then((project) => project.plan().finally(() => project.close()))
+    .then(
+      (plan) => plan.warnings,
+      (error) => error.diagnostics,
+    );
+  return found.map(({ severity, subject, detail }) => `${severity} ${subject?.start.line} ${detail}`).join("\n");
+}
+
+const abandoned = /^error 2 Nothing acts on an error/;
+const changed = /^warning 1 The program changes terraform_data\.a\.input/;
+const outside = /^warning [12] An address in text/;
+const none = /^$/;
+
+it.each([
+  ['try { add("a"); fail(); add("b"); } catch (error) { console.debug(error); }', abandoned],
+  ['add("a"); try { fail(); resource("terraform_data", "b", {}); } catch (e) { console.debug(e.message); }', abandoned],
+  ['const main = async () => { fail(); add("a"); }; try { await main(); } catch (e) { console.debug(e); }', abandoned],
+  ['await Promise.allSettled(["a", "a"].map(async (name) => add(name)));', abandoned],
+  ['await Promise.allSettled(["a", "b"].map(async (name) => add(name)));', none],
+  ['try { fail(); } catch (error) { console.debug(error); } add("a");', none],
+  ['try { add("a", fail()); } catch (error) { console.debug(error); add("a"); }', none],
+  [
+    'try { try { add("a"); } catch (e) { console.debug(e); } } catch (e) { console.debug(e); } finally { add("b"); }',
+    none,
+  ],
+  ['compute(add("a").input, () => { try { fail(); } catch (error) { console.debug(error); } });', none],
+
+  ['fs.existsSync(".env");', /^error 2 This reads .*import\.meta\.dirname/],
+  ['try { fs.readFileSync(path.resolve(".env")); } catch {}', /^error 2 This reads/],
+  ['fs.readFileSync(path.join(process.cwd(), "both"));', /^warning 2 This reads/],
+  ['fs.readFileSync("outer"); fs.existsSync("absent");', none],
+  ['fs.readFileSync(path.join(import.meta.dirname, "../both"));', none],
+  ['for (const place of ["..", "."]) fs.existsSync(path.join(import.meta.dirname, place, ".env"));', none],
+
+  ['const tags = {}; add("a", { input: { tags } }); tags.b = "c";', changed],
+  ['const list = [1]; add("a", { input: list }); list.push(2);', changed],
+  ['const tags = {}; for (const name of ["a", "b"]) { tags.name = name; add(name, { input: tags }); }', none],
+  ['const earlier = []; for (const name of ["a", "b"]) earlier.push(add(name, { depends_on: earlier }));', none],
+
+  ['add("a"); component("c", () => { add("a"); add("b", { input: ref("terraform_data.a").id }); });', outside],
+  ['add("a"); component("c", () => { add("b", { depends_on: ["terraform_data.a"] }); add("a"); });', outside],
+  ['add("a"); component("c", () => add("b", { input: ref("terraform_data.a").id }));', none],
+  ['component("c", () => moved({ from: "terraform_data.a", to: add("a") }));', none],
+])("loses nothing in silence: %s", async (code, want) => {
+  expect(await outcome(code)).toMatch(want);
+});
+
+it("gives an inline program its env through what is imported outside", async () => {
+  const [run, runNow, variables] = [promisify(exec), execSync, env];
+  const command = `"${process.execPath}" -p process.env.STAGE`;
+  const program = async () => {
+    const { output } = await import("landform/config");
+    const texts = [String(runNow(command)), (await run(command)).stdout, variables.STAGE];
+    output(
+      "stages",
+      texts.map((text) => text.trim()),
+    );
+  };
+  const project = await open({ env: { STAGE: "prod" }, program });
+  expect((await project.apply()).outputs.stages).toEqual(["prod", "prod", "prod"]);
+});
