@@ -104,6 +104,11 @@ export class Computations {
       return digestOf(fromJavaScript((typeof Object(result).then === "function" ? await result : result) ?? null));
     };
     const { callback } = call;
+    const outdated = call.findOuterChange?.();
+    if (outdated !== undefined)
+      throw new Error(
+        `It reads ${outdated}, which has changed since the program ran. Pass that as an input, or copy it to a const inside of the program.`,
+      );
     const watch = callback && watchCaptures(callback);
     const evaluate = async (): Promise<Outcome> => {
       const before = { ...packageCalls };

@@ -136,6 +136,7 @@ export class DeclarationCollector implements Collector {
       inputs,
       code: `${computeFunction}(${id}, [${inputs.join(", ")}])`,
       moment: loader.fileChanges.now(),
+      findOuterChange: this.outer && callback && !onDefer ? watchCaptures(callback).findChange : undefined,
       sharedCalls: packageCalls.shared,
       usesHiddenState: computation.usesHiddenState === true || watches.some(({ isPartial }) => isPartial),
     };

@@ -23,6 +23,8 @@ export interface Declaration extends Place {
 }
 
 export interface DeferredCall extends Computation, Place {
+  /** In an inline program: a value around `callback` that has changed since, as its caller can before the apply. */
+  readonly findOuterChange?: (() => string | undefined) | undefined;
   /** The expression that calls it. */
   readonly code: string;
   /** When JavaScript would have called it. */

@@ -76,3 +76,19 @@ it("gives an inline program its env through what is imported outside", async () 
   const project = await open({ env: { STAGE: "prod" }, program });
   expect((await project.apply()).outputs.stages).toEqual(["prod", "prod", "prod"]);
 });
+
+it("does not let compute see what the caller has changed since the plan", async () => {
+  const settings = { tenant: "a" };
+  const program = async () => {
+    const { compute, output, resource } = await import("landform/config");
+    output(
+      "tenant",
+      compute(resource("terraform_data", "a", {}).id, () => settings.tenant),
+    );
+  };
+  const project = await open({ program });
+  const plan = await project.plan();
+  settings.tenant = "b";
+  const error = await project.apply(plan).catch((thrown) => thrown);
+  expect(error.diagnostics?.[0].detail).toContain("settings.tenant, which has changed");
+});
