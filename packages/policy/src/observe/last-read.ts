@@ -3,6 +3,8 @@ import { isPrimitiveAttribute, isProbeOfPackage, probed, viewKind } from "../str
 
 /** A string or a number cannot report its use, so the read that gave it is remembered until the next one. */
 export class LastRead {
+  /** Some attribute that has been read is the string "false". A pattern reads several before any is tested. */
+  hasReadFalseText = false;
   readonly #fail: (message: string) => never;
   #object: unknown;
   #name = "";
@@ -20,6 +22,7 @@ export class LastRead {
     this.#object = object;
     this.#name = name;
     this.#member = member;
+    this.hasReadFalseText ||= member === "false" && this.isAttribute(member);
   }
 
   /** Whether `value` is the string, number or boolean that was just read from an attribute. */

@@ -57,7 +57,7 @@ export class Observation {
 
   /** For a value that says no, and is true as a condition. */
   #adviceFor(value: unknown): string | undefined {
-    if (value === "false") return this.lastRead.isAttribute(value) ? advice.falseText : undefined;
+    if (value === "false") return this.lastRead.hasReadFalseText ? advice.falseText : undefined;
     if (Array.isArray(value)) return this.selections.has(value) && value.length === 0 ? advice.selection : undefined;
     return isFailedValidation(value) ? advice.validation : undefined;
   }

@@ -137,6 +137,8 @@ export class PolicyObserver {
 
   /** A view of `value` through which the pattern's reads are observed. */
   #destructure(value: unknown, shape: Shape | null | undefined): unknown {
+    if (shape?.kind === "array" && Array.isArray(value) && shape.elements.some((element) => element !== null))
+      return this.#elements(value, shape.elements);
     if (shape?.kind !== "object" || this.current === undefined || value === null || value === undefined) return value;
     const source: object = Object(value);
     const get = (_: object, key: string | symbol): unknown => {
@@ -158,6 +160,11 @@ export class PolicyObserver {
         }),
       },
     );
+  }
+
+  *#elements(items: readonly unknown[], shapes: readonly (Shape | null)[]): Generator<unknown> {
+    let index = 0;
+    for (const item of items) yield this.#destructure(item, shapes[index++]);
   }
 
   #callee(callee: unknown, receiver: unknown, name: string): Callable {

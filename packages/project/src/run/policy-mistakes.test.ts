@@ -549,6 +549,7 @@ it.each([
   ['if (a.after.tags.length < 3) deny("No.")', "A map has no length"],
   ['for (const b in d.after.backup) if (b.keep_days < 7) deny("No.")', "of an index of a list"],
   ['if (!d.after.flag) deny("No.")', 'the string "false"'],
+  ['const [{ after: { flag, rules } }] = [d]; if (!flag && rules) deny("No.")', 'the string "false"'],
   ['if (!changes.filter((c) => c.isImport)) deny("No.")', "An empty list is true"],
   ['const parse = () => ({ success: false }); if (!parse()) deny("No.")', "failed validation"],
   ['function* all() { deny("No."); } all()', "drops a generator"],
