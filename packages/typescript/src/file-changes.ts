@@ -34,9 +34,11 @@ export class FileChanges {
   #endMs = Number.POSITIVE_INFINITY;
   #knowsCwd = false;
   readonly #onRead: OnRead | undefined;
+  readonly #onProcessInCwd: (() => void) | undefined;
 
   /** `onRead` gets the absolute path of each file that is read, and of each word that is passed to a process. */
-  constructor(onRead?: OnRead) {
+  constructor(onRead?: OnRead, onProcessInCwd?: () => void) {
+    this.#onProcessInCwd = onProcessInCwd;
     this.#onRead = onRead;
   }
 
@@ -75,6 +77,7 @@ export class FileChanges {
     const { reads, writes } = filesUsed(name, args);
     if (this.#endMs === Number.POSITIVE_INFINITY) this.#changes.push(...writes);
     if (this.#onRead && startsProcess.test(name)) for (const file of pathsPassed(args)) this.#onRead(file, false);
+    if (startsProcess.test(name) && args.every((each) => Object(each).cwd === undefined)) this.#onProcessInCwd?.();
     const isRelative = typeof args[0] === "string" && !path.isAbsolute(args[0]);
     for (const file of reads) this.#onRead?.(file, isRelative || this.#knowsCwd);
     const reading = this.#readings.getStore();

@@ -2,7 +2,15 @@ export { claimException } from "./claim-exception.js";
 export { effectOfCall, withAnnouncedEffects } from "./effect-reports.js";
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";
-export { type Attempt, createLoader, type Loader, type LoaderOptions, type LoadOptions, realPathOf } from "./loader.js";
+export {
+  type Attempt,
+  type AttemptedCode,
+  createLoader,
+  type Loader,
+  type LoaderOptions,
+  type LoadOptions,
+  realPathOf,
+} from "./loader.js";
 export type { Captured } from "./modules/closures.js";
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";

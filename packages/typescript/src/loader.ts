@@ -29,8 +29,15 @@ import {
   withoutExitCode,
 } from "./user-globals.js";
 
-/** Receives an error on which the code does not act. */
-export type Attempt = (error: unknown) => void;
+export interface AttemptedCode {
+  /** It calls `resource` or the like. */
+  readonly isDeclaring: boolean;
+  /** Its error arrives when none of its lines is running. */
+  readonly isPromise: boolean;
+}
+
+/** Receives an error after which the code goes on. `isIgnored`: it is only printed, or nothing looks at it. */
+export type Attempt = (error: unknown, isIgnored: boolean) => void;
 
 export interface LoaderOptions {
   /**
@@ -64,8 +71,10 @@ export interface LoaderOptions {
   readonly recorded?: EffectLog | undefined;
   /** With `awaitsBackgroundWork`: gets the paths that the code reads, or passes to a process. */
   readonly onRead?: OnRead | undefined;
-  /** With `operations`: code starts whose errors are only printed or dropped. `isDeclaring`: it calls `resource` or the like. */
-  readonly beginAttempt?: (isDeclaring: boolean) => Attempt;
+  /** With `onRead`: the code starts a process and gives it no working directory. */
+  readonly onProcessInCwd?: (() => void) | undefined;
+  /** With `operations`: code starts whose errors are caught. */
+  readonly beginAttempt?: (code: AttemptedCode) => Attempt;
   /** With `operations`: learns of the effects that the code has through Node's modules, except those that Node announces. */
   readonly reportEffect?: ReportEffect | undefined;
   /** The entries of `landform` that `require` can also load. */
@@ -119,7 +128,7 @@ export interface Loader {
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
-  const fileChanges = new FileChanges(options.onRead);
+  const fileChanges = new FileChanges(options.onRead, options.onProcessInCwd);
   const effects = new EffectLog(options.recorded, options.reportEffect);
   const modules = await createModuleSystem(options, { files, fileChanges, effects }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
@@ -210,9 +219,16 @@ async function createModuleSystem(
       dryRun?.blocked(original) ?? (operations ? effects.global(original) : original),
     drop: (result: unknown): void => (work ?? unawaitedWork)?.track(result),
     attempt: beginAttempt,
-    abandoned: (attempt: Attempt, error: unknown): void => attempt(error),
+    abandoned: (attempt: Attempt, error: unknown, isIgnored: boolean): void => attempt(error, isIgnored),
+    handling(attempt: Attempt, handler: unknown): unknown {
+      if (typeof handler !== "function") return handler;
+      return (error: unknown): unknown => {
+        attempt(error, false);
+        return handler(error);
+      };
+    },
     async settled(attempt: Attempt, outcomes: Promise<readonly PromiseSettledResult<unknown>[]>): Promise<void> {
-      for (const outcome of await outcomes) if (outcome.status === "rejected") attempt(outcome.reason);
+      for (const outcome of await outcomes) if (outcome.status === "rejected") attempt(outcome.reason, true);
     },
     /** For the handler of a dropped promise that prints the error: the work has failed all the same. */
     logged: (handler: (error: unknown) => unknown) => (error: unknown) => {

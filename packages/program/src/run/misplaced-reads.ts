@@ -10,9 +10,18 @@ import type { DeclarationCollector } from "./declaration-collector.js";
 export class MisplacedReads {
   readonly #root: string;
   readonly #read = new Set<string>();
+  #hasProcess = false;
 
   constructor(rootDirectory: string) {
     this.#root = path.resolve(rootDirectory);
+  }
+
+  /** The program starts a process in the working directory, whose reads nobody sees. */
+  noteProcess(collector: DeclarationCollector): void {
+    if (this.#hasProcess || shared.scopes.getStore()?.collector !== collector) return;
+    this.#hasProcess = true;
+    const detail = `This starts a process in ${path.resolve(".")}, but a run of the root module alone would start it in ${this.#root}. Pass the option cwd, such as import.meta.dirname.`;
+    collector.warn("Process in another working directory", detail);
   }
 
   /** The program reads the absolute path `file`. `mayBeRelative`: it may have come from the working directory. */

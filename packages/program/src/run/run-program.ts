@@ -95,7 +95,8 @@ class Run {
     const loader: Loader = await openLoader({
       env,
       onRead: reads && ((file, mayBeRelative) => this.#collector && reads.note(this.#collector, file, mayBeRelative)),
-      beginAttempt: (isDeclaring) => (this.#collector ? beginAttempt(this.#collector, isDeclaring) : () => {}),
+      onProcessInCwd: reads && (() => this.#collector && reads.noteProcess(this.#collector)),
+      beginAttempt: (code) => (this.#collector ? beginAttempt(this.#collector, code) : () => {}),
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
       reportEffect: replaying && this.#reportEffect,

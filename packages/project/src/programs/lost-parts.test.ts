@@ -24,27 +24,40 @@ async function outcome(code) {
 }
 
 const abandoned = /^error 2 Nothing acts on an error/;
+const incomplete = /^warning 2 The program goes on after an error/;
 const changed = /^warning 1 The program changes terraform_data\.a\.input/;
 const outside = /^warning [12] An address in text/;
 const none = /^$/;
 
 it.each([
-  ['try { add("a"); fail(); add("b"); } catch (error) { console.debug(error); }', abandoned],
-  ['add("a"); try { fail(); resource("terraform_data", "b", {}); } catch (e) { console.debug(e.message); }', abandoned],
-  ['const main = async () => { fail(); add("a"); }; try { await main(); } catch (e) { console.debug(e); }', abandoned],
+  ['try { add("a"); fail(); add("b"); } catch (error) { console.debug(error.name); }', abandoned],
+  [
+    'add("a"); try { fail(); resource("terraform_data", "b", {}); } catch (e) { console.debug(e.message); }',
+    incomplete,
+  ],
+  [
+    'const main = async () => { fail(); add("a"); }; try { await main(); } catch (e) { console.debug(e.name); }',
+    abandoned,
+  ],
   ['await Promise.allSettled(["a", "a"].map(async (name) => add(name)));', abandoned],
   ['await Promise.allSettled(["a", "b"].map(async (name) => add(name)));', none],
-  ['try { fail(); } catch (error) { console.debug(error); } add("a");', none],
-  ['try { add("a", fail()); } catch (error) { console.debug(error); add("a"); }', none],
+  ['try { fail(); } catch (error) { console.debug(error.name); } add("a");', none],
+  ['try { add("a", fail()); } catch (error) { console.debug(error.name); add("a"); }', none],
+  ['try { add("a"); fail(); add("b"); } catch {}', incomplete],
+  ['const errors = []; try { add("a"); fail(); } catch ({ message }) { errors.push(message); }', incomplete],
+  ['const log = () => {}; await (async () => { add("a"); fail(); })().catch(log).finally(log);', incomplete],
+  ['await Promise.reject(new Error("optional")).catch(() => {}); add("a");', none],
   [
-    'try { try { add("a"); } catch (e) { console.debug(e); } } catch (e) { console.debug(e); } finally { add("b"); }',
+    'try { try { add("a"); } catch (e) { console.debug(e.name); } } catch (e) { console.debug(e.name); } finally { add("b"); }',
     none,
   ],
-  ['compute(add("a").input, () => { try { fail(); } catch (error) { console.debug(error); } });', none],
+  ['compute(add("a").input, () => { try { fail(); } catch (error) { console.debug(error.name); } });', none],
 
   ['fs.existsSync(".env");', /^error 2 This reads .*import\.meta\.dirname/],
   ['try { fs.readFileSync(path.resolve(".env")); } catch {}', /^error 2 This reads/],
   ['fs.readFileSync(path.join(process.cwd(), "both"));', /^warning 2 This reads/],
+  ['(await import("node:child_process")).execSync("exit 0");', /^warning 2 This starts a process/],
+  ['(await import("node:child_process")).execSync("exit 0", { cwd: import.meta.dirname });', none],
   ['fs.readFileSync("outer"); fs.existsSync("absent");', none],
   ['fs.readFileSync(path.join(import.meta.dirname, "../both"));', none],
   ['for (const place of ["..", "."]) fs.existsSync(path.join(import.meta.dirname, place, ".env"));', none],

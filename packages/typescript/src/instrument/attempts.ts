@@ -7,44 +7,79 @@ type Types = Babel["types"];
 const declaring = /^(?:component|module|output|resource)$/;
 
 /**
- * A Babel plugin for code whose failure nothing acts on: a `try` whose handler only prints the error, and
- * `await Promise.allSettled(...)` as a statement. It must come before `instrumentOperations`.
+ * A Babel plugin for code whose failure does not end the program: a `try` whose handler throws nothing, and
+ * `promise.catch(...)` and `await Promise.allSettled(...)` as statements. It must come before `instrumentOperations`.
  */
 export function instrumentAttempts({ types }: Babel): object {
   const call = (name: string, { loc }: t.Node, ...args: readonly t.Expression[]): t.CallExpression => {
     const callee = types.memberExpression(types.identifier(runtimeName), types.identifier(name));
     return Object.assign(types.callExpression(callee, [...args]), { loc });
   };
-  const begin = (code: t.Node): t.Expression => call("attempt", code, types.booleanLiteral(declares(code, types)));
+  const begin = (code: t.Node): t.Expression =>
+    call(
+      "attempt",
+      code,
+      types.valueToNode({ isDeclaring: declares(code, types), isPromise: code.type !== "BlockStatement" }),
+    );
   /** Found before the other plugins have changed the statements of a handler. */
   const printing = new WeakSet<t.CatchClause>();
+  const catching = new WeakMap<t.Node, t.CallExpression>();
+  const name = `${runtimeName}Attempt`;
+  /** Turn `node` into a block that begins the attempt of `code`. */
+  const enclose = (node: t.Statement, code: t.Node): void => {
+    const start = types.variableDeclaration("const", [types.variableDeclarator(types.identifier(name), begin(code))]);
+    Object.assign(node, types.blockStatement([start, { ...node }]));
+  };
   const rewriteTry = (node: t.TryStatement): void => {
     const { block, handler } = node;
-    if (handler?.param?.type !== "Identifier" || !printing.has(handler)) return;
-    const name = `${runtimeName}Attempt`;
-    const report = call("abandoned", handler, types.identifier(name), types.identifier(handler.param.name));
-    handler.body.body.unshift(types.expressionStatement(report));
-    const start = types.variableDeclaration("const", [types.variableDeclarator(types.identifier(name), begin(block))]);
-    Object.assign(node, types.blockStatement([start, { ...node }]));
+    if (!handler || has(handler, types.isThrowStatement, types)) return;
+    handler.param ??= types.identifier(`${runtimeName}Error`);
+    const error = handler.param.type === "Identifier" ? handler.param : types.stringLiteral("unknown");
+    const args = [types.identifier(name), { ...error }, types.booleanLiteral(printing.has(handler))];
+    handler.body.body.unshift(types.expressionStatement(call("abandoned", handler, ...args)));
+    enclose(node, block);
+  };
+  const rewriteStatement = (node: t.ExpressionStatement): void => {
+    const { expression } = node;
+    const awaited = expression.type === "AwaitExpression" ? expression.argument : undefined;
+    if (awaited?.type === "CallExpression" && types.matchesPattern(awaited.callee, "Promise.allSettled"))
+      Object.assign(expression, { argument: call("settled", awaited, begin(awaited), awaited) });
+    const ending = catching.get(node);
+    const [handler] = ending?.arguments ?? [];
+    if (ending === undefined || !types.isExpression(handler)) return;
+    ending.arguments[0] = call("handling", handler, types.identifier(name), handler);
+    enclose(node, ending.callee);
   };
   return {
     visitor: {
       CatchClause({ node }: NodePath<t.CatchClause>): void {
         if (node.param?.type === "Identifier" && onlyPrints(node.body, node.param.name, types)) printing.add(node);
       },
+      ExpressionStatement({ node }: NodePath<t.ExpressionStatement>): void {
+        const ending = finalCatch(node.expression, types);
+        if (ending !== undefined) catching.set(node, ending);
+      },
     },
     post({ ast }: BabelFile): void {
-      const tries: t.TryStatement[] = [];
+      const statements: t.Statement[] = [];
       types.traverseFast(ast, (node) => {
-        if (node.type === "TryStatement") tries.push(node);
-        if (node.type !== "ExpressionStatement" || node.expression.type !== "AwaitExpression") return;
-        const { argument } = node.expression;
-        if (argument.type === "CallExpression" && types.matchesPattern(argument.callee, "Promise.allSettled"))
-          node.expression.argument = call("settled", argument, begin(argument), argument);
+        if (node.type === "TryStatement" || node.type === "ExpressionStatement") statements.push(node);
       });
-      for (const node of tries) rewriteTry(node);
+      for (const node of statements) {
+        if (node.type === "TryStatement") rewriteTry(node);
+        else if (node.type === "ExpressionStatement") rewriteStatement(node);
+      }
     },
   };
+}
+
+/** The call of `catch` in a statement such as `await main().catch(report).finally(close)`. */
+function finalCatch(node: t.Node, types: Types): t.CallExpression | undefined {
+  if (node.type === "AwaitExpression" || node.type === "UnaryExpression") return finalCatch(node.argument, types);
+  if (node.type !== "CallExpression" || node.callee.type !== "MemberExpression") return undefined;
+  const { object, property } = node.callee;
+  if (types.isIdentifier(property, { name: "finally" })) return finalCatch(object, types);
+  return types.isIdentifier(property, { name: "catch" }) ? node : undefined;
 }
 
 function onlyPrints(body: t.BlockStatement, error: string, types: Types): boolean {
