@@ -77,6 +77,12 @@ it.each([
   ['export { load } from "plugins";', "plugins"],
   ["export const handler = (name) => read(path.join(import.meta.dirname, name));", "a.ts"],
   ['import { readFileSync } from "node:fs"; export const handler = () => readFileSync("./page.html");', "a.ts"],
+  [
+    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = require("plain");',
+    "a.ts",
+  ],
+  ['import m from "node:module"; export const handler = m.createRequire(import.meta.url)("plain");', "a.ts"],
+  ['import { Worker } from "node:worker_threads"; export const handler = () => new Worker("./w.js");', "a.ts"],
 ])("warns that the bundle of %s may lack files", async (code, seeker) => {
   const { stdout } = await withPackage(code).run(["validate", "-json"]);
   expect(JSON.parse(stdout).diagnostics).toMatchObject([
@@ -92,6 +98,14 @@ it.each([
   ['export { load } from "plain";', "{}"],
   ['import fs from "node:fs"; export const handler = () => fs.readFileSync("/tmp/a");', "{}"],
   ['export { load } from "@x/fonts";', '{ selfContained: ["@x/fonts"] }'],
+  [
+    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = [require("fs"), require("@aws-sdk/client-s3")];',
+    "{}",
+  ],
+  [
+    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = require("plain/a");',
+    '{ external: ["plain"] }',
+  ],
 ])("does not warn of %s with %s", async (code, options) => {
   const { stdout } = await withPackage(code, options).run(["validate", "-json"]);
   expect(JSON.parse(stdout).diagnostics).toEqual([]);

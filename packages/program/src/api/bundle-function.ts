@@ -109,7 +109,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     return {
       name: isCommonJs ? "index.js" : "index.mjs",
       contents: output.contents,
-      fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs))),
+      fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs)), external),
     };
   } catch (error) {
     throw new Error(`${path.basename(entry)} cannot be bundled: ${messageOf(error)}`);

@@ -14,9 +14,9 @@ export function component(key: unknown, build: () => unknown, ...extra: readonly
     encodeConstant(key, "The key of a component");
     throw new Error('component takes a key and a function: component("api", () => { ... }).');
   }
-  const { collector, prefix } = currentScope();
+  const { collector, prefix, handOver } = currentScope();
   const text = String(encodeConstant(key, "The key of a component"));
-  return shared.scopes.run({ collector, prefix: `${prefix}${nameFor(text, prefix === "")}_` }, () =>
+  return shared.scopes.run({ collector, handOver, prefix: `${prefix}${nameFor(text, prefix === "")}_` }, () =>
     collector.call(build, []),
   );
 }

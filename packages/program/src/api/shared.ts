@@ -99,12 +99,22 @@ export interface Question {
   readonly args: unknown;
 }
 
+/** A call that has got functions of the program. */
+export interface HandOver {
+  readonly callee: { readonly name: string };
+  readonly id: symbol;
+  /** The one in whose work this call was made. */
+  readonly outer: HandOver | undefined;
+}
+
 export interface Scope {
   readonly collector: Collector;
   /** Starts the names that are declared inside of components. */
   readonly prefix: string;
   /** Set in the asynchronous work of a package's function. Receives what the program returns to that. */
   readonly onReturn?: ((value: unknown, question?: Question) => void) | undefined;
+  /** The innermost one whose work is running. */
+  readonly handOver?: HandOver | undefined;
 }
 
 interface Shared {

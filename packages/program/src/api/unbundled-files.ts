@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
 import path from "node:path";
 
 /** Each captures the constant start of a path that is relative to the file. */
@@ -26,22 +27,50 @@ const usesOwnPlace =
   /\b__(?:dir|file)name\b|\bimport\.meta\.(?:dirname|filename|resolve)\b|(?<!createRequire\d*\()\bimport\.meta\.url\b(?!\s*[!=]=)|(?<![\w$.])(?:__)?require\d*\.resolve\(|(?<![\w$.])(?:(?:__)?require\d*|import)\((?!\s*(?:"[^"\n]*"|'[^'\n]*')\s*[,)])/;
 /** A runtime starts the function in the directory of its archive. */
 const usesWorkingDirectory =
-  /\bprocess\.cwd\(\)|\bLAMBDA_TASK_ROOT\b|\b(?:readFile|readdir|createReadStream)(?:Sync)?\d*\)?\(\s*(?:[\w.]+\.(?:join|resolve)\(\s*)?["'`](?![/$])/;
+  /\bprocess\.cwd\(\)|\bLAMBDA_TASK_ROOT\b|\b(?:Worker|fork)\d*\)?\(\s*["'`]\.\.?\/|\b(?:readFile|readdir|createReadStream)(?:Sync)?\d*\)?\(\s*(?:[\w.]+\.(?:join|resolve)\(\s*)?["'`](?![/$])/;
+
+/** The bundler does not follow a `require` that code has made itself. The banner's has another name. */
+const makesRequire = /\bcreateRequire\d*\)?\(/;
+const namesRequire = /([\w$]+) = (?:\(0, )?(?:[\w$]+\.)?createRequire\d*\)?\(/;
+const callsWithName = /(?:(?<![\w$.])([\w$]+)|\bcreateRequire\d*\([^()]*\))\("([^"\n]+)"\)/g;
+
+/** Whether `line` loads a module through `createRequire`, or through one of its results, which have the `names`. */
+function loadsUnbundled(line: string, names: ReadonlySet<string>, external: readonly string[]): boolean {
+  const isExternal = (module: string): boolean =>
+    external.some((pattern) => {
+      const [start = "", end] = pattern.split("*");
+      return end === undefined
+        ? `${module}/`.startsWith(`${start}/`)
+        : module.startsWith(start) && module.endsWith(end);
+    });
+  return Array.from(line.matchAll(callsWithName)).some(
+    ([, name, module = ""]) => (name === undefined || names.has(name)) && !isBuiltin(module) && !isExternal(module),
+  );
+}
 
 /** A quick test of a whole bundle, which spares most the build that `fileSeekers` needs. */
 export function maySeekFiles(bundled: string): boolean {
-  return usesOwnPlace.test(bundled) || usesWorkingDirectory.test(bundled);
+  return usesOwnPlace.test(bundled) || usesWorkingDirectory.test(bundled) || makesRequire.test(bundled);
 }
 
 /** The packages and own files whose code may look for files. In `bundled`, a comment names one of `inputs` before its code. */
-export function fileSeekers(bundled: string, inputs: ReadonlySet<string>): readonly string[] {
+export function fileSeekers(
+  bundled: string,
+  inputs: ReadonlySet<string>,
+  external: readonly string[],
+): readonly string[] {
+  const requires = new Set(Array.from(bundled.matchAll(new RegExp(namesRequire, "g")), ([, name = ""]) => name));
   const found = new Set<string>();
   let input: string | undefined;
   for (const line of bundled.split("\n")) {
     if (line.startsWith("// ") && inputs.has(line.slice(3))) input = line.slice(3);
     if (input === undefined || /^\s*(?:\/[/*]|\*)/.test(line)) continue;
     const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1];
-    if (usesOwnPlace.test(line) || (packageName === undefined && usesWorkingDirectory.test(line)))
+    if (
+      usesOwnPlace.test(line) ||
+      loadsUnbundled(line, requires, external) ||
+      (packageName === undefined && usesWorkingDirectory.test(line))
+    )
       found.add(packageName ?? input);
   }
   return [...found];

@@ -6,7 +6,7 @@ import * as api from "../api/index.js";
 import { checkedForm, descriptorOf, outerCode } from "../api/outer-code.js";
 import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
-import { refuse, trusted } from "../api/shared.js";
+import { collector, refuse, shared, trusted } from "../api/shared.js";
 import { assumeWhetherArray } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
 import { capture, define, defineMember, mayDeclare } from "./captures.js";
@@ -22,6 +22,7 @@ import { binary, coalesce, hasType, number, test, testNullish, text, typeOf } fr
 import { isChecked } from "./origins.js";
 import { callPackage } from "./package-calls.js";
 import { destructure } from "./patterns.js";
+import { handOver, inOwnScope } from "./queued-tasks.js";
 import { membersOf, unlisted } from "./rule-table.js";
 import { stringRules, textMethods } from "./string-rules.js";
 import { refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
@@ -143,7 +144,7 @@ export function createGuard(options: GuardOptions): Operations {
       const callee = resolve(given, name, "function");
       return (...args) => {
         for (const value of args) if (typeof value === "function") options.onUse?.(value);
-        if (isChecked(callee)) return callChecked(callee, receiver, args);
+        if (isChecked(callee)) return callOwn(callee, receiver, args);
         if (storingMethods.has(callee)) members.checkStored(receiver, args);
         return callUnchecked({ callee, receiver, args, name, isConstruction: false });
       };
@@ -179,15 +180,37 @@ function withCheckedIterator(value: unknown): unknown {
   return value;
 }
 
+/** The callee may be a queue of the program's own, or a task that such a queue starts. */
+function callOwn(callee: Callable, receiver: unknown, args: readonly unknown[]): unknown {
+  if (shared.trusted.has(callee)) return callChecked(callee, receiver, args);
+  // Other code can call a function that has a name, in a component of its own.
+  const callbacks = args.filter(
+    (value): value is Callable => isCallable(value) && !isSymbolic(value) && value.name === "",
+  );
+  return inOwnScope(callee, () =>
+    handOver({ callee, callbacks, isExclusive: false }, () => callChecked(callee, receiver, args)),
+  );
+}
+
 function listenToProcess(call: Call): unknown {
   const [event, listener] = call.args;
   // Such an error fails the program. A listener would hide it, and those of landform's caller too.
   if (event === "unhandledRejection" || event === "uncaughtException") return call.receiver;
+  // It cannot be called earlier, because it may also remove files that the apply needs.
+  if (event === "exit" && isCallable(listener) && mayFail(listener) && shared.scopes.getStore() !== undefined)
+    collector().warn(
+      "Exit code comes too late",
+      'A listener for "exit" runs after landform has used the configuration, so it cannot fail the program. Make its test at the end of the file, and throw an error.',
+    );
   if (event !== "beforeExit" && !(event === "exit" && isCallable(listener) && mayDeclare(listener)))
     return unlisted(call);
   return refuse(
     `"${event}" comes after landform has used the configuration. Call the function at the end of the file.`,
   );
+}
+
+function mayFail(listener: Callable): boolean {
+  return /\bexitCode\b|\bprocess\.exit\b/.test(Function.prototype.toString.call(listener));
 }
 
 /** A class of the program may extend `Map` or `Set`, whose constructors add the keys. */

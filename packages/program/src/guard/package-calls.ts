@@ -11,6 +11,7 @@ import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched 
 import { isOwnFunction } from "./function-text.js";
 import { afterPackageCall } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
+import { handOver, inOwnScope, waitsElsewhere } from "./queued-tasks.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
 /** One call that the package made of a function of the program. */
@@ -54,7 +55,15 @@ function callAndVerify(given: Call, plain: Call): unknown {
   const before = passed !== undefined || call.args.some(isOwnFunction) ? copy(data) : data;
   // A getter may return a reference that was passed. The repeated call shows whether it came from there.
   const late = new LateValues(call);
-  const { result, callbacks } = late.during(() => record(passed === undefined ? call : plain, passed));
+  const tasks = { callee: plain.callee, callbacks: plain.args.filter(isRecorder), isExclusive: true };
+  let callbacks: readonly Callback[] = [];
+  const result = late.during(() =>
+    handOver(tasks, () => {
+      const outcome = record(passed === undefined ? call : plain, passed);
+      callbacks = outcome.callbacks;
+      return outcome.result;
+    }),
+  );
   noteKept(call, result);
   const symbolic = passed ?? findSymbolic(callbacks.map((callback) => callback.result));
   if (symbolic === undefined) return late.check(result, (value, answers) => verifyLater(given, value, answers));
@@ -104,9 +113,16 @@ function record(call: Call, passed: unknown): { readonly result: unknown; readon
 const recorders = new WeakMap<Callable, Callable>();
 const thrownByProgram = new WeakSet<object>();
 
-/** The same for each call, so that a package can recognize a listener that it was given before. */
+function isRecorder(value: unknown): value is Callable {
+  return isCallable(value) && recorders.get(value) === value;
+}
+
+/**
+ * The same for each call, so that a package can recognize a listener that it was given before. But a function that
+ * several components queue gets one for each.
+ */
 function recorded(callback: Callable): Callable {
-  const apply = (_: Callable, receiver: unknown, args: unknown[]): unknown => {
+  const run = (receiver: unknown, args: unknown[]): unknown => {
     const callbacks = recording;
     const firstTwo = copy(args.slice(0, 2));
     try {
@@ -124,7 +140,12 @@ function recorded(callback: Callable): Callable {
     const member: unknown = Reflect.get(callback, name, receiver);
     return member === Function.prototype.toString ? () => Function.prototype.toString.call(callback) : member;
   };
-  const recorder = recorders.get(callback) ?? trusted(new Proxy(callback, { apply, get }));
+  const apply = (_: Callable, receiver: unknown, args: unknown[]): unknown =>
+    inOwnScope(recorder, () => run(receiver, args));
+  const known = recorders.get(callback);
+  if (known === callback) return known;
+  const recorder: Callable =
+    known !== undefined && !waitsElsewhere(known) ? known : trusted(new Proxy(callback, { apply, get }));
   recorders.set(callback, recorder).set(recorder, recorder);
   return recorder;
 }
