@@ -5,6 +5,14 @@ export function callerOf(callee: (...args: never[]) => unknown): string {
   return trace.stack?.split("\n").find((line, index) => index > 0 && !line.endsWith("(<anonymous>)")) ?? "";
 }
 
+/** Whether the running proxy trap `trap` answers other code's request for descriptors. `Object.keys` also calls it. */
+export function isAskedForDescriptor(trap: (...args: never[]) => unknown): boolean {
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, trap);
+  const [, builtIn = "", caller] = trace.stack?.split("\n") ?? [];
+  return /getOwnPropertyDescriptors? \(<anonymous>\)$/.test(builtIn) && caller === outsideCaller();
+}
+
 /** The innermost line of the stack trace that is not of this package, which may itself be installed in `node_modules`. */
 export function outsideCaller(): string {
   const frames = (new Error().stack ?? "").split("\n").filter((line) => /:\d+:\d+\)?$/.test(line));

@@ -1,8 +1,8 @@
 import type { Type } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
-import { callerOf, outsideCaller } from "./caller-of.js";
-import { notFound } from "./policy-value.js";
+import { callerOf, isAskedForDescriptor, outsideCaller } from "./caller-of.js";
+import { isUnknown, notFound } from "./policy-value.js";
 
 /** Receives what the running policy reads. */
 export interface Reader {
@@ -90,7 +90,11 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
   };
   const getOwnPropertyDescriptor = (_: T, name: string | symbol): PropertyDescriptor | undefined => {
     if (typeof name === "string" && lacks(name)) onAbsent?.(name, () => isCalledByNode(getOwnPropertyDescriptor));
-    return Reflect.getOwnPropertyDescriptor(target, name);
+    const member = Reflect.getOwnPropertyDescriptor(target, name);
+    // Some packages copy an object by its descriptors, and the copy reports nothing.
+    if (typeof name === "string" && isUnknown(member?.value) && isAskedForDescriptor(getOwnPropertyDescriptor))
+      onRead?.(name, member?.value);
+    return member;
   };
   const hasValue = (name: string): boolean => {
     const member = Object.getOwnPropertyDescriptor(target, name);

@@ -57,6 +57,18 @@ it.each([
     state: ["setting"],
   },
   {
+    name: "the value was copied by its descriptor",
+    config: bucket("a", late),
+    check({ changes, deny }) {
+      for (const change of changes.filter(({ name }) => name === "a")) {
+        const copy = Object.create(null, Object.getOwnPropertyDescriptors(change.after.input));
+        if (copy.acl === "public") deny(change, "Public.");
+      }
+    },
+    findings: ["error terraform_data.a Public."],
+    state: ["setting"],
+  },
+  {
     name: "the policy relates changes",
     config: bucket("a", '"public"') + bucket("b", late),
     check: ({ changes }) => changes.filter(isPublic).length < 2,
