@@ -52,6 +52,9 @@ interface Replaying extends ReplayOptions {
   readonly first: Loader;
 }
 
+const otherTimeZone =
+  'Date and Intl use the time zone of the whole process, and not the TZ of "env". Set it before the process starts, or pass timeZone to Intl.';
+
 let runningPrograms = 0;
 
 /** Run the files of one module. With an error the result is partial, and would plan to destroy the rest. */
@@ -141,6 +144,10 @@ class Run {
     const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
     const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
     this.#collector = collector;
+    if (env.TZ !== undefined && env.TZ !== process.env.TZ) {
+      collector.entry = [...this.#request.entries.keys()][0] ?? "";
+      collector.warn("TZ does not apply to the program", otherTimeZone);
+    }
     const run = (): Promise<readonly Diagnostic[]> =>
       shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
     const diagnostics = await withStrayErrors(

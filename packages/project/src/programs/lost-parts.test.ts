@@ -1,5 +1,6 @@
 import { exec, execSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
 import { env } from "node:process";
 import { promisify } from "node:util";
 import { open } from "landform";
@@ -88,6 +89,17 @@ it("gives an inline program its env through what is imported outside", async () 
   };
   const project = await open({ env: { STAGE: "prod" }, program });
   expect((await project.apply()).outputs.stages).toEqual(["prod", "prod", "prod"]);
+});
+
+it("gives a program the directories of its env, and warns of its time zone", async () => {
+  const program = async () => {
+    const [{ output }, { tmpdir }] = [await import("landform/config"), await import("node:os")];
+    output("directories", [homedir(), tmpdir()]);
+  };
+  const own = { HOME: "/tenant", USERPROFILE: "/tenant", TMPDIR: "/scratch/", TEMP: "/scratch", TZ: "Pacific/Chatham" };
+  const { outputs, warnings } = await (await open({ env: own, program })).apply();
+  expect(outputs.directories).toEqual(["/tenant", "/scratch"]);
+  expect(warnings).toMatchObject([{ summary: "TZ does not apply to the program" }]);
 });
 
 it("does not let compute see what the caller has changed since the plan", async () => {

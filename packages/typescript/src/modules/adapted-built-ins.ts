@@ -2,6 +2,7 @@
 // oxlint-disable-next-line no-restricted-imports -- only to recognize its functions when a program calls them
 import childProcess from "node:child_process";
 import { existsSync } from "node:fs";
+import os from "node:os";
 import { Duplex } from "node:stream";
 import { promisify } from "node:util";
 import { isRecord } from "@landform/diagnostics";
@@ -14,12 +15,35 @@ type OwnProcess = Pick<NodeJS.Process, "env" | "execPath">;
 
 const startsProcess = /^(?:exec|fork|spawn)/;
 
-/** For a function of Node that was imported outside of the program: `watched`, whose processes get the program's environment. */
-export function withOwnChildren(callee: Original, watched: Original, work: BackgroundWork, own: OwnProcess): Original {
+/** For a function of Node that was imported outside of the program: `watched`, with the program's environment. */
+export function withOwnEnvironment(
+  callee: Original,
+  watched: Original,
+  work: BackgroundWork,
+  own: OwnProcess,
+): Original {
+  if (callee === os.homedir || callee === os.tmpdir) return directoryFrom(own, callee);
   const [name = ""] = Object.entries(childProcess).find(([, each]) => isFormOf(callee, each)) ?? [];
   if (!startsProcess.test(name)) return watched;
   const adapt = asChildOf(own, name === "fork", work);
   return new Proxy(watched, { apply: (_, receiver, args) => Reflect.apply(watched, receiver, adapt(args)) });
+}
+
+/** `os.homedir` or `os.tmpdir`, which follow the variables of the process. */
+function directoryFrom({ env }: OwnProcess, original: Original): Original {
+  const [home, temporary] =
+    process.platform === "win32" ? [["USERPROFILE"], ["TEMP", "TMP"]] : [["HOME"], ["TMPDIR", "TMP", "TEMP"]];
+  const names = original === os.homedir ? home : temporary;
+  const apply = (): unknown => {
+    const isSame = names.every((name) => env[name] === process.env[name]);
+    const directory = isSame ? undefined : names.map((name) => env[name]).find(Boolean);
+    return directory === undefined
+      ? original()
+      : original === os.homedir
+        ? directory
+        : directory.replace(/(?<=[^:])[/\\]$/, "");
+  };
+  return new Proxy(original, { apply });
 }
 
 function isFormOf(callee: Original, exported: unknown): boolean {
@@ -32,6 +56,7 @@ export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, 
     return adapted(exports, startsProcess, (original, name) =>
       withArguments(original, asChildOf(own, name === "fork", work)),
     );
+  if (id === "node:os") return adapted(exports, /^(?:home|tmp)dir$/, (original) => directoryFrom(own, original));
   // Their requests run in the thread pool, and async hooks do not report when those end.
   if (id !== "node:crypto" && id !== "node:dns" && id !== "node:zlib") return exports;
   const awaited = adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));

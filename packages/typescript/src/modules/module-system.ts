@@ -12,7 +12,7 @@ import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
 import { type Callable, type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
-import { adaptBuiltIn, withOwnChildren, withWatchedFiles } from "./adapted-built-ins.js";
+import { adaptBuiltIn, withOwnEnvironment, withWatchedFiles } from "./adapted-built-ins.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
@@ -296,7 +296,7 @@ export class ModuleSystem {
   adapt(callee: Callable): Callable {
     const { fileChanges, runtime, work } = this.#options;
     const watched = fileChanges?.watched(callee) ?? callee;
-    return work === undefined ? watched : withOwnChildren(callee, watched, work, runtime.process);
+    return work === undefined ? watched : withOwnEnvironment(callee, watched, work, runtime.process);
   }
 
   /** What an inline program gets for a variable around it: its own `process` and `env` in place of Node's. */
