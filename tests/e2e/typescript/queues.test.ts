@@ -16,6 +16,7 @@ const queue = `() => {
 const head = `import { component, output } from "landform/config";
 import packaged from "queue";
 const own = ${queue};
+const chained = ${queue.replace("() => task(...args)", "task")};
 const declare = (key) => void output("of_" + key, key);
 const later = async (build) => (await 0, build());
 const inBoth = (build) => Promise.all(["a", "b"].map((key) => component(key, () => build(key))));
@@ -25,6 +26,7 @@ it.each([
   ["const limit = packaged(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
   ["const limit = packaged(); await inBoth((key) => limit(declare, key));", "a_of_a b_of_b"],
   ["const limit = own(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
+  ["const limit = chained(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
   ['const limit = packaged(); component("a", () => limit(declare, "a")); limit(() => declare("b"));', "a_of_a of_b"],
   [
     'const limit = packaged(); await inBoth((key) => limit(() => component("c", () => declare(key))));',
@@ -43,6 +45,20 @@ it.each([
   expect(await box.run(["apply", "-auto-approve"])).toMatchObject({ code: 0 });
   const { outputs } = JSON.parse(box.read("terraform.tfstate"));
   expect(Object.keys(outputs).sort().join(" ")).toBe(names);
+});
+
+it.each([
+  ["const limit = own(); await inBoth((key) => limit(declare, key));", true],
+  [
+    "const limit = own(); await inBoth((key) => { const job = async () => declare(await key); return limit(job); });",
+    true,
+  ],
+  ["const limit = own(), read = () => 1; await inBoth(async (key) => declare(key + (await limit(read))));", false],
+  ['const shared = () => declare("c"); await inBoth(() => later(shared));', false],
+])("warns of a named task that has declared in another component: %s", async (code, isStray) => {
+  const box = sandbox({ "main.tf.ts": head + code, "node_modules/queue/index.js": "" });
+  const { diagnostics } = JSON.parse((await box.run(["validate", "-json"])).stdout);
+  expect(diagnostics).toMatchObject(isStray ? [{ summary: "Declaration may be in another component" }] : []);
 });
 
 it("keeps the tasks of inline programs apart that share a queue", async () => {

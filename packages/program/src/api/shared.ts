@@ -103,6 +103,11 @@ export interface Question {
 export interface HandOver {
   readonly callee: { readonly name: string };
   readonly id: symbol;
+  readonly callbacks: readonly object[];
+  /** One of `callbacks` has run in the work of this call. */
+  hasRun: boolean;
+  /** Called for each declaration in that work. */
+  readonly onDeclare?: () => void;
   /** The one in whose work this call was made. */
   readonly outer: HandOver | undefined;
 }

@@ -183,10 +183,7 @@ function withCheckedIterator(value: unknown): unknown {
 /** The callee may be a queue of the program's own, or a task that such a queue starts. */
 function callOwn(callee: Callable, receiver: unknown, args: readonly unknown[]): unknown {
   if (shared.trusted.has(callee)) return callChecked(callee, receiver, args);
-  // Other code can call a function that has a name, in a component of its own.
-  const callbacks = args.filter(
-    (value): value is Callable => isCallable(value) && !isSymbolic(value) && value.name === "",
-  );
+  const callbacks = args.filter((value): value is Callable => isCallable(value) && !isSymbolic(value));
   return inOwnScope(callee, () =>
     handOver({ callee, callbacks, isExclusive: false }, () => callChecked(callee, receiver, args)),
   );

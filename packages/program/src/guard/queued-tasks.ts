@@ -14,24 +14,37 @@ interface Task {
 }
 
 const tasks = new WeakMap<object, Task>();
+const handedOver = new WeakSet<object>();
+const reported = new WeakSet<Task>();
+
+/** Each call that has got a function which other code can call too, until the function has run for that call. */
+const doubtfulTasks = new WeakMap<object, Set<Task>>();
 
 /** Run `call`, which passes `callbacks` to `callee`. If that calls them later, `inOwnScope` can find this scope. */
 export function handOver<Result>(
-  { callee, callbacks, isExclusive }: { callee: Callable; callbacks: readonly object[]; isExclusive: boolean },
+  { callee, callbacks, isExclusive }: { callee: Callable; callbacks: readonly Callable[]; isExclusive: boolean },
   call: () => Result,
 ): Result {
   const outer = callbacks.length === 0 ? undefined : shared.scopes.getStore();
   if (outer === undefined) return call();
   // Calls from one place count as one if they pass the same function.
   const earlier = callbacks.map((each) => tasks.get(each)?.scope).find((each) => each && isSamePlace(each, outer));
-  const scope = { ...outer, handOver: { callee, id: earlier?.handOver.id ?? Symbol(), outer: outer.handOver } };
+  const id = earlier?.handOver.id ?? Symbol();
+  const scope: Task["scope"] = { ...outer, handOver: { callee, id, outer: outer.handOver, callbacks, hasRun: false } };
   // Nothing tells which of two calls a function that both have got is run for.
   const ambiguous = callbacks.filter(waitsElsewhere);
-  for (const callback of callbacks) tasks.delete(callback);
+  for (const callback of callbacks) {
+    tasks.delete(callback);
+    handedOver.add(callback);
+  }
   const result = shared.scopes.run(scope, call);
   if (!(result instanceof Promise)) return result;
-  for (const callback of callbacks)
-    if (!ambiguous.includes(callback)) tasks.set(callback, { scope, result, isExclusive });
+  for (const callback of callbacks) {
+    const task = { scope, result, isExclusive };
+    if (!ambiguous.includes(callback) && (isExclusive || callback.name === "")) tasks.set(callback, task);
+    else if (scope.handOver.hasRun !== true)
+      doubtfulTasks.set(callback, (doubtfulTasks.get(callback) ?? new Set()).add(task));
+  }
   return result;
 }
 
@@ -44,16 +57,53 @@ export function waitsElsewhere(callback: object): boolean {
 
 /** Run `action`, which calls `callback`, in the scope that has queued that. */
 export function inOwnScope<Result>(callback: object, action: () => Result): Result {
+  const current = handedOver.has(callback) ? shared.scopes.getStore() : undefined;
+  if (current === undefined) return action();
+  for (const call of callsOf(current)) call.hasRun ||= call.callbacks.includes(callback);
+  const isStray = (task: Task): boolean =>
+    !isSamePlace(task.scope, current) && hasStrayed(task, current) && isPending(task.result);
   const task = tasks.get(callback);
-  const current = task && shared.scopes.getStore();
-  if (task === undefined || current === undefined || isSamePlace(task.scope, current)) return action();
-  return hasStrayed(task, current) && isPending(task.result) ? shared.scopes.run(task.scope, action) : action();
+  if (task !== undefined && isStray(task)) return shared.scopes.run(task.scope, action);
+  const waiting = doubtfulTasks.get(callback);
+  if (waiting === undefined || current.handOver === undefined) return action();
+  for (const each of waiting) if (each.scope.handOver.hasRun) waiting.delete(each);
+  const strays = [...waiting].filter(isStray);
+  return strays.length === 0 ? action() : inDoubt(strays, current, current.handOver, action);
+}
+
+/** Warn if `action` declares something, and the function never runs in the scope of one of the `strays`. */
+function inDoubt<Result>(strays: readonly Task[], current: Scope, call: HandOver, action: () => Result): Result {
+  const { collector } = current;
+  const onDeclare = (): void => {
+    const atThisLine = collector.fromThisLine();
+    collector.checkAtEnd(() => {
+      const lost = strays.find((task) => !task.scope.handOver.hasRun && !reported.has(task));
+      if (lost === undefined) return undefined;
+      reported.add(lost);
+      const detail =
+        "A queue may have started this function in the component or program of the task before it. Give the queue a function literal, as in limit(() => build(name)).";
+      atThisLine(() => collector.warn("Declaration may be in another component", detail));
+      return undefined;
+    });
+  };
+  return shared.scopes.run({ ...current, handOver: { ...call, outer: call, onDeclare } }, action);
+}
+
+/** Report a declaration to the calls that ask for it. */
+export function noteDeclaration(): void {
+  const current = shared.scopes.getStore();
+  for (const call of current === undefined ? [] : callsOf(current)) call.onDeclare?.();
+}
+
+function callsOf({ handOver: innermost }: Scope): readonly HandOver[] {
+  const calls: HandOver[] = [];
+  for (let call = innermost; call !== undefined; call = call.outer) calls.push(call);
+  return calls;
 }
 
 /** Whether `current` is the work of another call of the same queue, and not a component that the task's call has begun. */
 function hasStrayed({ scope, isExclusive }: Task, current: Scope): boolean {
-  const calls: HandOver[] = [];
-  for (let call = current.handOver; call !== undefined; call = call.outer) calls.push(call);
+  const calls = callsOf(current);
   const { callee, id } = scope.handOver;
   // Each program has its own copy of a function that is not a package's.
   if (current.collector !== scope.collector)

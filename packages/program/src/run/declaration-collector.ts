@@ -14,6 +14,7 @@ import {
   shared,
 } from "../api/shared.js";
 import { type Watch, type WatchOptions, watchCaptures, watchInput } from "../guard/captures.js";
+import { noteDeclaration } from "../guard/queued-tasks.js";
 import { functionName } from "../guard/rule-table.js";
 import { callerIn } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
@@ -83,6 +84,7 @@ export class DeclarationCollector implements Collector {
     const declaration = { path: blockPath, body, isRepeatable, ...this.place() };
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
+    noteDeclaration();
   }
 
   holdArguments(address: string, args: unknown): void {
