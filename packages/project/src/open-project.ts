@@ -30,6 +30,7 @@ import type { Project } from "./project.js";
 import type { ProjectOptions } from "./project-options.js";
 import { locksForPlan } from "./providers/embedded-locks.js";
 import { embeddedProviders } from "./providers/embedded-providers.js";
+import { guardGivenProviders } from "./providers/given-providers.js";
 import { openProviders } from "./providers/open-providers.js";
 import { parseReattachedProviders } from "./providers/reattach-providers.js";
 import { createProviderResolver } from "./providers/resolve-provider.js";
@@ -96,7 +97,8 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   ];
   const { cliConfig = emptyCliConfig, onNotice } = options;
   const findService = createServiceFinder({ dialect, env, cliConfig });
-  const own = [...(options.providers ?? []), ...listed.value];
+  const given = await guardGivenProviders(options.providers ?? [], listed.strayErrors, env);
+  const own = [...given.providers, ...listed.value];
   const stateReads: Project["stateReads"] = options.stateReads ?? new Map();
   const onOutputs = stateReads.set.bind(stateReads);
   const embedded = embeddedProviders({ dialect, env, log, directory, encryption, findService, onNotice, onOutputs });
@@ -133,7 +135,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
       resolve,
       own,
       sourceFiles: [...listed.sources.keys()],
-      strayErrors: listed.strayErrors,
+      strayErrors: given.strayErrors,
       embedded,
       packages,
       inputs: options.askProviderArgument && new ProviderInputs(options.askProviderArgument),

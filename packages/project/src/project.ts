@@ -51,7 +51,7 @@ export interface ProviderSetup {
   readonly own: readonly EmbeddedProvider[];
   /** The files that those of `package.json` were loaded from. */
   readonly sourceFiles?: readonly string[];
-  /** Set if `package.json` lists providers. */
+  /** Set if there are `own` providers. */
   readonly strayErrors?: StrayErrors | undefined;
   /** The providers that ship with landform, used when no package is installed. */
   readonly embedded: readonly EmbeddedProvider[];

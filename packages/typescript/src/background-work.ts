@@ -1,5 +1,6 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { PendingCallbacks } from "./pending-callbacks.js";
+import { watchStrayFailures } from "./stray-failures.js";
 import { checkTimeLimit } from "./time-limit.js";
 
 const pollingMs = 5;
@@ -39,6 +40,10 @@ export class BackgroundWork {
   /** Run `action`, wait for all work and callbacks that it starts, and throw the first failure. */
   async complete(action: () => unknown, awaitsConnections: boolean): Promise<void> {
     const callbacks = new PendingCallbacks(awaitsConnections);
+    const stopWatching = watchStrayFailures({
+      isCurrent: () => callbacks.isCurrent,
+      fail: (error) => this.fail(error),
+    });
     try {
       await callbacks.watch(action);
       const isBusy = (): boolean => this.#pending > 0 || !callbacks.isEmpty || this.#busyTests.some((test) => test());
@@ -53,8 +58,11 @@ export class BackgroundWork {
       }
     } catch (error) {
       this.fail(error);
+      // Node reports the other rejections of this task only after it, and they would end the process.
+      await setImmediate();
     } finally {
       this.hasOpenConnection ||= callbacks.hasConnection;
+      stopWatching();
       callbacks.close();
     }
     const failure = this.#failure;

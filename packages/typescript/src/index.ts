@@ -30,6 +30,7 @@ export {
   type Shape,
 } from "./operations.js";
 export { type RunOptions, runUserCode } from "./run-user-code.js";
+export { watchStrayFailures } from "./stray-failures.js";
 export { UnawaitedWork } from "./unawaited-work.js";
 export { UserFile } from "./user-file.js";
 export { type SourceLine, UserFiles } from "./user-files.js";

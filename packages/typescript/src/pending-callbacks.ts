@@ -39,6 +39,11 @@ export class PendingCallbacks {
     return this.#context.run(true, action);
   }
 
+  /** Whether the function has started the code that is running. */
+  get isCurrent(): boolean {
+    return this.#context.getStore() === true;
+  }
+
   /** As for the end of a Node.js process, what has been `unref`ed does not count. */
   get isEmpty(): boolean {
     return [...this.#resources.values()].every(

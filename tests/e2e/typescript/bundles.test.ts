@@ -13,6 +13,11 @@ const withHandler = (name, code) =>
     "code/compiled.js": 'exports.handler = () => "outdated";',
     "code/named.ts": "export class ok {}",
     "code/page.html": "",
+    "code/sloppy.js":
+      "exports.handler = () => { for (key in { ok: 1 }) last = key; return last; }; // a function in a class",
+    "code/script.js": 'exports.handler = () => (!module.parent ? "command" : "ok");',
+    "code/pure/package.json": '{ "sideEffects": false }',
+    "code/pure/setup.js": 'globalThis.word = "ok"; export {};',
   });
 
 it.each([
@@ -24,6 +29,10 @@ it.each([
     'import * as o from "./named.js"; class ok {} export const handler = () => o.ok.name === ok.name && ok.name;',
     "index.mjs",
   ],
+  ["e.ts", 'export { handler } from "./sloppy.js";', "index.mjs"],
+  ["f.js", '"use strict"; module.exports = require("./sloppy.js");', "index.js"],
+  ["g.ts", 'export { handler } from "./script.js";', "index.mjs"],
+  ["h.ts", 'import "./pure/setup.js"; export const handler = () => globalThis.word;', "index.mjs"],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
@@ -114,4 +123,23 @@ it.each([
 it.skipIf(process.platform === "darwin")("refuses an asset whose path the engine would normalize", async () => {
   const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "" });
   expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });
+});
+
+it.each([
+  ['import * as o from "./named.js"; export const handler = () => o.nope();', ["Correct the name"]],
+  ['import * as o from "./other.js"; export const handler = () => o();', ['without "* as"']],
+  ['process.env.STAGE = "prod";\nimport "./other.js";', ["Imports run before"]],
+  ['import * as o from "./named.js"; export const handler = () => o.nope?.();', []],
+])("has doubts about the bundle of %s: %j", async (code, want) => {
+  const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject(
+    want.map((text) => ({ severity: "warning", detail: expect.stringContaining(text) })),
+  );
+});
+
+it("warns of a program that sets its environment above an import", async () => {
+  const box = sandbox({ "main.tf.ts": `${head}process.env.STAGE = "prod";\nimport "./a.js";`, "a.ts": "" });
+  expect(JSON.parse((await box.run(["validate", "-json"])).stdout).diagnostics).toMatchObject([
+    { summary: "Environment is set too late", range: { filename: "main.tf.ts", start: { line: 2 } } },
+  ]);
 });

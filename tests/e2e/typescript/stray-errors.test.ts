@@ -145,3 +145,25 @@ it.each([
     await open({ directory: "." }).then((project) => project.plan()).catch((error) => console.log(error.diagnostics[0].detail));`;
   expect(await runProgram(box, program)).toEqual(["main.tf.ts failed: lost"]);
 });
+
+const lose = '[1].forEach(async () => { await 1; throw new Error("lost"); })';
+const policy = `{ name: "p", check() { ${lose}; } }`;
+const computing = `output("o", compute(resource("terraform_data", "a", {}).id, (id) => { ${lose}; return id; }))`;
+const demo = `defineProvider({ name: "demo", version: "0.1.0", resources: [defineResource({
+  type: "demo_thing", schema: {}, create() { ${lose}; return {}; }, read: () => ({}), delete() {} })] })`;
+const demoFiles = JSON.stringify({ "main.tf": project("")["main.tf"] });
+
+it.each(
+  [
+    ["a policy file", '{ directory: ".", policies: ["p.ts"] }', "lost"],
+    ["a policy object", `{ directory: ".", policies: [${policy}] }`, "lost"],
+    ["compute", `{ program() { ${computing}; } }`, "started work that failed"],
+    ["a provider object", `{ files: ${demoFiles}, providers: { "example.com/local/demo": ${demo} } }`, "lost"],
+  ].flatMap((row) => ["", listener].map((host) => [row[0], host, row[1], row[2]])),
+)("fails for a rejection in %s, in the host '%s'", async (_, host, options, want) => {
+  const box = librarySandbox({ "main.tf": 'resource "terraform_data" "a" {}', "p.ts": `export default ${policy};` });
+  const program = `import { open } from "landform"; import { compute, output, resource } from "landform/config";
+    import { defineProvider, defineResource } from "landform/provider-sdk"; ${host}
+    await (await open(${options})).apply().catch((error) => console.log(JSON.stringify(error.diagnostics)));`;
+  expect(await runProgram(box, program)).toEqual([expect.stringContaining(want)]);
+});

@@ -56,7 +56,8 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
     import("./bundle-function.js"),
     import("@landform/system"),
   ]);
-  const { archive, fileSeekers } = await bundleFunction(file, external);
+  const { archive, fileSeekers, doubts } = await bundleFunction(file, external);
+  for (const doubt of doubts) atCall(() => collector().warn("Doubtful code in a bundle", doubt));
   const doubtful = fileSeekers.filter((each) => !selfContained.includes(each));
   if (doubtful.length > 0) {
     const detail = `${new Intl.ListFormat("en").format(doubtful)} may look for files when the function runs, but the archive has only what is imported. Import those files, or build the archive yourself and use asset. If the function needs none, pass { selfContained: ${JSON.stringify(doubtful)} }.`;

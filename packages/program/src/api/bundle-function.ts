@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
 import { emitsDecoratorMetadata, isOwnTypeScript, sourceOf } from "@landform/typescript";
-import type { Plugin } from "esbuild-wasm";
+import type { Message, Plugin } from "esbuild-wasm";
+import { lateSetting } from "../run/late-settings.js";
+import { implicitGlobals, withGlobals, withModuleParents } from "./bundled-scripts.js";
 import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
@@ -32,6 +35,8 @@ export interface Bundle {
   readonly archive: Buffer;
   /** The packages and own files whose code may look for files that the archive lacks. */
   readonly fileSeekers: readonly string[];
+  /** What may fail or differ when the function runs. */
+  readonly doubts: readonly string[];
 }
 
 /** The archive for `bundle`. Nothing in it depends on the time, the time zone or the directory of the build. */
@@ -42,12 +47,12 @@ export async function bundleFunction(entry: string, external: readonly string[])
   const options = { mtime: new Date(1980, 0, 1), mode: 0o100644, compress: false, forceDosTimestamp: true };
   archive.addBuffer(Buffer.from(code.contents), code.name, options);
   archive.end();
-  return { archive: await buffer(archive.outputStream), fileSeekers: code.fileSeekers };
+  return { archive: await buffer(archive.outputStream), fileSeekers: code.fileSeekers, doubts: code.doubts };
 }
 
-interface Code extends Pick<Bundle, "fileSeekers"> {
+interface Code extends Omit<Bundle, "archive"> {
   readonly name: string;
-  readonly contents: Uint8Array;
+  readonly contents: string;
 }
 
 async function compile(entry: string, external: readonly string[]): Promise<Code> {
@@ -67,11 +72,16 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     minifyWhitespace: true,
     // Otherwise the second class of a name is renamed, which its `name` shows.
     keepNames: true,
+    ignoreAnnotations: false,
     logLevel: "silent" as const,
   };
   runningBuilds++;
   try {
-    const asModule = await esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
+    const buildModule = () => esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
+    const first = await buildModule();
+    // Node runs `import "./setup.js"` whatever "sideEffects" in package.json says.
+    settings.ignoreAnnotations = first.warnings.some(({ id }) => id === "ignored-bare-import");
+    const asModule = settings.ignoreAnnotations ? await buildModule() : first;
     const unmatched = asModule.warnings.find(
       ({ id, location }) => id === "empty-glob" && location?.file.includes("node_modules/") === false,
     );
@@ -89,6 +99,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
+    const doubts = asModule.warnings.flatMap(importDoubt);
     for (const input of Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name))) {
       if (
         output.text.includes("__decorateClass(") &&
@@ -97,6 +108,8 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
         throw new Error(
           `its decorators would lack the types that "emitDecoratorMetadata" asks for. Compile it with tsc into another directory and bundle that, or turn the option off.`,
         );
+      const late = lateSetting(readFileSync(path.resolve(directory, input), "utf8"));
+      if (late !== undefined) doubts.push(`${input}:${late.line}: ${late.detail}`);
       const missing = unbundledFile(path.resolve(directory, input), output.text);
       if (missing !== undefined)
         throw new Error(
@@ -106,9 +119,14 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const annotated = maySeekFiles(output.text)
       ? await esbuild.build({ ...settings, format: "esm", minifyWhitespace: false, legalComments: "none" })
       : undefined;
+    const scripts = Object.keys(inputs).filter((name) => inputs[name]?.format === "cjs" && /\.c?js$/.test(name));
+    const globals = await Promise.all(
+      scripts.map((name) => implicitGlobals(readFileSync(path.resolve(directory, name), "utf8"), esbuild.transform)),
+    );
     return {
+      doubts,
       name: isCommonJs ? "index.js" : "index.mjs",
-      contents: output.contents,
+      contents: withGlobals(withModuleParents(output.text), globals.flat()),
       fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs)), external),
     };
   } catch (error) {
@@ -116,4 +134,17 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
   } finally {
     if (--runningBuilds === 0) await esbuild.stop();
   }
+}
+
+const importAdvice: Readonly<Record<string, string>> = {
+  "call-import-namespace": 'Import the function without "* as".',
+  "import-is-undefined": "Correct the name, or export it.",
+};
+
+/** A member that is read with `?.` is known to be optional. */
+function importDoubt({ id, location, text }: Message): readonly string[] {
+  const advice = importAdvice[id];
+  if (advice === undefined || location === null || location.file.includes("node_modules/")) return [];
+  if (location.lineText.startsWith("?.", location.column + location.length)) return [];
+  return [`${location.file}:${location.line}: ${text}. ${advice}`];
 }

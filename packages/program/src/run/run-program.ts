@@ -17,6 +17,7 @@ import { beginAttempt } from "./attempts.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
 import { type InlineProgram, InlineRun } from "./inline-run.js";
+import { lateSetting } from "./late-settings.js";
 import { MisplacedReads } from "./misplaced-reads.js";
 import type { PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
@@ -215,6 +216,11 @@ class Run {
     const problem = collector.finish();
     // The first run has passed these checks, and the calls of a replay could upset them.
     if (this.#replaying !== undefined) return [];
+    for (const [name, bytes] of loader.files.sources) {
+      const late = name.includes("node_modules/") ? undefined : lateSetting(Buffer.from(bytes).toString());
+      const file = path.relative(directory, name).replaceAll(path.sep, "/");
+      if (late !== undefined) collector.warnings.push({ summary: "Environment is set too late", file, ...late });
+    }
     if (problem === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
     const subject = loader.files.add(realPathOf(path.join(directory, problem.file))).rangeOfLine(problem.line);
     return [{ severity: "error", summary: "TypeScript code failed", detail: problem.detail, subject }];
