@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { runInThisContext } from "node:vm";
 import { open } from "landform";
 import { compute, known, output, resource, variable } from "landform/config";
 import _ from "lodash";
@@ -352,7 +353,11 @@ it.each([
         ++last,
     "such as last",
   ],
-  ["outer arguments", () => new Function("return () => arguments[0]")("a"), "does not compile apart"],
+  [
+    "outer arguments",
+    () => runInThisContext("(function () { return () => arguments[0]; })")("a"),
+    "does not compile apart",
+  ],
   ["the this of an arrow function", () => new Settings().readRegion, 'cannot see the "this"'],
   [
     "a private member",
