@@ -1,7 +1,7 @@
 // jiti and esbuild-wasm are bundles already, but they find their parts by path. Each part becomes a file of `dist`.
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 
 /** The file in `dist` that stands for each package. */
 export const toolFiles = { jiti: "vendor.jiti.cjs", "esbuild-wasm": "vendor.esbuild.cjs" };
@@ -41,7 +41,10 @@ var unusedCommandAndArgs = () => {`,
 
 /** esbuild's program, with Go's runtime and the compressed WebAssembly in the same file. */
 async function esbuildService(root, read) {
-  const wasm = gzipSync(await readFile(path.join(root, "node_modules", "esbuild-wasm", "esbuild.wasm")));
+  const wasm = brotliCompressSync(await readFile(path.join(root, "node_modules", "esbuild-wasm", "esbuild.wasm")), {
+    // A higher quality takes five times as long, and saves 3%.
+    params: { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 },
+  });
   const runtime = await read("esbuild-wasm/wasm_exec_node.js", {
     'require("./wasm_exec");': await read("esbuild-wasm/wasm_exec.js"),
     "fs.readFileSync(process.argv[2])": "wasm",
@@ -50,6 +53,6 @@ async function esbuildService(root, read) {
     "#!/usr/bin/env node": "",
     "fs.readFileSync(wasm_exec_node, 'utf8')": JSON.stringify(runtime),
     "new Function('require', 'WebAssembly', code)": `new Function('wasm', 'require', 'WebAssembly', code)
-  .bind(undefined, require('zlib').gunzipSync(Buffer.from('${wasm.toString("base64")}', 'base64')))`,
+  .bind(undefined, require('zlib').brotliDecompressSync(Buffer.from('${wasm.toString("base64")}', 'base64')))`,
   });
 }
