@@ -53,7 +53,7 @@ export function showsValues(plan: Plan): boolean {
 }
 
 export function formerSecrets(plan: ProjectPlan, root: ModuleNode, links: readonly RootLink[]): FormerSecrets {
-  const marks = decodeMarks(plan.origin.marks, plan.origin);
+  const marks = decodeMarks(plan.origin.marks, plan.origin, links);
   const received = receivedSecrets(links);
   const planned = [...plan.changes, ...plan.deferred.map(({ change }) => change)];
   const ordinary = ordinaryTexts(plan, root, links, marks);

@@ -25,8 +25,8 @@ class LoneMarks extends MarksKeeper {
   readonly #links: RootLink[];
   readonly #outputs: readonly string[];
 
-  constructor(links: RootLink[], outputs: readonly string[], texts: readonly string[]) {
-    super(links, { exposure: () => "variables", secrets: texts });
+  constructor(links: RootLink[], { variables, outputs, texts }: KnownSecrets) {
+    super(links, { exposure: () => "variables", secrets: texts, variables });
     this.#links = links;
     this.#outputs = outputs;
   }
@@ -41,16 +41,16 @@ class LoneMarks extends MarksKeeper {
 }
 
 /** The project options that conceal these secrets, and record their places beside the state. */
-export function concealingOptions({ variables, outputs, texts }: KnownSecrets): {
+export function concealingOptions(known: KnownSecrets): {
   readonly otherStates: OtherStates;
   readonly stateReads: StateReads;
 } {
-  const links = variables.map(
+  const links = known.variables.map(
     (variable): RootLink => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }),
   );
   const stateReads: StateReads = new Map();
-  const marks = new LoneMarks(links, outputs, texts);
-  const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links, outputs);
+  const marks = new LoneMarks(links, known);
+  const otherStates = followingReads(otherStatesOf(links, marks), stateReads, links, known.outputs);
   linksByOwner.set(otherStates, links);
   return { otherStates, stateReads };
 }
@@ -59,7 +59,7 @@ export function concealingOptions({ variables, outputs, texts }: KnownSecrets): 
 export function hideInLoneRoot(planned: PlanToReview, texts: readonly string[]): HiddenPlan {
   const { project, plan } = planned;
   const present = (project.otherStates && linksByOwner.get(project.otherStates)) ?? [];
-  const links = decodeMarks(plan.origin.marks, plan.origin).isCurrent
+  const links = decodeMarks(plan.origin.marks, plan.origin, present).isCurrent
     ? present
     : [...withLostReads(present, storedReads(plan.previousRunState), project.stateReads, plan), offeredSecrets];
   return hideReceived(planned, links, new Set(texts));

@@ -30,6 +30,8 @@ export interface KeeperOptions {
   readonly exposure?: Exposure;
   /** Texts whose places are recorded although nothing marks them. */
   readonly secrets?: readonly string[];
+  /** The variables that the caller has made secret. It can add one without changing the state or the configuration. */
+  readonly variables?: readonly string[];
   /** `false`: the run does not know the secrets that data sources read from other states. */
   readonly followsReads?: boolean;
   /** The texts that are no secrets. With them, views of a state that is in doubt hide all others. */
@@ -69,7 +71,7 @@ export class MarksKeeper implements StateMarks {
   }
 
   onRead(text: string | undefined, stored: StateFile | undefined): void {
-    this.#stored = decodeMarks(text, stored ?? noState);
+    this.#stored = decodeMarks(text, stored ?? noState, this.#links);
     this.#state = stored?.state ?? emptyState;
     this.#shown = undefined;
     this.#isInDoubt = undefined;
@@ -142,7 +144,7 @@ export class MarksKeeper implements StateMarks {
     };
     // The outputs of a whole apply are those of its plan, which has shown them. A failed one shows none.
     this.#shown = isWhole || hasFailed ? marks : this.#withDoubtful(marks, state);
-    return receives || hasMarks(marks) ? encodeMarks(marks, stored) : undefined;
+    return receives || hasMarks(marks) ? encodeMarks(marks, stored, this.#options.variables) : undefined;
   }
 
   #exposureOf(state: State): ReturnType<Exposure> {

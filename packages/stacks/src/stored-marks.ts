@@ -3,6 +3,8 @@ import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/a
 import { indexStep, type Path, plainKey } from "@landform/cty";
 import { groupBy, isRecord } from "@landform/diagnostics";
 import type { StateFile } from "@landform/state";
+import { receivedSecrets } from "./received-secrets.js";
+import type { RootLink } from "./roots-plan.js";
 
 /**
  * The parts of a state that come from other roots' secrets, as the last apply that knew of them has recorded. They hold no
@@ -28,6 +30,8 @@ interface MarksDocument {
   readonly objects: readonly { readonly paths: readonly Steps[]; readonly addresses: readonly string[] }[];
   readonly keys: readonly string[];
   readonly outputs: readonly string[];
+  /** The variables that were secret, if the caller chooses them. The marks are not complete for any other. */
+  readonly variables?: readonly string[] | undefined;
 }
 
 export function digestOf(text: string): string {
@@ -46,7 +50,8 @@ export function hasMarks({ objects, keys, outputs }: StoredMarks): boolean {
   return objects.size + keys.size + outputs.size > 0;
 }
 
-export function encodeMarks({ isCurrent, objects, keys, outputs }: StoredMarks, snapshot: Snapshot): string {
+export function encodeMarks(marks: StoredMarks, snapshot: Snapshot, variables?: readonly string[]): string {
+  const { isCurrent, objects, keys, outputs } = marks;
   const entries = [...objects].map(([address, paths]) => ({ address, paths: outermost(paths.map(stepsOf)) }));
   const document: MarksDocument = {
     version: 1,
@@ -57,19 +62,26 @@ export function encodeMarks({ isCurrent, objects, keys, outputs }: StoredMarks, 
     })),
     keys: [...keys].sort(),
     outputs: [...outputs].sort(),
+    variables: variables?.toSorted(),
   };
   return `${JSON.stringify(document)}\n`;
 }
 
 /** A text that is damaged or of a later version counts as none, which leaves everything in doubt. */
-export function decodeMarks(text: string | undefined, snapshot: Snapshot): StoredMarks {
+export function decodeMarks(
+  text: string | undefined,
+  snapshot: Snapshot,
+  links: readonly RootLink[] = [],
+): StoredMarks {
   const document = text === undefined ? undefined : parseDocument(text);
   const objects = (document?.objects ?? []).flatMap(({ paths, addresses }) => {
     const decoded = paths.map(pathOf);
     return addresses.map((address) => [address, decoded] as const);
   });
+  const secretVariables = [...(receivedSecrets(links)?.variables ?? [])];
+  const knowsVariables = secretVariables.every((name) => document?.variables?.includes(name) ?? true);
   return {
-    isCurrent: snapshot.lineage === "" || document?.snapshot === nameOf(snapshot),
+    isCurrent: snapshot.lineage === "" || (document?.snapshot === nameOf(snapshot) && knowsVariables),
     objects: new Map(objects),
     keys: new Set(document?.keys),
     outputs: new Set(document?.outputs),
@@ -116,6 +128,7 @@ function isDocument(value: unknown): value is MarksDocument {
     typeof value.snapshot === "string" &&
     areObjects(value.objects) &&
     areTexts(value.keys) &&
-    areTexts(value.outputs)
+    areTexts(value.outputs) &&
+    (value.variables === undefined || areTexts(value.variables))
   );
 }
