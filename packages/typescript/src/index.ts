@@ -29,6 +29,7 @@ export {
   type Readers,
   type Shape,
 } from "./operations.js";
+export { childrenOf, parseSource } from "./parse-source.js";
 export { type RunOptions, runUserCode } from "./run-user-code.js";
 export { watchStrayFailures } from "./stray-failures.js";
 export { UnawaitedWork } from "./unawaited-work.js";

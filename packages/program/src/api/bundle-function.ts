@@ -108,7 +108,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
         throw new Error(
           `its decorators would lack the types that "emitDecoratorMetadata" asks for. Compile it with tsc into another directory and bundle that, or turn the option off.`,
         );
-      const late = lateSetting(readFileSync(path.resolve(directory, input), "utf8"));
+      const late = await lateSetting(input, readFileSync(path.resolve(directory, input), "utf8"));
       if (late !== undefined) doubts.push(`${input}:${late.line}: ${late.detail}`);
       const missing = unbundledFile(path.resolve(directory, input), output.text);
       if (missing !== undefined)

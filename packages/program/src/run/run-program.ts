@@ -217,7 +217,7 @@ class Run {
     // The first run has passed these checks, and the calls of a replay could upset them.
     if (this.#replaying !== undefined) return [];
     for (const [name, bytes] of loader.files.sources) {
-      const late = name.includes("node_modules/") ? undefined : lateSetting(Buffer.from(bytes).toString());
+      const late = name.includes("node_modules/") ? undefined : await lateSetting(name, Buffer.from(bytes).toString());
       const file = path.relative(directory, name).replaceAll(path.sep, "/");
       if (late !== undefined) collector.warnings.push({ summary: "Environment is set too late", file, ...late });
     }
