@@ -15,6 +15,11 @@ const withHandler = (name, code) =>
     "code/page.html": "",
     "code/sloppy.js":
       "exports.handler = () => { for (key in { ok: 1 }) last = key; return last; }; // a function in a class",
+    "code/root.js": "var root = (function () { return this; })(); exports.handler = () => root.word;",
+    "code/global.js": '(function () { this.word = "ok"; })();',
+    "code/words/o.js": 'module.exports = "o";',
+    "code/words/k/index.json": '"k"',
+    "code/parts/a.ts": 'export default "ok";',
     "code/script.js": 'exports.handler = () => (!module.parent ? "command" : "ok");',
     "code/pure/package.json": '{ "sideEffects": false }',
     "code/pure/setup.js": 'globalThis.word = "ok"; export {};',
@@ -33,6 +38,15 @@ it.each([
   ["f.js", '"use strict"; module.exports = require("./sloppy.js");', "index.js"],
   ["g.ts", 'export { handler } from "./script.js";', "index.mjs"],
   ["h.ts", 'import "./pure/setup.js"; export const handler = () => globalThis.word;', "index.mjs"],
+  ["i.ts", 'import "./global.js"; export { handler } from "./root.js";', "index.mjs"],
+  ["j.js", '"use strict"; require("./global.js"); module.exports = require("./root.js");', "index.js"],
+  ["k.js", 'exports.handler = () => ["o", "k"].map((name) => require("./words/" + name)).join("");', "index.js"],
+  [
+    "l.ts",
+    `const load = (name) => import("./parts/" + name).catch((error) => error.code === "ERR_MODULE_NOT_FOUND" && load("a.js"));
+    const found = await load("b"); export const handler = () => found.default;`,
+    "index.mjs",
+  ],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
@@ -129,6 +143,9 @@ it.each([
   ['import * as o from "./named.js"; export const handler = () => o.nope();', ["Correct the name"]],
   ['import * as o from "./other.js"; export const handler = () => o();', ['without "* as"']],
   ['process.env.STAGE = "prod";\nimport "./other.js";', ["Imports run before"]],
+  ['export const handler = (name) => import("./" + name + ".js");', ["could name ./compiled.ts"]],
+  ['export const handler = (name) => import("./words/" + name + ".js");', []],
+  ['export const handler = (name) => import("./parts/" + name);', []],
   ['import * as o from "./named.js"; export const handler = () => o.nope?.();', []],
 ])("has doubts about the bundle of %s: %j", async (code, want) => {
   const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);

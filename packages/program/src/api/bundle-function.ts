@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
@@ -6,6 +6,8 @@ import { emitsDecoratorMetadata, isOwnTypeScript, sourceOf } from "@landform/typ
 import type { Message, Plugin } from "esbuild-wasm";
 import { lateSetting } from "../run/late-settings.js";
 import { implicitGlobals, withGlobals, withModuleParents } from "./bundled-scripts.js";
+import { missedSources, withFileLookUp } from "./computed-imports.js";
+import { keepSloppyThis } from "./sloppy-this.js";
 import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
@@ -63,7 +65,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     absWorkingDir: directory,
     external: [...external],
     bundle: true,
-    plugins: [preferSources],
+    plugins: [preferSources, keepSloppyThis()],
     write: false as const,
     metafile: true as const,
     platform: "node" as const,
@@ -99,7 +101,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
-    const doubts = asModule.warnings.flatMap(importDoubt);
+    const doubts = [...asModule.warnings.flatMap(importDoubt), ...missedSources(inputs, directory)];
     for (const input of Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name))) {
       if (
         output.text.includes("__decorateClass(") &&
@@ -119,14 +121,18 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const annotated = maySeekFiles(output.text)
       ? await esbuild.build({ ...settings, format: "esm", minifyWhitespace: false, legalComments: "none" })
       : undefined;
-    const scripts = Object.keys(inputs).filter((name) => inputs[name]?.format === "cjs" && /\.c?js$/.test(name));
+    // A file that neither imports nor exports has no format, and Node runs it as a script.
+    const scripts = Object.keys(inputs)
+      .filter((name) => inputs[name]?.format !== "esm" && /\.c?js$/.test(name))
+      .map((name) => path.resolve(directory, name))
+      .filter(existsSync);
     const globals = await Promise.all(
-      scripts.map((name) => implicitGlobals(readFileSync(path.resolve(directory, name), "utf8"), esbuild.transform)),
+      scripts.map((file) => implicitGlobals(readFileSync(file, "utf8"), esbuild.transform)),
     );
     return {
       doubts,
       name: isCommonJs ? "index.js" : "index.mjs",
-      contents: withGlobals(withModuleParents(output.text), globals.flat()),
+      contents: withGlobals(withModuleParents(withFileLookUp(output.text)), globals.flat()),
       fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs)), external),
     };
   } catch (error) {

@@ -9,9 +9,13 @@ const notGlobal = new Set(
 );
 const mark = "__undeclared_";
 
+export function isStrictScript(script: string): boolean {
+  return /^(?:\s|#!.*\n|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use strict["']/.test(script);
+}
+
 /** The variables that a script without "use strict" creates by assigning to them. */
 export async function implicitGlobals(script: string, compile: typeof transform): Promise<readonly string[]> {
-  if (/^(?:\s|#!.*\n|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use strict["']/.test(script)) return [];
+  if (isStrictScript(script)) return [];
   const namesIn = (code: string): readonly string[] => Array.from(code.matchAll(assigned), ([, name = ""]) => name);
   const candidates = namesIn(script).filter((name) => !notGlobal.has(name));
   if (candidates.length === 0) return [];
