@@ -1,6 +1,6 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 
 const unfinishedWork: Diagnostic = {
   severity: "warning",
@@ -36,10 +36,12 @@ export class StrayErrors {
       const result = await operation();
       // The hooks of another operation would count as unfinished.
       const isLast = this.#operations.size === 1;
-      if (isLast && !(await this.#finishWork()) && found.length === 0) found.push(unfinishedWork);
+      if (isLast && !(await this.#finishWork()) && !hasErrors(found)) found.push(unfinishedWork);
       // Node reports an unhandled rejection only when the current task has ended.
       await setImmediate();
-      return found.length === 0 ? result : { ...result, diagnostics: [...result.diagnostics, ...found] };
+      // A provider that is also configured has reported the warnings of its functions already.
+      const added = found.filter(({ detail }) => !result.diagnostics.some((each) => each.detail === detail));
+      return added.length === 0 ? result : { ...result, diagnostics: [...result.diagnostics, ...added] };
     } finally {
       this.#operations.delete(found);
     }

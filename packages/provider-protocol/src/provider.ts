@@ -308,6 +308,8 @@ export interface CallFunctionRequest {
 export interface CallFunctionResponse {
   readonly result?: Value;
   readonly error?: { readonly message: string; readonly argumentIndex?: number };
+  /** Only from a provider in this process: the plugin protocol has no place for them. */
+  readonly warnings?: readonly Pick<ProviderDiagnostic, "summary" | "detail">[];
 }
 
 export interface ListRequest extends TypedConfigRequest {

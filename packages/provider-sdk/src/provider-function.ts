@@ -99,7 +99,7 @@ export interface ProviderFunction {
   readonly name: string;
   readonly signature: FunctionSignature;
   readonly call: (request: CallFunctionRequest) => Promise<CallFunctionResponse>;
-  /** A call has no warnings, so these are reported with the provider's configuration. */
+  /** A plugin's call has no warnings, so these are also reported with the provider's configuration. */
   readonly mistakes?: readonly Mistake[];
 }
 

@@ -94,6 +94,31 @@ it("fails if a provider's package calls process.exit, and recovers the state", a
   expect(await apply({})).toMatchObject({ code: 0, stdout: expect.stringContaining("1 added") });
 });
 
+it.each([
+  ["1", 1],
+  ["0", 0],
+])("warns if a hook sets the exit code to %s", async (code, count) => {
+  const box = sandbox(project(`process.exitCode = ${code}`));
+  const { stdout } = await box.run(["apply", "-auto-approve", "-no-color"]);
+  expect(stdout.split("Exit code does not fail")).toHaveLength(count + 1);
+  expect(stored(box)).toEqual(both);
+});
+
+it.each(["", 'resource "demo_thing" "a" {}'])("warns once of a mistake in a function, beside '%s'", async (block) => {
+  const files = project("");
+  const functions =
+    'functions: [defineFunction({ name: "f", parameters: [], returns: types.string, call: () => "a", sumary: "" })],';
+  const box = sandbox({
+    ...files,
+    "provider.ts": files["provider.ts"]
+      .replace("{ attr,", "{ attr, defineFunction, types,")
+      .replace("resources:", `${functions} resources:`),
+    "main.tf": `${files["main.tf"].split("resource")[0]}${block}\noutput "o" { value = provider::demo::f() }`,
+  });
+  const { code, stdout, stderr } = await box.run(["plan", "-json"]);
+  expect([code, stderr, stdout.split("\n").filter((line) => line.includes("sumary")).length]).toEqual([0, "", 1]);
+});
+
 it("runs a provider whose configure hook returns no client", async () => {
   const files = project("");
   files["provider.ts"] = files["provider.ts"].replace("resources:", "schema: {}, configure() {}, resources:");

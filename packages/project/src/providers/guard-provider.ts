@@ -1,3 +1,4 @@
+import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
 import { type Provider, unavailableProvider } from "@landform/provider-protocol";
 import type { UserFiles } from "@landform/typescript";
@@ -33,8 +34,25 @@ export function guardProvider(provider: Provider, guard: ProviderGuard): Provide
   return guardMethods(provider, (method, name, args) => {
     const isStream = name === "listResources" || name === "invokeAction";
     return isStream
-      ? guardStream(method, strayErrorHandler(guard))
-      : guardCall({ provider, name, args, method }, guard);
+      ? guardStream(method, guard)
+      : guardCall({ provider, name, args, method: () => watchResult(method, guard) }, guard);
+  });
+}
+
+/** Call `method`, and warn of what the engine would not see: the warnings of a function, and a failing exit code. */
+function watchResult(method: () => unknown, { name, errors }: ProviderGuard): unknown {
+  const before = process.exitCode;
+  const result = method();
+  if (!(result instanceof Promise)) return result;
+  return result.then((response: unknown) => {
+    const warnings = isRecord(response) && Array.isArray(response.warnings) ? response.warnings : [];
+    for (const { summary, detail } of warnings) errors.add({ severity: "warning", summary, detail });
+    // Not an error, because other code of the process may have set it.
+    if (process.exitCode !== before && Number(process.exitCode ?? 0) !== 0) {
+      const detail = `process.exitCode was set to ${process.exitCode} while a hook of ${name} ran, but the hook's result is used. To fail, a hook must throw or call error.`;
+      errors.add({ severity: "warning", summary: "Exit code does not fail a provider's hook", detail });
+    }
+    return response;
   });
 }
 
@@ -52,10 +70,10 @@ function guardMethods<T extends object>(target: T, intercept: Intercept): T {
 }
 
 /** A generator runs in the context of whoever asks for its next item, so each such call is watched too. */
-function guardStream(open: () => unknown, onError: StrayHandler): unknown {
-  const result = catchStrayErrors(onError, open);
+function guardStream(open: () => unknown, guard: ProviderGuard): unknown {
+  const result = catchStrayErrors(strayErrorHandler(guard), () => watchResult(open, guard));
   if (typeof result !== "object" || result === null || result instanceof Promise) return result;
-  return guardMethods(result, (method) => guardStream(method, onError));
+  return guardMethods(result, (method) => guardStream(method, guard));
 }
 
 interface Call {

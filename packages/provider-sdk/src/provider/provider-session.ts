@@ -193,8 +193,11 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     return named(this.#parts.catalog.actions, request.typeName).invoke(request, this.#call());
   }
 
-  callFunction(request: CallFunctionRequest): Promise<CallFunctionResponse> {
-    return named(this.#parts.catalog.functions, request.name).call(request);
+  async callFunction(request: CallFunctionRequest): Promise<CallFunctionResponse> {
+    const { catalog, mistakes } = this.#parts;
+    const response = await named(catalog.functions, request.name).call(request);
+    // The configuration of a provider that is used only for its functions is never validated.
+    return mistakes.length === 0 ? response : { ...response, warnings: mistakes };
   }
 
   async stop(): Promise<void> {
