@@ -32,6 +32,12 @@ export interface ProgramRuntime {
   readonly hasComputations: boolean;
   /** Whether it called `known`, so that other values of the variables may give another configuration. */
   readonly usesKnown: boolean;
+  /** Each `from` that a component has written as text, and the address that it would be with the component's key. */
+  readonly componentSources: readonly {
+    readonly written: string;
+    readonly scoped: string;
+    readonly range: SourceRange;
+  }[];
   /** Call one of its functions. `inputs` is a wholly known tuple, whose marks the result gets. */
   compute(id: number, inputs: Value): Promise<Value | FunctionError>;
   /** Called at the end of a walk. Gives an error if a result of `compute` has turned out to be wrong. */

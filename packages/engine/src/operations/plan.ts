@@ -21,6 +21,7 @@ import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
 import { doubtfulModuleMoves } from "../refactoring/implied-moves.js";
 import { missingImportTargets, movedImportTargets, notGenerated } from "../refactoring/import-targets.js";
+import { missedComponentObjects } from "../refactoring/missed-components.js";
 import { blockedMoves, type Moves, moveObjects, noMoves } from "../refactoring/move-objects.js";
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
 import { unconvertedMoves } from "../refactoring/unconverted-moves.js";
@@ -227,6 +228,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   if (!diags.hasErrors && context.signal?.aborted !== true) diags.addAll(unconverted);
   if (hasErrors(moveProblems) || unconverted.length > 0) return undefined;
   if (!hasFeature(dialect, "forgetWarningPerObject")) diags.addAll(forgottenObjects(run.results.changes));
+  diags.addAll(missedComponentObjects(config, run.results.changes));
   const blocked = diags.hasErrors ? undefined : blockedMoves(moves, dialect);
   if (blocked !== undefined) diags.add(blocked);
   if (request.mode !== "destroy") diags.addAll(unmatched(planning, run));

@@ -36,6 +36,11 @@ export function pathInComponent(address: string): string | undefined {
   return `${blockTypes[type] ?? `${mode ?? "resource"}.${type}`}.${prefix}${name}`;
 }
 
+/** The address that a resource or module would have if the current component had declared it. */
+export function addressInComponent(address: string): string {
+  return address.replace(".", `.${currentScope().prefix}`);
+}
+
 /** Part of addresses in users' states: never change it. The hash keeps `a/b` and `a.b` apart. */
 function nameFor(key: string, isFirst: boolean): string {
   if ((isFirst ? /^[A-Za-z_][\w-]*$/ : /^[\w-]+$/).test(key)) return key;

@@ -43,7 +43,7 @@ export function terraform(settings: TerraformSettings, ...extra: never[]): void 
 /** A `moved` block: `moved({ from: "aws_instance.old", to: web })`. */
 export function moved(addressesOfMove: { readonly from: Address; readonly to: Address }, ...extra: never[]): void {
   checkArity("moved", extra);
-  collector().declare(["moved"], encodeBlock(addressesOfMove, { from: encodeAddress, to: addresses }), true);
+  collector().declare(["moved"], encodeBlock(addressesOfMove, { from: encodeSource, to: addresses }), true);
 }
 
 /** A `removed` block. With `destroy: false` the object is only dropped from the state. */
@@ -54,7 +54,7 @@ export function removed(args: { readonly from: string; readonly destroy: boolean
     throw new Error('removed needs "destroy": true to destroy the object, or false to leave it in place.');
   collector().declare(
     ["removed"],
-    { from: encodeAddress(from), ...encodeBody({ ...others, lifecycle: { destroy } }) },
+    { from: encodeSource(from), ...encodeBody({ ...others, lifecycle: { destroy } }) },
     true,
   );
 }
@@ -74,4 +74,10 @@ export function check(name: string, assert: Conditions, ...extra: never[]): void
 /** In the root module: run the TypeScript of the downloaded modules that are called with exactly these sources. */
 export function allowTypeScript(...sources: readonly string[]): void {
   for (const source of sources) collector().allow(String(source));
+}
+
+function encodeSource(from: unknown): string {
+  const address = encodeAddress(from);
+  if (from === address) collector().noteSource(address);
+  return address;
 }

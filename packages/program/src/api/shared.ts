@@ -57,6 +57,8 @@ export interface Collector {
   holdArguments(address: string, args: unknown): void;
   /** Warn if `address`, which is written as text, is also a name that the current component declares. */
   noteAddress(address: string): void;
+  /** Have the plan warn if it destroys what the `from` of a `moved` or `removed` would name inside of the current component. */
+  noteSource(written: string): void;
   allow(source: string): void;
   /** A number for the name of an iterator, new at each call. */
   nextId(): number;

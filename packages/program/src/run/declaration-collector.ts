@@ -2,7 +2,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations } from "@landform/typescript";
-import { pathInComponent } from "../api/components.js";
+import { addressInComponent, pathInComponent } from "../api/components.js";
 import { computeFunction } from "../api/function-names.js";
 import {
   type Collector,
@@ -20,7 +20,15 @@ import { callerIn } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
 import { PassedObjects } from "./passed-objects.js";
-import type { Declaration, DeferredCall, PackageCalls, Place, Program, ProgramWarning } from "./program.js";
+import type {
+  ComponentSource,
+  Declaration,
+  DeferredCall,
+  PackageCalls,
+  Place,
+  Program,
+  ProgramWarning,
+} from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
 export type FindKnown = (code: string, declarations: readonly Declaration[]) => unknown;
@@ -58,6 +66,7 @@ export class DeclarationCollector implements Collector {
   readonly #passed = new PassedObjects<Place>();
   /** The addresses that components have written as text, and the path that each would have inside of its component. */
   readonly #addresses: { readonly place: Place; readonly address: string; readonly inner: string }[] = [];
+  readonly #componentSources: ComponentSource[] = [];
   readonly #relativeNames = new Map<string, string>();
   readonly #endChecks: { readonly place: Place; readonly findProblem: () => string | undefined }[] = [];
   /** The name of the template whose function is running for the second time, which must leave no trace. */
@@ -96,6 +105,12 @@ export class DeclarationCollector implements Collector {
     const inner = pathInComponent(address);
     if (inner !== undefined && this.#repeating === undefined)
       this.#addresses.push({ place: this.place(), address, inner });
+  }
+
+  noteSource(written: string): void {
+    const scoped = addressInComponent(written);
+    if (scoped !== written && this.#repeating === undefined)
+      this.#componentSources.push({ written, scoped, ...this.place() });
   }
 
   /** The number of declarations so far. */
@@ -274,7 +289,13 @@ export class DeclarationCollector implements Collector {
       };
     });
     const declarations = [...this.#declarations, ...checks];
-    return { declarations, allowed: this.#allowed, computations: this.#computations, knownAt: this.#knownAt };
+    return {
+      declarations,
+      allowed: this.#allowed,
+      computations: this.#computations,
+      componentSources: this.#componentSources,
+      knownAt: this.#knownAt,
+    };
   }
 
   #warnAtEnd(): void {

@@ -40,6 +40,13 @@ export interface PackageCalls {
   shared: number;
 }
 
+/** The `from` of a `moved` or `removed` that a component has written as text. */
+export interface ComponentSource extends Place {
+  readonly written: string;
+  /** With the component's key. */
+  readonly scoped: string;
+}
+
 export interface Program {
   /** In the order of the calls. */
   readonly declarations: readonly Declaration[];
@@ -47,6 +54,7 @@ export interface Program {
   readonly allowed: readonly string[];
   /** By the number in their code. */
   readonly computations: readonly DeferredCall[];
+  readonly componentSources: readonly ComponentSource[];
   /** The first call of `known`. */
   readonly knownAt: Place | undefined;
 }

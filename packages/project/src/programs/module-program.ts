@@ -25,6 +25,7 @@ export class ModuleProgram implements ProgramRuntime {
   /** Why they have none, or how that form differs. */
   portingProblems: readonly Diagnostic[] = [];
   usesKnown = false;
+  componentSources: ProgramRuntime["componentSources"] = [];
   #stored: ProgramRecord;
   #sources: Sources = new Map();
   readonly #computations: Computations;
@@ -56,6 +57,10 @@ export class ModuleProgram implements ProgramRuntime {
       this.#stored = { ...this.#stored, computed: { sources: digestOf(sources), results: {} } };
     const { declarations, problems } = portableProgram(program);
     const fileNamed = userFiles(this.request.directory, sources);
+    this.componentSources = program.componentSources.map(({ file, line, ...addresses }) => ({
+      ...addresses,
+      range: fileNamed(file).rangeOfLine(line),
+    }));
     this.portingProblems = problems.map(({ severity, detail, file, line }) => {
       const summary =
         severity === "error" ? "Cannot be written as JSON syntax" : "Written as JSON syntax without a call";

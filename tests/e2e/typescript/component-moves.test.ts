@@ -1,0 +1,26 @@
+import { expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const program = (code) => ({
+  "main.tf.ts": `import { component, moved, removed, resource } from "landform/config";
+    const data = (name, args = {}) => resource("terraform_data", name, args);
+    ${code}`,
+});
+const inApi = (code) => `component("api", () => { ${code} });`;
+const move = (from, to = 'data("new")') => inApi(`moved({ from: "terraform_data.${from}", to: ${to} })`);
+
+it.each([
+  [inApi('data("old")'), move("old"), true],
+  [inApi('data("old", { count: 2 })'), move("old", 'data("new", { count: 2 })'), true],
+  [inApi('data("old")'), inApi('removed({ from: "terraform_data.old", destroy: false })'), true],
+  [inApi('data("old")'), move("api_old"), false],
+  ['data("old")', move("old"), false],
+  [inApi('data("old", { count: 2 })'), move("old", 'data("old", { count: 1 })'), false],
+])("after %s, warns of %s: %s", async (before, after, isMissed) => {
+  const box = sandbox(program(before));
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject({ code: 0 });
+  box.write(program(after));
+  const { code, stdout } = await box.run(["plan", "-no-color"]);
+  const warning = /main\.tf\.ts line 3.*write\s"terraform_data\.api_old"/s;
+  expect([code, stdout.includes("Warning"), warning.test(stdout)]).toEqual([0, isMissed, isMissed]);
+});
