@@ -13,6 +13,8 @@ it.each([
   "(function () { class A { m() { return typeof this; } } return this.String((0, new A().m)()); })()",
   "(function () { return Object.keys({ [typeof this]() { return this; }, this: 'this' /* this */ }).join(); })()",
   "(function () { this.a = 1; return (function (b = this.a) { return b; }).call({ a: 2 }); })()",
+  "(function (root = this, read = () => typeof this) { return typeof root + read(); })()",
+  "(function (root = this) { return root === this; })()",
   "function A() { if (!(this instanceof A)) return new A(); this.a = 1; } A().a",
 ])("gives %s the same value in strict code", async (script) => {
   expect(runInNewContext(`"use strict"; ${await withSloppyThis(script)}`)).toBe(runInNewContext(script));

@@ -33,13 +33,14 @@ export async function withSloppyThis(script: string): Promise<string> {
   if (program === undefined) return script;
   // A script may declare its own `Object` or `globalThis`, as a polyfill does.
   const global = script.includes("globalThis") ? '(0,eval)("this")' : "globalThis";
-  const declaration = `var ${name}=({}).valueOf.call(this??${global});`;
+  const value = `({}).valueOf.call(this??${global})`;
   const edits = [...usesOfThis(program)].flatMap(([{ body }, uses]) => {
     const first = body.body[0]?.start ?? 0;
-    return [
-      { start: first, end: first, text: declaration },
-      ...uses.map(({ start, end }) => ({ start: start ?? 0, end: end ?? 0, text: name })),
-    ];
+    const spans = uses.map(({ start, end }) => ({ start: start ?? 0, end: end ?? 0 }));
+    // A parameter's default value cannot see the variables of the body.
+    const replaced = spans.map((span) => ({ ...span, text: span.start < (body.start ?? 0) ? `(${value})` : name }));
+    const isInBody = replaced.some(({ text }) => text === name);
+    return isInBody ? [{ start: first, end: first, text: `var ${name}=${value};` }, ...replaced] : replaced;
   });
   edits.sort((a, b) => a.start - b.start || a.end - b.end);
   const pieces = edits.map(({ start, text }, index) => script.slice(edits[index - 1]?.end ?? 0, start) + text);
@@ -64,7 +65,7 @@ function hasTypeModule(directory: string): boolean {
   }
 }
 
-/** Each `this` in the body of a non-strict function, by that function. */
+/** Each `this` of a non-strict function, by that function. */
 function usesOfThis(program: t.Program): ReadonlyMap<PlainFunction, readonly t.Node[]> {
   const uses = new Map<PlainFunction, t.Node[]>();
   // Not recursive, because generated code can nest deeply.
@@ -78,7 +79,6 @@ function usesOfThis(program: t.Program): ReadonlyMap<PlainFunction, readonly t.N
     for (const child of childrenOf(node)) {
       const isOuter = !isPlainFunction(node) || (node.type === "ObjectMethod" && child === node.key);
       if (isOuter) pending.push({ node: child, owner, isStrict });
-      else if (child !== node.body) pending.push({ node: child, isStrict });
       else if (!isStrict && !node.body.directives.some(isUseStrict))
         pending.push({ node: child, owner: node, isStrict });
     }
