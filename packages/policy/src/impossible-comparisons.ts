@@ -80,8 +80,11 @@ function wrongActions(code: string): readonly string[] {
     .map((list) => matches(list, /"([\w-]+)"/g))
     .filter((words) => words.every((word) => isAction(word) || actionLike.test(word)));
   const sought = [...compared, ...cases, ...listed.flat()].filter((word) => !isAction(word) && actionLike.test(word));
+  const capitalized = matches(code, /\.actions(?:\[\w+\]|\.at\(-?\d\))\s*[!=]==?\s*"([A-Z]\w+)"/g).filter((word) =>
+    actionLike.test(word.toLowerCase()),
+  );
   const isProduced = (word: string): boolean => new RegExp(`(?:[?:]|=>|\\breturn|[^=!]=)\\s*"${word}"`).test(code);
-  return sought.filter((word) => !isProduced(word)).map(noSuchAction);
+  return [...sought, ...capitalized].filter((word) => !isProduced(word)).map(noSuchAction);
 }
 
 function comparedActionLists(code: string): readonly string[] {

@@ -240,6 +240,7 @@ it.each([
   ['a.actions === "create"', "as a whole"],
   ['"create" in a.actions', "as a whole"],
   ['a.actions[0] === "created"', 'no action "created"'],
+  ['a.actions[0] === "Create"', 'no action "Create"'],
   ['a.actions.some((each) => each === "destroy")', 'no action "destroy"'],
   ['a.actions.some((each) => ["delete", "replace"].includes(each))', 'no action "replace"'],
   ['["create", "update"].includes(a.actions)', "as a whole"],
