@@ -110,7 +110,7 @@ describe("Terraform and OpenTofu", () => {
       const stopped = { code: 1, stderr: expect.stringContaining("run `landform synth` first") };
       expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([stopped, stopped]);
 
-      await succeed(box, "synth");
+      expect(await succeed(box, "synth")).toContain("0.0000001 where JavaScript writes 1e-7");
       expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([{ code: 0 }, { code: 0 }]);
 
       box.write({ "more.tf.ts": `${imports}resource("terraform_data", "more", {});` });
