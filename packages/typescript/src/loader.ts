@@ -8,6 +8,9 @@ import { type BlockEffect, DryRun, noOutput } from "./dry-run.js";
 import { EffectLog } from "./effect-log.js";
 import type { ReportEffect } from "./effect-reports.js";
 import { FileChanges, type OnRead } from "./file-changes.js";
+import type { Environment } from "./isolation/environment.js";
+import { Isolation } from "./isolation/isolation.js";
+import type { Warn } from "./isolation/scope.js";
 import type { Captured } from "./modules/closures.js";
 import { Compiler } from "./modules/compiler.js";
 import type { DryCopies } from "./modules/dry-copies.js";
@@ -21,7 +24,6 @@ import type { UnawaitedWork } from "./unawaited-work.js";
 import { UserFiles } from "./user-files.js";
 import {
   assertingConsole,
-  type Environment,
   errorConsole,
   processWithoutExit,
   userGlobal,
@@ -83,6 +85,8 @@ export interface LoaderOptions {
   readonly mainFiles?: readonly string[];
   /** What the code reads as `process.env`. Its changes reach the process only if this is `process.env` itself. */
   readonly env?: Environment;
+  /** Learns where the environment or the globals cannot be kept apart. By default that is a warning of the process. */
+  readonly warn?: Warn;
   /** With `awaitsBackgroundWork`: what the code reads as `process.execPath`. Starting it is a failure if it does not exist. */
   readonly execPath?: string;
   /** What the code gets as the global of this name, in place of Node's, which rejects proxies. */
@@ -105,6 +109,8 @@ export interface Loader {
   /** With `operations`: what the code and its packages have written. */
   readonly fileChanges: FileChanges;
   readonly effects: EffectLog;
+  /** `load` and `complete` run in it. So must any other call of the loaded code. */
+  readonly isolation: Isolation;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
   /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts or opens. Call it under a time limit. */
@@ -130,9 +136,13 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
   const fileChanges = new FileChanges(options.onRead, options.onProcessInCwd);
   const effects = new EffectLog(options.recorded, options.reportEffect);
-  const modules = await createModuleSystem(options, { files, fileChanges, effects }, work);
+  const env = options.blockEffect ? { ...(options.env ?? process.env) } : options.env;
+  const isolation = new Isolation(env, work !== undefined, options.warn);
+  const modules = await createModuleSystem(options, { files, fileChanges, effects, isolation }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
-    await (work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)));
+    await isolation.run(() =>
+      work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)),
+    );
   };
   for (const specifier of options.preload ?? []) await modules.import(specifier, "");
   let dryCopies: DryCopies | undefined;
@@ -141,6 +151,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     modules,
     fileChanges,
     effects,
+    isolation,
     complete,
     syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
@@ -176,7 +187,6 @@ async function createModuleSystem(
     beginAttempt = () => () => {},
     blockEffect,
     cacheDirectory,
-    env,
     enforcesAssertions,
     execPath,
     isQuiet,
@@ -187,7 +197,7 @@ async function createModuleSystem(
     structuredClone = globalThis.structuredClone,
     unawaitedWork,
   }: LoaderOptions,
-  { files, fileChanges, effects }: Pick<Loader, "effects" | "fileChanges" | "files">,
+  { files, fileChanges, effects, isolation }: Pick<Loader, "effects" | "fileChanges" | "files" | "isolation">,
   work: BackgroundWork | undefined,
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
@@ -195,9 +205,9 @@ async function createModuleSystem(
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
   const process =
     unawaitedWork !== undefined
-      ? processWithoutExit()
+      ? processWithoutExit(isolation)
       : userProcess(
-          { env: dryRun ? { ...(env ?? globalThis.process.env) } : env, execPath, onCwd: () => fileChanges.noteCwd() },
+          { isolation, execPath, onCwd: () => fileChanges.noteCwd() },
           work,
           (): string | undefined => modules.mainFile,
           quiet?.stream,
@@ -245,7 +255,8 @@ async function createModuleSystem(
     effects: operations && effects,
     dryRun,
     replacedGlobals,
-    global: work === undefined ? globalThis : userGlobal(replacedGlobals),
+    isolation,
+    global: isolation.members === undefined ? globalThis : userGlobal(replacedGlobals, isolation.members),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations ? "checked" : observer ? "observed" : "plain",
     sharesPackages: work === undefined,

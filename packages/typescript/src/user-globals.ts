@@ -6,8 +6,9 @@ import process from "node:process";
 import type { Writable } from "node:stream";
 import { format } from "node:util";
 import type { BackgroundWork } from "./background-work.js";
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { addVariables, replaceVariables } from "./isolation/environment.js";
+import type { Isolation } from "./isolation/isolation.js";
+import type { OwnMembers } from "./isolation/own-members.js";
 
 const exitMessage = "process.exit would end landform itself. Return, or throw an error.";
 
@@ -36,10 +37,10 @@ export function assertingConsole(base: Console, work: BackgroundWork): Console {
  */
 export function userProcess(
   {
-    env,
+    isolation,
     execPath = process.execPath,
     onCwd,
-  }: { readonly env: Environment | undefined; readonly execPath: string | undefined; readonly onCwd: () => void },
+  }: { readonly isolation: Isolation; readonly execPath: string | undefined; readonly onCwd: () => void },
   work: BackgroundWork | undefined,
   mainFile: () => string | undefined,
   output?: Writable,
@@ -52,7 +53,8 @@ export function userProcess(
   };
   const argv = [execPath, ...process.argv.slice(1)];
   const own: Record<PropertyKey, unknown> = {
-    env: ownEnvironment(env ?? process.env),
+    env: isolation.env,
+    loadEnvFile: (file?: unknown) => addVariables(isolation.env, file),
     execPath,
     get argv(): string[] {
       const script = mainFile();
@@ -74,67 +76,48 @@ export function userProcess(
     exitCode: undefined,
     exit: () => refuse(exitMessage),
   };
+  // Node's own members, such as the count of listeners, describe the process.
+  const traps = isolation.members?.traps((name) => !nodeMembers.has(name)) ?? Reflect;
+  const ownerOf = (name: PropertyKey): object => (Object.hasOwn(own, name) ? own : process);
+  return new Proxy(process, {
+    get: (_, name) => Reflect.get(ownerOf(name), name),
+    set(_, name, value) {
+      if (name === "exitCode" && isFailing(value)) work.fail(exitCodeError(value));
+      if (name === "env") return replaceVariables(isolation.env, value);
+      return traps.set(ownerOf(name), name, value);
+    },
+    defineProperty: (_, name, member) => traps.defineProperty(ownerOf(name), name, member),
+    deleteProperty: (_, name) => traps.deleteProperty(ownerOf(name), name),
+  });
+}
+
+const nodeMembers = new Set<PropertyKey>([...Reflect.ownKeys(process), "emit"]);
+
+/** `process` with the environment of `isolation`, whose `exit` throws. */
+export function processWithoutExit({ env }: Isolation): NodeJS.Process {
+  const own = {
+    env,
+    loadEnvFile: (file?: unknown) => addVariables(env, file),
+    exit(): never {
+      throw new Error(exitMessage);
+    },
+  };
   return new Proxy(process, {
     get: (target, name) => Reflect.get(Object.hasOwn(own, name) ? own : target, name),
-    set(target, name, value) {
-      if (name === "exitCode" && isFailing(value)) work.fail(exitCodeError(value));
-      return Reflect.set(Object.hasOwn(own, name) ? own : target, name, value);
-    },
+    set: (target, name, value) => (name === "env" ? replaceVariables(env, value) : Reflect.set(target, name, value)),
   });
 }
 
-/** `process`, whose `exit` throws. */
-export function processWithoutExit(): NodeJS.Process {
-  const exit = (): never => {
-    throw new Error(exitMessage);
-  };
-  return new Proxy(process, {
-    get: (target, name) => (name === "exit" ? exit : Reflect.get(target, name)),
-    set: (target, name, value) => Reflect.set(target, name, value),
-  });
-}
-
-interface ChangedGlobal {
-  readonly value: unknown;
-  readonly original: PropertyDescriptor | undefined;
-}
-
-/** The globals that users' code and its packages have set. Each is on the real object, where plain names find it. */
-const changedGlobals = new Map<PropertyKey, ChangedGlobal>();
-
-/** `globalThis` for a new run, without what other runs have added or will add. `replaced` are its own members. */
-export function userGlobal(replaced: object): object {
-  for (const [name, { value, original }] of changedGlobals) {
-    if (!Object.is(Reflect.get(globalThis, name), value)) continue;
-    if (original === undefined) Reflect.deleteProperty(globalThis, name);
-    else Reflect.defineProperty(globalThis, name, original);
-  }
-  changedGlobals.clear();
-  const own = new Map<PropertyKey, unknown>(Object.entries(replaced));
-  const isForeign = (name: PropertyKey): boolean =>
-    changedGlobals.has(name) && changedGlobals.get(name)?.original === undefined;
-  const isReal = (name: PropertyKey): boolean => !own.has(name) && !isForeign(name) && name in globalThis;
-  const change = (name: PropertyKey, write: () => boolean): boolean => {
-    // A wrapper of a replaced member must not reach other code.
-    if (Object.hasOwn(replaced, name)) return true;
-    const { original } = changedGlobals.get(name) ?? { original: Object.getOwnPropertyDescriptor(globalThis, name) };
-    const isWritten = write();
-    const value: unknown = Reflect.get(globalThis, name);
-    own.set(name, value);
-    // What cannot be removed again belongs to the process.
-    if (Object.getOwnPropertyDescriptor(globalThis, name)?.configurable !== false)
-      changedGlobals.set(name, { value, original });
-    return isWritten;
-  };
+/** `globalThis` for a run. What it sets is on the real object, where plain names find it. `replaced` are its own members. */
+export function userGlobal(replaced: object, members: OwnMembers): object {
+  const traps = members.traps();
+  // A wrapper of a replaced member must not reach other code.
+  const isReplaced = (name: PropertyKey): boolean => Object.hasOwn(replaced, name);
   return new Proxy(globalThis, {
-    get: (target, name) => (isReal(name) ? Reflect.get(target, name) : own.get(name)),
-    has: (_, name) => isReal(name) || own.has(name),
-    set: (target, name, value) => change(name, () => Reflect.set(target, name, value)),
-    defineProperty: (target, name, member) => change(name, () => Reflect.defineProperty(target, name, member)),
-    deleteProperty(target, name) {
-      own.delete(name);
-      return Reflect.deleteProperty(target, name);
-    },
+    get: (target, name) => Reflect.get(isReplaced(name) ? replaced : target, name),
+    set: (target, name, value) => isReplaced(name) || traps.set(target, name, value),
+    defineProperty: (target, name, member) => isReplaced(name) || traps.defineProperty(target, name, member),
+    deleteProperty: (target, name) => isReplaced(name) || traps.deleteProperty(target, name),
   });
 }
 
@@ -154,49 +137,4 @@ function isFailing(code: unknown): boolean {
 
 function exitCodeError(code: unknown): Error {
   return new Error(`It set process.exitCode to ${String(code)}, so its result is not used.`);
-}
-
-/** The values that variables of the process had before users' code changed them. A later run starts from these. */
-const originalValues = new Map<string, string | undefined>();
-
-/** A view of `env` that keeps the changes of one run from the next. */
-function ownEnvironment(env: Environment): object {
-  const ownsProcess = env === process.env;
-  const changes = new Map<PropertyKey, string | undefined>();
-  for (const name of new Set([...Object.keys(env), ...Object.keys(process.env)]))
-    if (env[name] !== process.env[name]) changes.set(name, env[name]);
-  const read = (name: PropertyKey): unknown => {
-    if (changes.has(name)) return changes.get(name);
-    return ownsProcess && originalValues.has(String(name))
-      ? originalValues.get(String(name))
-      : Reflect.get(process.env, name);
-  };
-  const write = (name: string, value: string | undefined): true => {
-    if (name === "TZ" && !ownsProcess && value !== process.env.TZ)
-      throw new Error("TZ applies to the whole process. Set it before the process starts.");
-    changes.set(name, value);
-    if (!ownsProcess) return true;
-    // Providers inherit what a program sets in the command line, such as credentials from a .env file.
-    if (!originalValues.has(name)) originalValues.set(name, process.env[name]);
-    if (value === undefined) delete process.env[name];
-    else process.env[name] = value;
-    return true;
-  };
-  return new Proxy(
-    {},
-    {
-      get: (_, name) => read(name),
-      has: (_, name) => read(name) !== undefined,
-      set: (_, name, value) => write(String(name), String(value)),
-      deleteProperty: (_, name) => write(String(name), undefined),
-      ownKeys: () =>
-        [...new Set([...Object.keys(process.env), ...changes.keys()])]
-          .map(String)
-          .filter((name) => read(name) !== undefined),
-      getOwnPropertyDescriptor: (_, name) =>
-        read(name) === undefined
-          ? undefined
-          : { value: read(name), enumerable: true, configurable: true, writable: true },
-    },
-  );
 }

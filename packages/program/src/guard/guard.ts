@@ -32,7 +32,9 @@ export interface GuardOptions {
   /** Whether code that is not checked may read `object` at any time. */
   isSharedState(object: object): boolean;
   /** Receives each object whose members the program sets. */
-  onWrite(object: unknown): void;
+  onWrite(object: unknown, key?: unknown): void;
+  /** What a built-in function that changes the members of `object` gets in its place. */
+  writableForm(object: unknown): unknown;
   /** Receives each call that the program makes of a function of a package. Its result is called after that call. */
   onPackageCall(call: Call): (() => void) | undefined;
   /** Receives each call of a function that is not checked. */
@@ -85,14 +87,20 @@ export function createGuard(options: GuardOptions): Operations {
     origins.set(callee, rule);
     return rule;
   };
+  const writeMembers = (call: Call, rule: Rule): unknown => {
+    const [object, ...rest] = call.args;
+    options.onWrite(object);
+    const form = options.writableForm(object);
+    const result = rule(form === object ? call : { ...call, args: [form, ...rest] }, checks);
+    return result === form ? object : result;
+  };
   const callUnchecked = (call: Call): unknown => {
     const rule = ruleFor(call.callee, call.name.replace(/^new /, ""));
     // Some packages bind all methods of their instances.
     const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
     options.onUncheckedCall?.(call);
     const onReturn = rule === packageRule || isBound ? options.onPackageCall(call) : undefined;
-    if (call.callee === Object.assign || call.callee === Object.defineProperty) options.onWrite(call.args[0]);
-    const result = rule(call, checks);
+    const result = memberWriters.has(call.callee) ? writeMembers(call, rule) : rule(call, checks);
     refuseTextResult(call, result, rule === packageRule);
     onReturn?.();
     if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);
@@ -124,10 +132,13 @@ export function createGuard(options: GuardOptions): Operations {
     get: (object, key) => members.get(object, key),
     superclass: checkedForm,
     place(object, key) {
-      options.onWrite(object);
+      options.onWrite(object, key);
       return members.place(object, key);
     },
-    remove: (object, key) => members.remove(object, key),
+    remove(object, key) {
+      options.onWrite(object, key);
+      return members.remove(object, key);
+    },
     newKey: (key) => members.newKey(key),
     patternKey: (key) => toPrimitive(key, "string"),
     enumerate: (value) => members.enumerate(value),
@@ -248,3 +259,12 @@ function callOnReference(code: string, receiver: unknown, args: readonly unknown
   }
   return deferText({ callee, receiver, args, name, isConstruction: false }, undefined);
 }
+
+const memberWriters = new Set<unknown>([
+  Object.assign,
+  Object.defineProperties,
+  Object.defineProperty,
+  Reflect.defineProperty,
+  Reflect.deleteProperty,
+  Reflect.set,
+]);

@@ -73,7 +73,7 @@ export class Computations {
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const compute = (): Promise<Outcome> => this.#evaluate(id, call, plain, source);
+    const compute = (): Promise<Outcome> => run.loader.isolation.run(() => this.#evaluate(id, call, plain, source));
     const { value: outcome, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: run.loader.files });
     const isEphemeral = marks.has("ephemeral");
     if (outcome === undefined) {

@@ -19,7 +19,7 @@ import { DeclarationCollector, type FindKnown } from "./declaration-collector.js
 import { type InlineProgram, InlineRun } from "./inline-run.js";
 import { lateSetting } from "./late-settings.js";
 import { MisplacedReads } from "./misplaced-reads.js";
-import type { PackageCalls, Program, ProgramWarning } from "./program.js";
+import type { DeferredCall, PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
 
 export interface RunRequest {
@@ -73,6 +73,14 @@ async function start(run: Run): Promise<ProgramRun> {
   }
 }
 
+/** The functions of a replay may be called after it has ended, and need its environment and globals. */
+function withIsolatedCalls({ value, loader }: ProgramRun): Program {
+  const computations = value.computations.map(
+    (call): DeferredCall => ({ ...call, run: (...args) => loader.isolation.run(() => call.run(...args)) }),
+  );
+  return { ...value, computations };
+}
+
 class Run {
   readonly #request: RunRequest;
   readonly #replaying: Replaying | undefined;
@@ -98,6 +106,7 @@ class Run {
     const reads = isElsewhere ? new MisplacedReads(rootDirectory) : undefined;
     const loader: Loader = await openLoader({
       env,
+      warn: (summary, detail) => this.#collector?.warn(summary, detail),
       onRead: reads && ((file, mayBeRelative) => this.#collector && reads.note(this.#collector, file, mayBeRelative)),
       onProcessInCwd: reads && (() => this.#collector && reads.noteProcess(this.#collector)),
       beginAttempt: (code) => (this.#collector ? beginAttempt(this.#collector, code) : () => {}),
@@ -113,7 +122,9 @@ class Run {
           originOf: (callee) =>
             this.#inline?.copies.originOf(callee) === "package" ? "package" : modules.originOf(callee),
           isSharedState: (object) => modules.isSharedState(object),
-          onWrite: (object) => {
+          writableForm: (object) => loader.isolation.writableForm(object),
+          onWrite: (object, key) => {
+            loader.isolation.noteWrite(object, key);
             this.#setsGlobals ||= modules.isAmbient(object);
           },
           onPackageCall: (call) => {
@@ -145,12 +156,14 @@ class Run {
     const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
     const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
     this.#collector = collector;
+    collector.entry = [...this.#request.entries.keys()][0] ?? "";
     if (env.TZ !== undefined && env.TZ !== process.env.TZ) {
-      collector.entry = [...this.#request.entries.keys()][0] ?? "";
       collector.warn("TZ does not apply to the program", otherTimeZone);
     }
     const run = (): Promise<readonly Diagnostic[]> =>
-      shared.scopes.run({ collector, prefix: "" }, () => this.#runEntries(loader, collector));
+      shared.scopes.run({ collector, prefix: "" }, () =>
+        loader.isolation.run(() => this.#runEntries(loader, collector)),
+      );
     const diagnostics = await withStrayErrors(
       collector,
       (error) => loader.fail(error),
@@ -159,7 +172,7 @@ class Run {
     loader.effects.end();
     const replay: Replay = async (options) => {
       const again = await start(new Run(this.#request, { ...options, first: loader }));
-      return again.diagnostics.length === 0 ? again.value : undefined;
+      return again.diagnostics.length === 0 ? withIsolatedCalls(again) : undefined;
     };
     const value = collector.result();
     const inline = replaying === undefined ? this.#inline : undefined;

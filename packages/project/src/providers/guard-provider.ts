@@ -1,7 +1,7 @@
 import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
 import { type Provider, unavailableProvider } from "@landform/provider-protocol";
-import type { UserFiles } from "@landform/typescript";
+import type { Loader, UserFiles } from "@landform/typescript";
 import { type StrayErrors, warnOfStrayError } from "../stray-errors.js";
 import { catchStrayErrors, type StrayHandler } from "./catch-stray-errors.js";
 
@@ -9,6 +9,8 @@ export interface ProviderGuard {
   /** The provider's address. */
   readonly name: string;
   readonly files: UserFiles;
+  /** Gives the hooks the environment of the project. */
+  readonly isolation?: Loader["isolation"];
   readonly errors: StrayErrors;
   /** How long a call may go on after a stray error, which may have taken the callback that it waits for. */
   readonly graceMs: number;
@@ -40,9 +42,9 @@ export function guardProvider(provider: Provider, guard: ProviderGuard): Provide
 }
 
 /** Call `method`, and warn of what the engine would not see: the warnings of a function, and a failing exit code. */
-function watchResult(method: () => unknown, { name, errors }: ProviderGuard): unknown {
+function watchResult(method: () => unknown, { name, errors, isolation }: ProviderGuard): unknown {
   const before = process.exitCode;
-  const result = method();
+  const result = isolation === undefined ? method() : isolation.run(method);
   if (!(result instanceof Promise)) return result;
   return result.then((response: unknown) => {
     const warnings = isRecord(response) && Array.isArray(response.warnings) ? response.warnings : [];

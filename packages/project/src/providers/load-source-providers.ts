@@ -17,7 +17,7 @@ import {
 } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ProviderDefinition } from "@landform/provider-sdk";
-import type { Environment } from "@landform/system";
+import { type Environment, programEnvironment } from "@landform/system";
 import { type Loader, UnawaitedWork } from "@landform/typescript";
 import { StrayErrors } from "../stray-errors.js";
 import { openLoader, timeLimitMs } from "../typescript-loader.js";
@@ -61,12 +61,18 @@ export async function loadProviders(
 ): Promise<WithDiagnostics<LoadedProviders>> {
   const diags = new DiagnosticList();
   const unawaitedWork = new UnawaitedWork();
-  const loader = await openLoader(env, { unawaitedWork });
+  const loader = await openLoader(env, { env: programEnvironment(env), unawaitedWork });
   const providers: SourceProvider[] = [];
   const timeoutMs = timeLimitMs(env);
   const errors = new StrayErrors(() => unawaitedWork.finish(timeoutMs / 10));
   for (const module of modules) {
-    const guard = { name: formatProvider(module.address), files: loader.files, errors, graceMs: timeoutMs / 3 };
+    const guard = {
+      name: formatProvider(module.address),
+      files: loader.files,
+      isolation: loader.isolation,
+      errors,
+      graceMs: timeoutMs / 3,
+    };
     const { value: exports, diagnostics } = await errors.during(() =>
       catchStrayErrors(strayErrorHandler(guard), () => importModule(module, loader, timeoutMs)),
     );
@@ -76,7 +82,14 @@ export async function loadProviders(
     const { definition } = provider;
     providers.push({
       ...provider,
-      definition: { ...definition, open: (log) => guardProvider(definition.open(log), guard) },
+      definition: {
+        ...definition,
+        open: (log) =>
+          guardProvider(
+            loader.isolation.run(() => definition.open(log)),
+            guard,
+          ),
+      },
     });
   }
   return { value: { providers, sources: loader.files.sources, strayErrors: errors }, diagnostics: diags.items };

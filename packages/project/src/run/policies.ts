@@ -5,7 +5,7 @@ import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
 import type { LoadedPolicies, PlanToCheck } from "@landform/policy/check";
-import type { Environment } from "@landform/system";
+import { type Environment, programEnvironment } from "@landform/system";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
 import type { PlanReviewer, PlanToReview } from "./review-plan.js";
@@ -67,6 +67,7 @@ async function load(
   const observer = new PolicyObserver(isDry);
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
   const loader = await openLoader(env, {
+    env: programEnvironment(env),
     awaitsBackgroundWork: true,
     enforcesAssertions: true,
     modules: { "landform/policy": async () => entry },

@@ -2,12 +2,12 @@
 // oxlint-disable-next-line no-restricted-imports -- only to recognize its functions when a program calls them
 import childProcess from "node:child_process";
 import { existsSync } from "node:fs";
-import os from "node:os";
 import { Duplex } from "node:stream";
 import { promisify } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import type { BackgroundWork } from "../background-work.js";
 import type { FileChanges } from "../file-changes.js";
+import type { Isolation } from "../isolation/isolation.js";
 
 type Adapt = (args: readonly unknown[]) => readonly unknown[];
 
@@ -22,28 +22,10 @@ export function withOwnEnvironment(
   work: BackgroundWork,
   own: OwnProcess,
 ): Original {
-  if (callee === os.homedir || callee === os.tmpdir) return directoryFrom(own, callee);
   const [name = ""] = Object.entries(childProcess).find(([, each]) => isFormOf(callee, each)) ?? [];
   if (!startsProcess.test(name)) return watched;
   const adapt = asChildOf(own, name === "fork", work);
   return new Proxy(watched, { apply: (_, receiver, args) => Reflect.apply(watched, receiver, adapt(args)) });
-}
-
-/** `os.homedir` or `os.tmpdir`, which follow the variables of the process. */
-function directoryFrom({ env }: OwnProcess, original: Original): Original {
-  const [home, temporary] =
-    process.platform === "win32" ? [["USERPROFILE"], ["TEMP", "TMP"]] : [["HOME"], ["TMPDIR", "TMP", "TEMP"]];
-  const names = original === os.homedir ? home : temporary;
-  const apply = (): unknown => {
-    const isSame = names.every((name) => env[name] === process.env[name]);
-    const directory = isSame ? undefined : names.map((name) => env[name]).find(Boolean);
-    return directory === undefined
-      ? original()
-      : original === os.homedir
-        ? directory
-        : directory.replace(/(?<=[^:])[/\\]$/, "");
-  };
-  return new Proxy(original, { apply });
 }
 
 function isFormOf(callee: Original, exported: unknown): boolean {
@@ -56,13 +38,18 @@ export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, 
     return adapted(exports, startsProcess, (original, name) =>
       withArguments(original, asChildOf(own, name === "fork", work)),
     );
-  if (id === "node:os") return adapted(exports, /^(?:home|tmp)dir$/, (original) => directoryFrom(own, original));
   // Their requests run in the thread pool, and async hooks do not report when those end.
   if (id !== "node:crypto" && id !== "node:dns" && id !== "node:zlib") return exports;
   const awaited = adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));
   return id === "node:zlib"
     ? adapted(awaited, /^(?:create)?[A-Z]/, (original) => awaitingStream(original, work))
     : awaited;
+}
+
+/** `exports`, whose functions that read the environment from native code use that of `isolation`. */
+export function withScopedForms(id: string, exports: object, isolation: Isolation): object {
+  if (id !== "node:os" && id !== "node:worker_threads") return exports;
+  return adapted(exports, /^(?:homedir|tmpdir|Worker)$/, (original) => isolation.formOf(original) ?? original);
 }
 
 /** `exports`, whose functions report the files that they use to `changes`. */

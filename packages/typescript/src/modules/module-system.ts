@@ -10,9 +10,12 @@ import type { EffectLog } from "../effect-log.js";
 import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
+import { hostEnvironment } from "../isolation/environment.js";
+import type { Isolation } from "../isolation/isolation.js";
+import { sharedObjects } from "../isolation/shared-objects.js";
 import { type Callable, type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
-import { adaptBuiltIn, withOwnEnvironment, withWatchedFiles } from "./adapted-built-ins.js";
+import { adaptBuiltIn, withOwnEnvironment, withScopedForms, withWatchedFiles } from "./adapted-built-ins.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
@@ -27,6 +30,7 @@ export interface ModuleSystemOptions {
   readonly fileChanges: FileChanges | undefined;
   readonly effects: EffectLog | undefined;
   readonly dryRun: DryRun | undefined;
+  readonly isolation: Isolation;
   /** What CommonJS packages get in place of Node's globals. */
   readonly replacedGlobals: object;
   /** How the user's own files and packages of components are compiled. */
@@ -294,7 +298,9 @@ export class ModuleSystem {
 
   /** What an inline program calls in place of a function that has no checked copy. */
   adapt(callee: Callable): Callable {
-    const { fileChanges, runtime, work } = this.#options;
+    const { fileChanges, isolation, runtime, work } = this.#options;
+    const scoped = isolation.formOf(callee);
+    if (scoped !== undefined) return Object(scoped);
     const watched = fileChanges?.watched(callee) ?? callee;
     return work === undefined ? watched : withOwnEnvironment(callee, watched, work, runtime.process);
   }
@@ -303,16 +309,18 @@ export class ModuleSystem {
   ownForm(value: unknown): unknown {
     const { process } = this.#options.runtime;
     if (value === globalThis.process) return process;
-    return value === globalThis.process.env ? process.env : value;
+    return value === hostEnvironment() ? process.env : value;
   }
 
   #builtIn(id: string): unknown {
     const { runtime, work } = this.#options;
     const { process } = runtime;
     if (id === "node:process") return process;
-    if (work === undefined) return nativeRequire(id);
+    sharedObjects.add(nativeRequire(id));
+    const scoped = withScopedForms(id, nativeRequire(id), this.#options.isolation);
+    if (work === undefined) return this.#options.isolation.ownsProcess ? nativeRequire(id) : scoped;
     if (id !== "node:module") {
-      const exports = withWatchedFiles(id, nativeRequire(id), this.#options.fileChanges);
+      const exports = withWatchedFiles(id, scoped, this.#options.fileChanges);
       const adapted = adaptBuiltIn(id, exports, work, process);
       return this.#remember(id, (this.#options.dryRun ?? this.#options.effects)?.builtIn(id, adapted) ?? adapted);
     }

@@ -1,0 +1,92 @@
+import process from "node:process";
+import { type Environment, hostEnvironment, ownEnvironment, scopedForms } from "./environment.js";
+import { redirectEnvironment, warnOfStaleFiles } from "./outside-code.js";
+import { installCurrentMembers, OwnMembers, stopTakingTurns, warnOfFixedMembers } from "./own-members.js";
+import { type Scope, scopes, type Warn } from "./scope.js";
+import { sharedObjects } from "./shared-objects.js";
+
+let activeScopes = 0;
+let restoreEnvironment: (() => void) | undefined;
+
+/** Keeps the environment and the globals of one loader's code apart from those of other runs and of the caller. */
+export class Isolation implements Scope {
+  readonly env: NodeJS.ProcessEnv;
+  readonly ownsProcess: boolean;
+  readonly warn: Warn;
+  /** Absent for code that stays loaded, whose packages Node loads once. */
+  readonly members: OwnMembers | undefined;
+  readonly #forms = scopedForms(() => this);
+  #active = 0;
+  #hasStarted = false;
+
+  constructor(env: Environment | undefined, runsToEnd: boolean, warn: Warn = warnProcess) {
+    const host = hostEnvironment();
+    this.ownsProcess = (env ?? host) === host;
+    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host);
+    this.warn = warn;
+    this.members = runsToEnd ? new OwnMembers(this) : undefined;
+  }
+
+  /** The form of a function of Node that uses this environment, if the original would use the process's. */
+  formOf(original: unknown): object | undefined {
+    return this.#forms.get(original);
+  }
+
+  /** Call before checked code changes a member of `object`, which may be built in. */
+  noteWrite(object: unknown, key: unknown): void {
+    if (isShared(object) && (typeof key === "string" || typeof key === "symbol")) this.members?.claim(object, key);
+  }
+
+  /** What a function such as `Object.defineProperty` gets in place of `object`, to change it. */
+  writableForm(object: unknown): unknown {
+    return isShared(object) && this.members !== undefined ? new Proxy(object, this.members.traps()) : object;
+  }
+
+  /** Call `action`. Until its result settles, all code that it starts has this environment and these globals, whoever has loaded it. */
+  run<T>(action: () => T): T {
+    if (this.ownsProcess && this.members === undefined) return action();
+    activeScopes++;
+    this.#active++;
+    if (!this.ownsProcess) restoreEnvironment ??= redirectEnvironment();
+    const leave = (): void => {
+      if (--this.#active === 0) this.members?.pause();
+      if (--activeScopes === 0) leaveLastScope();
+    };
+    let result: T | undefined;
+    try {
+      result = scopes.run(this, () => this.#start(action));
+      return result;
+    } finally {
+      if (result instanceof Promise) void result.then(leave, leave);
+      else leave();
+      installCurrentMembers();
+    }
+  }
+
+  #start<T>(action: () => T): T {
+    this.members?.install();
+    this.members?.resume();
+    if (!this.#hasStarted) {
+      warnOfStaleFiles(this);
+      if (this.members !== undefined) warnOfFixedMembers(this);
+    }
+    this.#hasStarted = true;
+    return action();
+  }
+}
+
+function isShared(value: unknown): value is object {
+  return Object(value) === value && sharedObjects.has(Object(value));
+}
+
+function leaveLastScope(): void {
+  restoreEnvironment?.();
+  restoreEnvironment = undefined;
+  stopTakingTurns();
+  // On Node 20, tracking the context slows down every promise of the process.
+  scopes.disable();
+}
+
+function warnProcess(summary: string, detail: string): void {
+  process.emitWarning(`${summary}. ${detail}`);
+}

@@ -1,0 +1,93 @@
+// Code that Node has loaded has the real `process` and modules. While a run is active, those follow the scope too.
+import os from "node:os";
+import path from "node:path";
+import process from "node:process";
+import { fileURLToPath } from "node:url";
+import workerThreads from "node:worker_threads";
+import { environmentView, hostEnvironment, hosts, replaceVariables, scopedForms } from "./environment.js";
+import { type Scope, scopes } from "./scope.js";
+
+/** Make `process.env`, and Node's functions that bypass it, follow the scope. Returns the function that undoes that. */
+export function redirectEnvironment(): () => void {
+  let host = process.env;
+  hosts.getter = () => host;
+  Object.defineProperty(process, "env", {
+    get: () => (scopes.getStore()?.ownsProcess === false ? currentEnvironment : host),
+    set(given: NodeJS.ProcessEnv) {
+      const scope = scopes.getStore();
+      if (given === currentEnvironment) return;
+      if (scope?.ownsProcess === false) replaceVariables(scope.env, given);
+      else host = given;
+    },
+  });
+  const replaced = members.flatMap(([owner, name]) => {
+    const original: unknown = Reflect.get(owner, name);
+    const form = forms.get(original);
+    return form !== undefined && Reflect.set(owner, name, form) ? [{ owner, name, original, form }] : [];
+  });
+  return () => {
+    hosts.getter = undefined;
+    Object.defineProperty(process, "env", { value: host, writable: true });
+    for (const { owner, name, original, form } of replaced)
+      if (Reflect.get(owner, name) === form) Reflect.set(owner, name, original);
+  };
+}
+
+/** Warn of the files in Node's cache that an earlier run has loaded with other values of their variables. */
+export function warnOfStaleFiles({ env, warn }: Scope): void {
+  for (const [file, values] of readsWhileLoading) {
+    const [name] = [...values].find(([each, value]) => env[each] !== value) ?? [];
+    if (name === undefined) continue;
+    warn(
+      "File keeps an earlier environment",
+      `${file} read ${name} when Node loaded it for an earlier run, which had another value, and Node loads a file only once. Load it with import or await import(...) in the program, or read the variable inside of a function.`,
+    );
+  }
+}
+
+const forms = scopedForms();
+const members: readonly (readonly [object, string])[] = [
+  [process, "loadEnvFile"],
+  [os, "homedir"],
+  [os, "tmpdir"],
+  [workerThreads, "Worker"],
+];
+
+/** By file and variable. */
+const readsWhileLoading = new Map<string, Map<string, unknown>>();
+
+/** One object for all runs, because a module may keep it. */
+const currentEnvironment = environmentView(
+  (name) => {
+    const value: unknown = Reflect.get(current(), name);
+    const file = typeof name === "string" && scopes.getStore() !== undefined ? loadingReader() : undefined;
+    if (file !== undefined) readsWhileLoading.set(file, (readsWhileLoading.get(file) ?? new Map()).set(name, value));
+    return value;
+  },
+  (name, value) => void (value === undefined ? delete current()[name] : Reflect.set(current(), name, value)),
+  () => Object.keys(current()),
+);
+
+function current(): NodeJS.ProcessEnv {
+  return scopes.getStore()?.env ?? hostEnvironment();
+}
+
+/** The file that reads a variable, if Node is evaluating a module and the file is not one of landform or its tools. */
+function loadingReader(): string | undefined {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
+  let names: readonly string[];
+  try {
+    Object.assign(Error, { prepareStackTrace: (_: unknown, frames: unknown) => frames, stackTraceLimit: 16 });
+    Error.captureStackTrace(holder);
+    names = (holder.stack ?? []).flatMap((frame) => (frame.isAsync() ? [] : (frame.getFileName() ?? [])));
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
+  if (!names.some((name) => /^node:internal\/modules\/(?:cjs\/loader|esm\/module_job)$/.test(name))) return undefined;
+  const files = names.map((name) => (name.startsWith("file:") ? fileURLToPath(name) : name));
+  const reader = files.find((file) => path.dirname(file) !== path.dirname(files[0] ?? ""));
+  return reader === undefined || /^node:|node_modules[/\\](?:jiti|esbuild[\w-]*)[/\\]/.test(reader)
+    ? undefined
+    : reader;
+}

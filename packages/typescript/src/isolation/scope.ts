@@ -1,0 +1,14 @@
+// Several runs share one process. The async context says to which of them the running code belongs.
+import { AsyncLocalStorage } from "node:async_hooks";
+
+export type Warn = (summary: string, detail: string) => void;
+
+/** What the code of one loader has for itself. */
+export interface Scope {
+  readonly env: NodeJS.ProcessEnv;
+  /** Its changes of `env` also reach the process, as in the command line. */
+  readonly ownsProcess: boolean;
+  readonly warn: Warn;
+}
+
+export const scopes = new AsyncLocalStorage<Scope>();
