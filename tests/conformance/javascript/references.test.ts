@@ -54,6 +54,7 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     ["_.includes(['prod'], s)", "another result"],
     ["typeof list.slice(1)", "list"],
     ["_.partial(_.eq, s)('prod')", "keeps it"],
+    ["_.result({ s }, 's')", "inside of a template string"],
     ["_.result({ stage: () => `${s}` }, 'stage.length')", "return a string that holds it"],
     ["_.template('<%- get() %>')({ get: () => u })", "return it"],
     ["((o) => [_.partial(_.isEqual, o), (o.s = s)][0]({ s: 'prod' }))({})", "store it"],

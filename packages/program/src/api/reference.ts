@@ -24,6 +24,8 @@ export function reference(code: string): unknown {
 
 const inspectKey = Symbol.for("nodejs.util.inspect.custom");
 
+const passAsText = `A package may take a reference for a function: pass it inside of a template string. ${useRealValue}`;
+
 const handler: ProxyHandler<() => string> = {
   get(target, name) {
     const code = target();
@@ -45,7 +47,8 @@ const handler: ProxyHandler<() => string> = {
         return typeof name === "symbol" || name === "then" ? undefined : reference(code + step(code, name));
     }
   },
-  apply: (target) => notKnown(target(), "call it"),
+  // The program's own calls go to the guard. Template engines get here, because they call each value that is a function.
+  apply: (target) => notKnown(target().replace(/\.(?:apply|bind|call)$/, ""), "call it", passAsText),
   ownKeys: (target) => notKnown(target(), "list or spread its attributes"),
   deleteProperty: (target) => notKnown(target(), "change it"),
   set: (target) => notKnown(target(), "change it"),
