@@ -15,6 +15,7 @@ import type { Captured } from "./modules/closures.js";
 import { Compiler } from "./modules/compiler.js";
 import type { DryCopies } from "./modules/dry-copies.js";
 import type { FunctionCopies } from "./modules/function-copies.js";
+import { asWarning } from "./modules/import-doubts.js";
 import { ModuleSystem } from "./modules/module-system.js";
 import { type Observer, type Operations, operationRuntime } from "./operations.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
@@ -174,7 +175,10 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
         await complete(() => modules.importSource(filename, text), options.awaitsConnections === true);
         return modules.importSource(filename, text);
       };
-      return runUserCode(evaluate, { ...run, files });
+      const result = await runUserCode(evaluate, { ...run, files });
+      // A program reports them with its other warnings, after its last file.
+      if (result.value === undefined || options.operations !== undefined) return result;
+      return { ...result, diagnostics: (await modules.doubts.take()).map((each) => asWarning(each, files)) };
     },
   };
   return loader;

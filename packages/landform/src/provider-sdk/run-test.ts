@@ -11,4 +11,4 @@ for (const diagnostic of diagnostics) {
   const sources = sourceLookup(loader.files.sources);
   process.stderr.write(renderDiagnostic(diagnostic, { sources, style: plain, width: 0 }));
 }
-if (diagnostics.length > 0) process.exit(1);
+if (diagnostics.some(({ severity }) => severity === "error")) process.exit(1);

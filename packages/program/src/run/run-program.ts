@@ -234,6 +234,12 @@ class Run {
       const file = path.relative(directory, name).replaceAll(path.sep, "/");
       if (late !== undefined) collector.warnings.push({ summary: "Environment is set too late", file, ...late });
     }
+    for (const { file, ...doubt } of await loader.modules.doubts.take())
+      collector.warnings.push({
+        summary: "Import differs from Node",
+        file: path.relative(directory, file).replaceAll(path.sep, "/"),
+        ...doubt,
+      });
     if (problem === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
     const subject = loader.files.add(realPathOf(path.join(directory, problem.file))).rangeOfLine(problem.line);
     return [{ severity: "error", summary: "TypeScript code failed", detail: problem.detail, subject }];

@@ -18,6 +18,7 @@ export interface NodePath<Node> {
   readonly container: object;
   readonly key: string | number;
   ensureBlock(): void;
+  isInStrictMode(): boolean;
   /** This path and those around it, innermost first. */
   getAncestry(): readonly NodePath<t.Node>[];
   traverse(visitor: object): void;
@@ -50,4 +51,4 @@ export const runtimeSpecifier = "landform:runtime";
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "21";
+export const instrumentationVersion = "25";

@@ -16,6 +16,10 @@ export interface ImportedName {
   readonly line: number;
   /** Set if the file only passes the name on, under this name. It may then be a type. */
   readonly exportedAs?: string;
+  /** For a default import of which the file only reads members, or reads `default`: their names. */
+  readonly members?: readonly string[];
+  /** For a default import: the file calls, constructs or extends it. */
+  readonly isCalled?: boolean;
 }
 
 /** The globals that a file gets from the loader, unless it declares them itself. */
@@ -24,8 +28,10 @@ const providedGlobals = ["console", "global", "globalThis", "process", "queueMic
 /** A Babel plugin that routes every import through the loader, and lists the imported names for it to verify. */
 export function instrumentImports({ template, types }: Babel): object {
   let names: readonly ImportedName[] = [];
+  let isScript = false;
   return {
     pre({ ast }: BabelFile): void {
+      isScript = ast.program.sourceType === "script";
       types.traverseFast(ast, (node) => {
         if (node.type === "CallExpression" && node.callee.type === "Import")
           node.callee = template.expression.ast(`${runtimeName}.import`);
@@ -41,7 +47,7 @@ export function instrumentImports({ template, types }: Babel): object {
         },
         exit({ node, scope }: NodePath<t.Program>): void {
           const prelude = [
-            `var ${runtimeName} = require("${runtimeSpecifier}")(${JSON.stringify(names)});`,
+            `var ${runtimeName} = require("${runtimeSpecifier}")(${JSON.stringify(names)}, ${isScript});`,
             `require = ${runtimeName}.require;`,
             ...providedGlobals.flatMap((name) =>
               scope.hasOwnBinding(name) ? [] : `var ${name} = ${runtimeName}.${name};`,
@@ -73,12 +79,21 @@ function importedNames(statement: t.Statement, scope: Scope): readonly ImportedN
   const specifier = statement.source.value.slice(importPrefix.length);
   return statement.specifiers.flatMap((item): readonly ImportedName[] => {
     const line = item.loc?.start.line ?? 1;
-    if (item.type === "ImportDefaultSpecifier") return [{ specifier, name: "default", line }];
+    if (item.type === "ImportDefaultSpecifier")
+      return [{ specifier, name: "default", line, ...usesOf(item.local.name, scope) }];
     if (item.type === "ImportSpecifier") return [{ specifier, name: nameOf(item.imported), line }];
     if (item.type === "ImportNamespaceSpecifier") return namespaceMembers(item.local.name, specifier, scope);
     if (item.type !== "ExportSpecifier") return [];
     return [{ specifier, name: nameOf(item.local), line, exportedAs: nameOf(item.exported) }];
   });
+}
+
+function usesOf(local: string, scope: Scope): Pick<ImportedName, "isCalled" | "members"> {
+  const uses = scope.getBinding(local)?.referencePaths ?? [];
+  const keys = uses.map(({ parent }) => keysRead(parent).map(nameOf));
+  const members = [...new Set(keys.flat())];
+  const isCalled = uses.some(({ key }) => key === "callee" || key === "superClass" || key === "tag");
+  return { isCalled, ...((members.includes("default") || keys.every(({ length }) => length > 0)) && { members }) };
 }
 
 /** Without those that the file tests for, as in `plugin.hook?.()`. None if it asks what the namespace has. */

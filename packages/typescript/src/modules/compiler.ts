@@ -14,9 +14,10 @@ import { markOrigin } from "../instrument/origin-marks.js";
 import { instrumentOutcomes } from "../instrument/outcomes.js";
 import { instrumentReturns } from "../instrument/returns.js";
 import { instrumentOperations } from "../instrument/rewrite-operations.js";
+import { keepScript } from "../instrument/scripts.js";
 import { refuseDecorators } from "../instrument/standard-decorators.js";
 import { isOwnTypeScript, meantFile } from "./meant-file.js";
-import { packageDirectory } from "./packages.js";
+import { isDeclaredModule, packageDirectory } from "./packages.js";
 import { assignsClassFields, hasExperimentalDecorators, tsconfigCandidates } from "./tsconfig.js";
 
 const plugins = {
@@ -63,7 +64,8 @@ export class Compiler {
     const isOwn = isOwnTypeScript(filename);
     const fields = isOwn && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
     const isStandard = isOwn && !hasExperimentalDecorators(path.dirname(filename));
-    const variant = isStandard ? `${fields}-standard` : fields;
+    const mayBeScript = /\.c?js$/.test(filename) && !isDeclaredModule(filename);
+    const variant = mayBeScript ? "script" : isStandard ? `${fields}-standard` : fields;
     const syntax = [...(isStandard ? [refuseDecorators] : []), ...(fields === "assigned" ? [assignFields] : [])];
     // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
     const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
@@ -74,7 +76,7 @@ export class Compiler {
       interopDefault: false,
       virtualModules: new Proxy({}, { has: () => true, get: (_, specifier) => serve(String(specifier)) }),
       transformOptions: {
-        babel: { plugins: [...syntax, ...plugins[treatment]] },
+        babel: { plugins: [...syntax, ...plugins[treatment], ...(mayBeScript ? [keepScript] : [])] },
       },
     });
     return jiti.evalModule(source, { filename, cache, async, forceTranspile: true });
@@ -91,6 +93,13 @@ export class Compiler {
       if (found !== undefined) return meantFile(fileURLToPath(found).replaceAll(path.sep, "/"), name, importer);
     }
     return meantFile(jiti.resolve(name).replaceAll(path.sep, "/"), name, importer);
+  }
+
+  /** Whether Node's `import` also finds `file`, which it does not if a package has another build for that. */
+  isImportedByNode(file: string, specifier: string, importer: string): boolean {
+    if (packageDirectory(file) === undefined) return true;
+    const found = this.#resolverFor(path.dirname(importer)).esmResolve(specifier, { try: true });
+    return found !== undefined && fileURLToPath(found).replaceAll(path.sep, "/") === file;
   }
 
   /** Load through Node, which keeps the module for the life of the process. */

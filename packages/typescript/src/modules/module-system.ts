@@ -16,12 +16,16 @@ import { sharedObjects } from "../isolation/shared-objects.js";
 import { type Callable, type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
 import { adaptBuiltIn, withOwnEnvironment, withScopedForms, withWatchedFiles } from "./adapted-built-ins.js";
+import { CommonJsImports } from "./commonjs-imports.js";
 import type { Compilation, Compiler } from "./compiler.js";
+import type { SourceModule } from "./held-up-imports.js";
+import { ImportDoubts } from "./import-doubts.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
 import { asCompiled, namespaceOf } from "./namespaces.js";
 import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.js";
 import { PendingImports } from "./pending-imports.js";
+import { scriptReceiver } from "./script-receiver.js";
 
 export interface ModuleSystemOptions {
   readonly compiler: Compiler;
@@ -54,6 +58,13 @@ export interface ModuleSystemOptions {
 /** Loads each file once, and shares nothing with Node's module cache or with another instance. */
 export class ModuleSystem {
   readonly names = new ImportedNames();
+  /** The files that have started, in that order. */
+  readonly #graph = new Map<string, SourceModule>();
+  readonly doubts = new ImportDoubts(this.#graph);
+  /** The files that Node has imported. */
+  readonly #shared = new Set<string>();
+  readonly #commonJs = new Set<string>();
+  readonly #commonJsImports = new CommonJsImports();
   readonly #options: ModuleSystemOptions;
   readonly #loaded = new LoadedFiles();
   readonly #pending = new PendingImports(this.#loaded);
@@ -83,9 +94,9 @@ export class ModuleSystem {
     return [...this.#loading].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
   }
 
-  /** Compile and run text that needs no `await`. */
+  /** Compile and run text that needs no `await`, as strict code. */
   requireSource(filename: string, source: string): unknown {
-    return this.#compile(filename, source, this.#options.treatment, false);
+    return this.#compile(filename, `${source}\nexport {};`, this.#options.treatment, false);
   }
 
   async import(specifier: string, importer: string): Promise<object> {
@@ -93,7 +104,36 @@ export class ModuleSystem {
     await Promise.resolve();
     const { id, query } = this.#identifyImport(specifier, importer);
     const exports = this.#pending.awaitedBy(importer, id + query, false) ?? this.#load(id, true, query);
-    return namespaceOf(this.#noteState(id, importer, await exports), id);
+    return this.#namespace(specifier, id, importer, await exports, []);
+  }
+
+  #namespace(
+    specifier: string,
+    id: string,
+    importer: string,
+    exports: unknown,
+    names: readonly ImportedName[],
+  ): object {
+    const namespace = namespaceOf(this.#noteState(id, importer, exports), id);
+    const source = this.#graph.get(importer)?.source ?? "";
+    // Node has wrapped the CommonJS build of a package that also has an ES module, whose default the importer means.
+    const wrapped: unknown = this.#shared.has(id) && !/\.default\b/.test(source) ? Object(exports).default : undefined;
+    if (Object(wrapped).__esModule === true && !this.#options.compiler.isImportedByNode(id, specifier, importer))
+      return namespaceOf(wrapped, id);
+    if (!this.#commonJs.has(id) || this.#loading.has(id) || Object(exports) !== exports) return namespace;
+    const warn = (detail: string): void => {
+      const line = names[0]?.line ?? source.slice(0, Math.max(0, source.indexOf(specifier))).split("\n").length;
+      this.doubts.add({ file: importer, line, detail });
+    };
+    return this.#commonJsImports.namespace({
+      importer,
+      specifier,
+      exports: Object(exports),
+      namespace,
+      names,
+      isNodesFile: () => this.#options.compiler.isImportedByNode(id, specifier, importer),
+      warn: this.#graph.has(importer) && packageDirectory(importer) === undefined ? warn : undefined,
+    });
   }
 
   /** Whether code that is not checked may read `object` at any time: it is `process.env`, or a package exports it. */
@@ -174,8 +214,11 @@ export class ModuleSystem {
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
     const { sharesPackages, compiler, treatment, global, replacedGlobals } = this.#options;
-    if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
-      return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
+    if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source)) {
+      if (!async) return nativeRequire(id);
+      this.#shared.add(id);
+      return compiler.importShared(id, import.meta.url).then(asCompiled);
+    }
     const compile = (as: Compilation["treatment"], isAsync: boolean): unknown => {
       const result = this.#compile(id, source, as, isAsync, key);
       return isAsync ? this.#pending.add(key, result) : result;
@@ -211,11 +254,15 @@ export class ModuleSystem {
   ): unknown {
     const cache: ModuleCache = {};
     if (treatment !== "package") this.#options.files.add(filename);
+    const imports: string[] = [];
+    this.#graph.set(filename, { source, imports });
     let imported: readonly ImportedName[] = [];
     const link = (specifier: string, target: string, exports: unknown): object => {
-      const namespace = namespaceOf(this.#noteState(target, filename, exports), target);
-      for (const name of imported)
-        if (name.specifier === specifier) this.names.add({ ...name, importer: filename, target, namespace });
+      const names = imported.filter((name) => name.specifier === specifier);
+      const namespace = this.#namespace(specifier, target, filename, exports, names);
+      imports.push(target);
+      if (treatment !== "package")
+        for (const name of names) this.names.add({ ...name, importer: filename, target, namespace });
       this.names.verify((id) => this.#loading.has(id));
       const isLoading = (): boolean => this.#loading.has(target);
       return treatment !== "package" && isLoading() ? inCycle(namespace, specifier, isLoading) : namespace;
@@ -227,9 +274,10 @@ export class ModuleSystem {
       const exports = this.#pending.awaitedBy(key, target + query, true) ?? this.#load(target, true, query);
       return Promise.resolve(exports).then((loaded) => link(specifier, target, loaded));
     };
-    const enter = (names: readonly ImportedName[]): object => {
-      if (treatment !== "package") imported = names;
-      const require = this.#requireFor(filename, importStatically);
+    const enter = (names: readonly ImportedName[], isScript: boolean): object => {
+      imported = names;
+      if (isScript) this.#commonJs.add(filename);
+      const require = this.#requireFor(filename, importStatically, treatment === "package" ? undefined : imports);
       const main = this.#options.mainFiles.has(filename);
       const module = Object.assign(cache[filename] ?? { exports: {} }, { require });
       // Older scripts take `!module.parent` for being the main module.
@@ -241,6 +289,7 @@ export class ModuleSystem {
         global,
         globalThis: global,
         main,
+        receiver: scriptReceiver(global),
         require: Object.assign(require, main && { main: module }),
         import: (specifier: string) => this.import(String(specifier), filename),
       };
@@ -270,6 +319,8 @@ export class ModuleSystem {
     const module = { id: filename, filename, exports: {}, require, parent: { children: [] }, children: [], paths: [] };
     this.#loaded.set(filename, module);
     this.#packageSources.push(source);
+    this.#commonJs.add(filename);
+    this.#graph.set(filename, { source, imports: [] });
     try {
       Reflect.apply(script, module.exports, [module.exports, require, module, filename, path.dirname(filename)]);
     } catch (error) {
@@ -279,10 +330,11 @@ export class ModuleSystem {
     return module.exports;
   }
 
-  #requireFor(importer: string, importStatically?: (specifier: string) => unknown): object {
+  #requireFor(importer: string, importStatically?: (specifier: string) => unknown, required?: string[]): object {
     const require = (specifier: string): unknown => {
       if (importStatically !== undefined && specifier.startsWith(importPrefix)) return importStatically(specifier);
       const id = this.#identify(specifier, importer);
+      if (this.#loading.has(importer)) required?.push(id);
       return this.#noteState(id, importer, this.#load(id, false));
     };
     const native = createRequire(importer);

@@ -13,6 +13,21 @@ export function dependsOnLandform(directory: string): boolean {
   return [dependencies, peerDependencies, devDependencies].some((names) => isRecord(names) && "landform" in names);
 }
 
+/** Whether Node takes a file for an ES module by its name, or by the nearest `package.json`. */
+export function isDeclaredModule(file: string): boolean {
+  return file.endsWith(".mjs") || (file.endsWith(".js") && hasTypeModule(path.dirname(file)));
+}
+
+function hasTypeModule(directory: string): boolean {
+  if (!existsSync(path.join(directory, "package.json")))
+    return path.dirname(directory) !== directory && hasTypeModule(path.dirname(directory));
+  try {
+    return manifestIn(directory).type === "module";
+  } catch {
+    return false;
+  }
+}
+
 function manifestIn(directory: string): Readonly<Record<string, unknown>> {
   const file = path.join(directory, "package.json");
   const manifest: unknown = existsSync(file) ? parseJsonFile(file) : {};

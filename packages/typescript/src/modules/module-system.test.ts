@@ -1,0 +1,89 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { createLoader } from "../index.js";
+
+/** The default export of the first file, and the diagnostics. */
+async function run(files: Record<string, string>, awaitsBackgroundWork = true) {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-modules-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    writeFileSync(path.join(directory, name), text);
+  }
+  const loader = await createLoader({ awaitsBackgroundWork, env: {} });
+  const entry = path.join(directory, Object.keys(files)[0] ?? "");
+  const { value, diagnostics } = await loader.load(entry, { what: "The file", timeoutMs: 60_000 });
+  return [
+    value?.default,
+    ...diagnostics.map(({ severity, subject }) => `${severity} ${path.basename(subject?.filename ?? "")}`),
+  ];
+}
+
+describe("a script", () => {
+  it.each([
+    ["function f(a) { a = 5; return arguments[0]; } module.exports = f(0);", [5]],
+    ['"use strict"; function f(a) { a = 5; return arguments[0]; } module.exports = f(0);', [0]],
+    ["if (true) { function f() {} } module.exports = typeof f;", ["function"]],
+    ["module.exports = (function () { return this; })() === globalThis;", [true]],
+    ["module.exports = 0644;", [420]],
+    ["this.a = 1; module.exports = [exports.a, (() => this === exports)(), arguments.length];", [[1, true, 5]]],
+    ["with ({ a: 1 }) module.exports = a;", [undefined, "error a.cjs"]],
+    ["leaked = 1;", [undefined, "error a.cjs"]],
+    ["for (leaked in { a: 1 });", [undefined, "error a.cjs"]],
+  ])("%s", async (script, want) => {
+    expect(await run({ "main.ts": 'export { default } from "./a.cjs";', "a.cjs": script })).toEqual(want);
+  });
+});
+
+describe("an import of CommonJS", () => {
+  const compiled = `Object.defineProperty(exports, "__esModule", { value: true });
+    exports.default = Object.assign(() => "called", { only: 1 }); exports.days = 365;
+    exports.n = 0; exports.next = () => { exports.n++; };`;
+  const files = {
+    "a.cjs": compiled,
+    "node_modules/p/index.js": compiled,
+    "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./a.js" } }',
+    "node_modules/dual/a.js": compiled,
+    "node_modules/dual/a.mjs": "export default { only: 1 };",
+  };
+  it.each([
+    ["main.mjs", 'import a from "./a.cjs"; export default a.days ?? 7;', [365]],
+    ["main.mjs", 'import a from "p"; export default a.default();', ["called"]],
+    ["main.mjs", 'import a from "p"; export default a();', ["called"]],
+    ["main.mjs", 'import a from "p"; export default a.only;', [undefined]],
+    ["main.js", 'import a from "p"; export default a.only;', [1, "warning main.js"]],
+    ["main.mjs", 'export default (await import("p")).default.default();', ["called"]],
+    ["main.mjs", 'import a from "dual"; export default a.only;', [1]],
+    ["main.ts", 'import a from "p"; export default a.only;', [1]],
+    ["main.mjs", 'import { n, next } from "p"; next(); export default n;', [0]],
+    ["main.ts", 'import { n, next } from "p"; next(); export default n;', [1, "warning main.ts"]],
+    ["main.ts", 'import { n, next } from "dual"; next(); export default n;', [1]],
+    ["main.ts", 'import { days, next } from "p"; next(); export default days;', [365]],
+  ])("%s: %s", async (name, source, want) => {
+    expect(await run({ [name]: source, ...files })).toEqual(want);
+  });
+
+  it.each([
+    ["main.mjs", 'import a from "p"; export default a.days;', [365]],
+    ["main.mjs", 'import a from "dual"; export default a.only;', [1]],
+  ])("with shared packages, %s: %s", async (name, source, want) => {
+    expect(await run({ [name]: source, ...files }, false)).toEqual(want);
+  });
+});
+
+describe("an import after a top-level await", () => {
+  const list = 'import { list } from "./list.mjs";\n';
+  it.each([
+    ["process.env.A = await 1;", "export const a = process.env.A;", ["warning a.mjs"]],
+    [`${list}await 0; list.push(1);`, `${list}list.push(2);`, ["warning a.mjs"]],
+    ["process.env.A = await 1;", 'import "./a.mjs"; export const a = process.env.A;', []],
+    ["export async function f() { process.env.A = await 1; }", "export const a = process.env.A;", []],
+    [`${list}export const a = await list.length;`, `${list}export const b = list.length + process.env.B;`, []],
+  ])("%s and %s", async (a, b, want) => {
+    const main = 'import "./a.mjs"; import "./b.mjs"; export default 1;';
+    const files = { "main.ts": main, "a.mjs": a, "b.mjs": b, "list.mjs": "export const list = [];" };
+    expect(await run(files)).toEqual([1, ...want]);
+  });
+});
