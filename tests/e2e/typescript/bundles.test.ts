@@ -21,6 +21,14 @@ const withHandler = (name, code) =>
     "code/words/k/index.json": '"k"',
     "code/parts/a.ts": 'export default "ok";',
     "code/script.js": 'exports.handler = () => (!module.parent ? "command" : "ok");',
+    "code/node_modules/both/package.json": '{ "exports": { "module": "./a.mjs", "default": "./a.js" } }',
+    "code/node_modules/both/a.mjs": 'export default "for bundlers";',
+    "code/node_modules/both/a.js": 'module.exports = "ok";',
+    "code/node_modules/only/package.json": '{ "exports": { "module": "./a.mjs" } }',
+    "code/node_modules/only/a.mjs": 'export default "ok";',
+    "code/secret.mjs": 'process.env.WORD = await "ok";',
+    "code/reader.mjs": "export const word = process.env.WORD;",
+    "code/counter.cjs": "exports.n = 0; exports.next = () => { exports.n++; };",
     "code/pure/package.json": '{ "sideEffects": false }',
     "code/pure/setup.js": 'globalThis.word = "ok"; export {};',
   });
@@ -47,6 +55,10 @@ it.each([
     const found = await load("b"); export const handler = () => found.default;`,
     "index.mjs",
   ],
+  ["m.ts", 'import word from "both"; export const handler = () => word;', "index.mjs"],
+  ["n.ts", 'import word from "only"; export const handler = () => word;', "index.mjs"],
+  ["p.mjs", 'import { n, next } from "./counter.cjs"; next(); export const handler = () => ["ok"][n];', "index.mjs"],
+  ["o.ts", 'const all = []; /*#__PURE__*/ all.push("ok"); export const handler = () => all[0];', "index.mjs"],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
@@ -71,6 +83,18 @@ it.each([
 ])("refuses to bundle %s", async (code) => {
   const result = await apply(withHandler("a.ts", code));
   expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
+});
+
+it.each([
+  ['import "./secret.mjs"; export { word } from "./reader.mjs";', ["Import secret.mjs in reader.mjs"]],
+  ['export { n, next } from "./counter.cjs";', ["keeps the first"]],
+  ['export { next } from "./counter.cjs";', []],
+  ['export { default } from "only";', ['the condition "module"']],
+])("warns if the bundle of %s differs from Node", async (code, details) => {
+  const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject(
+    details.map((detail) => ({ severity: "warning", detail: expect.stringContaining(detail) })),
+  );
 });
 
 it("refuses a computed import that matches no file", async () => {

@@ -5,8 +5,9 @@ import { messageOf } from "@landform/diagnostics";
 import { emitsDecoratorMetadata, isOwnTypeScript, sourceOf } from "@landform/typescript";
 import type { Message, Plugin } from "esbuild-wasm";
 import { lateSetting } from "../run/late-settings.js";
-import { implicitGlobals, withGlobals, withModuleParents } from "./bundled-scripts.js";
+import { implicitGlobals, withGlobals, withModuleParents, withNodeNamespaces } from "./bundled-scripts.js";
 import { missedSources, withFileLookUp } from "./computed-imports.js";
+import { hasOwnAnnotations, importDifferences } from "./import-differences.js";
 import { keepSloppyThis } from "./sloppy-this.js";
 import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
 
@@ -30,6 +31,9 @@ const preferSources: Plugin = {
     });
   },
 };
+
+const onlyForBundlers =
+  'A package has no export that Node can load, so all packages are bundled with the condition "module", which Node ignores. Use a release of that package that runs in Node.';
 
 let runningBuilds = 0;
 
@@ -60,6 +64,8 @@ interface Code extends Omit<Bundle, "archive"> {
 async function compile(entry: string, external: readonly string[]): Promise<Code> {
   const esbuild = await import("esbuild-wasm");
   const directory = path.dirname(entry);
+  // Without a list, the bundler adds "module". With "module-sync", `require` would not get the export "module.exports".
+  const conditions: string[] = [];
   const settings = {
     entryPoints: [entry],
     absWorkingDir: directory,
@@ -70,6 +76,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     metafile: true as const,
     platform: "node" as const,
     target: "node20",
+    conditions,
     // Also drops the comments that name each source file.
     minifyWhitespace: true,
     // Otherwise the second class of a name is renamed, which its `name` shows.
@@ -80,9 +87,16 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
   runningBuilds++;
   try {
     const buildModule = () => esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
-    const first = await buildModule();
-    // Node runs `import "./setup.js"` whatever "sideEffects" in package.json says.
-    settings.ignoreAnnotations = first.warnings.some(({ id }) => id === "ignored-bare-import");
+    const first = await buildModule().catch((error: unknown) => {
+      // A package that is only meant for bundlers has nothing that Node could load instead.
+      if (!messageOf(error).includes("Could not resolve")) throw error;
+      conditions.push("module");
+      return buildModule();
+    });
+    // Node runs `import "./setup.js"` whatever "sideEffects" in package.json says, and a call that is marked as pure.
+    settings.ignoreAnnotations =
+      first.warnings.some(({ id }) => id === "ignored-bare-import") ||
+      hasOwnAnnotations(first.metafile.inputs, directory);
     const asModule = settings.ignoreAnnotations ? await buildModule() : first;
     const unmatched = asModule.warnings.find(
       ({ id, location }) => id === "empty-glob" && location?.file.includes("node_modules/") === false,
@@ -101,7 +115,12 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
-    const doubts = [...asModule.warnings.flatMap(importDoubt), ...missedSources(inputs, directory)];
+    const doubts = [
+      ...asModule.warnings.flatMap(importDoubt),
+      ...conditions.map(() => onlyForBundlers),
+      ...missedSources(inputs, directory),
+      ...(await importDifferences(asModule.metafile, directory)),
+    ];
     for (const input of Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name))) {
       if (
         output.text.includes("__decorateClass(") &&
@@ -132,7 +151,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     return {
       doubts,
       name: isCommonJs ? "index.js" : "index.mjs",
-      contents: withGlobals(withModuleParents(withFileLookUp(output.text)), globals.flat()),
+      contents: withGlobals(withModuleParents(withNodeNamespaces(withFileLookUp(output.text))), globals.flat()),
       fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs)), external),
     };
   } catch (error) {

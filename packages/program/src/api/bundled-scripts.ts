@@ -39,3 +39,25 @@ export function withModuleParents(bundled: string): string {
     return bundled;
   return bundled.replace(/(__commonJS=.*?=\{exports:\{\})\}/, "$1,parent:{children:[],paths:[]}}");
 }
+
+/** `__toESM` makes what an ES module imports from CommonJS. A getter that calls nothing is read at once, and any other at its first use. */
+const toNamespace = `__toESM=((make,copies)=>(mod,isNodeMode)=>{
+const made=make(mod,isNodeMode||!("default" in Object(mod)));
+if(Object(mod)!==mod)return made;
+if(isNodeMode&&copies.has(mod))return copies.get(mod);
+const copy=Object.create(Object.getPrototypeOf(made));
+for(const key of Object.getOwnPropertyNames(made).sort()){
+let member=Object.getOwnPropertyDescriptor(made,key);
+if(isNodeMode&&member.get){
+let value,isRead;
+const get=()=>(isRead||(value=made[key],isRead=true),value),own=Object.getOwnPropertyDescriptor(mod,key).get;
+if(!own||/^[^(]*\\(\\)[^(]*$/.test(own))try{get()}catch{}
+member={...member,get}}
+Object.defineProperty(copy,key,member)}
+if(isNodeMode)copies.set(mod,copy);
+return copy})(__toESM,new WeakMap);`.replaceAll("\n", "");
+
+/** As in Node, the names of CommonJS are sorted, its default is never missing, and a declared ES module gets a copy of it. */
+export function withNodeNamespaces(bundled: string): string {
+  return bundled.replace(/var __toESM=\(mod,isNodeMode,target\)=>[^;]*;/, (helper) => helper + toNamespace);
+}
