@@ -295,14 +295,18 @@ export const parameters = {
 };
 const namesByKind = { S: ["s", "s", "u"], N: ["n"], B: ["b"], L: ["list"], O: ["o"] };
 
-export function generate(seed: number) {
+export function randomSource(seed: number): () => number {
   let state = seed;
-  const random = () => {
+  return () => {
     state = (state + 0x6d2b79f5) | 0;
     const mixed = Math.imul(state ^ (state >>> 15), state | 1);
     const next = mixed ^ (mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61));
     return ((next ^ (next >>> 14)) >>> 0) / 2 ** 32;
   };
+}
+
+export function generate(seed: number) {
+  const random = randomSource(seed);
   const pick = (items) => items[Math.floor(random() * items.length)];
   const expression = (wanted, depth) => {
     if (wanted === "X" && random() < 0.1) return pick(["maybe", "maybe", "null", "undefined"]);
