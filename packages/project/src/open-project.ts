@@ -21,6 +21,7 @@ import {
   userCacheDirectory,
 } from "@landform/installer";
 import { functionTable } from "@landform/lang";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import { createServiceFinder } from "./backend/service-finder.js";
 import { hasExperiment } from "./experiments.js";
 import { functionAccess } from "./function-access.js";
@@ -45,7 +46,11 @@ export function openProject(options: ProjectOptions): Promise<WithDiagnostics<Pr
 }
 
 async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
-  const { dialect, directory = ".", env = {}, workspace = "default", log = silentLog } = options;
+  const { dialect, directory = ".", workspace = "default", log = silentLog } = options;
+  // What programs set, such as a region from a .env file, is for this project alone. They set the process's own by themselves.
+  const env = options.env === process.env ? options.env : mergeEnvironments(options.env ?? {}, {});
+  const onProgramEnvironment = (changes: Environment): void =>
+    void (env === options.env || Object.assign(env, changes));
   const dataDirectory = dataDirectoryOf(directory, env);
   const [listing, manifest, lockFile] = await Promise.all([
     listRoot(options),
@@ -62,7 +67,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const inputs = await earlyInputs(options, listing.names);
   const { rootInputs, askForInputs } = inputs;
   const pureOnly = hasFeature(dialect, "constModuleSources");
-  const loadProgram = programLoader(options);
+  const loadProgram = programLoader({ ...options, onProgramEnvironment });
   const rootDirectory = options.configDirectory ?? directory;
   const loadOptions: LoadOptions = {
     dialect,

@@ -58,6 +58,8 @@ export interface ProjectOptions {
   readonly plannedLocks?: PlannedLocks;
   /** A program of the root module, besides its `*.tf.ts` files. */
   readonly program?: InlineProgram;
+  /** Receives the environment variables that a program has set or removed. */
+  readonly onProgramEnvironment?: (changes: Readonly<Record<string, string | undefined>>) => void;
   /** `files` are those of a saved plan, which has the results of its TypeScript: nothing is run. */
   readonly savedPrograms?: boolean;
   /** In-process providers. They take precedence over installed and embedded ones. */

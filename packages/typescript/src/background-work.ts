@@ -1,15 +1,18 @@
+import timers from "node:timers";
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { PendingCallbacks } from "./pending-callbacks.js";
 import { watchStrayFailures } from "./stray-failures.js";
 import { checkTimeLimit } from "./time-limit.js";
 
 const pollingMs = 5;
+const graceMs = 2000;
 
 /** Counts the async functions that are running and the promises that statements drop, as in `main();`. */
 export class BackgroundWork {
   /** An action has left a connection open, which later ones may use without being awaited. */
   hasOpenConnection = false;
   readonly #busyTests: (() => boolean)[] = [];
+  readonly #onFailure = new Set<() => void>();
   #pending = 0;
   #failure: { readonly error: unknown } | undefined;
 
@@ -35,6 +38,25 @@ export class BackgroundWork {
   /** Make `complete` throw `error`, even if the code goes on. */
   fail(error: unknown): void {
     this.#failure ??= { error };
+    for (const listener of this.#onFailure) listener();
+  }
+
+  /** Await `result`. After a failure, it may wait for ever, as for a stream whose callback has thrown. */
+  async #untilStuck(result: unknown): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    let onFailure = (): void => {};
+    const stuck = new Promise((resolve) => {
+      onFailure = () => {
+        timer ??= timers.setTimeout(resolve, graceMs);
+      };
+    });
+    this.#onFailure.add(onFailure);
+    try {
+      await Promise.race([result, stuck]);
+    } finally {
+      this.#onFailure.delete(onFailure);
+      clearTimeout(timer);
+    }
   }
 
   /** Run `action`, wait for all work and callbacks that it starts, and throw the first failure. */
@@ -45,7 +67,7 @@ export class BackgroundWork {
       fail: (error) => this.fail(error),
     });
     try {
-      await callbacks.watch(action);
+      await this.#untilStuck(callbacks.watch(action));
       const isBusy = (): boolean => this.#pending > 0 || !callbacks.isEmpty || this.#busyTests.some((test) => test());
       // The callbacks of the last promise may start more. So may those of a socket, which stops counting before its "close".
       const isDone = async (): Promise<boolean> => {

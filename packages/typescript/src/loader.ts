@@ -18,6 +18,7 @@ import type { FunctionCopies } from "./modules/function-copies.js";
 import { asWarning } from "./modules/import-doubts.js";
 import { ModuleSystem } from "./modules/module-system.js";
 import { type Observer, type Operations, operationRuntime } from "./operations.js";
+import { untracked } from "./pending-callbacks.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
@@ -120,6 +121,8 @@ export interface Loader {
   fail(error: unknown): void;
   /** With `awaitsBackgroundWork`: let the running `load` or `complete` wait for `promise`. */
   waitFor(promise: Promise<void>): void;
+  /** The same for the result of `action`, but not for the processes that it starts, which other loaders may use too. */
+  share<T>(action: () => Promise<T>): Promise<T>;
   /** With `awaitsBackgroundWork`: whether a `load` has left a connection open. */
   hasOpenConnection(): boolean;
   /** Parse a text, and run none of it. `undefined` if it is invalid. */
@@ -157,6 +160,10 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
     waitFor: (promise) => work?.track(promise),
+    share(action) {
+      work?.begin();
+      return untracked(action).finally(() => work?.end());
+    },
     hasOpenConnection: () => work?.hasOpenConnection === true,
     capturedValues: async (...args) => (await import("./modules/closures.js")).capturedValues(...args),
     dryCopies: async () => (dryCopies ??= new (await import("./modules/dry-copies.js")).DryCopies(loader)),

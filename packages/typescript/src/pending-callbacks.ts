@@ -14,11 +14,18 @@ const requestTypes = [
 ];
 const connectionTypes = ["TCPWRAP", "PIPEWRAP", "UDPWRAP", "MESSAGEPORT"];
 
+const contexts = new Set<AsyncLocalStorage<boolean>>();
+
+/** Call `action`, whose timers and processes count for no function, because several share them. */
+export function untracked<T>(action: () => T): T {
+  return [...contexts].reduce((inner, context) => () => context.run(false, inner), action)();
+}
+
 /** Tracks the timers, file operations, processes, workers and HTTP requests that a function starts, directly or not. */
 export class PendingCallbacks {
   readonly #types: ReadonlySet<string>;
   readonly #unawaited = new Set<number>();
-  readonly #context = new AsyncLocalStorage<true>();
+  readonly #context = new AsyncLocalStorage<boolean>();
   readonly #resources = new Map<number, object>();
   readonly #hook = createHook({
     init: (id, type, _, resource) => {
@@ -36,6 +43,7 @@ export class PendingCallbacks {
 
   watch<T>(action: () => T): T {
     this.#hook.enable();
+    contexts.add(this.#context);
     return this.#context.run(true, action);
   }
 
@@ -62,6 +70,7 @@ export class PendingCallbacks {
   close(): void {
     this.#hook.disable();
     this.#context.disable();
+    contexts.delete(this.#context);
   }
 }
 

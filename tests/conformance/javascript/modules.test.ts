@@ -33,9 +33,7 @@ async function inLandform(directory: string, imports: string, expression: string
   try {
     const project = await open({ directory, files: { "main.tf.ts": program }, init: false });
     const { outputs, warnings } = await project.apply().finally(() => project.close());
-    // Other test files share the process, and cause this one.
-    const own = warnings.find(({ summary }) => summary !== "File keeps an earlier environment");
-    return { value: outputs.o, report: own?.detail };
+    return { value: outputs.o, report: warnings[0]?.detail };
   } catch (error) {
     if (!(error instanceof LandformError)) throw error;
     return { report: error.message };

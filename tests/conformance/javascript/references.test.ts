@@ -34,6 +34,10 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     "YAML.stringify({ name: `${u}`, port: `${n}` })",
     "[String(new YAML.Document({ s })), `${new YAML.Document({ u })}`]",
     "`${{ toString: () => s }}`",
+    "new (class extends Error { constructor(text) { super(`bad ${text}`); } })(s).message",
+    "((A) => [new A([[s, 1]]).get(s), Object.getPrototypeOf(A) === Map, A.name])(class extends Map {})",
+    "Reflect.construct(class { constructor(a) { this.a = a; } }, [s]).a",
+    "new WeakMap().has(`${s}`)",
   ])("gives the value of %s", async (code) => {
     expect(await resultOfReferences(code, values, source)).toEqual({ value: plainResult(code, values) });
   });
@@ -54,6 +58,13 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     ["_.includes(['prod'], s)", "another result"],
     ["typeof list.slice(1)", "list"],
     ["_.partial(_.eq, s)('prod')", "keeps it"],
+    ["new (class extends RegExp {})(`^${s}$`).test('prod')", "pass a string that holds it"],
+    ["new (class extends Date { constructor(t) { super(t); } })(`${n}`).getTime()", "pass a string that holds it"],
+    ["_.isMatch(Object.create({ a: `${s}` }), { a: 'prod' })", "hidden member"],
+    ["_.isMatch(new Error(`${s}`), { message: 'prod' })", "hidden member"],
+    ["_.get(class { static a = `${s}`; }, 'a.length')", "hidden member"],
+    ["_.isEqual({ [Symbol.for('a')]: 1, s }, { [Symbol.for('a')]: 1, s: 'prod' })", "another result"],
+    ["((globalThis.fromText = `${s}`), new Function('return fromText.length')())", "made from text"],
     ["_.result({ s }, 's')", "inside of a template string"],
     ["_.result({ stage: () => `${s}` }, 'stage.length')", "return a string that holds it"],
     ["_.template('<%- get() %>')({ get: () => u })", "return it"],

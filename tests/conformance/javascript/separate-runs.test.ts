@@ -1,5 +1,5 @@
 // Runs share a process with each other and with the caller, but neither their environment nor their globals.
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import os from "node:os";
 import path from "node:path";
@@ -67,6 +67,16 @@ it("gives the environment to functions that have no checked copy", async () => {
   expect(await apply({ env, program: () => output("o", bound()) })).toEqual([["prod", env.TMPDIR]]);
 });
 
+it("gives what a program sets to the provisioners of its own root", async () => {
+  const provisioner = '{ "local-exec": { command: "echo ${RUN_FILE:-none} > seen" } }';
+  await applyStage(
+    "dev",
+    `process.loadEnvFile(here + "/.env"); resource("terraform_data", "a", { provisioner: ${provisioner} })`,
+  );
+  await applyStage("prod", `resource("terraform_data", "a", { provisioner: ${provisioner} })`);
+  expect(["dev", "prod"].map((stage) => readFileSync(`${stage}/seen`, "utf8"))).toEqual(["dev\n", "none\n"]);
+});
+
 it("gives the environment to policies", async () => {
   writeFileSync(
     "policy.ts",
@@ -86,7 +96,6 @@ it("warns of a file that Node has cached with another environment", async () => 
   expect(await apply({ env: { RUN_CACHED: "prod" }, program })).toEqual(["dev", "File keeps an earlier environment"]);
 });
 
-// This one is last, because it changes the process for good.
 it("warns the later runs of a global that cannot be removed", async () => {
   const program =
     'globalThis.runFixed ?? Object.defineProperty(globalThis, "runFixed", { value: stage, configurable: false });';

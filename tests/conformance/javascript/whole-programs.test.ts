@@ -182,6 +182,15 @@ it.each([
   ['import _ from "lodash"; await _.flow([async () => late, async (p) => (await p).length])()', "compute"],
   ['import * as os from "node:os"; output("o", { a: os.missing })', 'no export named "missing"'],
   ['process.on("exit", () => make("a"))', "comes after"],
+  [
+    'import { buffer } from "node:stream/consumers"; await buffer((async function* () { yield `${late}`; })())',
+    "pass a",
+  ],
+  ['import { Readable } from "node:stream"; await Readable.from(["a"]).map((a) => a + late).toArray()', "pass a"],
+  [
+    'import { Readable, Transform } from "node:stream"; await Readable.from(["a"]).pipe(new Transform({ transform: (a, _, done) => done(null, a + late) })).toArray()',
+    "pass a",
+  ],
   ['process.chdir("..")', "would move landform"],
 ])("refuses %s", async (program, reason) => {
   expect(await outcome(program)).toEqual({ refusal: expect.stringContaining(reason), line: 4 });
@@ -247,6 +256,10 @@ describe("with other files", () => {
       'import { say, swap } from "pack"; for (let i = 0; i < 600; i++) output(`o${i}`, compute(i ? 0 : "x", (v) => say(v))); swap("b")',
       "after its result had been used",
     ],
+    [
+      'import { next } from "./counter.js"; output("o", compute(late, (v) => require("./counter.js").name(v))); next()',
+      "at its line",
+    ],
     ['import * as c from "./index.js"; compute(late, c.name); c.next()', "reads count through c.name"],
     [
       'import { sorted } from "pack"; const [a, b] = [make("a", "2"), make("b", "1")]; await sorted([0, 1], async (n) => `${[a, b][n].output}`)',
@@ -254,6 +267,17 @@ describe("with other files", () => {
     ],
   ])("refuses %s", async (program, reason) => {
     expect(await outcome(program, ".")).toEqual({ refusal: expect.stringContaining(reason), line: 4 });
+  });
+
+  it("resolves the path of an asset from the file that passes the function on", async () => {
+    mkdirSync("lib");
+    writeFileSync("lib/f", "");
+    writeFileSync(
+      "lib/f.ts",
+      'import { asset } from "landform/config"; export const bound = asset.bind(null, "f"), promised = Promise.resolve("f").then(asset);',
+    );
+    const program = 'import { bound, promised } from "./lib/f.js"; output("o", [bound().path, (await promised).path])';
+    expect(await outcome(program, ".")).toEqual({ value: ["./lib/f", "./lib/f"] });
   });
 
   const withFile = (program) =>

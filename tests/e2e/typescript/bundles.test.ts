@@ -165,6 +165,10 @@ it.skipIf(process.platform === "darwin")("refuses an asset whose path the engine
 
 it.each([
   ['import * as o from "./named.js"; export const handler = () => o.nope();', ["Correct the name"]],
+  [
+    'import * as o from "./a.js"; export const n = 1; export function handler() { return this.n ?? o.handler(); }',
+    ['gets no "this"'],
+  ],
   ['import * as o from "./other.js"; export const handler = () => o();', ['without "* as"']],
   ['process.env.STAGE = "prod";\nimport "./other.js";', ["Imports run before"]],
   ['export const handler = (name) => import("./" + name + ".js");', ["could name ./compiled.ts"]],

@@ -26,6 +26,10 @@ it.each([
   ["const limit = packaged(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
   ["const limit = packaged(); await inBoth((key) => limit(declare, key));", "a_of_a b_of_b"],
   ["const limit = own(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
+  [
+    "const tasks = []; async function drain() { for (const task of tasks) await task(); } function add(task) { if (tasks.push(task) === 1) drain(); } await inBoth((key) => add(() => declare(key)));",
+    "a_of_a b_of_b",
+  ],
   ["const limit = chained(); await inBoth((key) => limit(() => declare(key)));", "a_of_a b_of_b"],
   ['const limit = packaged(); component("a", () => limit(declare, "a")); limit(() => declare("b"));', "a_of_a of_b"],
   [

@@ -74,9 +74,37 @@ describe("compute", () => {
   });
 
   it("rejects a result that differs from the saved plan's", async () => {
-    const box = sandbox({ "main.tf.ts": `${imports}output("a", compute([], () => process.env.VALUE));` });
+    const box = sandbox({
+      "main.tf.ts": `${imports}output("a", compute("value", (name) => process.env[name.toUpperCase()]));`,
+    });
     await run(box, ["plan", "-out=saved"], { VALUE: "1" });
     expect(await run(box, ["apply", "saved"], { VALUE: "2" })).toEqual(fails("gave another result than before"));
+  });
+
+  const late = `${imports}const stage = process.env.STAGE, id = resource("terraform_data", "id", { input: "x" }).output;\n`;
+
+  it.each([
+    "compute([stage, id], (parts) => parts.join())",
+    "compute(id, (real) => stage + real)",
+    "compute(id, (real) => { const { STAGE } = process.env; return STAGE + real; })",
+    '`${stage}-ID`.replace("ID", id)',
+  ])("binds a saved plan to the constants of %s", async (code) => {
+    const box = sandbox({ "main.tf.ts": `${late}output("a", ${code});` });
+    await run(box, ["plan", "-out=saved"], { STAGE: "prod", JOB: "1" });
+    expect(await run(box, ["apply", "saved"], { STAGE: "dev" })).toEqual(fails("uses other values than when the plan"));
+    expect(await run(box, ["apply", "saved"], { STAGE: "prod", JOB: "2" })).toMatchObject({ code: 0 });
+    expect(outputs(box).a).toMatch(/^prod.?x$/);
+  });
+
+  it("applies a saved plan in another checkout, with other temporary files", async () => {
+    const source = `${late}import fs from "node:fs"; import os from "node:os";
+      const here = import.meta.dirname, scratch = fs.mkdtempSync(os.tmpdir() + "/scratch");
+      process.on("exit", () => fs.rmdirSync(scratch));
+      output("a", compute(id, (real) => [real, fs.existsSync(here), fs.existsSync(scratch)]));`;
+    const box = sandbox({ "one/main.tf.ts": source, "deep/two/main.tf.ts": source });
+    await box.run(["-chdir=one", "plan", "-out=../saved"]);
+    expect(await box.run(["-chdir=deep/two", "apply", "../../saved"])).toMatchObject({ code: 0, stderr: "" });
+    expect(JSON.parse(box.read("deep/two/terraform.tfstate")).outputs.a.value).toEqual(["x", true, true]);
   });
 });
 

@@ -56,7 +56,7 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
     import("./bundle-function.js"),
     import("@landform/system"),
   ]);
-  const { archive, fileSeekers, doubts } = await bundleFunction(file, external);
+  const { archive, fileSeekers, doubts } = await collector().share(() => bundleFunction(file, external));
   for (const doubt of doubts) atCall(() => collector().warn("Doubtful code in a bundle", doubt));
   const doubtful = fileSeekers.filter((each) => !selfContained.includes(each));
   if (doubtful.length > 0) {

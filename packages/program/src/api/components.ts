@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { types } from "node:util";
 import { encodeConstant } from "./encode.js";
 import { checkName } from "./meta-arguments.js";
 import { checkArity, currentScope, shared } from "./shared.js";
@@ -14,10 +15,13 @@ export function component(key: unknown, build: () => unknown, ...extra: readonly
     encodeConstant(key, "The key of a component");
     throw new Error('component takes a key and a function: component("api", () => { ... }).');
   }
-  const { collector, prefix, handOver } = currentScope();
+  if (types.isGeneratorFunction(build))
+    throw new Error("A generator runs after component has returned, and so outside of it. Return a list instead.");
+  const { collector, prefix, handOver, onDeclare } = currentScope();
   const text = String(encodeConstant(key, "The key of a component"));
-  return shared.scopes.run({ collector, handOver, prefix: `${prefix}${nameFor(text, prefix === "")}_` }, () =>
-    collector.call(build, []),
+  return shared.scopes.run(
+    { collector, handOver, onDeclare, prefix: `${prefix}${nameFor(text, prefix === "")}_` },
+    () => collector.call(build, []),
   );
 }
 

@@ -22,9 +22,9 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
   const { inputs, functions: passedFunctions, withValues } = snapshotOf(input);
   const program = collector();
   const run = (values: readonly unknown[]): unknown => program.call(Object(transform), [withValues(values)]);
-  return reference(
-    program.defer({ what: "The function of compute", inputs, run, callback: transform, passedFunctions }),
-  );
+  const what = "The function of compute";
+  const constants = (): unknown => withValues(inputs);
+  return reference(program.defer({ what, inputs, run, constants, callback: transform, passedFunctions }));
 }
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */

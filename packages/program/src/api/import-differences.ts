@@ -43,7 +43,31 @@ export async function importDifferences({ inputs, outputs }: Metafile, directory
         );
     }
   }
-  return [...new Set(warnings)];
+  return [...new Set([...warnings, ...lostReceivers(inputs, directory)])];
+}
+
+/** The bundler calls a member of a namespace as a plain function. */
+function lostReceivers(inputs: Inputs, directory: string): readonly string[] {
+  const own = ownFiles(inputs);
+  return own.flatMap((importer) =>
+    (inputs[importer]?.imports ?? []).flatMap(({ path: target, original = target }) => {
+      const source = textOf(importer, directory);
+      if (!own.includes(target) || !source.includes("* as ")) return [];
+      // In formatted code, a function ends before the next line that is not indented.
+      const functions = textOf(target, directory).matchAll(
+        /\bexport (?:async )?function ([\w$]+)(.*(?:\n[ \t].*|\n$)*)/gm,
+      );
+      const taken = takenNames(source, original);
+      return [...functions]
+        .filter(
+          ([, name = "", body = ""]) => /\bthis\b\??\./.test(body) && taken.has(name) && source.includes(`.${name}(`),
+        )
+        .map(
+          ([, name]) =>
+            `${importer} calls "${name}" on the namespace of ${target}, but in the bundle it gets no "this". Name the other exports directly in that function.`,
+        );
+    }),
+  );
 }
 
 function ownFiles(inputs: Inputs): readonly string[] {

@@ -36,7 +36,7 @@ export function findSymbolic(value: unknown, readsGetter?: (getter: object) => b
 }
 
 /** A deep copy in which `replace` has been applied to keys and to everything that is not a container. */
-export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown): unknown {
+export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, keepsHidden = true): unknown {
   const copies = new Map<object, unknown>();
   const copy = (item: unknown): unknown => {
     if (typeof item !== "object" || item === null) return replace(item);
@@ -54,9 +54,19 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown): 
         writable: true,
         configurable: true,
       });
+    if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(item, target);
     return target;
   };
   return copy(value);
+}
+
+/** Packages recognize their own objects by members that are not enumerable, or have a symbol for a key. */
+function copyHiddenMembers(item: object, target: object): void {
+  for (const key of Reflect.ownKeys(item)) {
+    const member = Object.getOwnPropertyDescriptor(item, key);
+    if (member !== undefined && (typeof key === "symbol" || member.enumerable === false))
+      Object.defineProperty(target, key, member);
+  }
 }
 
 /** An instance of another class is copied only if it has to be. */

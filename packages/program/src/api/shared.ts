@@ -23,6 +23,8 @@ export interface Computation {
   /** The expressions whose values `run` takes. */
   readonly inputs: readonly string[];
   run(values: readonly unknown[]): unknown;
+  /** The data that `run` uses besides the values of `inputs`. */
+  readonly constants?: () => unknown;
   /** The program's function that `run` calls. It runs even if nothing uses its result, because it may throw. */
   readonly callback?: object;
   /** The functions in the input of `callback`, which unlike data are not copied. */
@@ -51,6 +53,8 @@ export interface Collector {
   readonly outer: OuterCode | undefined;
   /** By the code of a reference. */
   readonly facts: Map<string, Facts>;
+  /** The number of declarations so far. */
+  readonly size: number;
   /** `path` is the block's type and labels. `isRepeatable`: several blocks may have this path. */
   declare(path: readonly string[], body: Json, isRepeatable?: boolean): void;
   /** Warn if the program changes `args` after the last block that got them. `address` is that of the block. */
@@ -83,11 +87,13 @@ export interface Collector {
   /** Call a function that the program passed in, with the checks that a call in the program has. */
   call<Result>(callee: (...args: never[]) => Result, args: readonly unknown[]): Result;
   /** Gives a function that runs its action as if the line that is running now had called it. */
-  fromThisLine(): (action: () => void) => void;
+  fromThisLine(): <Result>(action: () => Result) => Result;
   /** The directory of the file that is calling. */
   callerDirectory(): string;
   /** Do not end the program before `promise` has resolved. */
   waitFor(promise: Promise<void>): void;
+  /** The same for `action`, whose processes other programs may go on using. */
+  share<Result>(action: () => Promise<Result>): Promise<Result>;
   /** Report a warning at the calling line. */
   warn(summary: string, detail: string): void;
   /** End the program with `error`, even if it catches that. */
@@ -122,6 +128,8 @@ export interface Scope {
   readonly onReturn?: ((value: unknown, question?: Question) => void) | undefined;
   /** The innermost one whose work is running. */
   readonly handOver?: HandOver | undefined;
+  /** Called for each declaration. */
+  readonly onDeclare?: (() => void) | undefined;
 }
 
 interface Shared {

@@ -9,6 +9,8 @@ export interface Call {
   /** The callee as it is written. */
   readonly name: string;
   readonly isConstruction: boolean;
+  /** For the call of a base class: the class whose instance it makes. */
+  readonly newTarget?: object;
 }
 
 /** What a rule uses to check the operations that a built-in function performs. */
@@ -20,8 +22,9 @@ export interface Checks {
 /** Gives the result of a call, or stops the program. */
 export type Rule = (call: Call, checks: Checks) => unknown;
 
-export function invoke({ callee, receiver, args, isConstruction }: Call, given: readonly unknown[] = args): unknown {
-  return isConstruction ? Reflect.construct(callee, given) : Reflect.apply(callee, receiver, given);
+export function invoke(call: Call, given: readonly unknown[] = call.args): unknown {
+  const { callee, receiver, isConstruction, newTarget = callee } = call;
+  return isConstruction ? Reflect.construct(callee, given, Object(newTarget)) : Reflect.apply(callee, receiver, given);
 }
 
 export function isCallable(value: unknown): value is Callable {

@@ -54,6 +54,8 @@ export interface Watch {
   readonly findChange: () => string | undefined;
   /** It uses state that cannot be compared, or more than is compared. */
   readonly isPartial: boolean;
+  /** What the paths lead to. */
+  readonly values: readonly unknown[];
 }
 
 export interface WatchOptions {
@@ -82,6 +84,7 @@ function watch(own: Readers, options: WatchOptions | undefined): Watch {
   const uses: Use[] = [{ readers: own, receiver: undefined }];
   const receivers = new Map<unknown, Set<unknown>>();
   const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
+  const values: unknown[] = [];
   let isPartial = false;
   const stateOf = ({ value, owner }: Found): readonly unknown[] => {
     // A method that is not the program's may read anything of its owner.
@@ -95,6 +98,7 @@ function watch(own: Readers, options: WatchOptions | undefined): Watch {
     for (const [path, read] of Object.entries(readers)) {
       const found = resolve(read, receiver, withInstances);
       if (found === undefined) continue;
+      values.push(found.value);
       const contents = stateOf(found);
       isPartial ||= options !== undefined && (contents.length > maxParts || hidesState(found, contents, options));
       const hasChanged = (): boolean => {
@@ -112,7 +116,7 @@ function watch(own: Readers, options: WatchOptions | undefined): Watch {
     }
   }
   isPartial ||= uses.length >= maxFunctions;
-  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, isPartial };
+  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, isPartial, values };
 }
 
 function hidesState({ owner }: Found, contents: readonly unknown[], { isBuiltIn }: WatchOptions): boolean {
@@ -236,6 +240,11 @@ function keptParts(value: unknown): readonly unknown[] {
 function isForeignInstance(value: object): boolean {
   if (isCallable(value) || isPlainObject(value) || value instanceof EventEmitter) return false;
   return !isOwnPrototype(Object.getPrototypeOf(value));
+}
+
+/** The members of data, and of the program's functions and instances. */
+export function ownParts(value: unknown): readonly unknown[] {
+  return partsOf(value, false);
 }
 
 function partsOf(value: unknown, withInstances: boolean): readonly unknown[] {

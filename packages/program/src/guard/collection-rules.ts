@@ -46,9 +46,11 @@ export const collectionRules: RuleTable = [
   [keyed("entries keys values forEach"), observing(mapping)],
   [keyed("clear"), moving()],
   [
-    [WeakMap, WeakSet].flatMap(({ prototype }) => membersOf(prototype, "add delete get has set")),
+    [WeakMap, WeakSet].flatMap(({ prototype }) => membersOf(prototype, "add set")),
     moving({ isValue: (index) => index === 1 }),
   ],
+  // No string is among their keys, and neither is an object that the engine makes.
+  [[WeakMap, WeakSet].flatMap(({ prototype }) => membersOf(prototype, "delete get has")), moving({ isValue: always })],
 ];
 
 function isArray(value: unknown): boolean {

@@ -2,7 +2,7 @@
 // string that holds a reference, so the program cannot act on a wrong one.
 import { encodeExpression } from "../api/encode.js";
 import { hasPlaceholder, placeholderFor, replacePlaceholders } from "../api/placeholder.js";
-import { findSymbolic, snapshotOf } from "../api/real-values.js";
+import { findSymbolic, isPlainObject, snapshotOf } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { collector } from "../api/shared.js";
 import { type Call, invoke } from "./call.js";
@@ -20,7 +20,12 @@ export function deferText(call: Call, onPlaceholders: unknown, usesHiddenState =
   };
   const approximation = passesThrough(onPlaceholders, inputs) ? encodeExpression(onPlaceholders) : undefined;
   const what = `The call of ${call.name}`;
-  return placeholderFor(collector().defer({ what, inputs, run, approximation, usesHiddenState }));
+  const constants = (): unknown => {
+    const [receiver, args] = Object(withValues(inputs));
+    // A plain receiver is the exports of a package.
+    return [call.callee, isPlainObject(receiver) ? undefined : receiver, args];
+  };
+  return placeholderFor(collector().defer({ what, inputs, run, constants, approximation, usesHiddenState }));
 }
 
 /** The rule for a built-in function whose result is a string that depends only on its arguments. */

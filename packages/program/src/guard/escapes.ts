@@ -7,7 +7,8 @@ import { findSymbolic, isSymbolic, mapLeaves } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { type Question, shared } from "../api/shared.js";
 import { assumeTruthy } from "./assumptions.js";
-import { type Call, isCallable } from "./call.js";
+import { type Call, invoke, isCallable } from "./call.js";
+import { noteOutcome } from "./failed-calls.js";
 import { refuseValue } from "./symbolic.js";
 
 /** Set while the innermost running call is one of a package. It collects what the program returns to that. */
@@ -28,10 +29,10 @@ export function returnedLater(value: unknown, question?: Question): void {
 export function callChecked(callee: Callable, receiver: unknown, args: readonly unknown[]): unknown {
   const outer = results;
   const scope = shared.scopes.getStore();
+  const call = (): unknown => noteOutcome(callee, () => Reflect.apply(callee, receiver, args));
   results = undefined;
   try {
-    if (scope?.onReturn === undefined) return Reflect.apply(callee, receiver, args);
-    return shared.scopes.run({ ...scope, onReturn: undefined }, () => Reflect.apply(callee, receiver, args));
+    return scope?.onReturn === undefined ? call() : shared.scopes.run({ ...scope, onReturn: undefined }, call);
   } finally {
     results = outer;
   }
@@ -53,7 +54,7 @@ export function watched(call: Call): Call {
   };
   const callee = new Proxy(call.callee, {
     apply: (target, receiver, args) => watch(() => Reflect.apply(target, receiver, args)),
-    construct: (target, args) => watch(() => Reflect.construct(target, args)),
+    construct: (target, args) => watch(() => Object(invoke({ ...call, callee: target }, args))),
   });
   return { ...call, callee };
 }

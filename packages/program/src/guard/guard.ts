@@ -8,11 +8,13 @@ import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
 import { collector, refuse, shared, trusted } from "../api/shared.js";
 import { assumeWhetherArray } from "./assumptions.js";
+import { standInFor, withoutStandIn } from "./base-classes.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
 import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
+import { refuseEvaluatedGlobals } from "./evaluated-text.js";
 import { refuseFunctionText, refuseTextResult } from "./function-text.js";
 import { afterBuiltInCall, keptBy, noteIteration } from "./hidden-state.js";
 import { jsonRules } from "./json-rules.js";
@@ -99,12 +101,13 @@ export function createGuard(options: GuardOptions): Operations {
     // Some packages bind all methods of their instances.
     const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
     options.onUncheckedCall?.(call);
+    refuseEvaluatedGlobals(call);
     const onReturn = rule === packageRule || isBound ? options.onPackageCall(call) : undefined;
     const result = memberWriters.has(call.callee) ? writeMembers(call, rule) : rule(call, checks);
     refuseTextResult(call, result, rule === packageRule);
     onReturn?.();
     if (rule !== packageRule && !isBound) afterBuiltInCall(call, result);
-    return result;
+    return withoutStandIn(result);
   };
   const resolve = (callee: unknown, name: string, role: string): Callable => {
     if (!isCallable(callee)) throw new TypeError(`${name || "The value"} is not a ${role}`);
@@ -129,8 +132,11 @@ export function createGuard(options: GuardOptions): Operations {
       if (operator === "in") return members.has(right, left);
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
-    get: (object, key) => members.get(object, key),
-    superclass: checkedForm,
+    get: (object, key) => withoutStandIn(members.get(object, key)),
+    superclass(given) {
+      const base = checkedForm(given);
+      return isCallable(base) && !isSymbolic(base) && !isChecked(base) ? standInFor(base, callUnchecked) : base;
+    },
     place(object, key) {
       options.onWrite(object, key);
       return members.place(object, key);

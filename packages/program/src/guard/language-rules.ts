@@ -1,13 +1,16 @@
 // The built-in functions on objects, functions, promises and errors.
 import process from "node:process";
 import timers from "node:timers";
+import type { Callable } from "@landform/typescript";
 import { findSymbolic, isSymbolic, mapLeaves } from "../api/real-values.js";
-import { shared, trusted } from "../api/shared.js";
+import { collector, shared, trusted } from "../api/shared.js";
 import { assumeTruthy } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
 import { mayDeclare } from "./captures.js";
 import { checkedEntries, iterating } from "./collection-rules.js";
 import { strictlyEqual } from "./comparison.js";
+import { noteOutcome } from "./failed-calls.js";
+import { isOwnFunction } from "./function-text.js";
 import { isChecked } from "./origins.js";
 import { always, functionName, membersOf, moving, type RuleTable, unlisted } from "./rule-table.js";
 import { isObject, refuseSymbolic } from "./symbolic.js";
@@ -47,11 +50,13 @@ export const languageRules: RuleTable = [
   [[Reflect.get], ({ args }, { operations }) => operations.get(args[0], args[1])],
   [
     [structuredClone],
-    (call) => (findSymbolic(call.args[0]) === undefined ? invoke(call) : mapLeaves(call.args[0], (leaf) => leaf)),
+    (call) =>
+      findSymbolic(call.args[0]) === undefined ? invoke(call) : mapLeaves(call.args[0], (leaf) => leaf, false),
   ],
   [[functions.call], ({ receiver, args: [self, ...args] }, checks) => apply(receiver, self, args, checks)],
   [[functions.apply], ({ receiver, args: [self, args] }, checks) => apply(receiver, self, args, checks)],
   [[Reflect.apply], ({ args: [callee, self, args] }, checks) => apply(callee, self, args, checks)],
+  [[Reflect.construct], construct],
   [[functions.bind], bind],
   [[Promise], constructPromise],
   [
@@ -99,11 +104,19 @@ function apply(callee: unknown, receiver: unknown, args: unknown, { operations }
   return Reflect.apply(operations.callee(callee, receiver, functionName(callee)), receiver, Object(args ?? []));
 }
 
+function construct(call: Call, { operations }: Checks): unknown {
+  const [callee, args, newTarget = callee] = call.args;
+  refuseSymbolic(args, "take arguments from it");
+  if (newTarget !== callee) return isOwnFunction(callee) ? invoke(call) : unlisted(call);
+  return Reflect.construct(Object(operations.constructorOf(callee, functionName(callee))), Object(args));
+}
+
 function bind(call: Call, checks: Checks): unknown {
   const {
     receiver: callee,
     args: [self, ...bound],
   } = call;
+  if (takesPath(callee)) return trusted(atThisLine(Object(invoke(call))));
   if (isCallable(callee) && isChecked(callee)) return trusted(Object(invoke(call)));
   return trusted((...args: unknown[]): unknown => apply(callee, self, [...bound, ...args], checks));
 }
@@ -112,7 +125,9 @@ function bind(call: Call, checks: Checks): unknown {
 function constructPromise(call: Call): unknown {
   const [start] = call.args;
   if (!isCallable(start)) return invoke(call);
-  return invoke(call, [(resolve: object, reject: object): unknown => start(trusted(resolve), trusted(reject))]);
+  return invoke(call, [
+    (resolve: object, reject: object): unknown => noteOutcome(start, () => start(trusted(resolve), trusted(reject))),
+  ]);
 }
 
 /** The program may never await the result, and not all work that settles a promise is visible, such as Web Crypto's. */
@@ -124,7 +139,18 @@ function continuePromise(call: Call, checks: Checks): unknown {
   const ignore = (): void => {};
   if (receiver instanceof Promise && isCallable(callback) && mayDeclare(callback))
     shared.scopes.getStore()?.collector.waitFor(receiver.then(ignore, ignore));
-  return moving({ callbacks: [0, 1] })(call, checks);
+  const args = takesPath(callback) ? call.args.with(0, trusted(atThisLine(callback))) : call.args;
+  return moving({ callbacks: [0, 1] })({ ...call, args }, checks);
+}
+
+/** `asset` and the like, whose path is relative to the file that uses them. */
+function takesPath(callee: unknown): callee is Callable {
+  return isCallable(callee) && shared.trusted.has(callee) && /^(?:assets?|bundle)$/.test(callee.name);
+}
+
+function atThisLine(callee: Callable): Callable {
+  const here = collector().fromThisLine();
+  return (...args) => here(() => callee(...args));
 }
 
 /** An exception in a timer's callback fails the program, where it would end the process. */

@@ -6,12 +6,13 @@ import { encodeExpression } from "../api/encode.js";
 import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "../api/real-values.js";
 import { type Computation, collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
+import { findConcealed } from "./concealed.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isOwnFunction } from "./function-text.js";
 import { afterPackageCall } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
-import { handOver, inOwnScope, waitsElsewhere } from "./queued-tasks.js";
+import { calledLater, handOver, inOwnScope, noteGiven, waitsElsewhere } from "./queued-tasks.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
 /** One call that the package made of a function of the program. */
@@ -52,6 +53,8 @@ function callAndVerify(given: Call, plain: Call): unknown {
   const call = watched(plain);
   const data = [call.receiver, call.args];
   const passed = findSymbolic(data, isChecked);
+  const concealed = findConcealed(data) ?? (mayUseOriginal(plain) ? findSymbolic(call.receiver) : undefined);
+  if (concealed !== undefined) refuseValue(concealed, `give it to ${call.name || "a package"} in a hidden member`);
   const before = passed !== undefined || call.args.some(isOwnFunction) ? copy(data) : data;
   // A getter may return a reference that was passed. The repeated call shows whether it came from there.
   const late = new LateValues(call);
@@ -77,9 +80,17 @@ function callAndVerify(given: Call, plain: Call): unknown {
     holdResult(plain, before, result);
     return text;
   }
-  if (hidesReferences(result, call.receiver, isPure)) refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
+  if (hidesReferences(result, call.receiver, isPure) || findConcealed(result) !== undefined)
+    refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
   verify(call, { before, after: data, result, callbacks });
   return result;
+}
+
+/** A function that a package has made for one instance ignores the copy with the real values that it gets as `this`. */
+function mayUseOriginal({ callee, receiver }: Call): boolean {
+  if (typeof receiver !== "object" || receiver === null || isPlainObject(receiver)) return false;
+  const members = Object.values(Object.getOwnPropertyDescriptors(receiver));
+  return !isOwnFunction(receiver.constructor) && members.some(({ value }) => value === callee);
 }
 
 /** The engine repeats the call after the program, which may have changed the package's settings or its environment by then. */
@@ -122,11 +133,13 @@ function isRecorder(value: unknown): value is Callable {
  * several components queue gets one for each.
  */
 function recorded(callback: Callable): Callable {
+  noteGiven(callback);
   const run = (receiver: unknown, args: unknown[]): unknown => {
     const callbacks = recording;
     const firstTwo = copy(args.slice(0, 2));
     try {
-      const result = callChecked(callback, receiver, args);
+      const call = (): unknown => callChecked(callback, receiver, args);
+      const result = callbacks === undefined ? calledLater(callback, call) : call();
       callbacks?.push({ args: firstTwo, result: copy(result) });
       returnedLater(result, { callee: callback, args: firstTwo });
       return result;

@@ -4,11 +4,12 @@ import { inspect } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { type HandOver, type Scope, shared } from "../api/shared.js";
 
-/** A function that was passed to a call whose result is a promise. */
+/** A function that was passed to a call, which may run it later. */
 interface Task {
   /** That of the call, with the call as its `handOver`. */
   readonly scope: Scope & { readonly handOver: HandOver };
-  readonly result: Promise<unknown>;
+  /** That of the call, if it is a promise. */
+  readonly result: Promise<unknown> | undefined;
   /** Only the callee has this function, so whoever calls it does so for the callee. */
   readonly isExclusive: boolean;
 }
@@ -38,9 +39,10 @@ export function handOver<Result>(
     handedOver.add(callback);
   }
   const result = shared.scopes.run(scope, call);
-  if (!(result instanceof Promise)) return result;
+  const promise = result instanceof Promise ? result : undefined;
+  if (promise === undefined && scope.handOver.hasRun) return result;
   for (const callback of callbacks) {
-    const task = { scope, result, isExclusive };
+    const task = { scope, result: promise, isExclusive };
     if (!ambiguous.includes(callback) && (isExclusive || callback.name === "")) tasks.set(callback, task);
     else if (scope.handOver.hasRun !== true)
       doubtfulTasks.set(callback, (doubtfulTasks.get(callback) ?? new Set()).add(task));
@@ -52,7 +54,8 @@ export function handOver<Result>(
 export function waitsElsewhere(callback: object): boolean {
   const task = tasks.get(callback);
   const current = task && shared.scopes.getStore();
-  return task !== undefined && current !== undefined && !isSamePlace(task.scope, current) && isPending(task.result);
+  if (task?.result === undefined || current === undefined) return false;
+  return !isSamePlace(task.scope, current) && isPending(task.result);
 }
 
 /** Run `action`, which calls `callback`, in the scope that has queued that. */
@@ -61,9 +64,14 @@ export function inOwnScope<Result>(callback: object, action: () => Result): Resu
   if (current === undefined) return action();
   for (const call of callsOf(current)) call.hasRun ||= call.callbacks.includes(callback);
   const isStray = (task: Task): boolean =>
-    !isSamePlace(task.scope, current) && hasStrayed(task, current) && isPending(task.result);
+    !isSamePlace(task.scope, current) &&
+    hasStrayed(task, current) &&
+    (task.result === undefined ? !task.scope.handOver.hasRun : isPending(task.result));
   const task = tasks.get(callback);
-  if (task !== undefined && isStray(task)) return shared.scopes.run(task.scope, action);
+  if (task !== undefined && isStray(task)) {
+    task.scope.handOver.hasRun ||= task.result === undefined;
+    return shared.scopes.run(task.scope, action);
+  }
   const waiting = doubtfulTasks.get(callback);
   if (waiting === undefined || current.handOver === undefined) return action();
   for (const each of waiting) if (each.scope.handOver.hasRun) waiting.delete(each);
@@ -89,9 +97,32 @@ function inDoubt<Result>(strays: readonly Task[], current: Scope, call: HandOver
   return shared.scopes.run({ ...current, handOver: { ...call, outer: call, onDeclare } }, action);
 }
 
+/** For each function that a package has got: the components that have passed it. */
+const givers = new WeakMap<object, Set<string>>();
+
+export function noteGiven(callback: object): void {
+  givers.set(callback, (givers.get(callback) ?? new Set<string>()).add(shared.scopes.getStore()?.prefix ?? ""));
+}
+
+/** Run `call`, a later call of `callback` by a package. A debounced function or a worker serves several components at once. */
+export function calledLater<Result>(callback: object, call: () => Result): Result {
+  const current = shared.scopes.getStore();
+  if (current === undefined || givers.get(callback)?.has(current.prefix) !== false) return call();
+  const onDeclare = (): void => {
+    current.onDeclare?.();
+    if (shared.scopes.getStore()?.prefix !== current.prefix || !givers.delete(callback)) return;
+    current.collector.warn(
+      "Declaration may be in another component",
+      "A package has started this function later, in the component that happened to trigger it. Call component inside of the function, or declare without that package.",
+    );
+  };
+  return shared.scopes.run({ ...current, onDeclare }, call);
+}
+
 /** Report a declaration to the calls that ask for it. */
 export function noteDeclaration(): void {
   const current = shared.scopes.getStore();
+  current?.onDeclare?.();
   for (const call of current === undefined ? [] : callsOf(current)) call.onDeclare?.();
 }
 

@@ -1,7 +1,15 @@
+import path from "node:path";
 import { messageOf } from "@landform/diagnostics";
-import type { Attempt, AttemptedCode } from "@landform/typescript";
+import type { Attempt, AttemptedCode, UserFiles } from "@landform/typescript";
 import { shared } from "../api/shared.js";
+import { errorsOfDeclaringCode } from "../guard/failed-calls.js";
 import type { DeclarationCollector } from "./declaration-collector.js";
+
+const incomplete = "The program may be incomplete";
+const goesOn = "The program goes on after an error of this code, so the plan lacks what the rest of it declares.";
+
+/** The errors that an attempt has got. */
+const judged = new WeakMap<DeclarationCollector, Set<unknown>>();
 
 /**
  * Code starts whose failure does not end the program. If it fails after it has begun to declare, or the whole program declares
@@ -15,17 +23,36 @@ export function beginAttempt(collector: DeclarationCollector, { isDeclaring, isP
   // Finding the line is too slow for each `try` of a loop.
   const atStart = isPromise ? collector.fromThisLine() : undefined;
   return (error, isIgnored) => {
+    judged.set(collector, (judged.get(collector) ?? new Set()).add(error));
     const hasBegun = collector.size > before;
     const atThisLine = atStart ?? collector.fromThisLine();
-    const advice = `Let the error through, or catch it only around the step that may fail. The error: ${messageOf(error)}`;
+    const advice = adviceFor(error);
     const findProblem = (): string | undefined => {
       const isPartial = hasBegun || collector.size === 0;
       if (isPartial && isIgnored)
         return `Nothing acts on an error of this code, so the plan would destroy what the rest of it declares. ${advice}`;
-      const detail = `The program goes on after an error of this code, so the plan lacks what the rest of it declares. ${advice}`;
-      if (isPartial || isDeclaring) atThisLine(() => collector.warn("The program may be incomplete", detail));
+      if (isPartial || isDeclaring) atThisLine(() => collector.warn(incomplete, `${goesOn} ${advice}`));
       return undefined;
     };
     atThisLine(() => collector.checkAtEnd(findProblem));
   };
+}
+
+/** Once the program has ended: warn of the errors of declaring code that something other than an attempt has swallowed. */
+export async function warnOfSwallowedErrors(collector: DeclarationCollector, files: UserFiles): Promise<void> {
+  for (const error of await errorsOfDeclaringCode(collector)) {
+    if (judged.get(collector)?.has(error) === true) continue;
+    const [place] = files.linesIn(String(Object(error).stack));
+    const file = path.relative(collector.directory, place?.file.name ?? collector.entry).replaceAll(path.sep, "/");
+    collector.warnings.push({
+      summary: incomplete,
+      detail: `${goesOn} ${adviceFor(error)}`,
+      file,
+      line: place?.line ?? 1,
+    });
+  }
+}
+
+function adviceFor(error: unknown): string {
+  return `Let the error through, or catch it only around the step that may fail. The error: ${messageOf(error)}`;
 }

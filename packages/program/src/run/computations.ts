@@ -111,7 +111,7 @@ export class Computations {
       );
     const watch = callback && watchCaptures(callback);
     const evaluate = async (): Promise<Outcome> => {
-      const before = { ...packageCalls };
+      const before = { ...packageCalls, requests: loader.modules.requests };
       const returned = callOf(call);
       // Other calls run during an `await`, and must not count for a function that has none.
       const result = returned instanceof Promise ? await returned : returned;
@@ -121,7 +121,9 @@ export class Computations {
       const awaited: unknown = await result;
       const value = fromJavaScript(awaited);
       const digest = digestOf(value);
-      const isHidden = usesPackage || setsGlobals || call.usesHiddenState === true;
+      // The variables of a file that the function loads by itself are not among those that it captures.
+      const isHidden =
+        usesPackage || loader.modules.requests > before.requests || setsGlobals || call.usesHiddenState === true;
       // A counter or a random generator shows only in the next result.
       if (watch && (isHidden || watch.findChange() !== undefined) && (await repeat(call)) !== digest)
         throw new Error(

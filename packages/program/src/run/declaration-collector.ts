@@ -1,7 +1,7 @@
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
-import type { Loader, Operations } from "@landform/typescript";
+import { type Loader, type Operations, realPathOf } from "@landform/typescript";
 import { addressInComponent, pathInComponent } from "../api/components.js";
 import { computeFunction } from "../api/function-names.js";
 import {
@@ -113,7 +113,6 @@ export class DeclarationCollector implements Collector {
       this.#componentSources.push({ written, scoped, ...this.place() });
   }
 
-  /** The number of declarations so far. */
   get size(): number {
     return this.#declarations.length;
   }
@@ -151,6 +150,7 @@ export class DeclarationCollector implements Collector {
       ...computation,
       ...this.place(),
       inputs,
+      constants: () => [computation.constants?.(), watches.map(({ values }) => values)],
       code: `${computeFunction}(${id}, [${inputs.join(", ")}])`,
       moment: loader.fileChanges.now(),
       findOuterChange: this.outer && callback && !onDefer ? watchCaptures(callback).findChange : undefined,
@@ -225,12 +225,12 @@ export class DeclarationCollector implements Collector {
     return this.#surroundings.operations.callee(callee, undefined, functionName(callee))(...args);
   }
 
-  fromThisLine(): (action: () => void) => void {
+  fromThisLine(): <Result>(action: () => Result) => Result {
     const place = this.place();
     return (action) => {
       this.#fixedPlace = place;
       try {
-        action();
+        return action();
       } finally {
         this.#fixedPlace = undefined;
       }
@@ -238,11 +238,17 @@ export class DeclarationCollector implements Collector {
   }
 
   callerDirectory(): string {
+    if (this.#fixedPlace !== undefined)
+      return path.dirname(realPathOf(path.join(this.directory, this.#fixedPlace.file)));
     return path.dirname(callerIn(this.#surroundings.loader.files)?.realPath ?? this.entry);
   }
 
   waitFor(promise: Promise<void>): void {
     this.#surroundings.loader.waitFor(promise);
+  }
+
+  share<Result>(action: () => Promise<Result>): Promise<Result> {
+    return this.#surroundings.loader.share(action);
   }
 
   warn(summary: string, detail: string): void {

@@ -11,6 +11,8 @@ export interface ProgramRecord {
     /** A digest of the program's files, which hold the functions. */
     readonly sources: string;
     readonly results: Readonly<Record<string, string>>;
+    /** For each computation, a digest of the data that it uses. Older plans lack them. */
+    readonly constants?: readonly string[] | undefined;
   };
 }
 
@@ -33,7 +35,8 @@ export function parseRecord(text: string): ProgramRecord | undefined {
   if (computed === undefined) return { version, declarations };
   if (!isRecord(computed) || typeof computed.sources !== "string" || !isRecord(computed.results)) return undefined;
   const results = Object.fromEntries(Object.entries(computed.results).map(([key, digest]) => [key, String(digest)]));
-  return { version, declarations, computed: { sources: computed.sources, results } };
+  const constants = Array.isArray(computed.constants) ? computed.constants.map(String) : undefined;
+  return { version, declarations, computed: { sources: computed.sources, results, constants } };
 }
 
 function isDeclaration(value: unknown): value is Declaration {

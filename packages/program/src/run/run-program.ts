@@ -12,12 +12,14 @@ import {
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
 import { isCallable } from "../guard/call.js";
+import { isOwnFunction } from "../guard/function-text.js";
 import { createGuard } from "../guard/guard.js";
-import { beginAttempt } from "./attempts.js";
+import { beginAttempt, warnOfSwallowedErrors } from "./attempts.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
+import { constantsOf } from "./constants.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
 import { type InlineProgram, InlineRun } from "./inline-run.js";
-import { lateSetting } from "./late-settings.js";
+import { lateSetting, passedEnvironment } from "./late-settings.js";
 import { MisplacedReads } from "./misplaced-reads.js";
 import type { DeferredCall, PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
@@ -46,6 +48,10 @@ export interface ProgramRun extends WithDiagnostics<Program> {
   /** It has set a global, which its functions can use without capturing it. */
   readonly setsGlobals: boolean;
   readonly replay: Replay;
+  /** For each computation, a digest of the data that it uses. */
+  readonly constants: readonly string[];
+  /** The variables that it has set or removed for providers, provisioners and backends. */
+  readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
 /** What makes a run a replay of that of `first`. */
@@ -175,6 +181,8 @@ class Run {
       return again.diagnostics.length === 0 ? withIsolatedCalls(again) : undefined;
     };
     const value = collector.result();
+    const constants = replaying === undefined ? constantsOf(value, directory, loader) : [];
+    const environment = passedEnvironment(loader.isolation.changes, collector);
     const inline = replaying === undefined ? this.#inline : undefined;
     const [failure] = diagnostics;
     const problem =
@@ -188,6 +196,8 @@ class Run {
       isInline,
       setsGlobals: this.#setsGlobals,
       replay,
+      constants,
+      environment,
     };
   }
 
@@ -229,6 +239,8 @@ class Run {
     const problem = collector.finish();
     // The first run has passed these checks, and the calls of a replay could upset them.
     if (this.#replaying !== undefined) return [];
+    await warnOfSwallowedErrors(collector, loader.files);
+    loader.isolation.warnOfLeftovers([...entries.values(), ...loader.files.sources.values()]);
     for (const [name, bytes] of loader.files.sources) {
       const late = name.includes("node_modules/") ? undefined : await lateSetting(name, Buffer.from(bytes).toString());
       const file = path.relative(directory, name).replaceAll(path.sep, "/");
@@ -259,7 +271,7 @@ class Run {
   #uncalled(file: string, exports: Readonly<Record<string, unknown>>, loader: Loader): readonly Diagnostic[] {
     const realPath = realPathOf(file);
     return Object.entries(exports).flatMap(([name, value]): readonly Diagnostic[] => {
-      const members = name === "default" && isPlainObject(value) ? Object.values(value) : [value];
+      const members = name === "default" ? membersOfDefault(value, this.#collector?.size === 0) : [value];
       const functions = members.filter(isCallable).filter((member) => !isSymbolic(member));
       if (functions.length === 0 || functions.some((member) => this.#used.has(member))) return [];
       if (loader.modules.names.isImported(realPath, name)) return [];
@@ -270,4 +282,12 @@ class Run {
       return [{ severity: "error", summary: "Exported function is never called", detail, subject }];
     });
   }
+}
+
+/** An instance has often done its work in its constructor, so its methods count only if the program `isEmpty`. */
+function membersOfDefault(value: unknown, isEmpty: boolean): readonly unknown[] {
+  if (isPlainObject(value)) return Object.values(value);
+  if (!isEmpty || typeof value !== "object" || value === null || !isOwnFunction(value.constructor)) return [value];
+  const { constructor: _, ...methods } = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(value));
+  return [...Object.values(value), ...Object.values(methods).map((member) => member.value)];
 }

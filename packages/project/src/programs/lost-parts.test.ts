@@ -26,6 +26,8 @@ async function outcome(code) {
 
 const abandoned = /^error 2 Nothing acts on an error/;
 const incomplete = /^warning 2 The program goes on after an error/;
+/** At the line of the error. */
+const swallowed = /^warning 1 The program goes on after an error/;
 const changed = /^warning 1 The program changes terraform_data\.a\.input/;
 const outside = /^warning [12] An address in text/;
 const none = /^$/;
@@ -47,6 +49,21 @@ it.each([
   ['try { add("a"); fail(); add("b"); } catch {}', incomplete],
   ['const errors = []; try { add("a"); fail(); } catch ({ message }) { errors.push(message); }', incomplete],
   ['const log = () => {}; await (async () => { add("a"); fail(); })().catch(log).finally(log);', incomplete],
+  ['await Promise.race([(async () => { add("a"); await 0; fail(); })(), 1]);', swallowed],
+  [
+    'add("a"); await Promise.any([(async () => { await 0; fail(); resource("terraform_data", "b", {}); })(), 1]);',
+    swallowed,
+  ],
+  ['new Promise((resolve) => { resolve(1); add("a"); fail(); });', swallowed],
+  ['(async () => { add("a"); fail(); })().then(() => {}, (error) => { if (!error) console.error(); });', /^error/],
+  ['add("a"); await Promise.any([(async () => fail())(), 1]);', none],
+  [
+    'let n = 0; const f = async () => { if (n++ === 0) fail(); resource("terraform_data", "a", {}); }; await f().catch(f).then(() => {});',
+    none,
+  ],
+  ['component("c", function* () { yield add("a"); });', /^error 2 .*A generator runs after/],
+  ['export default new (class { run() { add("a"); } })();', /^error 2 .*calls none of its exports/],
+  ['process.env.TF_WORKSPACE = "prod";', /^warning 1 The program sets TF_WORKSPACE/],
   ['await Promise.reject(new Error("optional")).catch(() => {}); add("a");', none],
   [
     'try { try { add("a"); } catch (e) { console.debug(e.name); } } catch (e) { console.debug(e.name); } finally { add("b"); }',

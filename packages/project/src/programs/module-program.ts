@@ -54,7 +54,10 @@ export class ModuleProgram implements ProgramRuntime {
     this.#computations.attach(run, timeLimitMs(this.options.env ?? {}));
     this.#sources = sources;
     if (computations.length > 0)
-      this.#stored = { ...this.#stored, computed: { sources: digestOf(sources), results: {} } };
+      this.#stored = {
+        ...this.#stored,
+        computed: { sources: digestOf(sources), results: {}, constants: run.constants },
+      };
     const { declarations, problems } = portableProgram(program);
     const fileNamed = userFiles(this.request.directory, sources);
     this.componentSources = program.componentSources.map(({ file, line, ...addresses }) => ({

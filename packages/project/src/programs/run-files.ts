@@ -47,6 +47,7 @@ export async function runFiles(request: ProgramRequest, options: ProjectOptions)
     findKnown: known.find,
     timeoutMs: timeLimitMs(env),
   });
+  options.onProgramEnvironment?.(run.environment);
   const sources = new Map([...run.loader.files.sources, ...entries]);
   return { run, diagnostics: run.diagnostics, sources, lacksValue: known.lacksValue() };
 }

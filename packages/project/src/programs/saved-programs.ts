@@ -12,7 +12,7 @@ import type { ProjectOptions } from "../project-options.js";
 import { withInlineProgram } from "./lazy-programs.js";
 import { ModuleProgram } from "./module-program.js";
 import { fileIn, programModules } from "./program-modules.js";
-import { bodyOf, digestOf, readAll, runFiles } from "./run-files.js";
+import { bodyOf, digestOf, readAll, runFiles, userFiles } from "./run-files.js";
 
 /** The result of a program as a saved plan has it. Nothing runs. */
 export async function readSaved(request: ProgramRequest, options: ProjectOptions): Promise<LoadedProgram> {
@@ -66,6 +66,13 @@ async function runAgain(program: ModuleProgram, options: ProjectOptions): Promis
   const hasSameFunctions = stored.computed === undefined || stored.computed.sources === digestOf(sources);
   if (!hasSameFunctions || formatDocument(run.value.declarations) !== formatDocument(stored.declarations))
     return [differs];
+  const planned = stored.computed?.constants;
+  const changed = run.value.computations.find((_, id) => planned !== undefined && planned[id] !== run.constants[id]);
+  if (changed !== undefined) {
+    const detail = `${changed.what} uses other values than when the plan was saved. If they come from the environment or a file, give the apply the same ones, or create a new plan. Pass what may differ, such as a token, as an ephemeral variable.`;
+    const subject = userFiles(directory, sources)(changed.file).rangeOfLine(changed.line);
+    return [{ ...differs, detail, subject }];
+  }
   program.attach(run, sources);
   return [];
 }

@@ -92,6 +92,7 @@ export async function loadProviders(
       },
     });
   }
+  loader.isolation.warnOfLeftovers(loader.files.sources.values());
   return { value: { providers, sources: loader.files.sources, strayErrors: errors }, diagnostics: diags.items };
 }
 

@@ -32,7 +32,9 @@ export function instrumentControlFlow({ template, types }: Babel): object {
           const ending = node.expression.type === "AwaitExpression" ? node.expression.argument : dropped;
           const handler = ending && loggingHandler(ending, types);
           if (handler !== undefined)
-            handler.call.arguments[0] = types.callExpression(expression.ast(`${runtimeName}.logged`), [handler.node]);
+            handler.call.arguments[handler.index] = types.callExpression(expression.ast(`${runtimeName}.logged`), [
+              handler.node,
+            ]);
           if (dropped !== undefined)
             node.expression = types.callExpression(expression.ast(`${runtimeName}.drop`), [dropped]);
         },
@@ -43,6 +45,7 @@ export function instrumentControlFlow({ template, types }: Babel): object {
 
 function droppedResult(node: t.Expression): t.Expression | undefined {
   if (node.type === "CallExpression") return node.callee.type === "Super" ? undefined : node;
+  if (node.type === "OptionalCallExpression") return node;
   return node.type === "UnaryExpression" && node.operator === "void" ? node.argument : undefined;
 }
 
@@ -50,15 +53,16 @@ function droppedResult(node: t.Expression): t.Expression | undefined {
 function loggingHandler(
   call: t.Expression,
   types: Babel["types"],
-): { readonly call: t.CallExpression; readonly node: t.Expression } | undefined {
+): { readonly call: t.CallExpression; readonly index: number; readonly node: t.Expression } | undefined {
   if (call.type !== "CallExpression" || call.callee.type !== "MemberExpression") return undefined;
   const { object, property } = call.callee;
   if (types.isIdentifier(property, { name: "finally" })) return loggingHandler(object, types);
-  const [node] = call.arguments;
-  if (!types.isIdentifier(property, { name: "catch" }) || !types.isExpression(node)) return undefined;
+  const index = ["catch", "then"].findIndex((name) => types.isIdentifier(property, { name }));
+  const node = call.arguments[index];
+  if (!types.isExpression(node)) return undefined;
   let logs = false;
   types.traverseFast(node, (inner) => {
     logs ||= types.matchesPattern(inner, "console.error") || types.matchesPattern(inner, "console.log");
   });
-  return logs ? { call, node } : undefined;
+  return logs ? { call, index, node } : undefined;
 }

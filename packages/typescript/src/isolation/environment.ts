@@ -19,28 +19,28 @@ export const hosts: { getter: (() => NodeJS.ProcessEnv) | undefined } = { getter
 /** The values that variables of the process had before users' code changed them. A later run starts from these. */
 const originalValues = new Map<string, string | undefined>();
 
-/** A view of `env` that keeps the changes of one run from the next. */
-export function ownEnvironment(env: Environment): NodeJS.ProcessEnv {
+/** A view of `env` that keeps the changes of one run from the next. They go to `changes`. */
+export function ownEnvironment(env: Environment, changes: Map<string, string | undefined>): NodeJS.ProcessEnv {
   const host = hostEnvironment();
   const ownsProcess = env === host;
-  const changes = new Map<PropertyKey, string | undefined>();
-  for (const name of new Set([...Object.keys(env), ...Object.keys(host)]))
-    if (env[name] !== host[name]) changes.set(name, env[name]);
-  const read = (name: PropertyKey): unknown => {
-    if (changes.has(name)) return changes.get(name);
-    return ownsProcess && originalValues.has(String(name)) ? originalValues.get(String(name)) : Reflect.get(host, name);
+  const given = (name: string): unknown =>
+    ownsProcess && originalValues.has(name) ? originalValues.get(name) : env[name];
+  const read = (name: string | symbol): unknown => {
+    if (typeof name === "symbol") return undefined;
+    return changes.has(name) ? changes.get(name) : given(name);
   };
   const write = (name: string, value: string | undefined): void => {
     if (name === "TZ" && !ownsProcess && value !== host.TZ)
       throw new Error("TZ applies to the whole process. Set it before the process starts.");
-    changes.set(name, value);
+    if (value === given(name)) changes.delete(name);
+    else changes.set(name, value);
     if (!ownsProcess) return;
     // Providers inherit what a program sets in the command line, such as credentials from a .env file.
     if (!originalValues.has(name)) originalValues.set(name, host[name]);
     if (value === undefined) delete host[name];
     else host[name] = value;
   };
-  return environmentView(read, write, () => [...Object.keys(host), ...changes.keys()].map(String));
+  return environmentView(read, write, () => [...Object.keys(env), ...changes.keys()]);
 }
 
 /** An object that behaves like `process.env`. `names` may have repeats, and variables that are not set. */

@@ -1,7 +1,7 @@
 import process from "node:process";
 import { type Environment, hostEnvironment, ownEnvironment, scopedForms } from "./environment.js";
-import { redirectEnvironment, warnOfStaleFiles } from "./outside-code.js";
-import { installCurrentMembers, OwnMembers, stopTakingTurns, warnOfFixedMembers } from "./own-members.js";
+import { redirectEnvironment, staleFiles, warnOfStaleFiles } from "./outside-code.js";
+import { fixedNames, installCurrentMembers, OwnMembers, stopTakingTurns, warnOfFixedMembers } from "./own-members.js";
 import { type Scope, scopes, type Warn } from "./scope.js";
 import { sharedObjects } from "./shared-objects.js";
 
@@ -11,18 +11,22 @@ let restoreEnvironment: (() => void) | undefined;
 /** Keeps the environment and the globals of one loader's code apart from those of other runs and of the caller. */
 export class Isolation implements Scope {
   readonly env: NodeJS.ProcessEnv;
+  /** What the code has set in `env`, or removed from it. */
+  readonly changes = new Map<string, string | undefined>();
   readonly ownsProcess: boolean;
   readonly warn: Warn;
   /** Absent for code that stays loaded, whose packages Node loads once. */
   readonly members: OwnMembers | undefined;
   readonly #forms = scopedForms(() => this);
+  #staleFiles: ReadonlyMap<string, string> = new Map();
+  #fixedNames: readonly string[] = [];
   #active = 0;
   #hasStarted = false;
 
   constructor(env: Environment | undefined, runsToEnd: boolean, warn: Warn = warnProcess) {
     const host = hostEnvironment();
     this.ownsProcess = (env ?? host) === host;
-    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host);
+    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this.changes);
     this.warn = warn;
     this.members = runsToEnd ? new OwnMembers(this) : undefined;
   }
@@ -63,12 +67,23 @@ export class Isolation implements Scope {
     }
   }
 
+  /** Once the code has run: warn of what earlier runs have left in the process, if its `sources` name that. */
+  warnOfLeftovers(sources: Iterable<Uint8Array>): void {
+    if (this.#staleFiles.size + this.#fixedNames.length === 0) return;
+    const text = Buffer.concat([...sources]).toString();
+    warnOfStaleFiles(this, this.#staleFiles, text);
+    warnOfFixedMembers(
+      this,
+      this.#fixedNames.filter((name) => text.includes(name)),
+    );
+  }
+
   #start<T>(action: () => T): T {
     this.members?.install();
     this.members?.resume();
     if (!this.#hasStarted) {
-      warnOfStaleFiles(this);
-      if (this.members !== undefined) warnOfFixedMembers(this);
+      this.#staleFiles = staleFiles(this);
+      this.#fixedNames = [...fixedNames];
     }
     this.#hasStarted = true;
     return action();

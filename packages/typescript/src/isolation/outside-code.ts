@@ -33,11 +33,21 @@ export function redirectEnvironment(): () => void {
   };
 }
 
-/** Warn of the files in Node's cache that an earlier run has loaded with other values of their variables. */
-export function warnOfStaleFiles({ env, warn }: Scope): void {
-  for (const [file, values] of readsWhileLoading) {
-    const [name] = [...values].find(([each, value]) => env[each] !== value) ?? [];
-    if (name === undefined) continue;
+/** The files in Node's cache that an earlier run has loaded with another value of a variable, each with its name. */
+export function staleFiles({ env }: Scope): ReadonlyMap<string, string> {
+  return new Map(
+    [...readsWhileLoading].flatMap(([file, values]) => {
+      const [name] = [...values].find(([each, value]) => env[each] !== value) ?? [];
+      return name === undefined ? [] : [[file, name]];
+    }),
+  );
+}
+
+/** Warn of those that `source` names, by their package or their own name. */
+export function warnOfStaleFiles({ warn }: Scope, files: ReadonlyMap<string, string>, source: string): void {
+  for (const [file, name] of files) {
+    const known = /.*node_modules[/\\]((?:@[^/\\]+.)?[^/\\]+)/.exec(file)?.[1] ?? path.parse(file).name;
+    if (!source.includes(known.replace("\\", "/"))) continue;
     warn(
       "File keeps an earlier environment",
       `${file} read ${name} when Node loaded it for an earlier run, which had another value, and Node loads a file only once. Load it with import or await import(...) in the program, or read the variable inside of a function.`,

@@ -12,7 +12,7 @@ const membersByScope = new WeakMap<Scope, OwnMembers>();
 /** Whose members are in place. */
 const turn: { owner?: OwnMembers } = {};
 /** The members that runs have defined for good. */
-const fixedNames = new Set<string>();
+export const fixedNames = new Set<string>();
 
 /** Runs take turns at each callback. The hook is enabled only once one of them has set a member. */
 const turns = createHook({ before: () => installCurrentMembers() });
@@ -28,7 +28,7 @@ export function stopTakingTurns(): void {
   turns.disable();
 }
 
-export function warnOfFixedMembers({ warn }: Scope, names: Iterable<string> = fixedNames): void {
+export function warnOfFixedMembers({ warn }: Scope, names: readonly string[]): void {
   for (const name of names)
     warn(
       "Global cannot be removed",

@@ -65,6 +65,8 @@ export class ModuleSystem {
   readonly #shared = new Set<string>();
   readonly #commonJs = new Set<string>();
   readonly #commonJsImports = new CommonJsImports();
+  /** How often code has called `require` or `import`. */
+  requests = 0;
   readonly #options: ModuleSystemOptions;
   readonly #loaded = new LoadedFiles();
   readonly #pending = new PendingImports(this.#loaded);
@@ -100,6 +102,7 @@ export class ModuleSystem {
   }
 
   async import(specifier: string, importer: string): Promise<object> {
+    this.requests++;
     // The file must not start before the importer's next statements.
     await Promise.resolve();
     const { id, query } = this.#identifyImport(specifier, importer);
@@ -333,6 +336,7 @@ export class ModuleSystem {
   #requireFor(importer: string, importStatically?: (specifier: string) => unknown, required?: string[]): object {
     const require = (specifier: string): unknown => {
       if (importStatically !== undefined && specifier.startsWith(importPrefix)) return importStatically(specifier);
+      this.requests++;
       const id = this.#identify(specifier, importer);
       if (this.#loading.has(importer)) required?.push(id);
       return this.#noteState(id, importer, this.#load(id, false));
