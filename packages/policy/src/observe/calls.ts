@@ -5,6 +5,7 @@ import { isRecord } from "@landform/diagnostics";
 import type { Callable } from "@landform/typescript";
 import { valueAt } from "../policy-value.js";
 import { viewKind } from "../strict-members.js";
+import { canReport } from "./listeners.js";
 import type { Observation } from "./observation.js";
 
 export interface Call {
@@ -84,6 +85,13 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       if (isOfContext && Array.isArray(result)) observation.selections.add(result);
       return result;
     };
+  if (/^process\.(?:on|once|addListener)$/.test(name))
+    return (...args) => {
+      if ((args[0] === "exit" || args[0] === "beforeExit") && canReport(Object(args[1])))
+        observation.fail(`A listener for "${args[0]}" runs after the plan has been checked. Report before check ends.`);
+      return invoke(args);
+    };
+  if (Array.isArray(receiver) && /\.(?:fill|reverse|sort)$/.test(name)) failures.noteChanged(receiver);
   if (!types.isAsyncFunction(callee)) return undefined;
   return (...args) => (observation.lastResult = invoke(args));
 }

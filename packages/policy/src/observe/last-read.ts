@@ -1,5 +1,8 @@
 import { quoted } from "@landform/diagnostics";
-import { isPrimitiveAttribute, isProbeOfPackage, probed, viewKind } from "../strict-members.js";
+import { isPrimitiveAttribute, isProbeOfPackage, misspelledName, probed, viewKind } from "../strict-members.js";
+
+/** The members of an output, which may be of any type. */
+const anyValue = /^(?:after|before)$/;
 
 /** A string or a number cannot report its use, so the read that gave it is remembered until the next one. */
 export class LastRead {
@@ -15,14 +18,23 @@ export class LastRead {
   }
 
   note(object: unknown, name: string, member: unknown): void {
-    if (member === undefined && this.isAttribute(object) && !probed.test(name) && !isProbeOfPackage(name)) {
-      const advice = /^\s*[[{]/.test(String(object)) ? " Parse it first, with JSON.parse." : "";
-      this.#fail(`${this.#name} is a ${typeof object}, and has no member ${quoted(name)}.${advice}`);
-    }
+    if (member === undefined && !probed.test(name) && !isProbeOfPackage(name)) this.#checkMissing(object, name);
     this.#object = object;
     this.#name = name;
     this.#member = member;
     this.hasReadFalseText ||= member === "false" && this.isAttribute(member);
+  }
+
+  #checkMissing(object: unknown, name: string): void {
+    const hasLength = typeof object === "string" || Array.isArray(object);
+    if (hasLength && misspelledName(name, ["length"]) !== undefined)
+      this.#fail(`A list or a string has no member ${quoted(name)}. Did you mean "length"?`);
+    const isOfItem =
+      hasLength && object === this.#member && viewKind(this.#object) === "item" && !anyValue.test(this.#name);
+    if (!isOfItem && !this.isAttribute(object)) return;
+    const advice = typeof object === "string" && /^\s*[[{]/.test(object) ? " Parse it first, with JSON.parse." : "";
+    const kind = Array.isArray(object) ? "list" : typeof object;
+    this.#fail(`${this.#name} is a ${kind}, and has no member ${quoted(name)}.${advice}`);
   }
 
   /** Whether `value` is the string, number or boolean that was just read from an attribute. */

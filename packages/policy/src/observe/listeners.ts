@@ -50,6 +50,6 @@ function isCollection(value: unknown): boolean {
   return Array.isArray(value) || value instanceof Map || value instanceof Set || viewKind(value) !== undefined;
 }
 
-function canReport(callback: object): boolean {
-  return /\b(?:deny|warn)\b/.test(Function.prototype.toString.call(callback));
+export function canReport(callback: object): boolean {
+  return typeof callback === "function" && /\b(?:deny|warn)\b/.test(Function.prototype.toString.call(callback));
 }

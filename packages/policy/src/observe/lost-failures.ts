@@ -1,7 +1,8 @@
 import { types } from "node:util";
 import { isRecord } from "@landform/diagnostics";
-import type { Handling } from "@landform/typescript";
+import type { Handling, UserFiles } from "@landform/typescript";
 import { isUnknown } from "../policy-value.js";
+import { currentSite, type Site } from "./sites.js";
 
 /** A later test of such a promise asks whether a variable holds one. */
 const awaited = new WeakSet<object>();
@@ -16,9 +17,19 @@ export class LostFailures {
   #hasReadPlan = false;
   /** That was so at its last condition. */
   #isDecidedByPlan = false;
+  #changed: unknown;
+  /** Where a statement has dropped a message, or a list of them. */
+  #droppedVerdict: Site | undefined;
+  /** Where it has made its first error after a test of the plan. */
+  #firstOwnError: Site | undefined;
+  readonly #files: UserFiles;
   readonly #own = new WeakSet<Error>();
   /** Each gives an error unless the policy has made up for it by the end. */
   readonly #suspects = new Map<unknown, (hasWarned: boolean) => Error | undefined>();
+
+  constructor(files: UserFiles) {
+    this.#files = files;
+  }
 
   /** The first, once the check has finished. A warning accounts for a failure that the policy has had in its hands. */
   first(hasWarned: boolean): Error | undefined {
@@ -37,6 +48,7 @@ export class LostFailures {
     if (!this.#isDecidedByPlan || isViolation(error)) return;
     this.#lostBy.set(error, ["prints"]);
     this.#own.add(error);
+    this.#firstOwnError ??= currentSite(this.#files);
   }
 
   notePlanRead(): void {
@@ -80,12 +92,30 @@ export class LostFailures {
     return lost;
   }
 
+  /** A method changes `list` in place, and returns it. */
+  noteChanged(list: object): void {
+    this.#changed = list;
+  }
+
+  /** For a check that has reported nothing: the places where it may have meant to, each with the reason. */
+  doubts(): readonly (readonly [string, Site])[] {
+    const texts = Array.from(this.#files.sources.values(), (bytes) => Buffer.from(bytes).toString());
+    const swallowed = texts.some((text) => /\b(?:catch|allSettled)\b/.test(text)) ? undefined : this.#firstOwnError;
+    const found = [
+      [`It drops a result that looks like a finding. ${advice}`, this.#droppedVerdict],
+      [`It makes this error after a test of the plan, but something swallows it. ${advice}`, swallowed],
+    ] as const;
+    return found.flatMap(([message, site]) => (site === undefined ? [] : [[message, site] as const]));
+  }
+
   /** Validators such as zod, Joi and jsonschema return their verdict. */
   dropped(result: unknown): void {
     if (isLazy(result)) {
       const unused = new Error("It drops a generator or a lazy chain, whose work never runs. Iterate over it.");
       this.#suspects.set(result, () => unused);
     }
+    const parts: readonly unknown[] = Array.isArray(result) && !types.isProxy(result) ? result.flat() : [result];
+    if (result !== this.#changed && parts.some(isMessage)) this.#droppedVerdict ??= currentSite(this.#files);
     if (!isFailedValidation(result)) return;
     const lost = new Error(`It ignores the result of a validation that has failed. ${advice}`);
     this.#suspects.set(result, (hasWarned) => (hasWarned ? undefined : lost));
@@ -135,6 +165,12 @@ export function isFailedValidation(result: unknown): boolean {
   if (types.isProxy(result) || !isRecord(result) || result instanceof Promise) return false;
   const memberOf = (name: string): unknown => (name in result ? result[name] : undefined);
   return memberOf("success") === false || memberOf("valid") === false || isViolation(memberOf("error"));
+}
+
+/** A sentence, an error, or an object with a message. */
+function isMessage(value: unknown): boolean {
+  const message = isRecord(value) && !types.isProxy(value) && "message" in value ? value.message : value;
+  return value instanceof Error || (typeof message === "string" && message.includes(" "));
 }
 
 /** A generator, or a chain of lodash, which waits for `value()`. */

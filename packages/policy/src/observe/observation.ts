@@ -20,7 +20,7 @@ export interface ObservationOptions {
 /** What one call of a check has done. For a policy that is an object, only a copy is observed. */
 export class Observation {
   readonly nearMisses: NearMisses;
-  readonly failures = new LostFailures();
+  readonly failures: LostFailures;
   readonly copies: Copies;
   readonly types: SoughtTypes;
   readonly lastRead: LastRead;
@@ -41,6 +41,7 @@ export class Observation {
   constructor({ files, types, fail, trialSite, hasOpenConnection }: ObservationOptions) {
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
     this.nearMisses = new NearMisses(files, trialSite);
+    this.failures = new LostFailures(files);
     this.copies = new Copies(files, fail);
     this.fail = fail;
     this.lastRead = new LastRead(fail);

@@ -1,8 +1,9 @@
 // A policy's files are compiled to perform their operations through this module. Each gives JavaScript's own result,
 // except in a trial.
+import { quoted } from "@landform/diagnostics";
 import { type Callable, type Observer, operate, type Shape, type UserFiles } from "@landform/typescript";
 import { isUnknown } from "../policy-value.js";
-import { viewKind } from "../strict-members.js";
+import { probed, viewKind } from "../strict-members.js";
 import { observedCall } from "./calls.js";
 import { noteConstant } from "./near-misses.js";
 import type { Observation } from "./observation.js";
@@ -123,6 +124,13 @@ export class PolicyObserver {
     current.steps.reads++;
     if (viewKind(object) === undefined) current.types.noteSearch(object, name);
     else current.failures.notePlanRead();
+    if (
+      member === undefined &&
+      typeof name === "string" &&
+      current.selections.has(Object(object)) &&
+      !probed.test(name)
+    )
+      current.fail(`The result of filter is a list, and has no member ${quoted(name)}.`);
     if (member === undefined && typeof name === "string") current.copies.checkMissing(object, name);
     if (typeof name === "string") current.lastRead.note(object, name, member);
     current.nearMisses.noteRead(object, name, member);

@@ -113,6 +113,21 @@ it("warns of a misspelled name before `in`", async () => {
 });
 
 it.each([
+  ["if (a.actions.create) deny('No.')", /^error .*actions is a list, and has no member "create"/],
+  ["if (a.provider.name === 'demo') deny('No.')", /^error .*provider is a string/],
+  ["if (changes.filter(Boolean).count > 0) deny('No.')", /^error .*has no member "count"/],
+  ["if (a.name.split('-').lenght > 0) deny('No.')", /^error .*Did you mean "length"/],
+  ["process.once('exit', () => deny('No.'))", /^error .*runs after the plan has been checked/],
+  ["for (const rule of [{ run: (c) => `Bad ${c.name}` }]) rule.run(a)", /^warning .*looks like a finding/],
+  ["({ demo_bucket: (c) => [{ message: `Bad ${c.name}` }] })[a.type]?.(a)", /^warning .*looks like a finding/],
+  ["await Promise.any([1, (async () => { if (a.name) throw new Error('No.'); })()])", /^warning .*swallows it/],
+  ["const notes = ['b c', 'a b']; notes.sort(); console.debug(notes.length)", /^$/],
+])("loses no finding in %s", async (code, want) => {
+  write({ "a.ts": `export default { name: "p", async check({ changes, deny }) { const [a] = changes; ${code}; } };` });
+  expect(await outcome([path.resolve("policies")])).toMatch(want);
+});
+
+it.each([
   ['probe(a.after.versioning, "fantasy-land/equals")', ""],
   ['probe(a.after.versioning, "equals")', ""],
   ['probe(a.after, "map")', ""],
