@@ -65,6 +65,8 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     ["_.get(class { static a = `${s}`; }, 'a.length')", "hidden member"],
     ["_.isEqual({ [Symbol.for('a')]: 1, s }, { [Symbol.for('a')]: 1, s: 'prod' })", "another result"],
     ["((globalThis.fromText = `${s}`), new Function('return fromText.length')())", "made from text"],
+    ["Object.hasOwn(_.groupBy([s]), 'prod')", "are equal"],
+    ["[[[[[Number.NaN]]]]]", "found NaN"],
     ["_.result({ s }, 's')", "inside of a template string"],
     ["_.result({ stage: () => `${s}` }, 'stage.length')", "return a string that holds it"],
     ["_.template('<%- get() %>')({ get: () => u })", "return it"],

@@ -28,6 +28,7 @@ import { handOver, inOwnScope } from "./queued-tasks.js";
 import { membersOf, unlisted } from "./rule-table.js";
 import { stringRules, textMethods } from "./string-rules.js";
 import { refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
+import { withCallersLine } from "./traces.js";
 
 export interface GuardOptions {
   originOf(callee: object): Origin;
@@ -67,7 +68,7 @@ export function createGuard(options: GuardOptions): Operations {
   const origins = new WeakMap<object, Rule>();
   const copyOf = (callee: Callable): Callable =>
     isChecked(callee) ? callee : (options.checkedCopy?.(callee) ?? callee);
-  const packageRule: Rule = (call) => callPackage(call, copyOf);
+  const packageRule: Rule = (call) => callPackage(call, copyOf, (value) => members.noteKeysIn(value));
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
     // A bound function does not show whose it is.
@@ -199,7 +200,7 @@ function withCheckedIterator(value: unknown): unknown {
 
 /** The callee may be a queue of the program's own, or a task that such a queue starts. */
 function callOwn(callee: Callable, receiver: unknown, args: readonly unknown[]): unknown {
-  if (shared.trusted.has(callee)) return callChecked(callee, receiver, args);
+  if (shared.trusted.has(callee)) return withCallersLine(() => callChecked(callee, receiver, args));
   const callbacks = args.filter((value): value is Callable => isCallable(value) && !isSymbolic(value));
   return inOwnScope(callee, () =>
     handOver({ callee, callbacks, isExclusive: false }, () => callChecked(callee, receiver, args)),

@@ -87,6 +87,20 @@ export class Members {
     this.#hasSymbolicKeys ||= isSymbolic(key);
   }
 
+  /** For what a package has made or changed, whose keys the guard has not seen. */
+  noteKeysIn(value: unknown): void {
+    const reached = new Set([value]);
+    for (const item of reached) {
+      if (this.#hasSymbolicKeys) return;
+      if (typeof item !== "object" || item === null || ArrayBuffer.isView(item)) continue;
+      const members: PropertyDescriptorMap = Array.isArray(item) ? {} : Object.getOwnPropertyDescriptors(item);
+      const isKeyed = item instanceof Map || item instanceof Set;
+      for (const key of isKeyed ? item.keys() : Object.keys(members)) this.noteKey(key);
+      for (const part of isKeyed || Array.isArray(item) ? item.values() : []) reached.add(part);
+      for (const member of Object.values(members)) reached.add(member.value);
+    }
+  }
+
   /** For a value whose members are about to be listed. */
   enumerate(value: unknown): unknown {
     refuseSymbolic(value, "list or spread its attributes");

@@ -22,18 +22,21 @@ interface Callback {
   readonly result: unknown;
 }
 
+/** Receives the data in which a package may have made keys of references. */
+type OnChanged = (value: unknown) => void;
+
 const copy = (value: unknown): unknown => mapLeaves(value, (leaf) => leaf);
 
 /** The callbacks of the package call that is running. */
 let recording: Callback[] | undefined;
 
 /** `checkedForm` gives what to call in place of a function among the arguments. */
-export function callPackage(given: Call, checkedForm: (callee: Callable) => Callable): unknown {
+export function callPackage(given: Call, checkedForm: (callee: Callable) => Callable, onChanged: OnChanged): unknown {
   const isCallback = (value: unknown): value is Callable =>
     isCallable(value) && !isSymbolic(value) && !isElementOfAny(value, given.args);
   const call = { ...given, args: given.args.map((value) => (isCallback(value) ? checkedForm(value) : value)) };
   const args = call.args.map((value) => (isCallback(value) && isOwnFunction(value) ? recorded(value) : value));
-  const result = callAndVerify(call, { ...call, args });
+  const result = callAndVerify(call, { ...call, args }, onChanged);
   afterPackageCall(call, result);
   // The package may hand back what it got in place of a function.
   const restored = (value: unknown): unknown =>
@@ -49,7 +52,7 @@ function isElementOfAny(value: unknown, args: readonly unknown[]): boolean {
 }
 
 /** `plain` is `given` with recorders in place of its callbacks. */
-function callAndVerify(given: Call, plain: Call): unknown {
+function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown {
   const call = watched(plain);
   const data = [call.receiver, call.args];
   const passed = findSymbolic(data, isChecked);
@@ -69,7 +72,11 @@ function callAndVerify(given: Call, plain: Call): unknown {
   );
   noteKept(call, result);
   const symbolic = passed ?? findSymbolic(callbacks.map((callback) => callback.result));
-  if (symbolic === undefined) return late.check(result, (value, answers) => verifyLater(given, value, answers));
+  if (symbolic === undefined)
+    return late.check(result, (value, answers) => {
+      onChanged(value);
+      verifyLater(given, value, answers);
+    });
   // The call is refused below, so nothing else would handle a rejection.
   if (result instanceof Promise) result.catch(() => {});
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
@@ -82,6 +89,7 @@ function callAndVerify(given: Call, plain: Call): unknown {
   }
   if (hidesReferences(result, call.receiver, isPure) || findConcealed(result) !== undefined)
     refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
+  onChanged([data, result]);
   verify(call, { before, after: data, result, callbacks });
   return result;
 }

@@ -6,6 +6,7 @@ import { isOwnFunction } from "./function-text.js";
 import { isChecked } from "./origins.js";
 import { mapLazily } from "./patterns.js";
 import { hasOwnConversion, isObject, refuseValue, toPrimitive } from "./symbolic.js";
+import { traceHere, withCallersLine } from "./traces.js";
 
 export type RuleTable = readonly (readonly [callees: readonly unknown[], rule: Rule])[];
 
@@ -23,12 +24,7 @@ export function unlisted(call: Call): unknown {
   const check = (value: unknown): unknown => {
     const symbolic = findSymbolic(value, isChecked) ?? findConcealed(value) ?? findSymbolic(ownText(value));
     if (symbolic === undefined) return value;
-    try {
-      return refuseValue(symbolic, `pass it to ${call.name || "this function"}`);
-    } catch (error) {
-      Object(error).stack += start;
-      throw error;
-    }
+    return withCallersLine(() => refuseValue(symbolic, `pass it to ${call.name || "this function"}`), start);
   };
   const { receiver, args } = call;
   // Other receivers, such as modules and streams, can hold only what was passed to them.
@@ -51,10 +47,6 @@ export function unlisted(call: Call): unknown {
 
 /** The functions of streams and typed arrays that act on what their callbacks return. */
 const usesResults = /^(?:compose|every|filter|find\w*|flatMap|from|fromAsync|map|pipeline|reduce|some|sort)$/;
-
-function traceHere(): string {
-  return (new Error("start").stack ?? "").replace(/^.*/, "");
-}
 
 async function* checkLazily(items: AsyncIterable<unknown>, check: (item: unknown) => unknown): AsyncGenerator<unknown> {
   for await (const item of items) yield check(item);
