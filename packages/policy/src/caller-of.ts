@@ -5,6 +5,13 @@ export function callerOf(callee: (...args: never[]) => unknown): string {
   return trace.stack?.split("\n").find((line, index) => index > 0 && !line.endsWith("(<anonymous>)")) ?? "";
 }
 
+/** The same for the innermost caller whose file does not match `skipped`. */
+export function callerOutside(callee: (...args: never[]) => unknown, skipped: RegExp): string {
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, callee);
+  return trace.stack?.split("\n").find((line) => /:\d+:\d+\)?$/.test(line) && !skipped.test(line)) ?? "";
+}
+
 /** Whether the running proxy trap `trap` answers other code's request for descriptors. `Object.keys` also calls it. */
 export function isAskedForDescriptor(trap: (...args: never[]) => unknown): boolean {
   const trace: { stack?: string } = {};

@@ -105,11 +105,11 @@ async function loadFile(
   }
   const { value: exports, diagnostics } = await loader.load(file, { what: "The policy file", timeoutMs });
   for (const diagnostic of diagnostics) diags.add(diagnostic);
-  const defined = definitions.take();
-  if (exports === undefined) return undefined;
-  const { policies: exported, problems, functions } = exportedPolicies(exports);
+  const { policies: exported, problems, functions } = exportedPolicies(exports ?? {});
   // `{ ...policy, name }` is that policy once more.
   const checks = new Set(exported.map(({ check }) => check));
+  const defined = definitions.take(({ check }) => checks.has(check));
+  if (exports === undefined) return undefined;
   const others = defined.filter((policy) => !checks.has(policy.check) || /\bthis\b/.test(String(policy.check)));
   const policies = [...exported, ...others];
   const advice = `Write "export default definePolicy({ name, check })".`;

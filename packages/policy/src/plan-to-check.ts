@@ -9,6 +9,8 @@ export interface PlanToCheck {
   readonly plan: Plan;
   /** The configuration that the plan was made from. */
   readonly root: ModuleNode;
+  /** That of the root module. By default, the working directory. */
+  readonly directory?: string;
   readonly workspace: string;
   readonly dialect: Dialect;
   /** For the arguments of providers and provisioners. Those that differ from call to call must give unknown values. */

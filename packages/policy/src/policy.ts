@@ -18,6 +18,8 @@ export interface Policy {
 export interface PolicyContext {
   readonly mode: "normal" | "destroy" | "refresh-only";
   readonly workspace: string;
+  /** The absolute path of the root module, to which the paths in the plan are relative. */
+  readonly directory: string;
   /** The objects that change, move, are imported or are read during apply. */
   readonly changes: readonly PolicyChange[];
   /** The managed objects of the plan that exist after it is applied, also those that do not change. */

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
 import { type Diagnostic, hasErrors, isRecord, quoted, type Severity } from "@landform/diagnostics";
 import { runUserCode } from "@landform/typescript";
 import { objectOrNull } from "./add-changes.js";
@@ -59,6 +61,13 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     fail,
     trialSite,
     hasOpenConnection: loader.hasOpenConnection(),
+    onFileRead(file, mayBeRelative) {
+      const meant = path.resolve(subject.directory ?? ".", path.relative(".", file));
+      if (!mayBeRelative || meant === file || !existsSync(meant)) return;
+      const problem = `It reads ${file}, but the paths of this plan are relative to its root module, which has ${meant}. Write path.resolve(directory, file), with the directory of the context.`;
+      if (existsSync(file)) doubt(problem);
+      else fail(problem);
+    },
   });
   const read = (key: string, location: string): void => {
     observation.steps.reads++;
@@ -70,7 +79,14 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
       report({ severity, summary, extra, ...(findingOf(args, input) ?? fail(wrongArguments)) });
   const deny = reporter("error", `Denied by policy ${name}`);
   const warn = reporter("warning", `Warning from policy ${name}`);
-  const members = { mode: subject.plan.mode, workspace: subject.workspace, ...items, deny, warn };
+  const members = {
+    mode: subject.plan.mode,
+    workspace: subject.workspace,
+    directory: path.resolve(subject.directory ?? "."),
+    ...items,
+    deny,
+    warn,
+  };
   const context: PolicyContext = { ...members, variables: variablesView(input) };
   const check = async (): Promise<void> => {
     // A finding from `changes.forEach(async …)` or from a callback must count too.

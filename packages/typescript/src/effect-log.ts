@@ -113,6 +113,8 @@ export class EffectLog {
   }
 
   #once(call: readonly unknown[], perform: () => unknown): unknown {
+    // What the engine's calls get must not confirm itself in a replay.
+    if (this.#hasEnded) return perform();
     const key = JSON.stringify(call);
     const results = this.#results.get(key) ?? [];
     const recorded = this.#earlier?.get(key) ?? [];

@@ -16,6 +16,9 @@ export interface Moment {
 /** `mayBeRelative`: the path was relative, or the code has asked for the working directory. */
 export type OnRead = (file: string, mayBeRelative: boolean) => void;
 
+/** The code starts a process in the working directory, or writes to a relative path. */
+export type OnCwdUse = (use: "process" | "write") => void;
+
 interface Reading {
   readonly since: Moment;
   stale?: string;
@@ -26,6 +29,8 @@ const clockLagMs = 20;
 
 /** Records the files that a program changes. Its calls of Node give their exact order, and times cover other writers. */
 export class FileChanges {
+  /** The absolute paths that the code has read or looked for. */
+  readonly read = new Set<string>();
   /** Absolute paths. `undefined` stands for a child process or a write to a descriptor, which may change any file. */
   readonly #changes: (string | undefined)[] = [];
   readonly #watchers = new Map<object, object>();
@@ -34,11 +39,11 @@ export class FileChanges {
   #endMs = Number.POSITIVE_INFINITY;
   #knowsCwd = false;
   readonly #onRead: OnRead | undefined;
-  readonly #onProcessInCwd: (() => void) | undefined;
+  readonly #onCwdUse: OnCwdUse | undefined;
 
   /** `onRead` gets the absolute path of each file that is read, and of each word that is passed to a process. */
-  constructor(onRead?: OnRead, onProcessInCwd?: () => void) {
-    this.#onProcessInCwd = onProcessInCwd;
+  constructor(onRead?: OnRead, onCwdUse?: OnCwdUse) {
+    this.#onCwdUse = onCwdUse;
     this.#onRead = onRead;
   }
 
@@ -48,6 +53,16 @@ export class FileChanges {
 
   noteCwd(): void {
     this.#knowsCwd = true;
+  }
+
+  /** The code starts a worker, whose reads nobody sees, and may have told it the working directory. */
+  noteWorker(): void {
+    if (this.#knowsCwd) this.#onCwdUse?.("process");
+  }
+
+  /** The code calls `path.resolve`, which uses the working directory unless a part is absolute. */
+  noteResolve(parts: readonly unknown[]): void {
+    this.#knowsCwd ||= parts.every(isRelativePath);
   }
 
   /** The program has ended. What changes from now on, such as the file of a resource, is not its doing. */
@@ -77,8 +92,11 @@ export class FileChanges {
     const { reads, writes } = filesUsed(name, args);
     if (this.#endMs === Number.POSITIVE_INFINITY) this.#changes.push(...writes);
     if (this.#onRead && startsProcess.test(name)) for (const file of pathsPassed(args)) this.#onRead(file, false);
-    if (startsProcess.test(name) && args.every((each) => Object(each).cwd === undefined)) this.#onProcessInCwd?.();
-    const isRelative = typeof args[0] === "string" && !path.isAbsolute(args[0]);
+    if (startsProcess.test(name) && this.#startsInCwd(args)) this.#onCwdUse?.("process");
+    const isRelative = isRelativePath(args[0]);
+    if (writes[0] !== undefined && isRelativePath(writesSecond.test(name) ? args[1] : args[0]))
+      this.#onCwdUse?.("write");
+    for (const file of reads) this.read.add(file);
     for (const file of reads) this.#onRead?.(file, isRelative || this.#knowsCwd);
     const reading = this.#readings.getStore();
     if (reading === undefined) return;
@@ -86,6 +104,12 @@ export class FileChanges {
       ? this.#namedBy(args, reading.since)
       : reads.find((file) => this.hasChanged(file, reading.since));
     if (stale !== undefined) reading.stale ??= stale;
+  }
+
+  /** Packages such as execa pass the working directory on if they get none. */
+  #startsInCwd(args: readonly unknown[]): boolean {
+    const cwd: unknown = args.map((each) => Object(each).cwd).find(Boolean);
+    return cwd === undefined || isRelativePath(cwd) || (this.#knowsCwd && absolutePath(cwd) === path.resolve());
   }
 
   /** Await `action`, and give a file that it has read and that the program changed after `since`. */
@@ -159,6 +183,10 @@ function fileFunctions(): ReadonlyMap<unknown, string> {
     ),
   );
   return functionNames;
+}
+
+function isRelativePath(given: unknown): boolean {
+  return typeof given === "string" && !path.isAbsolute(given);
 }
 
 function absolutePath(given: unknown): string | undefined {

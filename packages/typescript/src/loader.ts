@@ -7,7 +7,7 @@ import { BackgroundWork } from "./background-work.js";
 import { type BlockEffect, DryRun, noOutput } from "./dry-run.js";
 import { EffectLog } from "./effect-log.js";
 import type { ReportEffect } from "./effect-reports.js";
-import { FileChanges, type OnRead } from "./file-changes.js";
+import { FileChanges, type OnCwdUse, type OnRead } from "./file-changes.js";
 import type { Environment } from "./isolation/environment.js";
 import { Isolation } from "./isolation/isolation.js";
 import type { Warn } from "./isolation/scope.js";
@@ -75,8 +75,8 @@ export interface LoaderOptions {
   readonly recorded?: EffectLog | undefined;
   /** With `awaitsBackgroundWork`: gets the paths that the code reads, or passes to a process. */
   readonly onRead?: OnRead | undefined;
-  /** With `onRead`: the code starts a process and gives it no working directory. */
-  readonly onProcessInCwd?: (() => void) | undefined;
+  /** With `onRead`: learns of the other uses of the working directory. */
+  readonly onCwdUse?: OnCwdUse | undefined;
   /** With `operations`: code starts whose errors are caught. */
   readonly beginAttempt?: (code: AttemptedCode) => Attempt;
   /** With `operations`: learns of the effects that the code has through Node's modules, except those that Node announces. */
@@ -138,7 +138,7 @@ export interface Loader {
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
-  const fileChanges = new FileChanges(options.onRead, options.onProcessInCwd);
+  const fileChanges = new FileChanges(options.onRead, options.onCwdUse);
   const effects = new EffectLog(options.recorded, options.reportEffect);
   const env = options.blockEffect ? { ...(options.env ?? process.env) } : options.env;
   const isolation = new Isolation(env, work !== undefined, options.warn);

@@ -30,6 +30,10 @@ async function outcome(program, directory = import.meta.dirname) {
 
 it.each([
   ['output("o", [{ a: none ?? undefined, b: late ?? undefined, c: none ?? null }])', [{ b: "x", c: null }]],
+  [
+    'import _ from "lodash"; const one = _.once(() => make("a", "y")); output("o", [one().output, one().output])',
+    ["y", "y"],
+  ],
   ['output("o", fn.merge({ a: "kept" }, { a: none ?? undefined }))', { a: "kept" }],
   ['output("o", fn.keys(resource("terraform_data", "a", { for_each: { a: none ?? undefined, b: 1 } })))', ["b"]],
   ['output("o", make("a", none ?? undefined).output)', null],
@@ -190,6 +194,10 @@ it.each([
   [
     'import { Readable, Transform } from "node:stream"; await Readable.from(["a"]).pipe(new Transform({ transform: (a, _, done) => done(null, a + late) })).toArray()',
     "pass a",
+  ],
+  [
+    'import { execSync } from "node:child_process"; process.env.WHOLE = "a"; output("o", compute(late, () => `${execSync("echo $WHOLE")}`)); process.env.WHOLE = "b"',
+    "at its line",
   ],
   ['process.chdir("..")', "would move landform"],
 ])("refuses %s", async (program, reason) => {

@@ -96,6 +96,30 @@ describe("compute", () => {
     expect(outputs(box).a).toMatch(/^prod.?x$/);
   });
 
+  it("stops a saved plan for which a package has read other variables", async () => {
+    const box = sandbox({
+      "main.tf.ts": `${late}import { name } from "pack"; output("a", compute(id, (real) => name(real)));`,
+      "node_modules/pack/index.js":
+        "const { MODE, API_TOKEN } = process.env, all = { ...process.env }; exports.name = (text) => text + MODE;",
+    });
+    await run(box, ["plan", "-out=saved"], { MODE: "prod", JOB: "1" });
+    expect(await run(box, ["apply", "saved"], { MODE: "dev", JOB: "2" })).toEqual(
+      fails("has read MODE, which changed"),
+    );
+    const applied = await run(box, ["apply", "saved"], { MODE: "prod", API_TOKEN: "new" });
+    expect(applied).toEqual({ code: 0, text: expect.stringContaining("has read API_TOKEN, which changed") });
+  });
+
+  it("runs a worker in each of several roots", async () => {
+    const source = `${imports}import { Worker } from "node:worker_threads";
+      new Worker("require('worker_threads').parentPort.postMessage(process.env.STAGE)", { eval: true }).on("message", (text) => output("a", text));`;
+    const box = sandbox({ "app/main.tf.ts": source });
+    expect(await run(box, [...apply, "-all"], { STAGE: "prod" })).toEqual({
+      code: 0,
+      text: expect.stringContaining('a = "prod"'),
+    });
+  });
+
   it("applies a saved plan in another checkout, with other temporary files", async () => {
     const source = `${late}import fs from "node:fs"; import os from "node:os";
       const here = import.meta.dirname, scratch = fs.mkdtempSync(os.tmpdir() + "/scratch");

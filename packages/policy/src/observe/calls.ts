@@ -1,5 +1,6 @@
 // The calls that make a test or lose a failure out of sight of the policy's own operations.
 import assert from "node:assert";
+import path from "node:path";
 import { types } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import type { Callable } from "@landform/typescript";
@@ -50,6 +51,11 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       const keys: object = Object(invoke(args));
       listed.set(keys, args[0]);
       return keys;
+    };
+  if (is(Reflect.get(path, "resolve")))
+    return (...parts) => {
+      observation.usesCwd ||= !parts.some((part) => path.isAbsolute(String(part)));
+      return invoke(parts);
     };
   if (is(Object.is)) return (left, right) => Object.is(left, right) || nearMisses.equals(left, right);
   if (is(Boolean)) return (value) => Boolean(observation.test(value));

@@ -15,6 +15,8 @@ export interface ObservationOptions {
   /** For a trial: the site of the near miss that counts as a match. */
   readonly trialSite: string | undefined;
   readonly hasOpenConnection: boolean;
+  /** It reads `file`, whose path may have been relative to the working directory or not. */
+  readonly onFileRead: (file: string, mayBeRelative: boolean) => void;
 }
 
 /** What one call of a check has done. For a policy that is an object, only a copy is observed. */
@@ -25,6 +27,9 @@ export class Observation {
   readonly types: SoughtTypes;
   readonly lastRead: LastRead;
   readonly fail: ObservationOptions["fail"];
+  readonly onFileRead: ObservationOptions["onFileRead"];
+  /** It has called `path.resolve` without an absolute part. */
+  usesCwd = false;
   /** What `filter` has given for a list of the context. */
   readonly selections = new WeakSet<object>();
   /** By their place, the names of the empty lists of blocks that it has taken. `undefined` once it has looked into one. */
@@ -38,7 +43,8 @@ export class Observation {
   /** How often it has taken each kind of step. A check without state takes the same ones for the same plan. */
   readonly steps = { reads: 0, calls: 0, met: 0, unmet: 0 };
 
-  constructor({ files, types, fail, trialSite, hasOpenConnection }: ObservationOptions) {
+  constructor({ files, types, fail, trialSite, hasOpenConnection, onFileRead }: ObservationOptions) {
+    this.onFileRead = (file, mayBeRelative) => onFileRead(file, mayBeRelative || this.usesCwd);
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
     this.nearMisses = new NearMisses(files, trialSite);
     this.failures = new LostFailures(files);

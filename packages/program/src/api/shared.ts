@@ -31,6 +31,8 @@ export interface Computation {
   readonly passedFunctions?: readonly unknown[];
   /** Its result may depend on state that cannot be compared, such as the variables of a package. */
   readonly usesHiddenState?: boolean;
+  /** It only verifies what the program has declared. */
+  readonly isCheck?: boolean;
   /** An expression with which Terraform gets the same result for ordinary values. */
   readonly approximation?: string | undefined;
 }

@@ -11,6 +11,8 @@ export interface Kept {
   /** For a bound function: the original, and its `this`. */
   readonly bound?: { readonly callee: unknown; readonly receiver: unknown };
   readonly args: readonly unknown[];
+  /** For a package's: the callee of that call, as it is written. */
+  readonly maker?: string;
 }
 
 const kept = new WeakMap<object, Kept>();
@@ -43,10 +45,10 @@ export function afterBuiltInCall({ callee, receiver, args, name, isConstruction 
   for (const value of args) noteIteration(value);
 }
 
-export function afterPackageCall({ receiver, args }: Call, result: unknown): void {
+export function afterPackageCall({ receiver, args, name }: Call, result: unknown): void {
   for (const value of args) noteIteration(value);
   const isNew = result !== receiver && !args.includes(result);
-  if (isNew && (isCallable(result) || isOpaque(result)) && !kept.has(result)) kept.set(result, { args });
+  if (isNew && (isCallable(result) || isOpaque(result)) && !kept.has(result)) kept.set(result, { args, maker: name });
 }
 
 /** Iterating uses up an iterator. */

@@ -10,7 +10,7 @@ import { findConcealed } from "./concealed.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isOwnFunction } from "./function-text.js";
-import { afterPackageCall } from "./hidden-state.js";
+import { afterPackageCall, keptBy } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { calledLater, handOver, inOwnScope, noteGiven, waitsElsewhere } from "./queued-tasks.js";
 import { isObject, refuseValue } from "./symbolic.js";
@@ -79,6 +79,7 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
     });
   // The call is refused below, so nothing else would handle a rejection.
   if (result instanceof Promise) result.catch(() => {});
+  if (passed === undefined && isCache(plain.callee) && callbacks.length === 1) return result;
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
   if (isPure && typeof result === "string") {
     const text = deferText(call, result, true);
@@ -92,6 +93,11 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
   onChanged([data, result]);
   verify(call, { before, after: data, result, callbacks });
   return result;
+}
+
+/** The result of `once` or `memoize` passes on what its function returns, and would not call that again for the engine. */
+function isCache(callee: Callable): boolean {
+  return /(?:^|\.)(?:mem|memo|memoi[sz]e\w*|once|onetime)$/.test(keptBy(callee)?.maker ?? "");
 }
 
 /** A function that a package has made for one instance ignores the copy with the real values that it gets as `this`. */
@@ -233,7 +239,9 @@ function verifyLater(call: Call, result: unknown, answers: readonly Answer[]): v
 
 function deferCheck({ name }: Call, check: Pick<Computation, "inputs" | "run">): void {
   const what = `The call of ${name}`;
-  collector().verify(collector().defer({ ...check, what, approximation: "true", usesHiddenState: true }));
+  collector().verify(
+    collector().defer({ ...check, what, approximation: "true", usesHiddenState: true, isCheck: true }),
+  );
 }
 
 function differs(): never {

@@ -60,6 +60,8 @@ export class DeclarationCollector implements Collector {
   readonly #declarations: Declaration[] = [];
   readonly #allowed: string[] = [];
   readonly #computations: DeferredCall[] = [];
+  /** By the number of a compute: what the program had set in `process.env` at its line. */
+  readonly #environments = new Map<number, string>();
   readonly #substitutes = new Map<string, () => string>();
   readonly #checks = new Checks<Place>();
   readonly #unique = new Map<string, Declaration>();
@@ -158,6 +160,7 @@ export class DeclarationCollector implements Collector {
       usesHiddenState: computation.usesHiddenState === true || watches.some(({ isPartial }) => isPartial),
     };
     this.#computations.push(call);
+    if (callback !== undefined) this.#environments.set(id, JSON.stringify([...loader.isolation.changes]));
     if (onDefer !== undefined && this.#repeating === undefined)
       loader.waitFor(shared.scopes.run(undefined, async () => void (await onDefer(id, call))));
     return call.code;
@@ -273,6 +276,7 @@ export class DeclarationCollector implements Collector {
   finish(): Problem | undefined {
     this.#isFinished = true;
     this.#surroundings.loader.fileChanges.end();
+    this.#doubtEarlierEnvironments();
     this.#keepUnusedComputations();
     this.#warnAtEnd();
     for (const { place, findProblem } of this.#endChecks) {
@@ -331,6 +335,13 @@ export class DeclarationCollector implements Collector {
         `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const.`
       );
     });
+  }
+
+  /** A child process reads variables that the function does not name. */
+  #doubtEarlierEnvironments(): void {
+    const last = JSON.stringify([...this.#surroundings.loader.isolation.changes]);
+    for (const [id, call] of this.#computations.entries())
+      if ((this.#environments.get(id) ?? last) !== last) this.#computations[id] = { ...call, usesHiddenState: true };
   }
 
   #keepUnusedComputations(): void {

@@ -10,18 +10,27 @@ import type { DeclarationCollector } from "./declaration-collector.js";
 export class MisplacedReads {
   readonly #root: string;
   readonly #read = new Set<string>();
-  #hasProcess = false;
+  readonly #uses = new Set<string>();
 
   constructor(rootDirectory: string) {
     this.#root = path.resolve(rootDirectory);
   }
 
-  /** The program starts a process in the working directory, whose reads nobody sees. */
-  noteProcess(collector: DeclarationCollector): void {
-    if (this.#hasProcess || shared.scopes.getStore()?.collector !== collector) return;
-    this.#hasProcess = true;
-    const detail = `This starts a process in ${path.resolve(".")}, but a run of the root module alone would start it in ${this.#root}. Pass the option cwd, such as import.meta.dirname.`;
-    collector.warn("Process in another working directory", detail);
+  /** The program starts a process in the working directory, whose reads nobody sees, or writes a file there. */
+  noteUse(collector: DeclarationCollector, use: "process" | "write"): void {
+    if (this.#uses.has(use) || shared.scopes.getStore()?.collector !== collector) return;
+    this.#uses.add(use);
+    const places = `in ${path.resolve(".")}, but a run of the root module alone would do that in ${this.#root}`;
+    if (use === "write")
+      collector.warn(
+        "File in another working directory",
+        `This writes ${places}. Build the path from import.meta.dirname.`,
+      );
+    else
+      collector.warn(
+        "Process in another working directory",
+        `This starts a process or a worker ${places}. Give it absolute paths, or a cwd such as import.meta.dirname.`,
+      );
   }
 
   /** The program reads the absolute path `file`. `mayBeRelative`: it may have come from the working directory. */

@@ -13,6 +13,8 @@ export interface ProgramRecord {
     readonly results: Readonly<Record<string, string>>;
     /** For each computation, a digest of the data that it uses. Older plans lack them. */
     readonly constants?: readonly string[] | undefined;
+    /** Digests of the variables, files and packages that the run has read, if a computation depends on a package. */
+    readonly surroundings?: Readonly<Record<string, unknown>> | undefined;
   };
 }
 
@@ -36,7 +38,8 @@ export function parseRecord(text: string): ProgramRecord | undefined {
   if (!isRecord(computed) || typeof computed.sources !== "string" || !isRecord(computed.results)) return undefined;
   const results = Object.fromEntries(Object.entries(computed.results).map(([key, digest]) => [key, String(digest)]));
   const constants = Array.isArray(computed.constants) ? computed.constants.map(String) : undefined;
-  return { version, declarations, computed: { sources: computed.sources, results, constants } };
+  const surroundings = isRecord(computed.surroundings) ? computed.surroundings : undefined;
+  return { version, declarations, computed: { sources: computed.sources, results, constants, surroundings } };
 }
 
 function isDeclaration(value: unknown): value is Declaration {

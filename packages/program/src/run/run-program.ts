@@ -23,6 +23,7 @@ import { lateSetting, passedEnvironment } from "./late-settings.js";
 import { MisplacedReads } from "./misplaced-reads.js";
 import type { DeferredCall, PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
+import { surroundingsOf } from "./surroundings.js";
 
 export interface RunRequest {
   readonly directory: string;
@@ -50,6 +51,8 @@ export interface ProgramRun extends WithDiagnostics<Program> {
   readonly replay: Replay;
   /** For each computation, a digest of the data that it uses. */
   readonly constants: readonly string[];
+  /** Digests of what packages may have used besides, by a description. Empty if no computation depends on a package. */
+  readonly surroundings: Readonly<Record<string, string>>;
   /** The variables that it has set or removed for providers, provisioners and backends. */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
@@ -114,7 +117,7 @@ class Run {
       env,
       warn: (summary, detail) => this.#collector?.warn(summary, detail),
       onRead: reads && ((file, mayBeRelative) => this.#collector && reads.note(this.#collector, file, mayBeRelative)),
-      onProcessInCwd: reads && (() => this.#collector && reads.noteProcess(this.#collector)),
+      onCwdUse: reads && ((use) => this.#collector && reads.noteUse(this.#collector, use)),
       beginAttempt: (code) => (this.#collector ? beginAttempt(this.#collector, code) : () => {}),
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
@@ -143,6 +146,7 @@ class Run {
           },
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           onUncheckedCall: ({ callee, args, receiver }) => {
+            if (callee === path.resolve) loader.fileChanges.noteResolve(args);
             if (isInline && replaying !== undefined)
               this.#reportEffect(effectOfCall(String(callee.name), args, receiver));
           },
@@ -159,8 +163,8 @@ class Run {
       isBuiltIn: (callee: object): boolean => this.#isBuiltIn(callee, loader),
       checkedForm: isInline ? (value: unknown): unknown => this.#inline?.checkedForm(value) ?? value : undefined,
     };
-    const surroundings = { directory, loader, operations, findKnown, watching, packageCalls };
-    const collector = new DeclarationCollector({ ...surroundings, onDefer: replaying?.onDefer });
+    const parts = { directory, loader, operations, findKnown, watching, packageCalls };
+    const collector = new DeclarationCollector({ ...parts, onDefer: replaying?.onDefer });
     this.#collector = collector;
     collector.entry = [...this.#request.entries.keys()][0] ?? "";
     if (env.TZ !== undefined && env.TZ !== process.env.TZ) {
@@ -182,6 +186,7 @@ class Run {
     };
     const value = collector.result();
     const constants = replaying === undefined ? constantsOf(value, directory, loader) : [];
+    const surroundings = replaying === undefined ? surroundingsOf(value, directory, loader) : {};
     const environment = passedEnvironment(loader.isolation.changes, collector);
     const inline = replaying === undefined ? this.#inline : undefined;
     const [failure] = diagnostics;
@@ -197,6 +202,7 @@ class Run {
       setsGlobals: this.#setsGlobals,
       replay,
       constants,
+      surroundings,
       environment,
     };
   }

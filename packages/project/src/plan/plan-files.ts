@@ -1,7 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { landformFileName, nodeConfigFiles, resolveInstalledModules } from "@landform/config";
-import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { Encryption } from "@landform/encryption";
 import type { InputValues } from "@landform/engine";
@@ -219,7 +219,7 @@ async function decodeOpened(
   if (selections.length > 0) return { value: undefined, diagnostics: selections };
   if (options.toApply === true && (await bypassesRules(read, opened.value, options))) return failed(madeWithoutRules);
   const reprogrammed = options.toApply === true ? await changedPrograms(opened.value, options) : [];
-  if (reprogrammed.length > 0) return failed(...reprogrammed);
+  if (hasErrors(reprogrammed)) return failed(...reprogrammed);
   const states = { priorState: read.priorState.state, previousRunState: read.previousRunState.state };
   const changed = changedIn(read.plan).map(({ provider }) => provider.provider);
   const required = providerRequirements(opened.value.root, states.priorState);
@@ -242,7 +242,7 @@ async function decodeOpened(
     variables,
     mismatches: (session) => stateMismatches(plan, session),
   };
-  return { value, diagnostics: [...opened.diagnostics, ...decoded.diagnostics] };
+  return { value, diagnostics: [...opened.diagnostics, ...reprogrammed, ...decoded.diagnostics] };
 }
 
 /** A plan that Terraform made, or one from before a rule was written or edited, may destroy what that rule protects. */

@@ -46,7 +46,7 @@ export async function guardPrograms(
   return (await writeGeneratedFiles(config, mode)).diagnostics;
 }
 
-/** Errors if the programs now declare something else than when `saved` was planned. */
+/** Errors if the programs now declare something else than when `saved` was planned, and warnings if they may. */
 export async function changedPrograms(saved: LoadedConfig, options: ProjectOptions): Promise<readonly Diagnostic[]> {
   if (!hasPrograms(saved)) return [];
   const { compareWithSaved } = await import("./saved-programs.js");

@@ -56,7 +56,7 @@ export class ModuleProgram implements ProgramRuntime {
     if (computations.length > 0)
       this.#stored = {
         ...this.#stored,
-        computed: { sources: digestOf(sources), results: {}, constants: run.constants },
+        computed: { sources: digestOf(sources), results: {}, constants: run.constants, surroundings: run.surroundings },
       };
     const { declarations, problems } = portableProgram(program);
     const fileNamed = userFiles(this.request.directory, sources);

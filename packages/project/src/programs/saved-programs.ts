@@ -6,7 +6,7 @@ import {
   programRecordName,
   selectFiles,
 } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { formatDocument, parseRecord } from "@landform/program";
 import type { ProjectOptions } from "../project-options.js";
 import { withInlineProgram } from "./lazy-programs.js";
@@ -37,11 +37,12 @@ export async function readSaved(request: ProgramRequest, options: ProjectOptions
 
 /** Run the programs of a saved plan again, to compare them with it and to get their functions. */
 export async function compareWithSaved(saved: LoadedConfig, options: ProjectOptions): Promise<readonly Diagnostic[]> {
+  const problems: Diagnostic[] = [];
   for (const { module } of programModules(saved)) {
-    const problems = module.program instanceof ModuleProgram ? await runAgain(module.program, options) : [];
-    if (problems.length > 0) return problems;
+    if (module.program instanceof ModuleProgram) problems.push(...(await runAgain(module.program, options)));
+    if (hasErrors(problems)) break;
   }
-  return [];
+  return problems;
 }
 
 async function runAgain(program: ModuleProgram, options: ProjectOptions): Promise<readonly Diagnostic[]> {
@@ -74,7 +75,23 @@ async function runAgain(program: ModuleProgram, options: ProjectOptions): Promis
     return [{ ...differs, detail, subject }];
   }
   program.attach(run, sources);
-  return [];
+  return changedSurroundings(stored.computed?.surroundings ?? {}, run.surroundings, directory);
+}
+
+/** Credentials and the identity of a job differ between a plan and its apply, and seldom decide a result. */
+const volatileVariable = /^(?=\w+$).*(?:BUILD|CREDENTIAL|JOB|KEY|PASSW|RUN_|SECRET|TOKEN)/;
+
+/** Nothing shows whether a package's result depends on them. */
+function changedSurroundings(
+  planned: Readonly<Record<string, unknown>>,
+  present: Readonly<Record<string, string>>,
+  directory: string,
+): readonly Diagnostic[] {
+  const names = Object.keys(present).filter((name) => Object.hasOwn(planned, name) && planned[name] !== present[name]);
+  if (names.length === 0) return [];
+  const detail = `The program in "${directory}" has read ${new Intl.ListFormat("en").format(names)}, which changed since the plan was saved. It leaves calls of a package to the apply, whose results may depend on that. Give the apply the same environment and files, or call the package outside of compute.`;
+  const severity = names.every((name) => volatileVariable.test(name)) ? "warning" : "error";
+  return [{ severity, summary: "Packages may give other results than for the plan", detail }];
 }
 
 function error(summary: string, detail: string): Diagnostic {

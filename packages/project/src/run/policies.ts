@@ -6,6 +6,7 @@ import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
 import type { LoadedPolicies, PlanToCheck } from "@landform/policy/check";
 import { type Environment, programEnvironment } from "@landform/system";
+import type { Loader } from "@landform/typescript";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
 import type { PlanReviewer, PlanToReview } from "./review-plan.js";
@@ -63,10 +64,10 @@ async function load(
 ): Promise<WithDiagnostics<LoadedPolicies>> {
   const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
   const { cloneValue, Definitions, loadPolicies, PolicyObserver } = await import("@landform/policy/check");
-  const definitions = new Definitions();
+  const definitions = new Definitions(() => loader.modules.isLoadingPackage);
   const observer = new PolicyObserver(isDry);
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
-  const loader = await openLoader(env, {
+  const loader: Loader = await openLoader(env, {
     env: programEnvironment(env),
     awaitsBackgroundWork: true,
     enforcesAssertions: true,
@@ -74,7 +75,10 @@ async function load(
     structuredClone: cloneValue,
     observer: observer.operations,
     blockEffect: observer.blockEffect,
-    onRead,
+    onRead(file, mayBeRelative) {
+      onRead?.(file);
+      observer.current?.onFileRead(file, mayBeRelative);
+    },
   });
   const reload = (isCopyDry: boolean, others = sources): Promise<WithDiagnostics<LoadedPolicies>> =>
     load(others, env, onRead, isCopyDry);
@@ -101,5 +105,5 @@ async function planToCheck({ project, plan }: PlanToReview): Promise<PlanToCheck
     pureOnly: true,
   });
   const schemasOf: PlanToCheck["schemasOf"] = (provider) => schemas.get(provider);
-  return { plan, root, workspace, dialect, functions, providers: schemas.all, schemasOf };
+  return { plan, root, directory, workspace, dialect, functions, providers: schemas.all, schemasOf };
 }

@@ -128,6 +128,34 @@ it.each([
 });
 
 it.each([
+  ["guard(); export default { name: 'p', check() {} };", "error a\nerror b"],
+  ["export const [first] = guard();", "error a"],
+])("runs what a package defines for a call: %s", async (code, want) => {
+  write({
+    "node_modules/guard/index.js": `const denying = (name) => definePolicy({ name, check: ({ deny }) => deny(name) });
+      export const unchosen = denying("c"), guard = () => ["a", "b"].map(denying);`,
+    "a.ts": `import { guard } from "guard"; ${code}`,
+  });
+  expect(await outcome([path.resolve("policies")])).toBe(want);
+});
+
+it.each([
+  ['"secret"', /but the paths of this plan are relative to its root module/],
+  ['path.resolve("secret")', /but the paths of this plan are relative to its root module/],
+  ['path.resolve(directory, "secret")', /Found it/],
+])("does not miss the file %s of a root elsewhere", async (file, want) => {
+  mkdirSync("root");
+  writeFileSync("root/secret", "");
+  writeFileSync("root/main.tf", 'resource "terraform_data" "a" {}');
+  write({
+    "a.ts": `import fs from "node:fs"; import path from "node:path";
+      export default { name: "p", check({ directory, deny }) { if (fs.existsSync(${file})) deny("Found it."); } };`,
+  });
+  const project = await open({ directory: "root", policies: [path.resolve("policies")] });
+  await expect(project.plan()).rejects.toThrow(want);
+});
+
+it.each([
   ['probe(a.after.versioning, "fantasy-land/equals")', ""],
   ['probe(a.after.versioning, "equals")', ""],
   ['probe(a.after, "map")', ""],

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import os from "node:os";
 import process from "node:process";
 import { parseEnv } from "node:util";
-import { SHARE_ENV, Worker } from "node:worker_threads";
+import workerThreads, { SHARE_ENV } from "node:worker_threads";
 import { type Scope, scopes } from "./scope.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -19,8 +19,16 @@ export const hosts: { getter: (() => NodeJS.ProcessEnv) | undefined } = { getter
 /** The values that variables of the process had before users' code changed them. A later run starts from these. */
 const originalValues = new Map<string, string | undefined>();
 
-/** A view of `env` that keeps the changes of one run from the next. They go to `changes`. */
-export function ownEnvironment(env: Environment, changes: Map<string, string | undefined>): NodeJS.ProcessEnv {
+/** What a run has done with its environment. */
+export interface Uses {
+  /** The variables that it has set or removed. */
+  readonly changes: Map<string, string | undefined>;
+  /** The given variables that it has asked for by name. */
+  readonly reads: Map<string, string | undefined>;
+}
+
+/** A view of `env` that keeps the changes of one run from the next. */
+export function ownEnvironment(env: Environment, { changes, reads }: Uses): NodeJS.ProcessEnv {
   const host = hostEnvironment();
   const ownsProcess = env === host;
   const given = (name: string): unknown =>
@@ -40,7 +48,23 @@ export function ownEnvironment(env: Environment, changes: Map<string, string | u
     if (value === undefined) delete host[name];
     else host[name] = value;
   };
-  return environmentView(read, write, () => [...Object.keys(env), ...changes.keys()]);
+  const view = environmentView(read, write, () => [...Object.keys(env), ...changes.keys()]);
+  /** The rest of a listing. Code that copies all variables reads them in this order. */
+  let listed: (string | symbol)[] = [];
+  return new Proxy(view, {
+    ownKeys() {
+      listed = Reflect.ownKeys(view);
+      return [...listed];
+    },
+    get(_, name) {
+      const value = read(name);
+      if (name === listed[0]) listed.shift();
+      else if (typeof name === "string" && !changes.has(name))
+        reads.set(name, typeof value === "string" ? value : undefined);
+      return value;
+    },
+    set: (_, name, value) => Reflect.set(view, name, value),
+  });
 }
 
 /** An object that behaves like `process.env`. `names` may have repeats, and variables that are not set. */
@@ -95,7 +119,9 @@ export function scopedForms(find: () => Scope | undefined = () => scopes.getStor
   ]);
 }
 
+// The originals, because the members of these modules are replaced while a run is active.
 const { homedir, tmpdir } = os;
+const { Worker } = workerThreads;
 const loadEnvFile: object = Reflect.get(process, "loadEnvFile");
 const isWindows = process.platform === "win32";
 

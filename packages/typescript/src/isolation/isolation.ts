@@ -1,5 +1,5 @@
 import process from "node:process";
-import { type Environment, hostEnvironment, ownEnvironment, scopedForms } from "./environment.js";
+import { type Environment, hostEnvironment, ownEnvironment, scopedForms, type Uses } from "./environment.js";
 import { redirectEnvironment, staleFiles, warnOfStaleFiles } from "./outside-code.js";
 import { fixedNames, installCurrentMembers, OwnMembers, stopTakingTurns, warnOfFixedMembers } from "./own-members.js";
 import { type Scope, scopes, type Warn } from "./scope.js";
@@ -9,10 +9,10 @@ let activeScopes = 0;
 let restoreEnvironment: (() => void) | undefined;
 
 /** Keeps the environment and the globals of one loader's code apart from those of other runs and of the caller. */
-export class Isolation implements Scope {
+export class Isolation implements Scope, Uses {
   readonly env: NodeJS.ProcessEnv;
-  /** What the code has set in `env`, or removed from it. */
-  readonly changes = new Map<string, string | undefined>();
+  readonly changes: Uses["changes"] = new Map();
+  readonly reads: Uses["reads"] = new Map();
   readonly ownsProcess: boolean;
   readonly warn: Warn;
   /** Absent for code that stays loaded, whose packages Node loads once. */
@@ -26,7 +26,7 @@ export class Isolation implements Scope {
   constructor(env: Environment | undefined, runsToEnd: boolean, warn: Warn = warnProcess) {
     const host = hostEnvironment();
     this.ownsProcess = (env ?? host) === host;
-    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this.changes);
+    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this);
     this.warn = warn;
     this.members = runsToEnd ? new OwnMembers(this) : undefined;
   }

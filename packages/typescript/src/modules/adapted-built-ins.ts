@@ -54,10 +54,34 @@ export function withScopedForms(id: string, exports: object, isolation: Isolatio
 
 /** `exports`, whose functions report the files that they use to `changes`. */
 export function withWatchedFiles(id: string, exports: object, changes: FileChanges | undefined): object {
+  if (changes !== undefined && id === "node:worker_threads")
+    return adapted(
+      exports,
+      /^Worker$/,
+      (original) =>
+        new Proxy(original, {
+          construct(_, args, type) {
+            changes.noteWorker();
+            return Reflect.construct(original, args, type);
+          },
+        }),
+    );
   if (changes === undefined || !/^node:(?:child_process|fs|fs\/promises)$/.test(id)) return exports;
   const watched = (module: object): object => adapted(module, /^[a-z]/, (original) => changes.watched(original));
   if (id !== "node:fs") return watched(exports);
   return Object.defineProperty(watched(exports), "promises", { value: watched(Reflect.get(exports, "promises")) });
+}
+
+/** `node:path` for a package, whose calls nothing else sees. */
+export function withWatchedResolve(exports: object, changes: FileChanges): object {
+  const watch = (original: Original): object =>
+    new Proxy(original, {
+      apply(_, receiver, parts: unknown[]) {
+        changes.noteResolve(parts);
+        return Reflect.apply(original, receiver, parts);
+      },
+    });
+  return adapted(exports, /^resolve$/, watch);
 }
 
 type Original = (...args: unknown[]) => unknown;

@@ -15,7 +15,13 @@ import type { Isolation } from "../isolation/isolation.js";
 import { sharedObjects } from "../isolation/shared-objects.js";
 import { type Callable, type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
-import { adaptBuiltIn, withOwnEnvironment, withScopedForms, withWatchedFiles } from "./adapted-built-ins.js";
+import {
+  adaptBuiltIn,
+  withOwnEnvironment,
+  withScopedForms,
+  withWatchedFiles,
+  withWatchedResolve,
+} from "./adapted-built-ins.js";
 import { CommonJsImports } from "./commonjs-imports.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import type { SourceModule } from "./held-up-imports.js";
@@ -76,6 +82,7 @@ export class ModuleSystem {
   /** What packages export. */
   readonly #packageState = new WeakSet<object>();
   #entry: string | undefined;
+  #watchedPath: object | undefined;
 
   constructor(options: ModuleSystemOptions) {
     this.#options = options;
@@ -94,6 +101,10 @@ export class ModuleSystem {
   /** The main file that is running. One of them may import another. */
   get mainFile(): string | undefined {
     return [...this.#loading].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
+  }
+
+  get isLoadingPackage(): boolean {
+    return [...this.#loading].some((file) => packageDirectory(file) !== undefined);
   }
 
   /** Compile and run text that needs no `await`, as strict code. */
@@ -150,8 +161,13 @@ export class ModuleSystem {
     return object === this.#options.global || object === globalThis || builtInPrototypes.has(object);
   }
 
-  /** Returns `exports`. Settings are looked for three levels deep, as in `client.defaults.headers.common`. */
+  /** Returns what `importer` gets for `exports`. Settings are looked for three levels deep, as in `client.defaults.headers.common`. */
   #noteState(id: string, importer: string, exports: unknown): unknown {
+    const { fileChanges } = this.#options;
+    if (id === "node:path" && fileChanges && this.#forLandform.get(packageDirectory(importer) ?? "") === false) {
+      this.#watchedPath ??= withWatchedResolve(Object(exports), fileChanges);
+      return this.#watchedPath;
+    }
     const directory = packageDirectory(id);
     if (directory === undefined || this.#forLandform.get(directory) !== false) return exports;
     if (packageDirectory(importer) !== undefined) return exports;
@@ -182,6 +198,8 @@ export class ModuleSystem {
 
   #identify(specifier: string, importer: string): string {
     if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
+    // An optional file that is missing has been looked for all the same.
+    if (path.isAbsolute(specifier)) this.#options.fileChanges?.note("exists", [specifier]);
     return isEntry(specifier) ? specifier : this.#options.compiler.resolve(specifier, importer);
   }
 
