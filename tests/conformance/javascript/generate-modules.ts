@@ -92,7 +92,7 @@ export function generateModules(seed: number): Record<string, string> {
       const step = (call: string): string => (changes ? `${call}(), ` : "");
       const [declaration, use] =
         target.format === "json"
-          ? [`import ${x} from ${from} with { type: "json" };`, x]
+          ? [`import ${x} from ${from} with { type: "json" };`, changes ? `++${x}.default` : x]
           : pick([
               [`import ${from};`, "0"],
               [`import ${x} from ${from};`, x],
@@ -135,7 +135,8 @@ export function generateModules(seed: number): Record<string, string> {
   const script = (module: Module): string => {
     const uses = targetsOf(module).map((target) => {
       const loaded = `require(${specifier(module, target)})`;
-      return target.format === "json" ? loaded : `${loaded}${pick([".label", ".default", ".seen?.()", ".n"])}`;
+      if (target.format === "json") return changes ? `++${loaded}.default` : loaded;
+      return `${loaded}${pick([".label", ".default", ".seen?.()", ".n"])}`;
     });
     const isMarked = marks && random() < 0.7;
     // In a package, the `this` of a plain call is the process's global object, and `globalThis` is the run's.

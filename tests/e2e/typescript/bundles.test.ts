@@ -29,6 +29,13 @@ const withHandler = (name, code) =>
     "code/secret.mjs": 'process.env.WORD = await "ok";',
     "code/reader.mjs": "export const word = process.env.WORD;",
     "code/counter.cjs": "exports.n = 0; exports.next = () => { exports.n++; };",
+    "code/params.mjs": "export const f = (ok = 1) => ({ ok, ok2: ok }); export class C { constructor(ok) {} }",
+    "code/word.mjs": 'export const ok = String("ok");',
+    "code/data.json": '{ "word": "old", "__esModule": true, "default": 1 }',
+    "code/data.cjs": 'module.exports = () => require("./data.json").word;',
+    "code/index.ts": 'export * from "./user.js"; export * from "./word.mjs";',
+    "code/user.ts": 'import { ok } from "./index.js"; export const table = "table-" + ok;',
+    "code/loop.ts": 'import * as a from "./a.js"; export const b = a.f();',
     "code/pure/package.json": '{ "sideEffects": false }',
     "code/pure/setup.js": 'globalThis.word = "ok"; export {};',
   });
@@ -59,6 +66,28 @@ it.each([
   ["n.ts", 'import word from "only"; export const handler = () => word;', "index.mjs"],
   ["p.mjs", 'import { n, next } from "./counter.cjs"; next(); export const handler = () => ["ok"][n];', "index.mjs"],
   ["o.ts", 'const all = []; /*#__PURE__*/ all.push("ok"); export const handler = () => all[0];', "index.mjs"],
+  [
+    "q.mjs",
+    'function page() { const word = () => "ok"; return word(); } export const handler = () => (0, eval)(`(${page})()`);',
+    "index.mjs",
+  ],
+  [
+    "r.mjs",
+    `import { f, C } from "./params.mjs"; import { ok } from "./word.mjs";
+    const first = (each) => each.toString().match(/\\((\\w*)/)[1];
+    export const handler = () => first(f) === ok && f(2).ok + f(3).ok2 === 5 && C.name === "C" && first(C);`,
+    "index.mjs",
+  ],
+  [
+    "s.cjs",
+    'const f = (crypto) => crypto; exports.handler = () => typeof crypto && f.toString().startsWith("crypto=") && f("ok");',
+    "index.js",
+  ],
+  [
+    "t.mjs",
+    'import data from "./data.json" with { type: "json" }; export { default as handler } from "./data.cjs"; data.word = "ok";',
+    "index.mjs",
+  ],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
 ])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
@@ -89,6 +118,17 @@ it.each([
   ['import "./secret.mjs"; export { word } from "./reader.mjs";', ["Import secret.mjs in reader.mjs"]],
   ['export { n, next } from "./counter.cjs";', ["keeps the first"]],
   ['export { next } from "./counter.cjs";', []],
+  ['export { table } from "./index.js";', ['user.ts:1: "ok" is used before word.mjs:1']],
+  ['export const handler = () => import("./index.js");', ['user.ts:1: "ok" is used before word.mjs:1']],
+  ['export * from "./loop.js"; const n = [1]; export function f() { return n; }', ['"n" is used before']],
+  ['export * from "./loop.js"; export const f = () => 1;', ['loop.ts:1: "f" is used before']],
+  ['export * from "./loop.js"; var n = [1]; export function f() { return n; }', []],
+  ['export * from "./loop.js"; const n = [1]; export function f() { return () => n; }', []],
+  ['import "./word.mjs"; export { table } from "./index.js";', []],
+  [
+    'import { ok as word } from "./word.mjs"; const f = (ok) => ok + word; export const text = `${f}`;',
+    ['the parameter "ok" becomes "ok2"'],
+  ],
   ['export { default } from "only";', ['the condition "module"']],
 ])("warns if the bundle of %s differs from Node", async (code, details) => {
   const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);
@@ -116,12 +156,17 @@ const withPackage = (code, options = "{}") =>
     "a.ts": code,
     "node_modules/@x/fonts/index.js": 'exports.load = (name) => require("fs").readFileSync(__dirname + "/" + name);',
     "node_modules/plain/index.js": '// __dirname\nexports.load = () => require("node:os").EOL;',
+    "node_modules/env/index.js": 'exports.load = () => require("path").resolve(process.cwd(), ".env");',
+    "node_modules/finder/index.js": "exports.load = (cwd = process.cwd()) => cwd;",
     "node_modules/plugins/index.js": "exports.load = (name) => require(name);",
   });
 
 it.each([
   ['export { load } from "@x/fonts"; export { load as b } from "plain";', "@x/fonts"],
   ['export { load } from "plugins";', "plugins"],
+  ['export { load } from "env";', "env"],
+  ['import fs from "node:fs"; export const handler = () => fs.existsSync("conf.json");', "a.ts"],
+  ['import { access } from "node:fs/promises"; export const handler = () => access("conf.json");', "a.ts"],
   ["export const handler = (name) => read(path.join(import.meta.dirname, name));", "a.ts"],
   ['import { readFileSync } from "node:fs"; export const handler = () => readFileSync("./page.html");', "a.ts"],
   [
@@ -143,6 +188,7 @@ it.each([
 
 it.each([
   ['export { load } from "plain";', "{}"],
+  ['export { load } from "finder";', "{}"],
   ['import fs from "node:fs"; export const handler = () => fs.readFileSync("/tmp/a");', "{}"],
   ['export { load } from "@x/fonts";', '{ selfContained: ["@x/fonts"] }'],
   [
@@ -158,10 +204,13 @@ it.each([
   expect(JSON.parse(stdout).diagnostics).toEqual([]);
 });
 
-it.skipIf(process.platform === "darwin")("refuses an asset whose path the engine would normalize", async () => {
-  const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "" });
-  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });
-});
+it.skipIf(process.platform === "darwin").each([{}, { "site/caf\u00e9.txt": "twin" }])(
+  "refuses an asset whose path the engine would normalize, beside %j",
+  async (others) => {
+    const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "", ...others });
+    expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });
+  },
+);
 
 it.each([
   ['import * as o from "./named.js"; export const handler = () => o.nope();', ["Correct the name"]],

@@ -77,7 +77,7 @@ function assetOf(file: string, name: string): Asset {
   const content = reading(file, (found) => readFileSync(found));
   const sha256 = createHash("sha256").update(content).digest();
   const relative = path.relative(collector().directory, file).replaceAll(path.sep, "/");
-  if (relative !== relative.normalize() && !existsSync(path.resolve(collector().directory, relative.normalize())))
+  if (relative !== relative.normalize() && !isSameFile(file, path.resolve(collector().directory, relative.normalize())))
     throw new Error(
       `The engine's strings are in Unicode NFC, so they cannot name ${relative}. Rename the file to that form.`,
     );
@@ -91,6 +91,10 @@ function assetOf(file: string, name: string): Asset {
     sha256: sha256.toString("hex"),
     base64sha256: sha256.toString("base64"),
   };
+}
+
+function isSameFile(file: string, other: string): boolean {
+  return statSync(file, { bigint: true }).ino === statSync(other, { bigint: true, throwIfNoEntry: false })?.ino;
 }
 
 function reading<T>(file: string, read: (file: string) => T): T {

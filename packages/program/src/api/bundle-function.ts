@@ -3,13 +3,16 @@ import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
 import { emitsDecoratorMetadata, isOwnTypeScript, sourceOf } from "@landform/typescript";
-import type { Message, Plugin } from "esbuild-wasm";
+import type { BuildOptions, Message, Plugin } from "esbuild-wasm";
 import { lateSetting } from "../run/late-settings.js";
+import { readsFunctionText, withFunctionText } from "./bundled-function-text.js";
 import { implicitGlobals, withGlobals, withModuleParents, withNodeNamespaces } from "./bundled-scripts.js";
 import { missedSources, withFileLookUp } from "./computed-imports.js";
+import { earlyUses, hasImportCycle } from "./early-uses.js";
 import { hasOwnAnnotations, importDifferences } from "./import-differences.js";
+import { buildMapped } from "./mapped-code.js";
 import { keepSloppyThis } from "./sloppy-this.js";
-import { fileSeekers, maySeekFiles, unbundledFile } from "./unbundled-files.js";
+import { fileSeekers, maySeekFiles, packageOf, unbundledFile } from "./unbundled-files.js";
 
 /** Bundled CommonJS packages call `require` for Node's own modules. */
 const banner =
@@ -31,6 +34,20 @@ const preferSources: Plugin = {
     });
   },
 };
+
+/** The bundler loads a JSON file a second time for an import with attributes, but Node has one object. */
+function shareJson(files: readonly string[]): Plugin {
+  return {
+    name: "share-json",
+    setup(build): void {
+      build.onLoad({ filter: /\.json$/ }, ({ path: file, with: { type } }) =>
+        type === "json" && files.includes(file)
+          ? { contents: `export default require(${JSON.stringify(`./${path.basename(file)}`)});` }
+          : undefined,
+      );
+    },
+  };
+}
 
 const onlyForBundlers =
   'A package has no export that Node can load, so all packages are bundled with the condition "module", which Node ignores. Use a release of that package that runs in Node.';
@@ -86,7 +103,8 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
   };
   runningBuilds++;
   try {
-    const buildModule = () => esbuild.build({ ...settings, format: "esm", banner: { js: banner }, define });
+    const forModule = { format: "esm", banner: { js: banner }, define } as const;
+    const buildModule = () => esbuild.build({ ...settings, ...forModule });
     const first = await buildModule().catch((error: unknown) => {
       // A package that is only meant for bundlers has nothing that Node could load instead.
       if (!messageOf(error).includes("Could not resolve")) throw error;
@@ -97,7 +115,12 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     settings.ignoreAnnotations =
       first.warnings.some(({ id }) => id === "ignored-bare-import") ||
       hasOwnAnnotations(first.metafile.inputs, directory);
-    const asModule = settings.ignoreAnnotations ? await buildModule() : first;
+    const loadedTwice = Object.keys(first.metafile.inputs)
+      .flatMap((name) => /^(.*\.json) with \{/.exec(name)?.[1] ?? [])
+      .filter((name) => name in first.metafile.inputs)
+      .map((name) => path.resolve(directory, name));
+    if (loadedTwice.length > 0) settings.plugins.push(shareJson(loadedTwice));
+    const asModule = settings.ignoreAnnotations || loadedTwice.length > 0 ? await buildModule() : first;
     const unmatched = asModule.warnings.find(
       ({ id, location }) => id === "empty-glob" && location?.file.includes("node_modules/") === false,
     );
@@ -115,7 +138,15 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     const { outputFiles } = isCommonJs ? await esbuild.build({ ...settings, format: "cjs" }) : asModule;
     const [output, ...others] = outputFiles;
     if (output === undefined || others.length > 0) throw new Error("it imports files that are not code");
+    const mapped = (options: BuildOptions) => buildMapped(esbuild.build, { ...settings, ...options });
+    const code = readsFunctionText(inputs, directory)
+      ? withFunctionText(await mapped(isCommonJs ? { format: "cjs" } : forModule))
+      : { text: output.text, doubts: [] };
+    const packages = new Set(Object.keys(inputs).flatMap((name) => packageOf(name) ?? []));
+    const ownCode = { ...forModule, external: [...external, ...packages], keepNames: false };
     const doubts = [
+      ...code.doubts,
+      ...(hasImportCycle(inputs) ? earlyUses(await mapped(ownCode), directory) : []),
       ...asModule.warnings.flatMap(importDoubt),
       ...conditions.map(() => onlyForBundlers),
       ...missedSources(inputs, directory),
@@ -151,7 +182,7 @@ async function compile(entry: string, external: readonly string[]): Promise<Code
     return {
       doubts,
       name: isCommonJs ? "index.js" : "index.mjs",
-      contents: withGlobals(withModuleParents(withNodeNamespaces(withFileLookUp(output.text))), globals.flat()),
+      contents: withGlobals(withModuleParents(withNodeNamespaces(withFileLookUp(code.text))), globals.flat()),
       fileSeekers: fileSeekers(annotated?.outputFiles[0]?.text ?? "", new Set(Object.keys(inputs)), external),
     };
   } catch (error) {

@@ -70,11 +70,13 @@ function lostReceivers(inputs: Inputs, directory: string): readonly string[] {
   );
 }
 
-function ownFiles(inputs: Inputs): readonly string[] {
+/** The code files outside of packages. */
+export function ownFiles(inputs: Inputs): readonly string[] {
   return Object.keys(inputs).filter((name) => /^(?!.*node_modules\/).*\.[cm]?[jt]sx?$/.test(name));
 }
 
-function textOf(name: string, directory: string): string {
+/** Empty for an input that is not a file. */
+export function textOf(name: string, directory: string): string {
   const file = path.resolve(directory, name);
   return existsSync(file) ? readFileSync(file, "utf8") : "";
 }

@@ -27,7 +27,9 @@ const usesOwnPlace =
   /\b__(?:dir|file)name\b|\bimport\.meta\.(?:dirname|filename|resolve)\b|(?<!createRequire\d*\()\bimport\.meta\.url\b(?!\s*[!=]=)|(?<![\w$.])(?:__)?require\d*\.resolve\(|(?<![\w$.])(?:(?:__)?require\d*|import)\((?!\s*(?:"[^"\n]*"|'[^'\n]*')\s*[,)])/;
 /** A runtime starts the function in the directory of its archive. */
 const usesWorkingDirectory =
-  /\bprocess\.cwd\(\)|\bLAMBDA_TASK_ROOT\b|\b(?:Worker|fork)\d*\)?\(\s*["'`]\.\.?\/|\b(?:readFile|readdir|createReadStream)(?:Sync)?\d*\)?\(\s*(?:[\w.]+\.(?:join|resolve)\(\s*)?["'`](?![/$])/;
+  /\bprocess\.cwd\(\)|\bLAMBDA_TASK_ROOT\b|\b(?:Worker|fork)\d*\)?\(\s*["'`]\.\.?\/|\b(?:(?:readFile|readdir|opendir|createReadStream)(?:Sync)?|(?:exists|l?stat|access|open)Sync|(?:l?stat|access|open)(?=\d*\)?\(["'`][\w./-]*\.\w+["'`]))\d*\)?\(\s*(?:[\w.]+\.(?:join|resolve)\(\s*)?["'`](?![/$])|\bloadEnvFile\d*\)?\((?!["'`]\/)/;
+/** Many packages only have the working directory as a default. One that names a file there, as dotenv does, looks for it. */
+const namesWorkingFile = /\b(?:join|resolve)\d*\)?\(process\.cwd\(\),\s*["'`]\.?\w/;
 
 /** The bundler does not follow a `require` that code has made itself. The banner's has another name. */
 const makesRequire = /\bcreateRequire\d*\)?\(/;
@@ -48,6 +50,11 @@ function loadsUnbundled(line: string, names: ReadonlySet<string>, external: read
   );
 }
 
+/** The package that one of the bundler's inputs belongs to. */
+export function packageOf(input: string): string | undefined {
+  return /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1];
+}
+
 /** A quick test of a whole bundle, which spares most the build that `fileSeekers` needs. */
 export function maySeekFiles(bundled: string): boolean {
   return usesOwnPlace.test(bundled) || usesWorkingDirectory.test(bundled) || makesRequire.test(bundled);
@@ -65,11 +72,11 @@ export function fileSeekers(
   for (const line of bundled.split("\n")) {
     if (line.startsWith("// ") && inputs.has(line.slice(3))) input = line.slice(3);
     if (input === undefined || /^\s*(?:\/[/*]|\*)/.test(line)) continue;
-    const packageName = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1];
+    const packageName = packageOf(input);
     if (
       usesOwnPlace.test(line) ||
       loadsUnbundled(line, requires, external) ||
-      (packageName === undefined && usesWorkingDirectory.test(line))
+      (packageName === undefined ? usesWorkingDirectory : namesWorkingFile).test(line)
     )
       found.add(packageName ?? input);
   }
