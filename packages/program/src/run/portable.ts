@@ -33,7 +33,7 @@ export function portableProgram({ declarations, computations, knownAt }: Program
     return Object.fromEntries(Object.entries(json).map(([name, item]) => [String(lower(name)), lower(item)]));
   };
   const lowered = declarations.map((declaration) => ({ ...declaration, body: lower(declaration.body) }));
-  const problems = Array.from(used, problemOf);
+  const problems = [...Array.from(used, problemOf), ...problemsWithDefaults(declarations)];
   if (knownAt !== undefined) {
     const detail =
       "known makes the configuration depend on the present value of a variable. Use when, count or for_each instead.";
@@ -51,6 +51,36 @@ function withBuiltInFunctions(text: string): string {
     .replaceAll(`${failFunction}(`, "tobool(")
     .replaceAll(`${jsonFunction}(`, "jsonencode(")
     .replaceAll(`${textFunction}(`, "(");
+}
+
+/** Captures a variable or one of its members where it becomes text, or where `.length` is read without a known type. */
+const variableUse = new RegExp(
+  String.raw`(?:${textFunction}|${jsonFunction})\(var\.([^()\s]+)\)| \? var\.([^()\s]+)\.length : length\(`,
+  "g",
+);
+
+/** No value is known yet, so only a variable's default can show that the other tools will differ or fail. */
+function problemsWithDefaults(declarations: readonly Declaration[]): readonly PortingProblem[] {
+  const memberOf = (owner: unknown, name: string): unknown => Reflect.get(Object(owner), name);
+  const variables = declarations.filter(({ path }) => path[0] === "variable");
+  const defaults = Object.fromEntries(variables.map(({ path, body }) => [path[1], memberOf(body, "default")]));
+  const defaultAt = (steps = ""): unknown => steps.match(/[^.[\]"\\]+/g)?.reduce(memberOf, defaults);
+  return declarations.flatMap(({ body, file, line }) =>
+    [...JSON.stringify(body).matchAll(variableUse)].flatMap(([, written, measured]): PortingProblem | [] => {
+      const number = withExponent(defaultAt(written));
+      if (number === undefined && typeof defaultAt(measured) !== "string") return [];
+      const detail =
+        number === undefined
+          ? `var.${measured} is a string by default, and ".length" of a string fails in the plan. Use fn.length.`
+          : `JavaScript writes ${number} in the default of var.${written} with an exponent, but Terraform and OpenTofu write all its digits. Use fn.format to get one form everywhere.`;
+      return { file, line, severity: "warning", detail };
+    }),
+  );
+}
+
+function withExponent(value: unknown): number | undefined {
+  if (typeof value === "number") return String(value).includes("e") ? value : undefined;
+  return typeof value === "object" && value !== null ? Object.values(value).map(withExponent).find(Boolean) : undefined;
 }
 
 function problemOf({ what, approximation, file, line }: DeferredCall): PortingProblem {
