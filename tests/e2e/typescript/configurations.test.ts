@@ -41,10 +41,16 @@ describe("the manual and the example", () => {
     const mistakes = [
       `resource("random_pets", "a", {});`,
       `resource("random_pet", "a", { lenght: 2 });`,
-      `resource("random_pet", "a", { length: "2" });`,
+      `resource("random_pet", "a", { length: "two" });`,
+      `resource("random_pet", "a", { length: true });`,
+      `resource("random_pet", "a", { prefix: ["x"] });`,
+      `resource("random_password", "a", { length: 8, special: "no" });`,
+      `resource("random_pet", "a", { keepers: { a: {} } });`,
       `resource("random_pet", "a", { id: "computed" });`,
       `resource("random_password", "a", {});`,
-      `resource("random_pet", "a", { length: ref("random_pet.site").id });`,
+      `resource("random_password", "a");`,
+      `resource("random_pets", "a");`,
+      `resource("random_pet", "a", { length: ref("random_pet.site").keepers });`,
       `resource("random_pet", "a", {}).name;`,
       `resource("random_pet", "a", { count: 2 }).id;`,
       `resource("random_pet", "a", { lifecycle: { ignore_changes: ["size"] } });`,
@@ -54,6 +60,20 @@ describe("the manual and the example", () => {
       `variable("a", { type: t.list(t.number), default: ["x"] });`,
       `fn.uper("x");`,
     ];
+    box.write({
+      "converted.tf.ts": `${imports}const n = variable("n", { type: t.number, default: "1" });
+        const word = variable("word", { type: t.string, default: 8 });
+        variable("o", { type: t.object({ a: t.optional(t.list(t.string), [1]) }), default: { a: new Set(["a"]) } });
+        resource("random_password", "p", { length: "8", special: "false", keepers: { a: 1, b: true, c: null, d: n } });
+        resource("random_password", "q", { length: word, special: \`\${fn.tostring(true)}\`, keepers: new Map([["a", 1]]), count: "0" });
+        resource("random_integer", "i", { min: n, max: \`\${n}0\`, seed: fn.upper(n) });
+        resource("random_shuffle", "s", { input: [1, n, word], result_count: \`10\${word}\` });
+        resource("terraform_data", "d", { provisioner: { "local-exec": { command: "true" } } });
+        output("bare", resource("random_pet", "bare").id);
+        module("converted", { source: "./banner", text: 1 });`,
+    });
+    await succeed(box, "init");
+    await succeed(box, "validate");
     box.write({ "wrong.tf.ts": imports + mistakes.map((line) => `// @ts-expect-error\n${line}\n`).join("") });
     expect(typeErrors(box.directory)).toBe("");
   });
@@ -121,6 +141,20 @@ describe("Terraform and OpenTofu", () => {
       await succeed(box, ...plan);
     },
   );
+});
+
+describe("synth", () => {
+  it.each([
+    ['`a${variable("v", { default: 1e21 })}`', "1e+21"],
+    ['JSON.stringify(variable("v", { default: { a: [1e-7] } }).a)', "1e-7"],
+    ['variable("v", { default: "text" }).length', "fn.length"],
+    ['`a${variable("v", { default: { a: 8080, b: 1e21 } }).a}`', undefined],
+    ['variable("v", { default: ["text"] }).length', undefined],
+  ])("warns of %s: %s", async (value, word) => {
+    const { code, stdout, stderr } = await sandbox({ "main.tf.ts": `${imports}output("o", ${value});` }).run(["synth"]);
+    expect(code).toBe(0);
+    expect(/Warning.*/s.exec(stderr + stdout)?.[0]).toEqual(word && expect.stringContaining(word));
+  });
 });
 
 describe("diagnostics", () => {

@@ -3,7 +3,7 @@ import { contextAtEnd } from "./hcl-contexts.js";
 import { hasPlaceholder } from "./placeholder.js";
 import { reference } from "./reference.js";
 import { checkArity, collector, shared } from "./shared.js";
-import type { AnyRef, ElementOf, Input, Ref, ValueOf } from "./value-types.js";
+import type { AnyRef, Argument, ElementOf, Ref, ValueOf } from "./value-types.js";
 
 /** In a block with `for_each`. */
 export const each: Ref<{ key: string; value: unknown }> = reference("each");
@@ -43,7 +43,7 @@ function inserted(value: unknown, before: string): string {
 }
 
 /** A conditional for the engine. JavaScript's own would treat every reference as true. */
-export function when<A, B>(condition: Input<boolean>, whenTrue: A, whenFalse: B): Ref<NonNullable<ValueOf<A | B>>>;
+export function when<A, B>(condition: Argument<boolean>, whenTrue: A, whenFalse: B): Ref<NonNullable<ValueOf<A | B>>>;
 export function when(condition: unknown, whenTrue: unknown, whenFalse: unknown, ...extra: unknown[]): unknown {
   checkArity("when", extra);
   return expr`${condition} ? ${whenTrue} : ${whenFalse}`;

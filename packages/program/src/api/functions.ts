@@ -1,11 +1,11 @@
 import { encodeExpression } from "./encode.js";
 import { reference } from "./reference.js";
 import { trusted } from "./shared.js";
-import type { AnyRef, ElementOf, Input, Ref, ValueOf } from "./value-types.js";
+import type { AnyRef, Argument, ElementOf, Ref, ValueOf } from "./value-types.js";
 
-type Text = Input<string>;
-type Num = Input<number>;
-type Texts = Input<readonly string[]>;
+type Text = Argument<string>;
+type Num = Argument<number>;
+type Texts = Argument<readonly string[]>;
 type Signature<Names extends string, F> = { readonly [Name in Names]: F };
 
 type Hash = "md5" | "sha1" | "sha256" | "sha512" | "base64sha256" | "base64sha512";

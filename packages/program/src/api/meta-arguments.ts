@@ -8,7 +8,7 @@ import {
   withoutUndefined,
 } from "./encode.js";
 import { collector, type Json } from "./shared.js";
-import type { Expr, Input, Ref } from "./value-types.js";
+import type { Argument, Expr, Ref } from "./value-types.js";
 
 /** A reference to an object, or its address: `"aws_instance.web"`. */
 export type Address = Expr<unknown> | string;
@@ -17,8 +17,8 @@ export type Address = Expr<unknown> | string;
 export type ProviderRef = Expr<{ readonly providerConfiguration: true }>;
 
 export interface Condition {
-  readonly condition: Input<boolean>;
-  readonly error_message: Input<string>;
+  readonly condition: Argument<boolean>;
+  readonly error_message: Argument<string>;
 }
 export type Conditions = Condition | readonly Condition[];
 
@@ -33,7 +33,7 @@ export interface Lifecycle<Arguments = Record<string, unknown>> {
   readonly postcondition?: Conditions;
 }
 
-export type Count = Input<number> | undefined;
+export type Count = Argument<number> | undefined;
 /** A map, or strings. An array of strings becomes a set. */
 export type ForEach = object | undefined;
 

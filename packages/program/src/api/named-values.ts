@@ -3,13 +3,13 @@ import { encodeValue, entriesOf, withoutUndefined } from "./encode.js";
 import { type Address, addresses, type Conditions, constant, encodeBlock } from "./meta-arguments.js";
 import { reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
-import type { Ref, ValueOf } from "./value-types.js";
+import type { Ref, ValueOf, Written } from "./value-types.js";
 import { kindOf, typeCode, type VariableType } from "./variable-types.js";
 
 interface VariableOptions<T> {
   /** Built with `t`. Without it, any value is accepted. */
   readonly type?: VariableType<T>;
-  readonly default?: NoInfer<T> | null;
+  readonly default?: NoInfer<Written<T>> | null;
   readonly description?: string;
   readonly sensitive?: boolean;
   readonly ephemeral?: boolean;

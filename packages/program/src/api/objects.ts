@@ -17,20 +17,25 @@ import {
 } from "./meta-arguments.js";
 import { expressionOf, reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
-import type { ArgumentsIn, AttributesIn, NameIn } from "./value-types.js";
+import type { ArgumentsIn, AttributesIn, NameIn, Ref } from "./value-types.js";
 
 /** The arguments of a resource type, for a component that passes some on. */
 export type ArgumentsOf<Type extends NameIn<LandformResources>> = ArgumentsIn<LandformResources, Type>;
 export type AttributesOf<Type extends NameIn<LandformResources>> = AttributesIn<LandformResources, Type>;
 
+/** `Name`, if it requires no argument. */
+type WithoutArguments<Registry, Name> = Name &
+  (Record<never, never> extends ArgumentsIn<Registry, Name> ? unknown : "requires arguments");
+
 type Settings = Readonly<Record<string, unknown>>;
+type Provisioners = Readonly<Record<string, Settings | readonly Settings[]>>;
 
 interface ResourceMeta<Arguments, C, F> extends Repetition<C, F> {
   readonly provider?: ProviderRef | string;
   readonly lifecycle?: Lifecycle<Arguments>;
   readonly connection?: Settings;
   /** By type, in order: `[{ "local-exec": { command } }]`. */
-  readonly provisioner?: readonly Readonly<Record<string, Settings>>[];
+  readonly provisioner?: Provisioners | readonly Provisioners[];
 }
 
 interface ReadMeta<C, F> extends Repetition<C, F> {
@@ -45,6 +50,10 @@ interface ModuleMeta<Source, C, F> extends Repetition<C, F> {
 }
 
 /** Declare the resource `TYPE.NAME`. */
+export function resource<Type extends NameIn<LandformResources>>(
+  type: WithoutArguments<LandformResources, Type>,
+  name: string,
+): Ref<AttributesIn<LandformResources, Type>>;
 export function resource<
   Type extends NameIn<LandformResources>,
   C extends Count = undefined,
@@ -54,11 +63,16 @@ export function resource<
   name: string,
   args: ArgumentsOf<Type> & ResourceMeta<ArgumentsOf<Type>, C, F>,
   ...extra: never[]
-): Instances<AttributesOf<Type>, C, F> {
+): Instances<AttributesOf<Type>, C, F>;
+export function resource(type: string, name: string, args?: unknown, ...extra: unknown[]): unknown {
   return reference(declareResource("resource", type, name, args, extra));
 }
 
 /** Declare the data source `data.TYPE.NAME`. */
+export function data<Type extends NameIn<LandformDataSources>>(
+  type: WithoutArguments<LandformDataSources, Type>,
+  name: string,
+): Ref<AttributesIn<LandformDataSources, Type>>;
 export function data<
   Type extends NameIn<LandformDataSources>,
   C extends Count = undefined,
@@ -68,11 +82,16 @@ export function data<
   name: string,
   args: ArgumentsIn<LandformDataSources, Type> & ReadMeta<C, F>,
   ...extra: never[]
-): Instances<AttributesIn<LandformDataSources, Type>, C, F> {
+): Instances<AttributesIn<LandformDataSources, Type>, C, F>;
+export function data(type: string, name: string, args?: unknown, ...extra: unknown[]): unknown {
   return reference(declareResource("data", type, name, args, extra));
 }
 
 /** Declare the ephemeral resource `ephemeral.TYPE.NAME`. */
+export function ephemeral<Type extends NameIn<LandformEphemeralResources>>(
+  type: WithoutArguments<LandformEphemeralResources, Type>,
+  name: string,
+): Ref<AttributesIn<LandformEphemeralResources, Type>>;
 export function ephemeral<
   Type extends NameIn<LandformEphemeralResources>,
   C extends Count = undefined,
@@ -82,7 +101,8 @@ export function ephemeral<
   name: string,
   args: ArgumentsIn<LandformEphemeralResources, Type> & ReadMeta<C, F>,
   ...extra: never[]
-): Instances<AttributesIn<LandformEphemeralResources, Type>, C, F> {
+): Instances<AttributesIn<LandformEphemeralResources, Type>, C, F>;
+export function ephemeral(type: string, name: string, args?: unknown, ...extra: unknown[]): unknown {
   return reference(declareResource("ephemeral", type, name, args, extra));
 }
 
@@ -100,6 +120,9 @@ export function module<Source extends string, C extends Count = undefined, F ext
 }
 
 /** Configure a provider. With an `alias`, pass the result as the `provider` of resources. */
+export function provider<Name extends NameIn<LandformProviders>>(
+  name: WithoutArguments<LandformProviders, Name>,
+): ProviderRef;
 export function provider<Name extends NameIn<LandformProviders>>(
   name: Name,
   args: ArgumentsIn<LandformProviders, Name> & { readonly alias?: string },

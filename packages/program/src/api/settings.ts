@@ -9,7 +9,7 @@ import {
   type ProviderRef,
 } from "./meta-arguments.js";
 import { checkArity, collector } from "./shared.js";
-import type { Input } from "./value-types.js";
+import type { Argument } from "./value-types.js";
 
 interface ProviderRequirement {
   readonly source?: string;
@@ -19,7 +19,7 @@ interface ProviderRequirement {
 
 interface TerraformSettings {
   readonly required_version?: string;
-  readonly required_providers?: Readonly<Record<string, ProviderRequirement>>;
+  readonly required_providers?: Readonly<Record<string, ProviderRequirement | string>>;
   /** By type: `{ s3: { bucket: "states" } }`. */
   readonly backend?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   readonly cloud?: Readonly<Record<string, unknown>>;
@@ -27,7 +27,7 @@ interface TerraformSettings {
 
 interface ImportArguments {
   readonly to: Address;
-  readonly id?: Input<string>;
+  readonly id?: Argument<string>;
   readonly identity?: object;
   readonly for_each?: ForEach;
   readonly provider?: ProviderRef | string;

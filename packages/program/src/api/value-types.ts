@@ -32,6 +32,38 @@ type Literal<T> = T extends readonly (infer Element)[]
     ? { readonly [Name in keyof T]: Input<T[Name]> | null }
     : T;
 
+/** An `Input`, or what the engine converts to a `T`, such as a number for a string and "8" for a number. */
+export type Argument<T> = unknown extends T ? unknown : Expr<Convertible<T>> | Written<T>;
+
+/** The types of the expressions that may convert to a `T`. */
+type Convertible<T> = T extends string | number | boolean
+  ? T | string | (string extends T ? number | boolean : never)
+  : T extends object
+    ? { readonly [Name in keyof T]: Convertible<T[Name]> }
+    : T;
+
+/** The JavaScript values that convert to a `T`. */
+export type Written<T> = T extends string
+  ? T | (string extends T ? number | bigint | boolean : never)
+  : T extends number
+    ? T | bigint | `${number}` | Template
+    : T extends boolean
+      ? T | `${boolean | 0 | 1}` | Template
+      : T extends Expr<unknown> | DynamicBlocks<never>
+        ? T
+        : T extends readonly (infer Element)[]
+          ? readonly (Argument<Element> | null)[] | ReadonlySet<Argument<Element>>
+          : T extends object
+            ?
+                | { readonly [Name in keyof T]: Argument<T[Name]> | null | (string extends Name ? undefined : never) }
+                | (string extends keyof T ? ReadonlyMap<string, Argument<T[keyof T]>> : never)
+            : T;
+
+/** A template string with a reference, whose text only the engine knows. */
+type Template = `${Digits}${Ref<string> | Ref<number>}${string}`;
+/** Directly before another placeholder, the compiler matches one character with each. */
+type Digits = "" | `${number}` | `${number}${number}` | `${number}${number}${number}`;
+
 /** The result of `dynamic` and `blocks`. */
 export interface DynamicBlocks<Content> {
   /** A method, so that the union of every resource's block of this name, which the compiler may infer, fits each. */

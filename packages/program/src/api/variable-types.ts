@@ -1,6 +1,7 @@
 import { encodeExpression } from "./encode.js";
 import { checkName } from "./meta-arguments.js";
 import type { Kind } from "./shared.js";
+import type { Written } from "./value-types.js";
 
 /** A type constraint whose values are `T`. */
 export interface VariableType<T> {
@@ -35,7 +36,7 @@ export const t = {
     return typeNamed(`object({ ${items.join(", ")} })`);
   },
   /** An attribute of an object that may be left out. */
-  optional<T>(type: VariableType<T>, fallback?: NoInfer<T>): OptionalType<T> {
+  optional<T>(type: VariableType<T>, fallback?: NoInfer<Written<T>> | null): OptionalType<T> {
     const rest = fallback === undefined ? "" : `, ${encodeExpression(fallback)}`;
     return { code: `optional(${typeCode(type)}${rest})`, isOptional: true };
   },

@@ -19,7 +19,7 @@ export class SchemaInterfaces {
       const isList = type?.kind === "list" || type?.kind === "set";
       const content = isList && type.element.kind === "object" ? formatType(type.element) : undefined;
       const asBlocks = content === undefined ? "" : ` | AsBlocks<${content}>`;
-      return { ...member, type: `${member.isOptional ? "Optional" : "Input"}<${member.type}>${asBlocks}` };
+      return { ...member, type: `${member.isOptional ? "Optional" : "Argument"}<${member.type}>${asBlocks}` };
     });
     const blocks = Array.from(block.blockTypes, ([name, { nesting, minItems, block: nested }]): Member => {
       const content = this.argumentsOf(nested, owner, name);
