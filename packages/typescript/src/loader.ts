@@ -18,20 +18,15 @@ import type { FunctionCopies } from "./modules/function-copies.js";
 import { asWarning } from "./modules/import-doubts.js";
 import { ModuleSystem } from "./modules/module-system.js";
 import { type Observer, type Operations, operationRuntime } from "./operations.js";
+import { OwnDirectory } from "./own-directory.js";
 import { untracked } from "./pending-callbacks.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
+import { standaloneProcess } from "./standalone-process.js";
 import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
 import type { UnawaitedWork } from "./unawaited-work.js";
 import { UserFiles } from "./user-files.js";
-import {
-  assertingConsole,
-  errorConsole,
-  processWithoutExit,
-  userGlobal,
-  userProcess,
-  withoutExitCode,
-} from "./user-globals.js";
+import { assertingConsole, errorConsole, userGlobal, userProcess, withoutExitCode } from "./user-globals.js";
 
 export interface AttemptedCode {
   /** It calls `resource` or the like. */
@@ -60,6 +55,8 @@ export interface LoaderOptions {
   readonly awaitsBackgroundWork?: boolean;
   /** In place of `awaitsBackgroundWork`, for code that stays loaded: counts its work. `process.exit` throws. */
   readonly unawaitedWork?: UnawaitedWork;
+  /** With `unawaitedWork`: the code's working directory. It also has its own packages, globals and environment. */
+  readonly directory?: string;
   /** With `awaitsBackgroundWork`: `load` also waits until the file's sockets and pipes are closed, as Node does. */
   readonly awaitsConnections?: boolean;
   /** With `awaitsBackgroundWork`: a failed `console.assert` is a failure. */
@@ -141,7 +138,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const fileChanges = new FileChanges(options.onRead, options.onCwdUse);
   const effects = new EffectLog(options.recorded, options.reportEffect);
   const env = options.blockEffect ? { ...(options.env ?? process.env) } : options.env;
-  const isolation = new Isolation(env, work !== undefined, options.warn);
+  const isolation = new Isolation(env, work !== undefined, options.warn, options.unawaitedWork !== undefined);
   const modules = await createModuleSystem(options, { files, fileChanges, effects, isolation }, work);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
     await isolation.run(() =>
@@ -198,6 +195,7 @@ async function createModuleSystem(
     beginAttempt = () => () => {},
     blockEffect,
     cacheDirectory,
+    directory = ".",
     enforcesAssertions,
     execPath,
     isQuiet,
@@ -214,9 +212,10 @@ async function createModuleSystem(
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
+  const ownDirectory = unawaitedWork && new OwnDirectory(directory, isolation);
   const process =
-    unawaitedWork !== undefined
-      ? processWithoutExit(isolation)
+    ownDirectory !== undefined
+      ? standaloneProcess(isolation, ownDirectory, (id): unknown => modules.builtIn(id))
       : userProcess(
           { isolation, execPath, onCwd: () => fileChanges.noteCwd() },
           work,
@@ -270,7 +269,8 @@ async function createModuleSystem(
     global: isolation.members === undefined ? globalThis : userGlobal(replacedGlobals, isolation.members),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations ? "checked" : observer ? "observed" : "plain",
-    sharesPackages: work === undefined,
+    sharesPackages: (work ?? unawaitedWork) === undefined,
+    ownDirectory,
     importEntry: (specifier) =>
       entries[specifier]?.() ?? compiler.importShared(specifier, installationUrl(import.meta.url)),
     requireEntry: (specifier) => createRequire(installationUrl(import.meta.url))(specifier),

@@ -10,7 +10,7 @@ import { addVariables, replaceVariables } from "./isolation/environment.js";
 import type { Isolation } from "./isolation/isolation.js";
 import type { OwnMembers } from "./isolation/own-members.js";
 
-const exitMessage = "process.exit would end landform itself. Return, or throw an error.";
+export const exitMessage = "process.exit would end landform itself. Return, or throw an error.";
 
 let openedConsole: Console | undefined;
 
@@ -91,22 +91,7 @@ export function userProcess(
   });
 }
 
-const nodeMembers = new Set<PropertyKey>([...Reflect.ownKeys(process), "emit"]);
-
-/** `process` with the environment of `isolation`, whose `exit` throws. */
-export function processWithoutExit({ env }: Isolation): NodeJS.Process {
-  const own = {
-    env,
-    loadEnvFile: (file?: unknown) => addVariables(env, file),
-    exit(): never {
-      throw new Error(exitMessage);
-    },
-  };
-  return new Proxy(process, {
-    get: (target, name) => Reflect.get(Object.hasOwn(own, name) ? own : target, name),
-    set: (target, name, value) => (name === "env" ? replaceVariables(env, value) : Reflect.set(target, name, value)),
-  });
-}
+export const nodeMembers = new Set<PropertyKey>([...Reflect.ownKeys(process), "emit"]);
 
 /** `globalThis` for a run. What it sets is on the real object, where plain names find it. `replaced` are its own members. */
 export function userGlobal(replaced: object, members: OwnMembers): object {

@@ -83,14 +83,17 @@ it("reports a hook that calls process.exit, and saves the state", async () => {
   expect(stored(box)).toEqual([both[1]]);
 });
 
-it("fails if a provider's package calls process.exit, and recovers the state", async () => {
+it("fails if a provider's package calls process.exit, and saves the state", async () => {
   const box = sandbox({
     ...project("if (process.env.QUIT) quit()", 'import quit from "quit";'),
     "node_modules/quit/package.json": "{}",
     "node_modules/quit/index.js": "module.exports = () => process.exit(0);",
   });
   const apply = (env) => box.run(["apply", "-auto-approve", "-no-color"], { env });
-  expect(await apply({ QUIT: "1" })).toMatchObject({ code: 1, stderr: expect.stringContaining("called process.exit") });
+  expect(await apply({ QUIT: "1" })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("process.exit would end"),
+  });
   expect(await apply({})).toMatchObject({ code: 0, stdout: expect.stringContaining("1 added") });
 });
 

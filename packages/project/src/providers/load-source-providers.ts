@@ -1,13 +1,6 @@
 import path from "node:path";
+import { formatProvider, isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import {
-  formatProvider,
-  isProviderSourceError,
-  type Provider,
-  parseProviderSource,
-  parseVersion,
-} from "@landform/addrs";
-import {
-  type Diagnostic,
   DiagnosticList,
   type DiagnosticSink,
   isRecord,
@@ -16,25 +9,21 @@ import {
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import type { PluginLog, Provider } from "@landform/provider-protocol";
 import type { ProviderDefinition } from "@landform/provider-sdk";
-import { type Environment, programEnvironment } from "@landform/system";
-import { type Loader, UnawaitedWork } from "@landform/typescript";
+import type { Environment } from "@landform/system";
+import { UnawaitedWork } from "@landform/typescript";
 import { StrayErrors } from "../stray-errors.js";
-import { openLoader, timeLimitMs } from "../typescript-loader.js";
-import { catchStrayErrors } from "./catch-stray-errors.js";
-import { guardProvider, strayErrorHandler } from "./guard-provider.js";
-
-export interface ProviderModule {
-  readonly address: Provider;
-  /** The name of an npm package, or a path that starts with `./` or `../`, or an absolute one. */
-  readonly specifier: string;
-  /** Where `specifier` is resolved. */
-  readonly directory: string;
-}
+import { timeLimitMs } from "../typescript-loader.js";
+import { loadProviderCopy, type ProviderModule } from "./load-provider-copy.js";
+import { startInOwnCopy } from "./start-in-own-copy.js";
 
 export interface SourceProvider extends ProviderModule {
   readonly exportName: string;
+  /** For the version and the schemas. */
   readonly definition: ProviderDefinition;
+  /** Create an instance for one configuration, which shares no state with any other. */
+  readonly start: (log?: PluginLog) => Promise<Provider>;
 }
 
 export interface LoadedProviders {
@@ -61,39 +50,19 @@ export async function loadProviders(
 ): Promise<WithDiagnostics<LoadedProviders>> {
   const diags = new DiagnosticList();
   const unawaitedWork = new UnawaitedWork();
-  const loader = await openLoader(env, { env: programEnvironment(env), unawaitedWork });
+  const errors = new StrayErrors(() => unawaitedWork.finish(timeLimitMs(env) / 10));
   const providers: SourceProvider[] = [];
-  const timeoutMs = timeLimitMs(env);
-  const errors = new StrayErrors(() => unawaitedWork.finish(timeoutMs / 10));
+  const sources = new Map<string, Uint8Array>();
   for (const module of modules) {
-    const guard = {
-      name: formatProvider(module.address),
-      files: loader.files,
-      isolation: loader.isolation,
-      errors,
-      graceMs: timeoutMs / 3,
-    };
-    const { value: exports, diagnostics } = await errors.during(() =>
-      catchStrayErrors(strayErrorHandler(guard), () => importModule(module, loader, timeoutMs)),
-    );
-    diags.addAll(diagnostics);
-    const provider = exports && exportedProvider(module, exports, diags);
-    if (provider === undefined) continue;
-    const { definition } = provider;
-    providers.push({
-      ...provider,
-      definition: {
-        ...definition,
-        open: (log) =>
-          guardProvider(
-            loader.isolation.run(() => definition.open(log)),
-            guard,
-          ),
-      },
-    });
+    const load = () => loadProviderCopy(module, { env, errors, unawaitedWork });
+    const { value: first, ...loaded } = await errors.during(load);
+    diags.addAll(loaded.diagnostics);
+    for (const [name, bytes] of loaded.sources) sources.set(name, bytes);
+    if (first === undefined) continue;
+    const start = startInOwnCopy(formatProvider(module.address), first, load);
+    providers.push({ ...module, exportName: first.exportName, definition: first.definition, start });
   }
-  loader.isolation.warnOfLeftovers(loader.files.sources.values());
-  return { value: { providers, sources: loader.files.sources, strayErrors: errors }, diagnostics: diags.items };
+  return { value: { providers, sources, strayErrors: errors }, diagnostics: diags.items };
 }
 
 function parseList(file: string, text: string, dialect: Dialect, diags: DiagnosticSink): readonly ProviderModule[] {
@@ -118,44 +87,4 @@ function parseList(file: string, text: string, dialect: Dialect, diags: Diagnost
       return invalid(`The value for ${quoted(source)} is neither a path nor the name of a package.`);
     return [{ address, specifier, directory: path.dirname(file) }];
   });
-}
-
-async function importModule({ address, specifier, directory }: ProviderModule, loader: Loader, timeoutMs: number) {
-  const what = `The provider ${formatProvider(address)}`;
-  if (path.isAbsolute(specifier)) return loader.load(specifier, { what, timeoutMs });
-  if (/^\.\.?[/\\]/.test(specifier)) return loader.load(path.join(directory, specifier), { what, timeoutMs });
-  // A package is resolved from a file that imports it, which exists only in memory.
-  const importer = path.join(directory, `.import-${encodeURIComponent(formatProvider(address))}.ts`);
-  const source = Buffer.from(`export const imported = await import(${JSON.stringify(specifier)});`);
-  const { value, diagnostics } = await loader.load(importer, { what, timeoutMs, source });
-  const outsideImporter = ({ subject, ...rest }: Diagnostic): Diagnostic =>
-    subject === undefined || subject.filename === importer ? rest : { ...rest, subject };
-  return {
-    value: isRecord(value?.imported) ? value.imported : undefined,
-    diagnostics: diagnostics.map(outsideImporter),
-  };
-}
-
-/** The default export or, without one, the only provider that the module exports. */
-function exportedProvider(
-  module: ProviderModule,
-  exports: Readonly<Record<string, unknown>>,
-  diags: DiagnosticSink,
-): SourceProvider | undefined {
-  const found = Object.entries(exports).flatMap(([exportName, definition]) =>
-    isDefinition(definition) ? [{ ...module, exportName, definition }] : [],
-  );
-  const provider = found.length === 1 ? found[0] : found.find(({ exportName }) => exportName === "default");
-  if (provider !== undefined && parseVersion(provider.definition.version) !== undefined) return provider;
-  const problem =
-    provider === undefined
-      ? `exports ${found.length === 0 ? "no provider" : "several providers"}. Write "export default defineProvider({ … })".`
-      : `gives the version ${quoted(provider.definition.version)}. Use one such as "1.2.0".`;
-  const detail = `${quoted(module.specifier)}, the source of ${formatProvider(module.address)}, ${problem}`;
-  diags.add({ severity: "error", summary: "Invalid provider module", detail });
-  return undefined;
-}
-
-function isDefinition(value: unknown): value is ProviderDefinition {
-  return isRecord(value) && typeof value.open === "function" && typeof value.version === "string";
 }

@@ -32,9 +32,9 @@ export async function sourceProviders(
 ): Promise<WithDiagnostics<readonly EmbeddedProvider[]> & Omit<LoadedProviders, "providers">> {
   const listed = await listedProviders(options);
   const diagnostics: Diagnostic[] = [...listed.diagnostics];
-  const value = listed.value.providers.map(({ address, specifier, definition }) => {
+  const value = listed.value.providers.map(({ address, specifier, definition, start }) => {
     const { version } = definition;
-    const provider: EmbeddedProvider = { ...address, version, create: async (log) => definition.open(log) };
+    const provider: EmbeddedProvider = { ...address, version, create: start };
     const name = formatProvider(address);
     const unmet = unmetConstraints(provider, providerRequirements(root).get(name)?.constraints ?? []);
     if (unmet.length > 0) {

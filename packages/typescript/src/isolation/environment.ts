@@ -28,9 +28,9 @@ export interface Uses {
 }
 
 /** A view of `env` that keeps the changes of one run from the next. */
-export function ownEnvironment(env: Environment, { changes, reads }: Uses): NodeJS.ProcessEnv {
+export function ownEnvironment(env: Environment, { changes, reads }: Uses, isStandalone = false): NodeJS.ProcessEnv {
   const host = hostEnvironment();
-  const ownsProcess = env === host;
+  const ownsProcess = env === host && !isStandalone;
   const given = (name: string): unknown =>
     ownsProcess && originalValues.has(name) ? originalValues.get(name) : env[name];
   const read = (name: string | symbol): unknown => {
@@ -38,11 +38,14 @@ export function ownEnvironment(env: Environment, { changes, reads }: Uses): Node
     return changes.has(name) ? changes.get(name) : given(name);
   };
   const write = (name: string, value: string | undefined): void => {
-    if (name === "TZ" && !ownsProcess && value !== host.TZ)
+    const isNewZone = name === "TZ" && value !== host.TZ;
+    // In the command line, the first provider to ask may choose the time zone.
+    const reachesProcess = ownsProcess || (isNewZone && env === host && !originalValues.has(name));
+    if (isNewZone && !reachesProcess)
       throw new Error("TZ applies to the whole process. Set it before the process starts.");
     if (value === given(name)) changes.delete(name);
     else changes.set(name, value);
-    if (!ownsProcess) return;
+    if (!reachesProcess) return;
     // Providers inherit what a program sets in the command line, such as credentials from a .env file.
     if (!originalValues.has(name)) originalValues.set(name, host[name]);
     if (value === undefined) delete host[name];

@@ -15,7 +15,7 @@ export class Isolation implements Scope, Uses {
   readonly reads: Uses["reads"] = new Map();
   readonly ownsProcess: boolean;
   readonly warn: Warn;
-  /** Absent for code that stays loaded, whose packages Node loads once. */
+  /** Absent for code whose packages Node loads once. */
   readonly members: OwnMembers | undefined;
   readonly #forms = scopedForms(() => this);
   #staleFiles: ReadonlyMap<string, string> = new Map();
@@ -23,12 +23,13 @@ export class Isolation implements Scope, Uses {
   #active = 0;
   #hasStarted = false;
 
-  constructor(env: Environment | undefined, runsToEnd: boolean, warn: Warn = warnProcess) {
+  /** `isStandalone`: the code stands in for a process of its own, so its changes of `env` never reach this one. */
+  constructor(env: Environment | undefined, runsToEnd: boolean, warn: Warn = warnProcess, isStandalone = false) {
     const host = hostEnvironment();
-    this.ownsProcess = (env ?? host) === host;
-    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this);
+    this.ownsProcess = (env ?? host) === host && !isStandalone;
+    this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this, isStandalone);
     this.warn = warn;
-    this.members = runsToEnd ? new OwnMembers(this) : undefined;
+    this.members = runsToEnd || isStandalone ? new OwnMembers(this) : undefined;
   }
 
   /** The form of a function of Node that uses this environment, if the original would use the process's. */

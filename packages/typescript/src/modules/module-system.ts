@@ -14,6 +14,7 @@ import { hostEnvironment } from "../isolation/environment.js";
 import type { Isolation } from "../isolation/isolation.js";
 import { sharedObjects } from "../isolation/shared-objects.js";
 import { type Callable, type Origin, originMark } from "../operations.js";
+import type { OwnDirectory } from "../own-directory.js";
 import type { UserFiles } from "../user-files.js";
 import {
   adaptBuiltIn,
@@ -51,6 +52,8 @@ export interface ModuleSystemOptions {
   readonly requireEntry: (specifier: string) => unknown;
   /** Leave installed JavaScript to Node, which loads it once for the process. */
   readonly sharesPackages: boolean;
+  /** For code that stays loaded. */
+  readonly ownDirectory?: OwnDirectory | undefined;
   /** What compiled code finds on its runtime, besides `require` and `import`. */
   readonly runtime: { readonly process: NodeJS.Process };
   /** For code that runs to an end. */
@@ -229,7 +232,10 @@ export class ModuleSystem {
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
     this.#options.fileChanges?.note("readFile", [id]);
     if (id.endsWith(".json")) return this.#remember(key, parseJsonFile(id));
-    if (id.endsWith(".node")) return nativeRequire(id);
+    if (id.endsWith(".node")) {
+      this.#options.ownDirectory?.warnOfEscape(`The native add-on ${path.basename(id)}`);
+      return nativeRequire(id);
+    }
     if (!/\.[cm]?[jt]sx?$/.test(id) && packageDirectory(id) === undefined)
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
@@ -386,14 +392,20 @@ export class ModuleSystem {
     return value === hostEnvironment() ? process.env : value;
   }
 
+  /** What the code gets for one of Node's modules. */
+  builtIn(specifier: string): unknown {
+    return this.#load(this.#identify(specifier, ""), false);
+  }
+
   #builtIn(id: string): unknown {
-    const { runtime, work } = this.#options;
+    const { ownDirectory, runtime, sharesPackages, work } = this.#options;
     const { process } = runtime;
     if (id === "node:process") return process;
     sharedObjects.add(nativeRequire(id));
     const scoped = withScopedForms(id, nativeRequire(id), this.#options.isolation);
-    if (work === undefined) return this.#options.isolation.ownsProcess ? nativeRequire(id) : scoped;
+    if (sharesPackages) return this.#options.isolation.ownsProcess ? nativeRequire(id) : scoped;
     if (id !== "node:module") {
+      if (work === undefined) return this.#remember(id, ownDirectory?.builtIn(id, scoped) ?? scoped);
       const exports = withWatchedFiles(id, scoped, this.#options.fileChanges);
       const adapted = adaptBuiltIn(id, exports, work, process);
       return this.#remember(id, (this.#options.dryRun ?? this.#options.effects)?.builtIn(id, adapted) ?? adapted);

@@ -1,0 +1,185 @@
+import { existsSync, realpathSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { librarySandbox, runProgram } from "../../support/library-program.js";
+import { sandbox } from "../../support/sandbox.js";
+
+const provider = ({ top = "", configure = "", value }) => `
+import { attr, defineProvider, defineResource } from "landform/provider-sdk";
+${top}
+export default defineProvider({
+  name: "demo", version: "1.0.0",
+  schema: { url: attr.string({ required: true }) },
+  configure({ config: { url } }) { ${configure} },
+  resources: [defineResource({
+    type: "demo_thing",
+    schema: { at: attr.string({ computed: true }) },
+    async create() { await new Promise((done) => setTimeout(done, 50)); return { at: String(${value}) }; },
+  })],
+});`;
+
+const listing = (file) => JSON.stringify({ type: "module", landform: { providers: { "test/demo": file } } });
+const required = 'terraform {\n required_providers {\n demo = { source = "test/demo" }\n }\n}\n';
+const root = (name) => ({
+  [`${name}/package.json`]: listing("../provider.ts"),
+  [`${name}/main.tf`]: `${required}provider "demo" { url = "${name}" }\nresource "demo_thing" "a" {}`,
+});
+const aliases = {
+  "package.json": listing("./provider.ts"),
+  "main.tf": `${required}provider "demo" { url = "dev" }
+    provider "demo" {\n alias = "prod"\n url = "prod"\n}
+    resource "demo_thing" "a" {}
+    resource "demo_thing" "b" { provider = demo.prod }`,
+};
+const packages = {
+  "node_modules/cjs/package.json": "{}",
+  "node_modules/cjs/index.js": "exports.defaults = {}; exports.env = () => process.env.URL;",
+  "node_modules/esm/package.json": '{ "type": "module", "exports": "./index.js" }',
+  "node_modules/esm/index.js": "export const defaults = await {};",
+};
+const stored = (box, directory = ".") =>
+  JSON.parse(box.read(`${directory}/terraform.tfstate`)).resources.map(({ instances }) => instances[0].attributes.at);
+const fine = { code: 0, stderr: "" };
+
+async function applyAll(box) {
+  await box.run(["init", "-all"]);
+  const result = await box.run(["apply", "-all", "-auto-approve", "-no-color"]);
+  expect(result).toMatchObject({ code: 0 });
+  return result.stdout + result.stderr;
+}
+
+const states = [
+  { name: "a variable", top: "let kept;", configure: "kept ??= url", value: "kept" },
+  {
+    name: "a CommonJS package",
+    top: 'import c from "cjs";',
+    configure: "c.defaults.url = url",
+    value: "c.defaults.url",
+  },
+  {
+    name: "an ES package",
+    top: 'import { defaults } from "esm";',
+    configure: "defaults.url = url",
+    value: "defaults.url",
+  },
+  {
+    name: "a package from createRequire",
+    top: 'import { createRequire } from "node:module"; const c = createRequire(import.meta.url)("cjs");',
+    configure: "c.defaults.url = url",
+    value: "c.defaults.url",
+  },
+  { name: "the environment", top: 'import c from "cjs";', configure: "process.env.URL = url", value: "c.env()" },
+  {
+    name: "the environment of a child",
+    top: 'import { execSync } from "node:child_process";',
+    configure: "process.env.URL = url",
+    value: "execSync('printf $URL')",
+  },
+  { name: "a global", configure: "globalThis.kept = url", value: "kept" },
+];
+
+it.each(states)("keeps $name apart between aliases", async (code) => {
+  const box = sandbox({ ...packages, ...aliases, "provider.ts": provider(code) });
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject(fine);
+  expect(stored(box)).toEqual(["dev", "prod"]);
+});
+
+it.each(states)("keeps $name apart between roots", async (code) => {
+  const box = sandbox({ ...packages, ...root("dev"), ...root("prod"), "provider.ts": provider(code) });
+  await applyAll(box);
+  expect([...stored(box, "dev"), ...stored(box, "prod")]).toEqual(["dev", "prod"]);
+});
+
+it("lets a provider of the command line choose the time zone, but not two", async () => {
+  const files = (zone) => ({
+    ...aliases,
+    "provider.ts": provider({ configure: `process.env.TZ = ${zone}`, value: "new Date(0).getHours()" }),
+  });
+  const box = sandbox(files('"Asia/Tokyo"'));
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject(fine);
+  expect(stored(box)).toEqual(["9", "9"]);
+  const result = await sandbox(files('url === "dev" ? "Asia/Tokyo" : "Asia/Dubai"')).run(["plan"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("TZ applies to the whole process") });
+});
+
+it("refuses to apply with other code than it has planned with", async () => {
+  const top = 'import { appendFileSync } from "node:fs";';
+  const code = provider({ top, configure: 'appendFileSync("../provider.ts", " ")', value: "1" });
+  const result = await sandbox({ ...root("dev"), "provider.ts": code }).run(["-chdir=dev", "apply", "-auto-approve"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/changed\ssince/) });
+});
+
+const usesDirectory = provider({
+  top: `import { exec, execFileSync } from "node:child_process";
+    import fs, { readFileSync } from "node:fs";
+    import { readFile } from "node:fs/promises";
+    import path from "node:path";
+    import { text } from "node:stream/consumers";
+    import { pathToFileURL } from "node:url";
+    import { promisify } from "node:util";
+    import read from "reader";
+    const atLoad = readFileSync("sub/f.txt", "utf8");
+    async function look() {
+      fs.writeFileSync("./out.txt", "");
+      fs.symlinkSync("sub/f.txt", "link");
+      const entries = [];
+      for await (const entry of await fs.promises.opendir("sub")) entries.push(entry.parentPath);
+      const found = {
+        texts: [
+          atLoad, read("link"), await readFile("link", "utf8"), await text(fs.createReadStream("link")),
+          (await promisify(exec)("cat link")).stdout, String(execFileSync("cat", ["f.txt"], { cwd: "sub" })),
+          readFileSync(pathToFileURL("link"), "utf8"), readFileSync(path.resolve("link"), "utf8"),
+        ],
+        exists: await promisify(fs.exists)("out.txt"),
+        relative: [
+          fs.readlinkSync("link"), fs.mkdtempSync("sub/t").slice(0, -6), path.relative(".", fs.realpathSync.native("link")),
+          fs.readdirSync("sub", { withFileTypes: true })[0].parentPath, ...entries,
+        ],
+        cwd: process.cwd(),
+      };
+      process.chdir("sub");
+      return JSON.stringify({ ...found, moved: read("f.txt") });
+    }`,
+  value: "await look()",
+});
+
+it.each([
+  { name: "in the root", apply: (box) => box.run(["-chdir=dev", "apply", "-auto-approve"]) },
+  { name: "with -all", apply: applyAll },
+  {
+    name: "in the library",
+    apply: (box) =>
+      runProgram(box, 'import { open } from "landform"; await (await open({ directory: "dev" })).apply();'),
+  },
+])("has the root's working directory $name", async ({ apply }) => {
+  const box = librarySandbox({
+    ...root("dev"),
+    "provider.ts": usesDirectory,
+    "dev/sub/f.txt": "dev",
+    "sub/f.txt": "top",
+  });
+  box.write({ "node_modules/reader/index.js": 'module.exports = (file) => require("fs").readFileSync(file, "utf8");' });
+  await apply(box);
+  expect(JSON.parse(stored(box, "dev")[0])).toEqual({
+    texts: Array(8).fill("dev"),
+    exists: true,
+    relative: ["sub/f.txt", "sub/t", "sub/f.txt", "sub", "sub"],
+    cwd: realpathSync(path.join(box.directory, "dev")),
+    moved: "dev",
+  });
+  expect(existsSync(path.join(box.directory, "out.txt"))).toBe(false);
+});
+
+it("warns of a Worker only if that has another directory", async () => {
+  const top = 'import { once } from "node:events"; import { Worker } from "node:worker_threads";';
+  const files = {
+    ...root("dev"),
+    "dev/work.cjs": 'require("node:worker_threads").parentPort.postMessage("done");',
+    "provider.ts": provider({ top, value: 'await once(new Worker("./work.cjs"), "message")' }),
+  };
+  const [alone, all] = [sandbox(files), sandbox(files)];
+  const result = await alone.run(["-chdir=dev", "apply", "-auto-approve"]);
+  expect(result).toMatchObject({ ...fine, stdout: expect.not.stringContaining("Warning") });
+  expect(await applyAll(all)).toContain("Provider code runs in another directory");
+  expect([...stored(alone, "dev"), ...stored(all, "dev")]).toEqual(["done", "done"]);
+});
