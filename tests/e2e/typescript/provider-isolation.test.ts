@@ -76,6 +76,12 @@ const states = [
     value: "execSync('printf $URL')",
   },
   { name: "a global", configure: "globalThis.kept = url", value: "kept" },
+  {
+    name: "a global that a timer reads",
+    top: "let seen;",
+    configure: "globalThis.kept = url; setInterval(() => { seen = kept; if (seen !== url) throw new Error(seen); }, 1)",
+    value: "seen",
+  },
 ];
 
 it.each(states)("keeps $name apart between aliases", async (code) => {

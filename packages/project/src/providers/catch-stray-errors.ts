@@ -27,7 +27,7 @@ function onException(error: unknown): void {
   handler(error);
 }
 
-/** Packages have the real `process`, whose `exit` cannot be stopped. The journal has the changes so far. */
+/** Providers that are passed as objects have the real `process`, whose `exit` cannot be stopped. The journal has the changes so far. */
 function onExit(): void {
   if (currentHandler.getStore() === undefined) return;
   process.stderr.write(

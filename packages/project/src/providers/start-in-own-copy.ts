@@ -42,7 +42,9 @@ function openIn(copy: ProviderCopy, log: PluginLog | undefined, release: (copy: 
       return provider.configure(request);
     },
     async close() {
-      await provider.close().finally(leave);
+      await provider.close();
+      // Its timers may go on, and must not find the globals of another copy.
+      if (copy.loader.isolation.members?.hasNames !== true) leave?.();
       if (isReusable) release(copy);
       isReusable = false;
     },

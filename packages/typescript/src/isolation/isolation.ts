@@ -14,6 +14,7 @@ export class Isolation implements Scope, Uses {
   readonly changes: Uses["changes"] = new Map();
   readonly reads: Uses["reads"] = new Map();
   readonly ownsProcess: boolean;
+  readonly isStandalone: boolean;
   readonly warn: Warn;
   /** Absent for code whose packages Node loads once. */
   readonly members: OwnMembers | undefined;
@@ -28,6 +29,7 @@ export class Isolation implements Scope, Uses {
     const host = hostEnvironment();
     this.ownsProcess = (env ?? host) === host && !isStandalone;
     this.env = this.ownsProcess && !runsToEnd ? host : ownEnvironment(env ?? host, this, isStandalone);
+    this.isStandalone = isStandalone;
     this.warn = warn;
     this.members = runsToEnd || isStandalone ? new OwnMembers(this) : undefined;
   }

@@ -70,7 +70,7 @@ const readsWhileLoading = new Map<string, Map<string, unknown>>();
 const currentEnvironment = environmentView(
   (name) => {
     const value: unknown = Reflect.get(current(), name);
-    const file = typeof name === "string" && scopes.getStore() !== undefined ? loadingReader() : undefined;
+    const file = typeof name === "string" && scopes.getStore()?.isStandalone === false ? loadingReader() : undefined;
     if (file !== undefined) readsWhileLoading.set(file, (readsWhileLoading.get(file) ?? new Map()).set(name, value));
     return value;
   },

@@ -47,6 +47,11 @@ export class OwnMembers {
     membersByScope.set(scope, this);
   }
 
+  /** Whether the run has set a member other than the symbols that packages share. */
+  get hasNames(): boolean {
+    return [...this.#all()].some(([, key]) => typeof key === "string");
+  }
+
   /** Call before the run changes this member. */
   claim(object: object, key: PropertyKey): void {
     this.install();

@@ -8,6 +8,8 @@ export interface Scope {
   readonly env: NodeJS.ProcessEnv;
   /** Its changes of `env` also reach the process, as in the command line. */
   readonly ownsProcess: boolean;
+  /** It stands in for a process of its own, and Node loads none of its files. */
+  readonly isStandalone: boolean;
   readonly warn: Warn;
 }
 
