@@ -108,11 +108,17 @@ it("lets a provider of the command line choose the time zone, but not two", asyn
   expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("TZ applies to the whole process") });
 });
 
-it("refuses to apply with other code than it has planned with", async () => {
-  const top = 'import { appendFileSync } from "node:fs";';
-  const code = provider({ top, configure: 'appendFileSync("../provider.ts", " ")', value: "1" });
-  const result = await sandbox({ ...root("dev"), "provider.ts": code }).run(["-chdir=dev", "apply", "-auto-approve"]);
-  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/changed\ssince/) });
+it("loads one configuration once for the plan and the apply", async () => {
+  const top = 'import { appendFileSync } from "node:fs"; appendFileSync("loads", "x");';
+  const box = sandbox({ ...root("dev"), "provider.ts": provider({ top, value: "1" }) });
+  expect(await box.run(["-chdir=dev", "apply", "-auto-approve"])).toMatchObject(fine);
+  expect(box.read("dev/loads")).toBe("x");
+});
+
+it("refuses to run an alias with other code", async () => {
+  const top = 'import { appendFileSync } from "node:fs"; appendFileSync("provider.ts", " ");';
+  const result = await sandbox({ ...aliases, "provider.ts": provider({ top, value: "1" }) }).run(["plan"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("provider.ts has changed") });
 });
 
 const usesDirectory = provider({

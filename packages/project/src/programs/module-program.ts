@@ -65,8 +65,7 @@ export class ModuleProgram implements ProgramRuntime {
       range: fileNamed(file).rangeOfLine(line),
     }));
     this.portingProblems = problems.map(({ severity, detail, file, line }) => {
-      const summary =
-        severity === "error" ? "Cannot be written as JSON syntax" : "Written as JSON syntax without a call";
+      const summary = severity === "error" ? "Cannot be written as JSON syntax" : "JSON syntax may give another result";
       return { severity, summary, detail, subject: fileNamed(file).rangeOfLine(line) };
     });
     const isPortable = problems.every(({ severity }) => severity !== "error");
