@@ -4,6 +4,9 @@ import path from "node:path";
 
 export const licenseSeparator = `\n\n${"=".repeat(80)}\n`;
 
+/** A longer text, such as the Apache licence of dozens of packages, is given once. */
+const longText = 5000;
+
 /** Write both lists into `outdir`. `modules` are the paths of all bundled files. */
 export function writeThirdPartyLists(modules, outdir) {
   const folders = modules.map((id) => /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll("\\", "/"))?.[0]);
@@ -12,7 +15,13 @@ export function writeThirdPartyLists(modules, outdir) {
   const packages = [...byRelease.keys()].sort().map((release) => byRelease.get(release));
 
   const heading = "landform's bundles contain code from these packages. The npm registry has their sources.";
-  const sections = packages.map(({ name, version, license, terms }) => `${name} ${version} (${license})\n\n${terms}`);
+  const firstUsers = new Map();
+  const sections = packages.map(({ name, version, license, terms }) => {
+    const first = terms.length > longText ? firstUsers.get(terms) : undefined;
+    firstUsers.set(terms, first ?? `${name} ${version}`);
+    const text = first === undefined ? terms : `Its licence and notices are word for word those of ${first}, above.`;
+    return `${name} ${version} (${license})\n\n${text}`;
+  });
   writeFileSync(path.join(outdir, "THIRD-PARTY-LICENSES.txt"), `${[heading, ...sections].join(licenseSeparator)}\n`);
   writeFileSync(path.join(outdir, "third-party.json"), JSON.stringify(packages, ["name", "version", "license"]));
 }
