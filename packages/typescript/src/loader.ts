@@ -212,7 +212,7 @@ async function createModuleSystem(
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
-  const ownDirectory = unawaitedWork && new OwnDirectory(directory, isolation);
+  const ownDirectory = unawaitedWork && new OwnDirectory(directory, isolation, unawaitedWork);
   const process =
     ownDirectory !== undefined
       ? standaloneProcess(isolation, ownDirectory, (id): unknown => modules.builtIn(id))

@@ -6,13 +6,16 @@ import { fileURLToPath } from "node:url";
 import type { Scope } from "./isolation/scope.js";
 import { fileFunctionsIn } from "./modules/files-in-directory.js";
 import { withMembers, wrapped } from "./modules/wrapped-functions.js";
+import type { UnawaitedWork } from "./unawaited-work.js";
 
 /** The working directory of one loader's code. */
 export class OwnDirectory {
   readonly #scope: Scope;
+  readonly #work: UnawaitedWork;
   #path: string;
 
-  constructor(directory: string, scope: Scope) {
+  constructor(directory: string, scope: Scope, work: UnawaitedWork) {
+    this.#work = work;
     this.#path = realpathSync(directory);
     this.#scope = scope;
   }
@@ -52,7 +55,7 @@ export class OwnDirectory {
         );
       case "node:child_process":
         return withMembers(exports, /^(?:exec|fork|spawn)/, (original) =>
-          wrapped(original, (call, args) => call(this.#childArguments(args))),
+          wrapped(original, (call, args) => this.#work.untilCallback(call, this.#childArguments(args))),
         );
       case "node:worker_threads":
         return withMembers(exports, /^Worker$/, (original) => this.#worker(original));

@@ -24,6 +24,19 @@ export class UnawaitedWork {
     void result.finally(() => this.end());
   }
 
+  /** Call `start` with `args`. If the last of them is a callback, the work lasts until that is called. */
+  untilCallback(start: (args: readonly unknown[]) => unknown, args: readonly unknown[]): unknown {
+    const callback = args.at(-1);
+    if (typeof callback !== "function") return start(args);
+    const finish = (...results: unknown[]): void => {
+      this.end();
+      callback(...results);
+    };
+    const result = start(args.with(-1, finish));
+    this.begin();
+    return result;
+  }
+
   /** Whether the work has ended within `timeoutMs`. */
   async finish(timeoutMs: number): Promise<boolean> {
     const deadline = performance.now() + timeoutMs;

@@ -38,6 +38,11 @@ it.each([
     want: both,
   },
   {
+    name: "an exception in the callback of a process after the hook has returned",
+    create: '(await import("node:child_process")).exec("sleep 0.5", fail)',
+    want: both,
+  },
+  {
     name: "an exception that leaves the hook waiting",
     create: "await new Promise(() => setTimeout(fail))",
     want: [both[1]],
@@ -194,4 +199,19 @@ it.each(
     import { defineProvider, defineResource } from "landform/provider-sdk"; ${host}
     await (await open(${options})).apply().catch((error) => console.log(JSON.stringify(error.diagnostics)));`;
   expect(await runProgram(box, program)).toEqual([expect.stringContaining(want)]);
+});
+
+it.each([
+  ['new Error("still there")', "still there"],
+  ["({ pipe() {} })", "which nothing runs"],
+])("keeps an object whose delete returns %s", async (result, message) => {
+  const files = project("");
+  const box = sandbox({
+    ...files,
+    "provider.ts": files["provider.ts"].replace("delete() {}", `delete: () => ${result}`),
+  });
+  await box.run(["apply", "-auto-approve"]);
+  const { code, stderr } = await box.run(["destroy", "-auto-approve", "-no-color"]);
+  expect({ code, text: stderr.replace(/\s+/g, " ") }).toEqual({ code: 1, text: expect.stringContaining(message) });
+  expect(stored(box)).toEqual(both);
 });

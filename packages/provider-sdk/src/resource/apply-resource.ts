@@ -34,11 +34,24 @@ async function applyDelete<S extends SchemaDefinition, Client>(
   const hook = definition.delete;
   if (hook !== undefined && priorState.kind !== "null") {
     const { error, warning } = report;
-    await report.run(`Could not delete ${definition.type}`, () =>
-      hook.call(definition, { prior: model.state(priorState), private: store, error, warning, ...call }),
-    );
+    await report.run(`Could not delete ${definition.type}`, async () => {
+      const context = { prior: model.state(priorState), private: store, error, warning, ...call };
+      checkDeleted(await hook.call(definition, context));
+    });
   }
   return report.hasErrors ? priorState : nullValue(model.type);
+}
+
+/** `delete` may return the API's response, but not a failure, or work that has not begun. */
+function checkDeleted(result: unknown): void {
+  if (result instanceof Error) throw result;
+  if (typeof result !== "object" || result === null) return;
+  // Node's streams have `pipe` too.
+  const isLazy = "pipe" in result && typeof result.pipe === "function" && !("on" in result);
+  if (isLazy || Object.prototype.toString.call(result).endsWith("Generator]"))
+    throw new Error(
+      "Its delete returned an effect, an observable or a generator, which nothing runs. Run it, and await the result.",
+    );
 }
 
 async function applyChange<S extends SchemaDefinition, Client>(
