@@ -225,6 +225,10 @@ describe("with other files", () => {
       exports.swap = (next) => [word, (word = next)][0];
       exports.say = (text) => (text === "x" ? text + word : text);
       exports.post = (url) => fetch(url, { method: "POST" }).then((response) => response.text());
+      exports.Tree = class {
+        constructor(parent) { this.children = []; this[Symbol.for("self")] = [this]; parent?.children.push(this); }
+        measure(name) { return this[name].length; }
+      };
       exports.count = () => (globalThis.packageCount = (global.packageCount ?? 0) + 1);`,
     );
     writeFileSync(
@@ -236,6 +240,10 @@ describe("with other files", () => {
 
   it.each([
     ['import { all } from "pack"; output("o", await all([1, 2], async (n) => (n === 1 ? late : none)))', ["x", null]],
+    [
+      'import { Tree } from "pack"; class A extends Tree { id = `${late}`; } const a = new A(); new A(a); new Tree(a); output("o", [a.children.length, a.children[0].id])',
+      [2, "x"],
+    ],
     ['import { tag } from "pack"; output("o", tag` a${late}b `)', "axb"],
     [
       'import { say, swap } from "pack"; swap("b"); output("o", [compute(late, (v) => say(v)), say("y"), Date.now() > 0]); make("a", Math.random())',
@@ -257,6 +265,10 @@ describe("with other files", () => {
   it.each([
     ['import { name, next } from "./counter.js"; compute(late, (v) => name(v)); next()', "reads count through name"],
     ['import { say, swap } from "pack"; output("o", [compute(late, (v) => say(v)), swap("b")])', "at its line"],
+    [
+      'import { Tree } from "pack"; output("o", new (class extends Tree { id = `${late}`; })().measure("id"))',
+      "another result",
+    ],
     ['import { say, swap } from "pack"; output("o", [say(`${late}`), swap("b")])', "at its line"],
     ['compute(late, (v) => require("pack").say(v)); require("pack").swap("b")', "at its line"],
     ['import { say, swap } from "pack"; compute(late, () => swap("b") && 1); output("o", say("x"))', "changes what"],

@@ -103,12 +103,26 @@ describe("compute", () => {
         "const { MODE, API_TOKEN } = process.env, all = { ...process.env }; exports.name = (text) => text + MODE;",
     });
     await run(box, ["plan", "-out=saved"], { MODE: "prod", JOB: "1" });
-    expect(await run(box, ["apply", "saved"], { MODE: "dev", JOB: "2" })).toEqual(
-      fails("has read MODE, which changed"),
-    );
+    expect(await run(box, ["apply", "saved"], { MODE: "dev", JOB: "2" })).toEqual(fails("uses MODE, which changed"));
     const applied = await run(box, ["apply", "saved"], { MODE: "prod", API_TOKEN: "new" });
-    expect(applied).toEqual({ code: 0, text: expect.stringContaining("has read API_TOKEN, which changed") });
+    expect(applied).toEqual({ code: 0, text: expect.stringContaining("uses API_TOKEN, which changed") });
   });
+
+  it.each(['"./lib/a.js"', "`./lib/${real.replace('x', 'a')}.ts`"])(
+    "binds a saved plan to the import of %s in compute",
+    async (file) => {
+      const box = sandbox({
+        "main.tf.ts": `${late}output("a", compute(id, async (real) => (await import(${file})).word));`,
+        "lib/a.ts": 'export { word } from "../word.js";',
+        "word.ts": 'export const word = "old";',
+      });
+      await run(box, ["plan", "-out=saved"]);
+      box.write({ "word.ts": 'export const word = "new";' });
+      expect(await run(box, ["apply", "saved"])).toEqual(fails("uses word.ts, which changed"));
+      box.write({ "word.ts": 'export const word = "old";' });
+      expect(await run(box, ["apply", "saved"])).toMatchObject({ code: 0 });
+    },
+  );
 
   it("runs a worker in each of several roots", async () => {
     const source = `${imports}import { Worker } from "node:worker_threads";

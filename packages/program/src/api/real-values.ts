@@ -54,18 +54,18 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, k
         writable: true,
         configurable: true,
       });
-    if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(item, target);
+    if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(item, target, copy);
     return target;
   };
   return copy(value);
 }
 
 /** Packages recognize their own objects by members that are not enumerable, or have a symbol for a key. */
-function copyHiddenMembers(item: object, target: object): void {
+function copyHiddenMembers(item: object, target: object, copy: (value: unknown) => unknown): void {
   for (const key of Reflect.ownKeys(item)) {
     const member = Object.getOwnPropertyDescriptor(item, key);
     if (member !== undefined && (typeof key === "symbol" || member.enumerable === false))
-      Object.defineProperty(target, key, member);
+      Object.defineProperty(target, key, "value" in member ? { ...member, value: copy(member.value) } : member);
   }
 }
 

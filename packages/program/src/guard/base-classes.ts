@@ -21,3 +21,10 @@ export function standInFor(base: Callable, construct: (call: Call) => unknown): 
 export function withoutStandIn(value: unknown): unknown {
   return (typeof value === "function" && bases.get(value)) || value;
 }
+
+/** Whether `instance` is of a class of the program that has a stand-in among its bases. */
+export function extendsUncheckedClass(instance: object): boolean {
+  let type: unknown = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(instance) ?? {}, "constructor")?.value;
+  while (typeof type === "function" && !bases.has(type)) type = Object.getPrototypeOf(type);
+  return typeof type === "function";
+}

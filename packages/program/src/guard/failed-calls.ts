@@ -1,7 +1,13 @@
 // Anything can swallow an error: a package, `Promise.race`, a handler in another file. So the functions of the program
 // that end with one are noted where they are called, and those that leave something undeclared are reported at the end.
+import { errorMonitor } from "node:events";
+import { Stream } from "node:stream";
 import { types } from "node:util";
-import { type Collector, type Scope, shared } from "../api/shared.js";
+import { type Collector, type Scope, shared, trusted } from "../api/shared.js";
+import type { Call } from "./call.js";
+import { watchCaptures } from "./captures.js";
+import { isOwnFunction } from "./function-text.js";
+import { traceHere } from "./traces.js";
 
 interface Outcome {
   readonly callee: object;
@@ -12,6 +18,7 @@ interface Outcome {
 }
 
 const outcomes = new WeakMap<Collector, Outcome[]>();
+const declaring = /^(?:component|module|output|resource)$/;
 /** In compiled code, the name of a callee is the last argument of the operation that gives the function to call. */
 const declaringCall = /"(?:\w+\.)?(?:component|module|output|resource)"\)\(/;
 
@@ -47,6 +54,40 @@ function add(collector: Collector, outcome: Outcome): void {
   all.push(outcome);
 }
 
+/** `call`, of a function of Node. An error that it gives to a callback, or emits, counts as that of the function that it keeps from declaring. */
+export function withFailureNotes(call: Call): Call {
+  const callback = call.args.at(-1);
+  const collector = isOwnFunction(callback) ? shared.scopes.getStore()?.collector : undefined;
+  if (collector === undefined || !isOwnFunction(callback) || /(?:^|\.)(?:off|remove\w+)$/.test(call.name)) return call;
+  const frames = traceHere();
+  const note = (error: Error): void => {
+    if (!mayReachDeclaration(callback)) return;
+    Reflect.set(error, "stack", `${error.stack}${frames}`);
+    add(collector, { callee: callback, hasDeclared: true, failure: { error } });
+  };
+  if (/(?:^|\.)(?:on|once|\w+Listener)$/.test(call.name)) {
+    if (call.receiver instanceof Stream && call.args[0] !== "error") call.receiver.once(errorMonitor, note);
+    return call;
+  }
+  // An error-first callback has a parameter, and follows a path, a command or the like.
+  if (callback.length === 0 || call.args.length === 1 || types.isGeneratorFunction(callback)) return call;
+  const apply = (_: object, receiver: unknown, args: unknown[]): unknown => {
+    const before = collector.size;
+    const result = Reflect.apply(callback, receiver, args);
+    if (args[0] instanceof Error && collector.size === before) note(args[0]);
+    return result;
+  };
+  return { ...call, args: call.args.with(-1, trusted(new Proxy(callback, { apply }))) };
+}
+
+/** By its own text, or through the program's functions that it uses. */
+function mayReachDeclaration(callee: object): boolean {
+  const declares = (each: unknown): boolean =>
+    isOwnFunction(each) &&
+    (shared.trusted.has(each) ? declaring.test(each.name) : declaringCall.test(Function.prototype.toString.call(each)));
+  return declares(callee) || watchCaptures(callee).values.some(declares);
+}
+
 /** Once the program has ended: the errors of the functions that had begun to declare, or would have. */
 export async function errorsOfDeclaringCode(collector: Collector): Promise<ReadonlySet<unknown>> {
   const all = outcomes.get(collector) ?? [];
@@ -58,7 +99,6 @@ export async function errorsOfDeclaringCode(collector: Collector): Promise<Reado
   // A function that fails before it declares may be tried again.
   const retried = new Set(all.flatMap(({ callee, failure }) => (failure === undefined ? [callee] : [])));
   const isPartial = ({ callee, hasDeclared }: Outcome): boolean =>
-    hasDeclared ||
-    (!retried.has(callee) && (collector.size === 0 || declaringCall.test(Function.prototype.toString.call(callee))));
+    hasDeclared || (!retried.has(callee) && (collector.size === 0 || mayReachDeclaration(callee)));
   return new Set(all.flatMap((outcome) => (outcome.failure && isPartial(outcome) ? [outcome.failure.error] : [])));
 }

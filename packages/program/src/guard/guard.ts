@@ -15,6 +15,7 @@ import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
 import { refuseEvaluatedGlobals } from "./evaluated-text.js";
+import { withFailureNotes } from "./failed-calls.js";
 import { refuseFunctionText, refuseTextResult } from "./function-text.js";
 import { afterBuiltInCall, keptBy, noteIteration } from "./hidden-state.js";
 import { jsonRules } from "./json-rules.js";
@@ -97,8 +98,9 @@ export function createGuard(options: GuardOptions): Operations {
     const result = rule(form === object ? call : { ...call, args: [form, ...rest] }, checks);
     return result === form ? object : result;
   };
-  const callUnchecked = (call: Call): unknown => {
-    const rule = ruleFor(call.callee, call.name.replace(/^new /, ""));
+  const callUnchecked = (given: Call): unknown => {
+    const rule = ruleFor(given.callee, given.name.replace(/^new /, ""));
+    const call = rule === unlisted ? withFailureNotes(given) : given;
     // Some packages bind all methods of their instances.
     const isBound = String(call.callee.name).startsWith("bound ") && keptBy(call.callee) === undefined;
     options.onUncheckedCall?.(call);
@@ -133,7 +135,11 @@ export function createGuard(options: GuardOptions): Operations {
       if (operator === "in") return members.has(right, left);
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
-    get: (object, key) => withoutStandIn(members.get(object, key)),
+    get(object, key) {
+      const member = members.get(object, key);
+      if (member === undefined) members.noteMissing(object, key, false);
+      return withoutStandIn(member);
+    },
     superclass(given) {
       const base = checkedForm(given);
       return isCallable(base) && !isSymbolic(base) && !isChecked(base) ? standInFor(base, callUnchecked) : base;
@@ -149,7 +155,7 @@ export function createGuard(options: GuardOptions): Operations {
     newKey: (key) => members.newKey(key),
     patternKey: (key) => toPrimitive(key, "string"),
     enumerate: (value) => members.enumerate(value),
-    destructure: (value, shape) => destructure(value, shape, operations),
+    destructure: (value, shape) => destructure(value, shape, checks),
     iterate(value) {
       refuseSymbolic(value, "iterate over it", "Use for_each, map or dynamic, known(...) for a variable, or compute.");
       members.observe(value);

@@ -8,6 +8,7 @@ import { expressionOf, notKnown, reference, step } from "../api/reference.js";
 import { assumeDistinct, assumeNoMatch } from "./assumptions.js";
 import { certainlyEqual } from "./comparison.js";
 import { isKept } from "./escapes.js";
+import { warnOfMissingExport } from "./missing-exports.js";
 import { isChecked } from "./origins.js";
 import { isObject, outlineOf, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 
@@ -30,6 +31,11 @@ export class Members {
     const name = this.#existingKey(object, key);
     if (name === "size") this.observe(object);
     return read(withCheckedAccess(object, [name]), name);
+  }
+
+  /** For a read that has given `undefined`. `isRequired`: it is in a pattern, and has no default. */
+  noteMissing(object: unknown, key: unknown, isRequired: boolean): void {
+    if (isObject(object) && !this.#isSharedState(object)) warnOfMissingExport(object, key, isRequired);
   }
 
   has(object: unknown, key: unknown): boolean {

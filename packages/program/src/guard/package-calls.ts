@@ -13,6 +13,7 @@ import { isOwnFunction } from "./function-text.js";
 import { afterPackageCall, keptBy } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { calledLater, handOver, inOwnScope, noteGiven, waitsElsewhere } from "./queued-tasks.js";
+import { subclassFieldsOf, watchFields } from "./subclass-fields.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
 /** One call that the package made of a function of the program. */
@@ -62,16 +63,19 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
   // A getter may return a reference that was passed. The repeated call shows whether it came from there.
   const late = new LateValues(call);
   const tasks = { callee: plain.callee, callbacks: plain.args.filter(isRecorder), isExclusive: true };
+  const fields = passed === undefined ? [] : subclassFieldsOf(data);
+  let isUsed = fields === undefined;
   let callbacks: readonly Callback[] = [];
   const result = late.during(() =>
     handOver(tasks, () => {
-      const outcome = record(passed === undefined ? call : plain, passed);
+      const run = (): ReturnType<typeof record> => record(isUsed ? plain : call, passed);
+      const outcome = watchFields(fields ?? [], () => (isUsed = true), run);
       callbacks = outcome.callbacks;
       return outcome.result;
     }),
   );
   noteKept(call, result);
-  const symbolic = passed ?? findSymbolic(callbacks.map((callback) => callback.result));
+  const symbolic = (isUsed ? passed : undefined) ?? findSymbolic(callbacks.map((callback) => callback.result));
   if (symbolic === undefined)
     return late.check(result, (value, answers) => {
       onChanged(value);

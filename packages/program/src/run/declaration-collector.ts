@@ -251,7 +251,7 @@ export class DeclarationCollector implements Collector {
   }
 
   share<Result>(action: () => Promise<Result>): Promise<Result> {
-    return this.#surroundings.loader.share(action);
+    return this.#surroundings.loader.share(() => shared.scopes.run(undefined, action));
   }
 
   warn(summary: string, detail: string): void {

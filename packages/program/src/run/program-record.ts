@@ -13,7 +13,7 @@ export interface ProgramRecord {
     readonly results: Readonly<Record<string, string>>;
     /** For each computation, a digest of the data that it uses. Older plans lack them. */
     readonly constants?: readonly string[] | undefined;
-    /** Digests of the variables, files and packages that the run has read, if a computation depends on a package. */
+    /** Digests of the variables and files that the computations may depend on without capturing them. */
     readonly surroundings?: Readonly<Record<string, unknown>> | undefined;
   };
 }

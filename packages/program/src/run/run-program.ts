@@ -51,7 +51,7 @@ export interface ProgramRun extends WithDiagnostics<Program> {
   readonly replay: Replay;
   /** For each computation, a digest of the data that it uses. */
   readonly constants: readonly string[];
-  /** Digests of what packages may have used besides, by a description. Empty if no computation depends on a package. */
+  /** Digests of the variables and files that they may depend on besides, by name. */
   readonly surroundings: Readonly<Record<string, string>>;
   /** The variables that it has set or removed for providers, provisioners and backends. */
   readonly environment: Readonly<Record<string, string | undefined>>;

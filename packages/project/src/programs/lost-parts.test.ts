@@ -13,7 +13,14 @@ useOwnFolders();
 async function outcome(code) {
   mkdirSync("root");
   const head = `import fs from "node:fs"; import path from "node:path"; import { component, compute, moved, ref, resource } from "landform/config"; const add = (name, args = {}) => resource("terraform_data", name, args), fail = () => JSON.parse("{");`;
-  const files = { "root/main.tf.ts": `${head}\n${code}`, "root/.env": "", "root/both": "", both: "", outer: "" };
+  const files = {
+    "root/main.tf.ts": `${head}\n${code}`,
+    "root/.env": "",
+    "root/c.ts": "export const region = 1;",
+    "root/both": "",
+    both: "",
+    outer: "",
+  };
   for (const [name, text] of Object.entries(files)) writeFileSync(name, text);
   const found = await open({ directory: "root" })
     .then((project) => project.plan().finally(() => project.close()))
@@ -61,6 +68,13 @@ it.each([
     'let n = 0; const f = async () => { if (n++ === 0) fail(); resource("terraform_data", "a", {}); }; await f().catch(f).then(() => {});',
     none,
   ],
+  ['fs.readdir("/absent", (error, names) => { if (!error) for (const name of names) add(name); });', incomplete],
+  ['fs.createReadStream("/absent").on("error", () => {}).on("end", () => add("a"));', incomplete],
+  ['add("a"); fs.readdir("/absent", (error) => void error);', none],
+  ['fs.readdir("/absent", (error) => add(error ? "a" : "b"));', none],
+  ['const { size } = await import("./c.js");', /^warning 2 The module has no export named "size"/],
+  ['add("a", { input: require("./c.js").regoin });', /^warning 2 .*Did you mean "region"/],
+  ['const c = await import("./c.js"), { size = 1 } = c; c.setup?.(c.default ?? c);', none],
   ['component("c", function* () { yield add("a"); });', /^error 2 .*A generator runs after/],
   ['export default new (class { run() { add("a"); } })();', /^error 2 .*calls none of its exports/],
   ['process.env.TF_WORKSPACE = "prod";', /^warning 1 The program sets TF_WORKSPACE/],

@@ -81,7 +81,7 @@ async function runAgain(program: ModuleProgram, options: ProjectOptions): Promis
 /** Credentials and the identity of a job differ between a plan and its apply, and seldom decide a result. */
 const volatileVariable = /^(?=\w+$).*(?:BUILD|CREDENTIAL|JOB|KEY|PASSW|RUN_|SECRET|TOKEN)/;
 
-/** Nothing shows whether a package's result depends on them. */
+/** Nothing shows whether a function's result depends on them. */
 function changedSurroundings(
   planned: Readonly<Record<string, unknown>>,
   present: Readonly<Record<string, string>>,
@@ -89,9 +89,9 @@ function changedSurroundings(
 ): readonly Diagnostic[] {
   const names = Object.keys(present).filter((name) => Object.hasOwn(planned, name) && planned[name] !== present[name]);
   if (names.length === 0) return [];
-  const detail = `The program in "${directory}" has read ${new Intl.ListFormat("en").format(names)}, which changed since the plan was saved. It leaves calls of a package to the apply, whose results may depend on that. Give the apply the same environment and files, or call the package outside of compute.`;
+  const detail = `The program in "${directory}" uses ${new Intl.ListFormat("en").format(names.slice(0, 5))}, which changed since the plan was saved. It leaves functions to the apply, whose results may depend on that. Give the apply the same environment and files, or create a new plan.`;
   const severity = names.every((name) => volatileVariable.test(name)) ? "warning" : "error";
-  return [{ severity, summary: "Packages may give other results than for the plan", detail }];
+  return [{ severity, summary: "Functions may give other results than for the plan", detail }];
 }
 
 function error(summary: string, detail: string): Diagnostic {

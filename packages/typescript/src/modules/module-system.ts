@@ -106,6 +106,16 @@ export class ModuleSystem {
     return [...this.#loading].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
   }
 
+  /** The real paths of the files that have been compiled. */
+  get sourceFiles(): Iterable<string> {
+    return this.#graph.keys();
+  }
+
+  /** The real path of what `importer` would load, or the name of a module of Node or of `landform`. */
+  resolve(specifier: string, importer: string): string {
+    return this.#identify(specifier, importer);
+  }
+
   get isLoadingPackage(): boolean {
     return [...this.#loading].some((file) => packageDirectory(file) !== undefined);
   }
