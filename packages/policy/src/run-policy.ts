@@ -87,7 +87,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     deny,
     warn,
   };
-  const context: PolicyContext = { ...members, variables: variablesView(input) };
+  const context: PolicyContext = { ...members, variables: variablesView(input, subject) };
   const check = async (): Promise<void> => {
     // A finding from `changes.forEach(async …)` or from a callback must count too.
     await loader.complete(async () => {
@@ -156,9 +156,15 @@ const stillListening =
   "This callback has not been called when the check ends, and landform does not wait for a connection that was open before. Await the answer, or open the connection inside of check.";
 
 /** One policy serves many configurations, so only a name that is close to a declared one is taken for a mistake. */
-function variablesView(input: PolicyInput): PolicyObject {
+function variablesView(input: PolicyInput, { root }: PlanToCheck): PolicyObject {
   const variables = objectOrNull(input.slots.get(variablesKey)?.read() ?? null) ?? {};
   const check = (name: string): void => {
+    if (root.module.variables.get(name)?.ephemeral === true)
+      input
+        .reader()
+        .fail(
+          `The variable ${quoted(name)} is ephemeral, so the plan has no value for it. Check what it sets instead.`,
+        );
     const meant = misspelledName(name, Object.keys(variables));
     if (meant === undefined) return;
     const advice = `If only some configurations have it, test for it first: ${quoted(name)} in variables.`;

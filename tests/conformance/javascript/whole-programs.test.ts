@@ -199,6 +199,10 @@ it.each([
     'import { execSync } from "node:child_process"; process.env.WHOLE = "a"; output("o", compute(late, () => `${execSync("echo $WHOLE")}`)); process.env.WHOLE = "b"',
     "at its line",
   ],
+  [
+    'let kept; const a = compute(variable("s", { default: "hunter22", sensitive: true }), (s) => ((kept = s), 1)); output("o", compute(make("a", a).id, () => kept))',
+    "could show that secret",
+  ],
   ['process.chdir("..")', "would move landform"],
 ])("refuses %s", async (program, reason) => {
   expect(await outcome(program)).toEqual({ refusal: expect.stringContaining(reason), line: 4 });

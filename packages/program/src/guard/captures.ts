@@ -54,6 +54,8 @@ export interface Watch {
   readonly findChange: () => string | undefined;
   /** It uses state that cannot be compared, or more than is compared. */
   readonly isPartial: boolean;
+  /** The names of the variables that it uses, also through functions. */
+  readonly variables: ReadonlySet<string>;
   /** What the paths lead to. */
   readonly values: readonly unknown[];
 }
@@ -116,7 +118,13 @@ function watch(own: Readers, options: WatchOptions | undefined): Watch {
     }
   }
   isPartial ||= uses.length >= maxFunctions;
-  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, isPartial, values };
+  const variables = new Set(noted.map(({ path }) => variableOf(path)));
+  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, isPartial, values, variables };
+}
+
+/** The name with which a path of a watch starts. */
+export function variableOf(path: string): string {
+  return path.replace(/[ .[].*/s, "");
 }
 
 function hidesState({ owner }: Found, contents: readonly unknown[], { isBuiltIn }: WatchOptions): boolean {

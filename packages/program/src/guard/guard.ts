@@ -1,5 +1,6 @@
 // The invariant of programs (docs/decisions/2026-12-26-references-in-javascript.md): an operation on a reference gives
 // what it would give for the real value, or stops the program.
+import { types } from "node:util";
 import type { Callable, Operations, Origin } from "@landform/typescript";
 import { assumePresent } from "../api/facts.js";
 import * as api from "../api/index.js";
@@ -127,7 +128,7 @@ export function createGuard(options: GuardOptions): Operations {
     define,
     defineMember,
     defaulted: (value) => assumePresent(expressionOf(value) ?? ""),
-    dropped() {},
+    dropped: warnOfLazyResult,
     number,
     typeOf,
     hasType,
@@ -211,6 +212,15 @@ function callOwn(callee: Callable, receiver: unknown, args: readonly unknown[]):
   return inOwnScope(callee, () =>
     handOver({ callee, callbacks, isExclusive: false }, () => callChecked(callee, receiver, args)),
   );
+}
+
+/** For the result of a statement. A chain of lodash waits for `value()`. */
+function warnOfLazyResult(result: unknown): void {
+  if (typeof result !== "object" || result === null || types.isProxy(result)) return;
+  if (!types.isGeneratorObject(result) && !["value", "commit", "plant"].every((name) => name in result)) return;
+  const detail =
+    "This drops a generator or a lazy chain, whose code never runs. Iterate over it, or ask for its value.";
+  shared.scopes.getStore()?.collector.warn("The program may be incomplete", detail);
 }
 
 function listenToProcess(call: Call): unknown {

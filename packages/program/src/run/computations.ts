@@ -12,7 +12,7 @@ import {
 import { invariant } from "@landform/diagnostics";
 import { type Loader, runUserCode } from "@landform/typescript";
 import { mapLeaves } from "../api/real-values.js";
-import { watchCaptures } from "../guard/captures.js";
+import { variableOf, watchCaptures } from "../guard/captures.js";
 import { type Answer, Confirmations, type Discrepancy } from "./confirmations.js";
 import { engineFunctions } from "./engine-functions.js";
 import { fromJavaScript, toJavaScript } from "./engine-values.js";
@@ -40,6 +40,8 @@ export class Computations {
   readonly results: Map<string, string>;
   /** Absent for a saved plan that is only shown: every result is then unknown. */
   #source: Source | undefined;
+  /** The variables that functions with a sensitive input have changed. */
+  readonly #secretVariables = new Set<string>();
   readonly #originals = new OriginalResults();
   /** The other functions that the program's expressions call. */
   readonly functions = engineFunctions(this.#originals);
@@ -73,11 +75,12 @@ export class Computations {
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const compute = (): Promise<Outcome> => run.loader.isolation.run(() => this.#evaluate(id, call, plain, source));
-    const { value: outcome, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: run.loader.files });
     const isEphemeral = marks.has("ephemeral");
+    const isSecret = isEphemeral || marks.has("sensitive");
+    const compute = (): Promise<Outcome> =>
+      run.loader.isolation.run(() => this.#evaluate(id, call, plain, source, isSecret));
+    const { value: outcome, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: run.loader.files });
     if (outcome === undefined) {
-      const isSecret = isEphemeral || marks.has("sensitive");
       const hidden = `${what} failed. The reason is not shown, because it could quote a sensitive input`;
       return functionError(isSecret ? hidden : (diagnostics[0]?.detail ?? what));
     }
@@ -91,7 +94,7 @@ export class Computations {
     return discrepancy === undefined ? withMarks(outcome.value, marks) : functionError(discrepancy);
   }
 
-  async #evaluate(id: number, call: DeferredCall, inputs: Value, source: Source): Promise<Outcome> {
+  async #evaluate(id: number, call: DeferredCall, inputs: Value, source: Source, isSecret: boolean): Promise<Outcome> {
     const { loader, packageCalls, isInline, setsGlobals, value: program } = source.run;
     const given: readonly unknown[] = Object(toJavaScript(inputs));
     const values = call.inputs.map((code, at) =>
@@ -110,6 +113,11 @@ export class Computations {
         `It reads ${outdated}, which has changed since the program ran. Pass that as an input, or copy it to a const inside of the program.`,
       );
     const watch = callback && watchCaptures(callback);
+    const leak = isSecret ? undefined : [...this.#secretVariables].find((name) => watch?.variables.has(name));
+    if (leak !== undefined)
+      throw new Error(
+        `It reads ${leak}, which a function with a sensitive input has changed, so its result could show that secret. Return the value from that function, and pass it as an input.`,
+      );
     const evaluate = async (): Promise<Outcome> => {
       const before = { ...packageCalls, requests: loader.modules.requests };
       const returned = callOf(call);
@@ -137,6 +145,7 @@ export class Computations {
     const outcome = await withItsWork(run, loader);
     const changed = watch.findChange();
     if (changed === undefined) return outcome;
+    if (isSecret) this.#secretVariables.add(variableOf(changed));
     // The caller of an inline program may read the variable, where no replay shows that.
     if (isInline)
       throw new Error(

@@ -75,6 +75,7 @@ it.each([
   ['const { size } = await import("./c.js");', /^warning 2 The module has no export named "size"/],
   ['add("a", { input: require("./c.js").regoin });', /^warning 2 .*Did you mean "region"/],
   ['const c = await import("./c.js"), { size = 1 } = c; c.setup?.(c.default ?? c);', none],
+  ['(function* () { yield add("a"); })();', /^warning 2 This drops a generator/],
   ['component("c", function* () { yield add("a"); });', /^error 2 .*A generator runs after/],
   ['export default new (class { run() { add("a"); } })();', /^error 2 .*calls none of its exports/],
   ['process.env.TF_WORKSPACE = "prod";', /^warning 1 The program sets TF_WORKSPACE/],

@@ -618,3 +618,26 @@ it.each([
   const text = await outcome([path.resolve("policies")], { "disk.tf": disk });
   expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
 });
+
+it.each([
+  ['"http://"', /Use https/],
+  ['"https://"', /^https:\/\/example$/],
+])("evaluates the functions of an output that a policy waits for, with %s", async (scheme, want) => {
+  const program = `import { compute, output, resource } from "landform/config";
+    output("url", compute(resource("terraform_data", "a", { input: "example" }).output, (host) => ${scheme} + host));`;
+  const check = ({ outputs: [url], deny }) => {
+    if (typeof url.after === "string" && url.after.startsWith("http:")) deny(url, "Use https.");
+  };
+  const project = await open({ files: { "main.tf.ts": program }, policies: [{ name: "p", check }] });
+  const result = await project.apply().then(({ outputs }) => outputs.url, String);
+  expect(result).toMatch(want);
+});
+
+it.each([
+  ["type = object({ open = optional(bool, true) })", "warning true"],
+  ["ephemeral = true", "is ephemeral"],
+])("gives a policy the value of a variable with %s, or fails", async (setting, want) => {
+  const policies = [reading(({ variables }) => variables.v?.open)];
+  const text = await outcome(policies, { "v.tf": `variable "v" { ${setting} }`, "terraform.tfvars": "v = {}" });
+  expect(text).toContain(want);
+});

@@ -33,8 +33,10 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "output": {
       if (run.plan.mode === "destroy") return evaluateUnchecked(vertex, run);
       const options = { severity: "error", before: run.plan.priorState.outputs, planned: run.plannedOutputs } as const;
-      const findings = onlyIfStorable(evaluateOutput(vertex, run, options), vertex.config.range);
-      return run.context.guard === undefined ? findings : guardOutput(findings, run.context.guard);
+      const evaluate = (): Findings => onlyIfStorable(evaluateOutput(vertex, run, options), vertex.config.range);
+      const { guard } = run.context;
+      // The walk settles the functions of a vertex only if that does not wait for anything.
+      return guard === undefined ? evaluate() : guardOutput(run.providerFunctions.settle(evaluate), guard);
     }
     case "moduleCall":
       return expandModuleCall(vertex, run);
@@ -74,7 +76,8 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
 }
 
 /** An output that the guard denies does not reach the state. */
-async function guardOutput(findings: Findings, guard: ApplyGuard): Promise<Findings> {
+async function guardOutput(evaluated: Findings | Promise<Findings>, guard: ApplyGuard): Promise<Findings> {
+  const findings = await evaluated;
   const change = findings.effects.find((effect) => effect.kind === "outputChange")?.change;
   if (change === undefined) return findings;
   const found = await guard.before({ kind: "output", name: change.name }, change.after);
