@@ -1,3 +1,4 @@
+import process from "node:process";
 import { Limiter } from "@landform/dag";
 import { hasErrors, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { languageOf } from "@landform/dialect";
@@ -5,7 +6,7 @@ import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
 import type { LoadedPolicies, PlanToCheck } from "@landform/policy/check";
-import { type Environment, programEnvironment } from "@landform/system";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import type { Loader } from "@landform/typescript";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
@@ -68,7 +69,8 @@ async function load(
   const observer = new PolicyObserver(isDry);
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
   const loader: Loader = await openLoader(env, {
-    env: programEnvironment(env),
+    // A caller may have set a variable for its policies since it opened the project.
+    env: env === process.env ? env : mergeEnvironments(process.env, env),
     awaitsBackgroundWork: true,
     enforcesAssertions: true,
     modules: { "landform/policy": async () => entry },
