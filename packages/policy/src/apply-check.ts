@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { AbsResourceInstance } from "@landform/addrs";
 import { rawEquals, type Value } from "@landform/cty";
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import type { ApplyGuard, GuardedStep } from "@landform/engine";
 import type { Policy } from "./policy.js";
 import { type Items, keyOf, type PolicyInput, variablesKey } from "./policy-input.js";
@@ -44,6 +44,7 @@ export class Rechecks implements ApplyCheck {
   readonly #plan: CheckedPlan;
   readonly #reported: Set<string>;
   readonly #learned = new Set<string>();
+  readonly #reached = new Set<string>();
   #queue: Request[] = [];
   #isDraining = false;
   #credit = 0;
@@ -69,6 +70,7 @@ export class Rechecks implements ApplyCheck {
   async check(key: string, value: Value): Promise<readonly Diagnostic[]> {
     const slot = this.#plan.input.slots.get(key);
     if (slot === undefined) return [];
+    this.#reached.add(key);
     const isAwaited = this.#plan.waitingFor([key]).length > 0;
     if (isAwaited && rawEquals(slot.planned, value)) return [];
     if (!isAwaited) {
@@ -86,7 +88,28 @@ export class Rechecks implements ApplyCheck {
     const keys = [...this.#learned];
     const found = await run(waitingFor(keys), input.whole, keys);
     const note = "This was found only after the changes had been made. They are recorded in the state.";
-    return this.#unreported(found).map((each) => (each.severity === "error" ? noted(each, note) : each));
+    const findings = this.#unreported(found).map((each) => (each.severity === "error" ? noted(each, note) : each));
+    return [...findings, ...this.#uncheckedProviders()];
+  }
+
+  /** The apply configures only the providers that have something to do, so it learns nothing about the others. */
+  #uncheckedProviders(): readonly Diagnostic[] {
+    const { waitingFor, input } = this.#plan;
+    const keys = input.whole.providers.map(({ address }) => address).filter((key) => !this.#reached.has(key));
+    return keys.flatMap((address) =>
+      waitingFor([address]).map(({ name }): Diagnostic => {
+        const subject = input.ranges.get(address);
+        const detail = `The policy ${quoted(name)} has read an unknown setting of ${address}. This apply has not configured that provider, so the policy never got the value, although the plan may have used it. Deny the unknown value, or set it from variables and built-in functions.`;
+        const extra = { kind: "policy", policy: name } as const;
+        return {
+          severity: "warning",
+          summary: "Provider settings were not checked",
+          detail,
+          extra,
+          ...(subject && { subject }),
+        };
+      }),
+    );
   }
 
   #learn(slot: Slot, value: Value): void {

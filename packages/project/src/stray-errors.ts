@@ -1,6 +1,6 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 
 const unfinishedWork: Diagnostic = {
   severity: "warning",
@@ -12,6 +12,7 @@ const unfinishedWork: Diagnostic = {
 /** The errors that a project's source providers throw outside of their hooks. They fail the operation that is running. */
 export class StrayErrors {
   readonly #operations = new Set<Diagnostic[]>();
+  #unclaimed: Diagnostic[] | undefined;
   readonly #finishWork: () => Promise<boolean>;
 
   /** `finishWork` waits for what the hooks have not awaited, and tells whether that has ended. */
@@ -26,6 +27,25 @@ export class StrayErrors {
       if (!found.some(({ detail }) => detail === problem.detail)) found.push(problem);
     }
     return this.#operations.size > 0;
+  }
+
+  /** For an error that neither an operation nor a hook's response has taken. */
+  readonly addUnclaimed = (problem: Diagnostic): void => {
+    if (this.#unclaimed === undefined) warnOfStrayError(problem);
+    else if (!this.#unclaimed.some(({ detail }) => detail === problem.detail)) this.#unclaimed.push(problem);
+  };
+
+  /** For tests, where an error during a hook fails that run: the result of `action`, and the errors that no run has got. */
+  async collectUnclaimed<T>(action: () => Promise<T>): Promise<WithDiagnostics<T>> {
+    const diagnostics: Diagnostic[] = [];
+    this.#unclaimed = diagnostics;
+    try {
+      const value = await action();
+      await setImmediate();
+      return { value, diagnostics };
+    } finally {
+      this.#unclaimed = undefined;
+    }
   }
 
   /** The result of `operation`, with the errors that were thrown while it ran. */

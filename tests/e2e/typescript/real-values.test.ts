@@ -146,6 +146,47 @@ describe("compute", () => {
   });
 });
 
+describe("what a program takes for granted", () => {
+  it("gets a warning if a target leaves its resource out", async () => {
+    const box = sandbox({
+      "main.tf.ts": `${imports}const db = resource("terraform_data", "db", { input: { replica: null } });
+        resource("terraform_data", "app", { input: db.output.replica != null ? "replica" : "primary" });`,
+    });
+    expect((await run(box, ["plan", "-target=terraform_data.app"])).text).toContain(
+      "Program is not verified on main.tf.ts line 3",
+    );
+    expect((await run(box, ["plan", "-target=terraform_data.db"])).text).not.toContain("not verified");
+  });
+
+  it("does not keep a partial destroy from being finished", async () => {
+    const box = sandbox({
+      "main.tf": 'provider "random" {}',
+      "main.tf.ts": `${imports}void (resource("random_pet", "a", { for_each: ["x", "y"] }).y.id != null);`,
+    });
+    await run(box, ["init"]);
+    await run(box, apply);
+    await run(box, ["destroy", "-auto-approve", '-target=random_pet.a["y"]']);
+    expect((await run(box, ["destroy", "-auto-approve"])).text).toContain("Resources: 1 destroyed");
+  });
+
+  it("is verified with the refreshed state before a destroy uses a provider's settings", async () => {
+    const box = sandbox({
+      "package.json": '{ "landform": { "providers": { "test/demo": "./provider.ts" } } }',
+      "provider.ts": `import { attr, defineProvider, defineResource } from "landform/provider-sdk";
+        const schema = { text: attr.string({ optional: true, onChange: "replace" }) };
+        const thing = defineResource({ type: "demo_thing", schema, create: ({ planned }) => planned, read: () => ({ text: null }), delete() {} });
+        export default defineProvider({ name: "demo", version: "1.0.0", schema, resources: [thing] });`,
+      "main.tf.ts": `${imports}import { provider } from "landform/config";
+        terraform({ required_providers: { demo: { source: "test/demo" } } });
+        const a = resource("demo_thing", "a", { text: "set" });
+        resource("demo_thing", "b", { provider: provider("demo", { alias: "b", text: a.text != null ? "one" : "other" }) });`,
+    });
+    expect(await run(box, apply)).toMatchObject({ code: 0 });
+    expect(await run(box, ["destroy", "-auto-approve"])).toEqual(fails("is null, but the program went on"));
+    expect(await run(box, ["destroy", "-auto-approve", "-refresh=false"])).toMatchObject({ code: 0 });
+  });
+});
+
 describe("the library", () => {
   it("checks, refuses and names", async () => {
     const cases = {

@@ -215,3 +215,13 @@ it.each([
   expect({ code, text: stderr.replace(/\s+/g, " ") }).toEqual({ code: 1, text: expect.stringContaining(message) });
   expect(stored(box)).toEqual(both);
 });
+
+it("fails the tests of a provider whose validation leaves a rejection", async () => {
+  const files = project("");
+  const code = files["provider.ts"].replace("delete() {}", "validate() { Promise.resolve().then(fail); }");
+  const box = sandbox({ ...files, "provider.ts": code, "a.tftest.hcl": 'run "a" {}' });
+  expect(await box.run(["test", "-no-color"])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("Unhandled error"),
+  });
+});

@@ -2,7 +2,7 @@ import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
 import { type Provider, unavailableProvider } from "@landform/provider-protocol";
 import type { Loader, UserFiles } from "@landform/typescript";
-import { type StrayErrors, warnOfStrayError } from "../stray-errors.js";
+import type { StrayErrors } from "../stray-errors.js";
 import { catchStrayErrors, type StrayHandler } from "./catch-stray-errors.js";
 
 export interface ProviderGuard {
@@ -17,7 +17,7 @@ export interface ProviderGuard {
 }
 
 /** Reports an error to the running operation or, without one, to `otherwise`. */
-export function strayErrorHandler(guard: ProviderGuard, otherwise = warnOfStrayError): StrayHandler {
+export function strayErrorHandler(guard: ProviderGuard, otherwise = guard.errors.addUnclaimed): StrayHandler {
   return (error) => {
     const problem = strayErrorDiagnostic(error, guard);
     if (!guard.errors.add(problem)) otherwise(problem);
@@ -95,7 +95,7 @@ async function guardCall(call: Call, guard: ProviderGuard): Promise<unknown> {
   let isRunning = true;
   const response = new Promise<unknown>((resolve, reject) => {
     const onError = (error: unknown): void => {
-      strayErrorHandler(guard, isRunning ? (problem) => void own.push(problem) : warnOfStrayError)(error);
+      strayErrorHandler(guard, isRunning ? (problem) => void own.push(problem) : undefined)(error);
       if (!isRunning || timers.length > 0) return;
       timers.push(
         setTimeout(() => void call.provider.stop(), guard.graceMs),
@@ -111,7 +111,7 @@ async function guardCall(call: Call, guard: ProviderGuard): Promise<unknown> {
   if (own.length === 0) return result;
   if (isRecord(result) && Array.isArray(result.diagnostics))
     return { ...result, diagnostics: [...result.diagnostics, ...own] };
-  own.forEach(warnOfStrayError);
+  own.forEach(guard.errors.addUnclaimed);
   return result;
 }
 

@@ -641,3 +641,15 @@ it.each([
   const text = await outcome(policies, { "v.tf": `variable "v" { ${setting} }`, "terraform.tfvars": "v = {}" });
   expect(text).toContain(want);
 });
+
+it("warns if the apply never gives a policy the settings of a provider", async () => {
+  const main = `terraform {\nrequired_providers {\ndemo = { source = "example.com/a/demo" }\n}\n}
+    resource "terraform_data" "a" {}
+    provider "demo" { region = terraform_data.a.id }`;
+  const check = ({ providers, deny }) => {
+    if (providers.some(({ config }) => config.region === "us")) deny("Not there.");
+  };
+  const options = { files: { "main.tf": main }, providers: { "example.com/a/demo": demo } };
+  const { warnings } = await (await open({ ...options, policies: [{ name: "p", check }] })).apply();
+  expect(warnings).toMatchObject([{ summary: "Provider settings were not checked" }]);
+});

@@ -100,20 +100,23 @@ export async function testProject(
   const givenTo = (name: string) =>
     isEverywhere || name.startsWith(`${cleanPath(joinablePath(testDirectory))}/`) ? inBoth : own.value;
   let saving = Promise.resolve<readonly Diagnostic[]>([]);
-  const result = await test(operationContext(project, options), {
-    files,
-    modules,
-    givenTo,
-    loadWith: project.loadWith,
-    verbose,
-    runParallelism,
-    ...(stop && { stop }),
-    onEvent: (event) => {
-      if (event.kind === "cleanupDone" && hasFeature(project.dialect, "savesTestLeftovers")) {
-        saving = saving.then(async (earlier) => [...earlier, ...(await saveLeftovers(project, event.result.state))]);
-      }
-      onEvent?.(event);
-    },
-  });
-  return { value: result, diagnostics: [...diagnostics, ...(await saving)] };
+  const run = (): Promise<TestSuiteResult> =>
+    test(operationContext(project, options), {
+      files,
+      modules,
+      givenTo,
+      loadWith: project.loadWith,
+      verbose,
+      runParallelism,
+      ...(stop && { stop }),
+      onEvent: (event) => {
+        if (event.kind === "cleanupDone" && hasFeature(project.dialect, "savesTestLeftovers")) {
+          saving = saving.then(async (earlier) => [...earlier, ...(await saveLeftovers(project, event.result.state))]);
+        }
+        onEvent?.(event);
+      },
+    });
+  const { strayErrors } = project.providerSetup;
+  const result = (await strayErrors?.collectUnclaimed(run)) ?? { value: await run(), diagnostics: [] };
+  return { value: result.value, diagnostics: [...diagnostics, ...result.diagnostics, ...(await saving)] };
 }

@@ -6,6 +6,7 @@ import type { ConfigGraphInput } from "../config-graph-input.js";
 import { type ConfigVertex, isEphemeral } from "../vertex.js";
 import { VertexIndex } from "../vertex-index.js";
 import { isOfResource } from "./keep-selected.js";
+import { programChecks } from "./program-checks.js";
 
 /**
  * Drop what destroying does not need: what resources refer to no longer counts, only what their providers refer to, what
@@ -29,7 +30,12 @@ export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGra
     (vertex) =>
       vertex.kind === "trigger" && vertex.config.events.some(isDestroyEvent) && isToDestroy(vertex.resource, input),
   );
-  draft.retain(new Set([...objects, ...reachable(draft.finish(), [...needed, ...triggers], "dependencies")]));
+  const graph = draft.finish();
+  const kept = reachable(graph, [...needed, ...triggers], "dependencies");
+  // A program may have chosen a provider's settings by a resource that those do not refer to, which only the checks show.
+  const configuresProviders = [...kept].some((vertex) => vertex.kind === "provider" && vertex.config !== undefined);
+  const checks = configuresProviders ? programChecks(graph, new Set([...objects, ...kept])).complete : [];
+  draft.retain(new Set([...objects, ...kept, ...reachable(graph, checks, "dependencies")]));
 }
 
 function isToDestroy(vertex: ConfigVertex, { state, destroying }: ConfigGraphInput): boolean {

@@ -1,40 +1,37 @@
-import { checkLocalPrefix } from "@landform/config";
 import { GraphDraft, reachable } from "@landform/dag";
+import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
+import { warningAt } from "../../diagnostics.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import type { Selection } from "../selection.js";
 import type { TargetSet } from "../target-set.js";
 import type { ConfigVertex } from "../vertex.js";
+import { programChecks } from "./program-checks.js";
+
+const maxWarnings = 5;
+const unverified =
+  "This line tests a value, or takes an answer about it for granted, but its resource is left out of this run. If the line decides one of the selected objects, target that resource too.";
 
 /**
  * Drop all but the chosen resources, what they need, and the results that depend on these and nothing else.
  * Chosen are the action to invoke, targets, or all that is neither excluded nor depends on what is. Needs all edges.
  */
-export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invoke, dialect }: ConfigGraphInput): void {
+export function keepSelected(
+  draft: GraphDraft<ConfigVertex>,
+  { selection, invoke, dialect }: ConfigGraphInput,
+  diags: DiagnosticSink,
+): void {
   if (selection === undefined && invoke === undefined) return;
   const graph = draft.finish();
   const kept = new Set(
     reachable(withTriggersNeeded(graph), chosen(graph, invoke === undefined ? selection : undefined), "dependencies"),
   );
   for (const vertex of reachable(graph, coveredResults(graph, kept, dialect), "dependencies")) kept.add(vertex);
-  for (const vertex of reachable(graph, programChecks(graph, kept), "dependencies")) kept.add(vertex);
+  const { complete, incomplete } = programChecks(graph, kept);
+  for (const vertex of reachable(graph, complete, "dependencies")) kept.add(vertex);
+  for (const check of incomplete.slice(0, maxWarnings))
+    diags.add(warningAt(check.config.range, "Program is not verified", unverified));
   draft.retain(kept);
-}
-
-/** What a program has assumed may decide any of its objects, so each check stays that needs no dropped resource. */
-function programChecks(graph: ConfigGraph, kept: ReadonlySet<ConfigVertex>): readonly ConfigVertex[] {
-  const modules = new Set([...kept].flatMap((vertex) => ("module" in vertex ? [vertex.module] : [])));
-  const checks = graph.vertices.filter(
-    (vertex) =>
-      vertex.kind === "local" &&
-      vertex.module.module.program !== undefined &&
-      modules.has(vertex.module) &&
-      vertex.config.name.startsWith(checkLocalPrefix),
-  );
-  if (checks.length === 0) return checks;
-  const dropped = graph.vertices.filter((vertex) => isOfResource(vertex) && !kept.has(vertex));
-  const incomplete = reachable(graph, dropped, "dependents");
-  return checks.filter((vertex) => !incomplete.has(vertex));
 }
 
 /** The results that depend on kept resources and on no others. */

@@ -1,3 +1,4 @@
+import { checkLocalPrefix } from "@landform/config";
 import { type ConfigVertex, isEphemeral, type OutputVertex } from "../../graph/vertex.js";
 import { type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
@@ -18,8 +19,15 @@ export function planDestroyVertex(vertex: ConfigVertex, run: PlanRun): Findings 
   switch (vertex.kind) {
     case "variable":
       return evaluateVariable(vertex, run);
-    case "local":
-      return evaluateLocal(vertex, run);
+    case "local": {
+      const findings = evaluateLocal(vertex, run);
+      if (!vertex.config.name.startsWith(checkLocalPrefix)) return findings;
+      // After a partial destroy, a program's check may lack an instance. Only a wrong assumption counts.
+      return {
+        ...findings,
+        diagnostics: findings.diagnostics.filter(({ detail }) => detail.includes('"landform::fail"')),
+      };
+    }
     case "output":
       return evaluateUnchecked(vertex, run);
     case "moduleCall":
