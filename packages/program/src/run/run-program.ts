@@ -129,7 +129,7 @@ class Run {
       operations: (modules) =>
         (this.#operations = createGuard({
           originOf: (callee) =>
-            this.#inline?.copies.originOf(callee) === "package" ? "package" : modules.originOf(callee),
+            this.#inline?.copies.originOf(callee) === "package" ? "package" : modules.packages.originOf(callee),
           isSharedState: (object) => modules.isSharedState(object),
           writableForm: (object) => loader.isolation.writableForm(object),
           onWrite: (object, key) => {
@@ -138,7 +138,7 @@ class Run {
           },
           onPackageCall: (call) => {
             packageCalls.all++;
-            if (!isInline || modules.isFromPackage(call.callee)) return undefined;
+            if (!isInline || modules.packages.isFromPackage(call.callee)) return undefined;
             packageCalls.shared++;
             // The loader has not adapted the modules of this package, so any call may have an effect.
             if (!this.#inline?.noteSharedCall(call)) this.#reportEffect(`a call of ${call.name}`);
@@ -221,7 +221,7 @@ class Run {
   #isBuiltIn(callee: object, { modules }: Loader): boolean {
     const isBuiltIn =
       this.#builtIns.get(callee) ??
-      (modules.originOf(callee) === "builtIn" &&
+      (modules.packages.originOf(callee) === "builtIn" &&
         (this.#inline?.checkedForm(callee) ?? callee) === callee &&
         this.#inline?.copies.originOf(callee) !== "package");
     this.#builtIns.set(callee, isBuiltIn);

@@ -80,7 +80,7 @@ export class FunctionCopies {
 
   #examine(callee: Callable): { readonly origin: Origin; readonly copy?: Callable } {
     const isProgram = this.#known.size === 0;
-    if (this.#loader.modules.originOf(callee) === "package" && !Object.hasOwn(callee, "caller"))
+    if (this.#loader.modules.packages.originOf(callee) === "package" && !Object.hasOwn(callee, "caller"))
       return { origin: "package" };
     const { file, isBuiltIn, variables } = closureOf(callee);
     if (isBuiltIn) return { origin: "builtIn" };

@@ -2,7 +2,6 @@ import { existsSync, readFileSync } from "node:fs";
 import nodeModule, { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import vm from "node:vm";
 import type { ModuleCache } from "jiti";
 import type { BackgroundWork } from "../background-work.js";
 import type { DryRun } from "../dry-run.js";
@@ -13,7 +12,7 @@ import type { ImportedName } from "../instrument/imports.js";
 import { hostEnvironment } from "../isolation/environment.js";
 import type { Isolation } from "../isolation/isolation.js";
 import { sharedObjects } from "../isolation/shared-objects.js";
-import { type Callable, type Origin, originMark } from "../operations.js";
+import type { Callable } from "../operations.js";
 import type { OwnDirectory } from "../own-directory.js";
 import type { UserFiles } from "../user-files.js";
 import {
@@ -24,12 +23,14 @@ import {
   withWatchedResolve,
 } from "./adapted-built-ins.js";
 import { CommonJsImports } from "./commonjs-imports.js";
+import { compileScript, type Script } from "./compile-script.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import type { SourceModule } from "./held-up-imports.js";
 import { ImportDoubts } from "./import-doubts.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
 import { asCompiled, namespaceOf } from "./namespaces.js";
+import { PackageValues } from "./package-values.js";
 import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.js";
 import { PendingImports } from "./pending-imports.js";
 import { scriptReceiver } from "./script-receiver.js";
@@ -67,6 +68,7 @@ export interface ModuleSystemOptions {
 /** Loads each file once, and shares nothing with Node's module cache or with another instance. */
 export class ModuleSystem {
   readonly names = new ImportedNames();
+  readonly packages = new PackageValues();
   /** The files that have started, in that order. */
   readonly #graph = new Map<string, SourceModule>();
   readonly doubts = new ImportDoubts(this.#graph);
@@ -81,9 +83,6 @@ export class ModuleSystem {
   readonly #pending = new PendingImports(this.#loaded);
   readonly #loading = new Set<string>();
   readonly #forLandform = new Map<string, boolean>();
-  readonly #packageSources: string[] = [];
-  /** What packages export. */
-  readonly #packageState = new WeakSet<object>();
   #entry: string | undefined;
   #watchedPath: object | undefined;
 
@@ -141,7 +140,7 @@ export class ModuleSystem {
     exports: unknown,
     names: readonly ImportedName[],
   ): object {
-    const namespace = namespaceOf(this.#noteState(id, importer, exports), id);
+    const namespace = namespaceOf(this.#exportsFor(id, importer, exports), id);
     const source = this.#graph.get(importer)?.source ?? "";
     // Node has wrapped the CommonJS build of a package that also has an ES module, whose default the importer means.
     const wrapped: unknown = this.#shared.has(id) && !/\.default\b/.test(source) ? Object(exports).default : undefined;
@@ -165,7 +164,7 @@ export class ModuleSystem {
 
   /** Whether code that is not checked may read `object` at any time: it is `process.env`, or a package exports it. */
   isSharedState(object: object): boolean {
-    return object === this.#options.runtime.process.env || this.#packageState.has(object);
+    return object === this.#options.runtime.process.env || this.packages.isExported(object);
   }
 
   /** Whether any function may read the members of `object` without naming it: it is `globalThis`, or a prototype of Node's. */
@@ -174,39 +173,14 @@ export class ModuleSystem {
     return object === this.#options.global || object === globalThis || builtInPrototypes.has(object);
   }
 
-  /** Returns what `importer` gets for `exports`. Settings are looked for three levels deep, as in `client.defaults.headers.common`. */
-  #noteState(id: string, importer: string, exports: unknown): unknown {
+  /** What `importer` gets for the exports of `id`. */
+  #exportsFor(id: string, importer: string, exports: unknown): unknown {
     const { fileChanges } = this.#options;
-    if (id === "node:path" && fileChanges && this.#forLandform.get(packageDirectory(importer) ?? "") === false) {
-      this.#watchedPath ??= withWatchedResolve(Object(exports), fileChanges);
-      return this.#watchedPath;
-    }
-    const directory = packageDirectory(id);
-    if (directory === undefined || this.#forLandform.get(directory) !== false) return exports;
-    if (packageDirectory(importer) !== undefined) return exports;
-    const note = (value: unknown, depth: number): void => {
-      if (Object(value) !== value || this.#packageState.has(Object(value))) return;
-      this.#packageState.add(Object(value));
-      if (depth === 0) return;
-      for (const member of Object.values(Object.getOwnPropertyDescriptors(value)))
-        if (member.enumerable === true) note(member.value, depth - 1);
-    };
-    note(exports, 3);
-    return exports;
-  }
-
-  originOf(value: object): Origin {
-    const text = Function.prototype.toString.call(value);
-    if (text.includes(originMark("checked"))) return "checked";
-    if (text.endsWith("[native code] }")) return "builtIn";
-    // Node's own functions are strict. Others that no file contains were made by `new Function`.
-    return Object.hasOwn(value, "caller") || this.isFromPackage(value) ? "package" : "builtIn";
-  }
-
-  /** Whether the function is from a package that this instance has loaded. */
-  isFromPackage(value: object): boolean {
-    const text = Function.prototype.toString.call(value);
-    return text.includes(originMark("package")) || this.#packageSources.some((source) => source.includes(text));
+    const isUnchecked = (file: string): boolean => this.#forLandform.get(packageDirectory(file) ?? "") === false;
+    if (isUnchecked(id) && packageDirectory(importer) === undefined) this.packages.addExports(exports);
+    if (id !== "node:path" || fileChanges === undefined || !isUnchecked(importer)) return exports;
+    this.#watchedPath ??= withWatchedResolve(Object(exports), fileChanges);
+    return this.#watchedPath;
   }
 
   #identify(specifier: string, importer: string): string {
@@ -355,7 +329,7 @@ export class ModuleSystem {
     const require = this.#requireFor(filename);
     const module = { id: filename, filename, exports: {}, require, parent: { children: [] }, children: [], paths: [] };
     this.#loaded.set(filename, module);
-    this.#packageSources.push(source);
+    this.packages.addScript(source);
     this.#commonJs.add(filename);
     this.#graph.set(filename, { source, imports: [] });
     try {
@@ -373,7 +347,7 @@ export class ModuleSystem {
       this.requests++;
       const id = this.#identify(specifier, importer);
       if (this.#loading.has(importer)) required?.push(id);
-      return this.#noteState(id, importer, this.#load(id, false));
+      return this.#exportsFor(id, importer, this.#load(id, false));
     };
     const native = createRequire(importer);
     const resolve = (specifier: string, options?: { paths?: string[] }): string =>
@@ -445,21 +419,4 @@ const nativeRequire = createRequire(import.meta.url);
 
 function isEntry(specifier: string): boolean {
   return /^landform(?:$|\/)/.test(specifier);
-}
-
-type Script = ReturnType<typeof vm.compileFunction>;
-
-/** `undefined` if the text is not CommonJS, or uses `import()`. */
-function compileScript(filename: string, source: string, globals: object): Script | undefined {
-  if (/\b(?:await|return) import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
-  try {
-    const parameters = ["exports", "require", "module", "__filename", "__dirname"];
-    // Unlike a parameter, this lets the file declare its own `process`.
-    const contextExtensions = new RegExp(`\\b(?:${Object.keys(globals).join("|")})\\b`).test(source)
-      ? [Object.assign(Object.create(null), globals)]
-      : [];
-    return vm.compileFunction(source.replace(/^#!/, "//"), parameters, { filename, contextExtensions });
-  } catch {
-    return undefined;
-  }
 }
