@@ -11,7 +11,7 @@ import { type RootsFile, rootsFileName } from "./roots-file.js";
 const neverSearched = /^(?:\.git|\.terraform|\.terragrunt-cache|node_modules|terraform\.tfstate\.d)$/;
 /** These mark a copy of a unit's source, which `download_dir` can put anywhere. */
 const copyMarks = /^\.terragrunt-source-(?:manifest|version)$/;
-const configurationFiles = /\.(?:tf|tofu)(?:\.json|\.m?ts)?$/;
+const configurationFiles = /\.(?:tf|tofu)(?:\.json|\.[cm]?ts)?$/;
 const samples = /^(?:examples?|tests?|testdata|(?:test[-_])?fixtures?)$/;
 const environments = /^(?:prod(?:uction)?|stag(?:e|ing)|dev(?:elopment)?|qa|uat)\//;
 const libraries = /^_?modules?$/;

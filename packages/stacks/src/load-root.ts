@@ -121,7 +121,8 @@ export async function readOutputs(
   );
   const value = hasErrors(found) ? undefined : new Map(outputs);
   const isInDoubt = (): boolean => state.outputs.size > 0 && marks.isInDoubt;
-  return { value, copiedSecrets: copiedSecrets(state), isInDoubt, diagnostics: [...found, ...(await session.close())] };
+  const facts = { copiedSecrets: copiedSecrets(state), isInDoubt, hasResources: state.resources.size > 0 };
+  return { value, ...facts, diagnostics: [...found, ...(await session.close())] };
 }
 
 export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
@@ -129,4 +130,5 @@ export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
   readonly copiedSecrets?: readonly string[];
   /** Whether they may hold former secrets that no marks name. The first call may search the tree. */
   readonly isInDoubt?: () => boolean;
+  readonly hasResources?: boolean;
 }

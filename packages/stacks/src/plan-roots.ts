@@ -16,6 +16,7 @@ import { withForeignReads } from "./foreign-reads.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
 import { FormerSecretsWatch } from "./former-secrets-watch.js";
 import { withKeptObjectsChecked } from "./kept-objects.js";
+import { withKnownInputs } from "./known-inputs.js";
 import { staleNotes, survivorNotes } from "./left-out-roots.js";
 import type { LinkedRoot } from "./link-roots.js";
 import { changesObjects, replacesObjects } from "./lookups.js";
@@ -31,7 +32,7 @@ import { redactDiagnostics, redactingRun, secretsOf, withKeys } from "./secrets.
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
-import { planWithUnits } from "./units/unit-runs.js";
+import { planWithUnits, waitingPlan } from "./units/unit-runs.js";
 import { linksBeforePlan, plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
 import { UpstreamRoots } from "./upstream-roots.js";
 import { walkRoots } from "./walk-roots.js";
@@ -114,13 +115,20 @@ function nearestSelected(root: LinkedRoot, { set, selected }: Planning): readonl
 }
 
 async function planRoot(
-  root: LinkedRoot,
+  loaded: LinkedRoot,
   before: readonly RootPlan[],
   planning: Planning,
 ): Promise<Omit<RootPlan, "dependsOn">> {
-  const { name } = root;
+  const { name } = loaded;
   const unread = new DiagnosticList();
-  const upstreams = await planning.upstreams.of(root, unread);
+  const upstreams = await planning.upstreams.of(loaded, unread);
+  const inputs = { upstreams, isPlanned: isPlannedIn(planning), isDestroy: planning.mode === "destroy" };
+  const ready = unread.hasErrors
+    ? { value: loaded, diagnostics: [] }
+    : await withKnownInputs(loaded, inputs, planning.run);
+  const { value: root } = ready;
+  if (root === undefined) return waitingPlan(name, before);
+  unread.addAll(ready.diagnostics);
   const received = new Set([...secretsFrom(upstreams.values()), ...(root.unit?.secrets ?? [])]);
   const config = root.project.root;
   const keyBlocks = keyBlocksOf(config, linksBeforePlan(root, upstreams));
@@ -236,6 +244,11 @@ interface Attempt extends Foresight {
   readonly diags: DiagnosticList;
 }
 
+/** Whether a root supplies its planned outputs. */
+function isPlannedIn({ mode, selected }: Pick<Planning, "mode" | "selected">): (root: string) => boolean {
+  return (root) => mode !== "destroy" && selected.has(root);
+}
+
 /** Run a root up to the pause before its apply. */
 async function startRun(
   root: LinkedRoot,
@@ -256,7 +269,7 @@ async function startRun(
   const [diags, findings] = [new DiagnosticList(), new DiagnosticList()];
   const isDestroy = mode === "destroy";
   diags.addAll(root.inputs.diagnostics);
-  const isPlanned = (other: string): boolean => !isDestroy && selected.has(other);
+  const isPlanned = isPlannedIn({ mode, selected });
   const variables = wiredInputs(root, upstreams, { isPlanned, mayBeMissing: isDestroy }, diags);
   const foreseeRead = foreseeReads(root, set, foresight, diags);
   const acceptsState = (state: State): boolean => {

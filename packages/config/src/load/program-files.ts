@@ -32,6 +32,8 @@ export interface ProgramRuntime {
   readonly hasComputations: boolean;
   /** Whether it called `known`, so that other values of the variables may give another configuration. */
   readonly usesKnown: boolean;
+  /** The variables that it asked `known` for, also one that had no value. */
+  readonly knownVariables: ReadonlySet<string>;
   /** Each `from` that a component has written as text, and the address that it would be with the component's key. */
   readonly componentSources: readonly {
     readonly written: string;

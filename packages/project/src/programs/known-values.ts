@@ -12,6 +12,8 @@ import type { ProjectOptions } from "../project-options.js";
 /** Answers the calls of `known` in one program. */
 export interface KnownValues {
   readonly find: FindKnown;
+  /** The variables that it has asked for. */
+  readonly names: ReadonlySet<string>;
   /** Whether the program was stopped by a required variable that has no value. */
   lacksValue(): boolean;
 }
@@ -24,6 +26,7 @@ export async function knownValues(
   const { dialect, workspace = "default" } = options;
   const isRoot = request.directory === (options.configDirectory ?? options.directory ?? ".");
   const inputs = isRoot ? await givenInputs(options) : undefined;
+  const names = new Set<string>();
   let lacksValue = false;
   const valueFor = (variable: VariableConfig | undefined, name: string): Value => {
     if (inputs === undefined)
@@ -32,6 +35,7 @@ export async function knownValues(
       throw new Error(`var.${name} is not declared. Declare it before this line, or in an HCL file.`);
     if (variable.sensitive || variable.ephemeral)
       throw new Error(`var.${name} is secret, and known would lose that mark. Use compute.`);
+    names.add(name);
     const diags = new DiagnosticList();
     const given = options.knownVariables?.get(name);
     const context = { address: `var.${name}`, dialect };
@@ -74,7 +78,7 @@ export async function knownValues(
     };
     return toJavaScript(checked(evaluate(expression, scope, diags), diags.items));
   };
-  return { find, lacksValue: () => lacksValue };
+  return { find, names, lacksValue: () => lacksValue };
 }
 
 function checked(value: Value | undefined, diagnostics: DiagnosticList["items"]): Value {

@@ -21,7 +21,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
   const results = new Map<string, Promise<LoadedProgram>>();
   const load = async (request: ProgramRequest): Promise<LoadedProgram> => {
     const { directory } = request;
-    const { run, diagnostics, sources, lacksValue } = await runFiles(request, options);
+    const { run, diagnostics, sources, lacksValue, knownVariables = new Set() } = await runFiles(request, options);
     if (run === undefined) return { sources, diagnostics };
     const { declarations } = run.value;
     if (directory === rootDirectory) for (const source of run.value.allowed) allowed.add(source);
@@ -29,6 +29,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
     if (diagnostics.length > 0 && !lacksValue) return withSettingsOnly(run.value, { directory, sources, diagnostics });
     const runtime = new ModuleProgram(request, options, { version: 2, declarations });
     runtime.attach(run, sources);
+    runtime.knownVariables = knownVariables;
     // The generated files join the sources, and with them saved plans.
     const all = new Map(sources)
       .set(fileIn(directory, generatedFileName), runtime.document ?? noBytes)

@@ -25,6 +25,7 @@ export class ModuleProgram implements ProgramRuntime {
   /** Why they have none, or how that form differs. */
   portingProblems: readonly Diagnostic[] = [];
   usesKnown = false;
+  knownVariables: ReadonlySet<string> = new Set();
   componentSources: ProgramRuntime["componentSources"] = [];
   #stored: ProgramRecord;
   #sources: Sources = new Map();

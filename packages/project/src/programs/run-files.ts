@@ -19,6 +19,7 @@ export interface FilesRun {
   readonly sources: Sources;
   /** The only error is that `known` asked for a required variable that is not set. */
   readonly lacksValue: boolean;
+  readonly knownVariables?: ReadonlySet<string>;
 }
 
 /** Run the `*.tf.ts` files of one module, and all that they import, afresh. */
@@ -49,7 +50,7 @@ export async function runFiles(request: ProgramRequest, options: ProjectOptions)
   });
   options.onProgramEnvironment?.(run.environment);
   const sources = new Map([...run.loader.files.sources, ...entries]);
-  return { run, diagnostics: run.diagnostics, sources, lacksValue: known.lacksValue() };
+  return { run, diagnostics: run.diagnostics, sources, lacksValue: known.lacksValue(), knownVariables: known.names };
 }
 
 export function bodyOf(declarations: readonly Declaration[], directory: string, sources: Sources): Body {

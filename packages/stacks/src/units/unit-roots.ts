@@ -109,7 +109,10 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
 
 /** Like Terragrunt, a run of many units skips one that has neither a source nor configuration files. */
 function hasModule({ source, directory, settings }: Unit, name: string, diags: DiagnosticSink): boolean {
-  if (source.text !== undefined || readdirSync(directory).some((file) => /\.(?:tf|tofu)(?:\.json)?$/.test(file)))
+  if (
+    source.text !== undefined ||
+    readdirSync(directory).some((file) => /\.(?:tf|tofu)(?:\.json)?$|\.tf\.[cm]?ts$/.test(file))
+  )
     return true;
   const detail = `${name} has no source and no configuration files, so it is no unit. To run its generated files, set source = ".".`;
   if (settings?.generated.length !== 0) diags.add({ severity: "warning", summary: "Directory is skipped", detail });

@@ -58,7 +58,7 @@ export async function planWithUnits(
 }
 
 /** A root that cannot even be previewed until those `before` it have been applied. */
-function waitingPlan(name: string, before: readonly RootPlan[]): Planned {
+export function waitingPlan(name: string, before: readonly RootPlan[]): Planned {
   const awaited = before.filter(hasChanges).map((each) => each.name);
   const note = `This root is planned in the next round, when ${awaited.join(" and ")} will have been applied.`;
   return { name, status: "waiting", links: [], findings: [], notes: [note] };

@@ -8,7 +8,7 @@ import type { FileContent, UnitFiles } from "./unit-files.js";
 
 /** Terragrunt writes this file, and fetches or copies the source again if it is missing. */
 const versionName = ".terragrunt-source-version";
-const configurationFiles = /\.(?:tf|tofu|tfvars)(?:\.json)?$|\.tf\.ts$/;
+const configurationFiles = /\.(?:tf|tofu|tfvars)(?:\.json)?$|\.tf\.[cm]?ts$/;
 
 /** What we last put into a working copy. */
 export interface CopyRecord {
