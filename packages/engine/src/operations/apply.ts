@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
 import type { InputValue } from "@landform/config";
 import { isWhollyKnown, type Value, withMark } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
@@ -64,6 +64,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const journal = request.onStart?.();
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
   const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
+  const configured = new Set<string>();
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -93,6 +94,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     begin: (operation) => journal === undefined || beginOperation(operation, journal, stop),
     record: (effect) => {
       recordApplyEffect(effect, run);
+      if (effect.kind === "providerConfigured") configured.add(formatAbsProviderConfig(effect.provider.address));
       writeJournal(effect, journal);
       if (effect.kind === "object") request.onState?.(() => working.snapshot());
     },
@@ -117,6 +119,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
+  if (context.guard !== undefined && diags.hasErrors) dropUncheckedImports(run, configured);
   if (journal?.halted?.aborted === true) diags.add(notRecordable);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }
@@ -128,6 +131,13 @@ function reportGeneratedImports({ changes }: Plan, { onEvent }: OperationContext
     onEvent?.({ kind: "importStart", address, ...shownImport(change.importing) });
     onEvent?.({ kind: "importDone", address, ...shownImport(change.importing) });
   }
+}
+
+/** The prior state has the plan's imports already. They stay only if the guard has let their provider be `configured`. */
+function dropUncheckedImports({ plan, working }: ApplyRun, configured: ReadonlySet<string>): void {
+  for (const { address, provider, change } of plan.changes)
+    if (change.importing !== undefined && !configured.has(formatAbsProviderConfig(provider)))
+      working.removeObject(address);
 }
 
 function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {
