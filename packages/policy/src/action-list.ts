@@ -4,7 +4,14 @@ import type { Action } from "@landform/plan";
 import type { PolicyAction } from "./policy.js";
 import type { Reader } from "./strict-members.js";
 
-const known: readonly unknown[] = ["create", "update", "delete", "read", "forget", "no-op"] satisfies PolicyAction[];
+export const actionNames: readonly string[] = [
+  "create",
+  "update",
+  "delete",
+  "read",
+  "forget",
+  "no-op",
+] satisfies PolicyAction[];
 
 /** The `actions` of a change. Looking for one that does not exist, such as "destroy", fails the policy. */
 export function actionList(action: Action, reader: () => Reader): readonly PolicyAction[] {
@@ -19,9 +26,9 @@ export function actionList(action: Action, reader: () => Reader): readonly Polic
 }
 
 export function isAction(word: unknown): boolean {
-  return known.includes(word);
+  return typeof word === "string" && actionNames.includes(word);
 }
 
 export function noSuchAction(word: string): string {
-  return `There is no action ${quoted(word)}, only ${known.join(", ")}. A replacement has both delete and create.`;
+  return `There is no action ${quoted(word)}, only ${actionNames.join(", ")}. A replacement has both delete and create.`;
 }

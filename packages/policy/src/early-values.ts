@@ -1,9 +1,9 @@
 import { type InstanceKey, instanceKeyValue } from "@landform/addrs";
-import { type ModuleNode, variableValue } from "@landform/config";
-import { dynamicUnknown, objectValue, stringValue, type Value } from "@landform/cty";
+import { type ModuleNode, variableValue, withProgramFunctions } from "@landform/config";
+import { type CtyFunction, dynamic, dynamicUnknown, objectValue, stringValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { languageOf } from "@landform/dialect";
-import { type Body, type Expression, evaluate, justAttributes, type Scope } from "@landform/hcl";
+import { type Body, type Expression, evaluate, type FunctionTable, justAttributes, type Scope } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import type { PlanToCheck } from "./plan-to-check.js";
@@ -28,7 +28,7 @@ export class EarlyValues {
       Array.from(node.children, ([name, child]) => [name, new EarlyValues(subject, child, this)]),
     );
     this.#scope = {
-      functions: subject.functions,
+      functions: withLateFunctions(withProgramFunctions(subject.functions, node.module.program)),
       dialect: languageOf(subject.dialect),
       resolve: ({ root, steps: [step] }) =>
         step?.kind === "attribute"
@@ -76,7 +76,23 @@ export class EarlyValues {
   }
 }
 
-/** The engine reports real errors. Here they come from what is not available, such as a provider's functions. */
+const lateFunction: CtyFunction = {
+  description: "Stands for a function that only the engine can call.",
+  parameters: [],
+  variadic: { name: "values", type: dynamic, allowNull: true, allowUnknown: true, allowDynamic: true },
+  returnType: () => dynamic,
+  call: () => dynamicUnknown,
+};
+
+/** `compute` and providers' functions give unknown values. As errors they would hide the other arguments, or make `try` fall back. */
+function withLateFunctions(table: FunctionTable): FunctionTable {
+  return {
+    get: (name) => table.get(name) ?? (name.includes("::") ? lateFunction : undefined),
+    names: () => table.names(),
+  };
+}
+
+/** The engine reports real errors. Here they come from what is not available, such as a file that the apply writes. */
 function unknownIfFailing(compute: (diags: DiagnosticSink) => Value): Value {
   const diags = new DiagnosticList();
   const value = compute(diags);

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { objectValue } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
@@ -7,7 +8,7 @@ import { type ApplyCheck, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import { ObjectPolicy } from "./object-policy.js";
-import type { PlanToCheck } from "./plan-to-check.js";
+import { knownTypes, type PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
@@ -152,7 +153,11 @@ export class PlanCheck {
       ...[...slots.values()].flatMap((slot) => slot.secrets),
       ...whole.modules.flatMap(({ source }) => Array.from(source.matchAll(sourceCredential), ([secret]) => secret)),
     ];
-    const { maskMessage } = createSecretMasker(secrets, ranges.keys());
+    const names = plan.changes.flatMap(({ address: { resource }, previousAddress }) => [
+      `${resource.type}.${resource.name}`,
+      formatAbsResourceInstance(previousAddress),
+    ]);
+    const { maskMessage } = createSecretMasker(secrets, [...ranges.keys(), ...names, ...knownTypes(this.#subject)]);
     return findings.map((finding) => ({ ...finding, detail: maskMessage(finding.detail) }));
   }
 }

@@ -20,6 +20,13 @@ export interface PlanToCheck {
   readonly schemasOf: (provider: Provider) => ProviderSchemas | undefined;
 }
 
+/** The names of the resource types, data sources and actions of the plan's providers. */
+export function knownTypes({ providers }: PlanToCheck): readonly string[] {
+  return providers.flatMap(({ resourceTypes, dataSources, actions }) =>
+    [resourceTypes, dataSources, actions].flatMap((schemas) => [...schemas.keys()]),
+  );
+}
+
 /** Whether a provider of the plan has a resource type, a data source or an action of this name. */
 export function isKnownType({ providers }: PlanToCheck, name: string): boolean {
   return providers.some(({ resourceTypes, dataSources, actions }) =>

@@ -44,7 +44,7 @@ export interface ObservedResult extends PolicyResult {
 
 /** Call a policy's `check` once, and wait for all that it starts. */
 export async function runPolicy(policy: Policy, run: PolicyRun): Promise<ObservedResult> {
-  const { input, items, subject, readUnknown, trialSite, isAsPlanned = false } = run;
+  const { input, items, subject, trialSite, isAsPlanned = false } = run;
   const { loader, timeoutMs, definitions, observer } = run.runtime;
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
@@ -72,6 +72,12 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   const read = (key: string, location: string): void => {
     observation.steps.reads++;
     run.read(key, location);
+  };
+  const readUnknown = (key: string, location: string): void => {
+    const owner = input.slots.get(key)?.address ?? key;
+    const attribute = location.split("/").slice(1).map(decodeURIComponent).join(".");
+    observation.lastUnknown = attribute === "" ? owner : `${quoted(attribute)} of ${owner}`;
+    run.readUnknown(key, location);
   };
   const reporter =
     (severity: Severity, summary: string): ReportFinding =>

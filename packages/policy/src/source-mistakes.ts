@@ -1,5 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { impossibleComparisons, withoutComments } from "./impossible-comparisons.js";
+import { wordsBesideActions } from "./joined-actions.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import { lostFindings } from "./lost-findings.js";
 import type { PlanToCheck } from "./plan-to-check.js";
@@ -23,18 +24,24 @@ export async function sourceMistakes(
     .map(({ name, check }) => ({ name, text: String(check) }));
   const own = files.filter(({ name }) => !/(?:^|\/)node_modules\//.test(name));
   const details = new Set<string>();
+  const doubts = new Set<string>();
   for (const { name, text } of [...own, ...checks.map((check) => ({ ...check, text: asModule(check.text) }))]) {
     const tree = await loader.syntaxTree(text);
     if (tree === undefined) continue;
     const source = new PolicySource(tree);
     for (const problem of [...lostFindings(source), ...wrongAddresses(source, input), ...wrongShapes(source)])
       details.add(`${name}: ${problem}`);
+    for (const doubt of wordsBesideActions(source)) doubts.add(`${name}: A policy tests actions.join(). ${doubt}`);
   }
   const texts = { files: files.map(({ text }) => text), checks: checks.map(({ text }) => text) };
   return [
     ...impossibleComparisons(texts, subject),
     ...[...own, ...checks].flatMap(({ text }) => unseenReads(withoutComments(text), subject)),
     ...Array.from(details, (detail): Diagnostic => ({ severity: "error", summary: "Invalid policy", detail })),
+    ...Array.from(
+      doubts,
+      (detail): Diagnostic => ({ severity: "warning", summary: "Doubtful code in a policy", detail }),
+    ),
   ];
 }
 

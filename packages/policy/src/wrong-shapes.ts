@@ -2,6 +2,7 @@
 
 import type * as Syntax from "@babel/types";
 import { quoted } from "@landform/diagnostics";
+import { isAction } from "./action-list.js";
 import { listIn, listOf, testsIn } from "./constant-tests.js";
 import { isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
 
@@ -10,7 +11,7 @@ type Node = Syntax.Node;
 /** A sentence for each such use in `source`. */
 export function wrongShapes(source: PolicySource): readonly string[] {
   return source.nodes.flatMap((node) =>
-    [memberOfString, indexAsAddress, foreignType].flatMap((rule) => rule(node, source) ?? []),
+    [memberOfString, indexAsAddress, foreignType, listAmongLists].flatMap((rule) => rule(node, source) ?? []),
   );
 }
 
@@ -53,6 +54,21 @@ function indexAsAddress(node: Node, source: PolicySource): string | undefined {
     .filter(({ subject }) => subject.type === "Identifier" && subject.name === key)
     .some(({ constants }) => constants.some((each) => each.type === "StringLiteral" && /\D/.test(each.value)));
   return isMistaken ? `${list} is a list, so ${quoted(key)} is an index. Use the address of each item.` : undefined;
+}
+
+/** As in `[["delete"]].includes(change.actions)`. */
+function listAmongLists(node: Node, source: PolicySource): string | undefined {
+  const isActionList = (list: Node): boolean =>
+    list.type === "ArrayExpression" &&
+    list.elements.some((each) => each?.type === "StringLiteral" && isAction(each.value));
+  const isMistaken = (isCall(node) ? testsIn(node, source) : [])
+    .filter(
+      ({ subject }) => nameOf(subject) === "actions" && (isMember(subject) || listOf(subject, source) !== undefined),
+    )
+    .some(({ constants }) => constants.some(isActionList));
+  return isMistaken
+    ? 'A policy looks for "actions" among lists, but a list equals only itself. Write actions.includes("delete").'
+    : undefined;
 }
 
 /** Such as the class of a CDK, or a type of CloudFormation. */

@@ -15,7 +15,7 @@ export interface SecretMasker {
   readonly maskMessage: (text: string) => string;
 }
 
-/** `addresses` are kept wherever a message has them. Other addresses are recognized by their place in a line. */
+/** `addresses`, which may include types, are kept wherever a message has them. Other addresses are recognized by their place in a line. */
 export function createSecretMasker(secrets: Iterable<string>, addresses: Iterable<string> = []): SecretMasker {
   const find = secretFinder(secrets);
   const known = new Set(addresses);
@@ -89,6 +89,8 @@ function outsideNames(text: string, spans: readonly Span[], addresses: ReadonlyS
   }
   for (const { 0: found, index } of text.matchAll(references))
     isName.fill(1, index, index + knownLength(found, addresses));
+  for (const { 0: type, index } of text.matchAll(/[\w-]+/g))
+    if (type.includes("_") && addresses.has(type)) isName.fill(1, index, index + type.length);
   return spans.filter(({ start, end }) => isName.subarray(start, end).includes(0));
 }
 

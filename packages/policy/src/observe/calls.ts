@@ -8,6 +8,7 @@ import { valueAt } from "../policy-value.js";
 import { viewKind } from "../strict-members.js";
 import { canReport } from "./listeners.js";
 import type { Observation } from "./observation.js";
+import { textSearches } from "./sought-types.js";
 
 export interface Call {
   readonly callee: Callable;
@@ -42,6 +43,13 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       return invoke(args);
     };
   if (searches.has(callee)) return (...args) => search(call, args, observation);
+  const method =
+    typeof receiver === "string" ? textSearches.find((each) => is(Reflect.get(String.prototype, each))) : undefined;
+  if (method !== undefined)
+    return (...args) => {
+      if (args.length === 1) observation.types.notePart(receiver, method, args[0]);
+      return invoke(args);
+    };
   if (is(Object.hasOwn) || /(?:^|\.)has(?:In)?$/.test(name))
     return (...args) => (nearMisses.lacks(args[0], args[1]) ? false : invoke(args));
   if (is(Reflect.get(Object.prototype, "hasOwnProperty")))
@@ -108,7 +116,10 @@ function search({ callee, receiver }: Call, args: readonly unknown[], observatio
   const has = (element: unknown): boolean => find(element) !== false && find(element) !== -1;
   const result = find(sought);
   observation.types.noteSearch(receiver, sought);
-  if (result === true && observation.nearMisses.lacks(listed.get(Object(receiver)), sought)) return false;
+  const owner = listed.get(Object(receiver));
+  // The object warns of a misspelled name, as it does for `in`.
+  if (typeof sought === "string" && viewKind(owner) === "attributes") Reflect.has(Object(owner), sought);
+  if (result === true && observation.nearMisses.lacks(owner, sought)) return false;
   if ((result !== false && result !== -1) || !observation.nearMisses.contains(has, sought)) return result;
   return result === false ? true : 0;
 }

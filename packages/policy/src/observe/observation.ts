@@ -38,6 +38,8 @@ export class Observation {
   readonly listeners: Listeners | undefined;
   /** In a dry run: it has come to an effect that was blocked, so what it does from there on means nothing. */
   isCutShort = false;
+  /** Names the unknown value that it has read last. */
+  lastUnknown: string | undefined;
   /** The promise of the async function that has just been called. */
   lastResult: unknown;
   /** How often it has taken each kind of step. A check without state takes the same ones for the same plan. */

@@ -191,7 +191,9 @@ export class PolicyObserver {
   }
 
   #fault(message: string, operand: unknown): TypeError {
-    const error = new TypeError(message);
+    const name = isUnknown(operand) ? this.current?.lastUnknown : undefined;
+    const advice = `. The policy has last read ${name}, which is not known until apply. Skip or deny the value if isUnknown(value): a policy that skips it runs again with the real one.`;
+    const error = new TypeError(name === undefined ? message : message + advice);
     this.current?.failures.noteFault(error, operand);
     return error;
   }

@@ -1,13 +1,23 @@
 import { type Diagnostic, quoted } from "@landform/diagnostics";
 import type { UserFiles } from "@landform/typescript";
-import { isKnownType, type PlanToCheck } from "../plan-to-check.js";
+import { isKnownType, knownTypes, type PlanToCheck } from "../plan-to-check.js";
+import { misspelledName } from "../strict-members.js";
 import { currentSite, type Site } from "./sites.js";
+
+export const textSearches = ["startsWith", "endsWith", "includes"] as const;
+
+interface Part {
+  readonly method: (typeof textSearches)[number];
+  readonly text: string;
+  readonly site: Site;
+}
 
 /** The names that one call of a check compares with the types of changes. */
 export class SoughtTypes {
   readonly #planned: ReadonlySet<unknown>;
   readonly #files: UserFiles;
   readonly #sought = new Map<string, Site>();
+  readonly #parts = new Map<string, Part>();
   readonly #searched = new WeakSet<object>();
 
   constructor(planned: ReadonlySet<string>, files: UserFiles) {
@@ -18,6 +28,12 @@ export class SoughtTypes {
   noteComparison(value: unknown, other: unknown): void {
     if (this.#planned.has(value) && typeof other === "string" && !this.#sought.has(other))
       this.#sought.set(other, currentSite(this.#files));
+  }
+
+  /** `value` is searched for `text`. */
+  notePart(value: unknown, method: Part["method"], text: unknown): void {
+    if (!this.#planned.has(value) || typeof text !== "string" || this.#parts.has(`${method} ${text}`)) return;
+    this.#parts.set(`${method} ${text}`, { method, text, site: currentSite(this.#files) });
   }
 
   /** `collection` is a list, a set, a map or an object. */
@@ -35,17 +51,46 @@ export class SoughtTypes {
     const planned = [...this.#planned].map(String);
     const names = [...this.#sought.keys()].filter((name) => /^[a-z\d]+(?:_[a-z\d]+)+$/.test(name));
     const real = names.filter((name) => this.#planned.has(name) || isKnownType(subject, name));
-    return names.flatMap((name): readonly Diagnostic[] => {
+    const types = this.#parts.size === 0 ? [] : [...planned, ...knownTypes(subject)];
+    const parts = [...this.#parts.values()].flatMap((part) => misspelledPart(part, types));
+    const wholes = names.flatMap((name): readonly Diagnostic[] => {
       if (real.includes(name) || !planned.some((type) => firstWord(type) === firstWord(name))) return [];
       const isAlike = (type: string): boolean =>
         firstWord(type) === firstWord(name) && lastWord(type) === lastWord(name);
       const meant = real.some(isAlike) ? [] : planned.filter(isAlike).map((type) => quoted(type));
       const guess = meant.length > 0 ? ` Did you mean ${meant.join(" or ")}?` : "";
       const detail = `A policy looks for the type ${quoted(name)}, which no provider of the plan has.${guess} If another version of the provider has it, match it with a regular expression.`;
-      const range = this.#sought.get(name)?.range;
-      return [{ severity: "warning", summary: "Unknown type in a policy", detail, ...(range && { subject: range }) }];
+      return [unknownType(detail, this.#sought.get(name))];
     });
+    return [...wholes, ...parts];
   }
+}
+
+function unknownType(detail: string, site: Site | undefined): Diagnostic {
+  return {
+    severity: "warning",
+    summary: "Unknown type in a policy",
+    detail,
+    ...(site?.range && { subject: site.range }),
+  };
+}
+
+/** A shorter text is one letter away from a part of some type by chance. */
+const minPartLength = 6;
+
+function misspelledPart({ method, text, site }: Part, types: readonly string[]): readonly Diagnostic[] {
+  if (text.length < minPartLength || types.some((type) => type[method](text))) return [];
+  // "google_" is no misspelling of the start of "googleworkspace_user".
+  const hasSameEnds = (part: string): boolean =>
+    part.startsWith("_") === text.startsWith("_") && part.endsWith("_") === text.endsWith("_");
+  const partsOf = (type: string): readonly string[] =>
+    [0, 1, -1]
+      .flatMap((more) => Array.from(type, (_, start) => type.slice(start, start + text.length + more)))
+      .filter((part) => type[method](part) && hasSameEnds(part));
+  const type = types.find((each) => misspelledName(text, partsOf(each)) !== undefined);
+  if (type === undefined) return [];
+  const detail = `A policy tests type.${method}(${quoted(text)}), which holds for no type of the plan's providers. Did you mean a part of ${quoted(type)}?`;
+  return [unknownType(detail, site)];
 }
 
 function firstWord(type: string): string {

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { isUnknown, valueAt } from "@landform/policy";
-import { attr, defineDataSource, defineProvider } from "@landform/provider-sdk";
+import { attr, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { open, openAll } from "landform";
 import { expect, it } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
@@ -308,4 +308,45 @@ it("lets an object skip a value that a real one has made needless", async () => 
   const config = `resource "terraform_data" "a" { input = { kind = ${late}, acl = ${late} } }`;
   const check = (context) => named(context).after.input.kind === "public" || !isPublic(named(context));
   expect(await applied(config, check)).toEqual({ findings: [], state: ["a", "setting"] });
+});
+
+it("leaves only the member unknown that a program or a provider computes", async () => {
+  const program = `import { compute, expr, resource, variable } from "landform/config";
+    const word = variable("word", { default: "a" });
+    const environment = { a: compute(word, String), b: \`\${word}\`.toUpperCase(), c: \`\${word}!\`, d: expr\`try(provider::terraform::encode_expr(1), "")\` };
+    resource("terraform_data", "a", { provisioner: { "local-exec": { command: "true", environment } } });`;
+  writeFileSync("main.tf.ts", program);
+  writeFileSync(
+    "main.tf",
+    'terraform {\nrequired_providers {\nterraform = { source = "terraform.io/builtin/terraform" }\n}\n}',
+  );
+  const check = ({ changes, warn }) => warn(JSON.stringify(changes[0].provisioners[0].config.environment));
+  const project = await open({ directory: ".", policies: [{ name: "p", check }] });
+  const later = "(known after apply)";
+  expect(lines((await project.plan()).warnings)).toEqual([
+    `warning ${JSON.stringify({ a: later, b: later, c: "a!", d: later })}`,
+  ]);
+});
+
+it.each([
+  { denied: "public", state: ["setting"] },
+  { denied: "other", state: ["demo_item.a", "setting"] },
+])("imports only through a provider that is not denied: $denied", async ({ denied, state }) => {
+  const item = defineResource({
+    type: "demo_item",
+    schema: { id: attr.string({ computed: true }) },
+    create: () => ({ id: "new" }),
+    read: ({ prior }) => prior,
+    import: ({ id }) => ({ id }),
+    delete() {},
+  });
+  const schema = { region: attr.string({ optional: true }) };
+  const demo = defineProvider({ name: "demo", version: "1.0.0", schema, resources: [item] });
+  const config = `terraform {\nrequired_providers {\ndemo = { source = "example.com/a/demo" }\n}\n}
+    provider "demo" { region = terraform_data.setting.input }
+    resource "demo_item" "a" {}
+    import {\nto = demo_item.a\nid = "a"\n}`;
+  const check = ({ providers }) => providers.every((each) => each.config.region !== denied);
+  const result = await applied(config, check, { providers: { "example.com/a/demo": demo } });
+  expect(result.state).toEqual(state);
 });

@@ -107,6 +107,14 @@ it.each([
   expect(await outcome([reading(read)])).toBe(`warning ${JSON.stringify(want)}`);
 });
 
+it("keeps types and addresses that have the text of a secret", async () => {
+  const secret = { "secret.tf": 'variable "s" {\ndefault = "data"\nsensitive = true\n}' };
+  const policy = reading(({ variables }, _, b) => `${b.type} ${b.type}.${b.name} ${b.address} my_${variables.s}`);
+  expect(await outcome([policy], secret)).toBe(
+    'warning "terraform_data terraform_data.b module.m.terraform_data.b[0] my_(sensitive value)"',
+  );
+});
+
 it("warns of a misspelled name before `in`", async () => {
   const text = await outcome([reading((_, a) => "tgas" in a.after)]);
   expect(text).toMatch(/^warning .*"tgas" is never in demo_bucket. Did you mean "tags"\?\nwarning false$/);
@@ -121,6 +129,23 @@ it.each([
   ["for (const rule of [{ run: (c) => `Bad ${c.name}` }]) rule.run(a)", /^warning .*looks like a finding/],
   ["({ demo_bucket: (c) => [{ message: `Bad ${c.name}` }] })[a.type]?.(a)", /^warning .*looks like a finding/],
   ["await Promise.any([1, (async () => { if (a.name) throw new Error('No.'); })()])", /^warning .*swallows it/],
+  ["if ([['delete'], ['delete', 'create']].includes(a.actions)) deny('No.')", /^error .*a list equals only itself/],
+  ["if (Object.keys(a.after).includes('tgas')) deny('No.')", /^warning .*"tgas" is never in demo_bucket/],
+  ["if (Object.hasOwn(a.after, 'tgas')) deny('No.')", /^error .*Did you mean "tags"/],
+  ["if (Object.keys(a.after).includes('acl')) deny('No.')", /^$/],
+  ["if (a.type.startsWith('demo_buk')) deny('No.')", /^warning .*a part of "demo_bucket"/],
+  ["if (a.type.endsWith('_buckets')) deny('No.')", /^warning .*a part of "demo_bucket"/],
+  ["if (a.type.includes('mo_dsik')) deny('No.')", /^warning .*a part of "demo_disk"/],
+  ["if (['demo_disk', 'google_', 'terra_'].some((start) => a.type.startsWith(start))) deny('No.')", /^$/],
+  ["for (const c of changes) if (c.actions.join() === 'Create') deny('No.')", /^warning .*no action "Create"/],
+  ["if (changes.some((x) => /destroy|delete/.test(x.actions.join()))) deny('No.')", /^warning .*no action "destroy"/],
+  ["for (const { actions } of changes) if (actions.join('').includes('replace')) deny('No.')", /^warning .*"replace"/],
+  ["for (const c of changes) if (['delete,create', 'no-op'].includes(c.actions.join())) deny('No.')", /^$/],
+  ["for (const c of changes) if (/^(DEL|update)/i.test(c.actions.join(' and '))) deny('No.')", /^$/],
+  [
+    "for (const x of changes[1].after.output) deny('No.')",
+    /not iterable.*"output" of module.m.terraform_data.b.*isUnknown/,
+  ],
   ["const notes = ['b c', 'a b']; notes.sort(); console.debug(notes.length)", /^$/],
 ])("loses no finding in %s", async (code, want) => {
   write({ "a.ts": `export default { name: "p", async check({ changes, deny }) { const [a] = changes; ${code}; } };` });
