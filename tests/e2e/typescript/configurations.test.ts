@@ -5,7 +5,7 @@ import { librarySandbox, repository, runProgram } from "../../support/library-pr
 import { haveTerraform, haveTofu, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { manualFiles, typeErrors } from "../../support/typescript-manual.js";
 
-const imports = `import { allowTypeScript, check, count, each, expr, fn, importResource, local, module, moved, output, ref, removed, resource, self, t, terraform, variable } from "landform/config";\n`;
+const imports = `import { allowTypeScript, asset, check, compute, count, each, expr, fn, importResource, known, local, module, moved, output, ref, removed, resource, self, t, terraform, variable } from "landform/config";\n`;
 const apply = ["apply", "-auto-approve"];
 
 async function succeed(box: Sandbox, ...argv: string[]): Promise<string> {
@@ -59,6 +59,8 @@ describe("the manual and the example", () => {
       `module("a", { source: "./banner", text: "x" }).lines;`,
       `variable("a", { type: t.list(t.number), default: ["x"] });`,
       `fn.uper("x");`,
+      `compute(count.index, (i) => i.trim());`,
+      `t.list(t.string, ["x"]);`,
     ];
     box.write({
       "converted.tf.ts": `${imports}const n = variable("n", { type: t.number, default: "1" });
@@ -69,6 +71,12 @@ describe("the manual and the example", () => {
         resource("random_integer", "i", { min: n, max: \`\${n}0\`, seed: fn.upper(n) });
         resource("random_shuffle", "s", { input: [1, n, word], result_count: \`10\${word}\` });
         resource("terraform_data", "d", { provisioner: { "local-exec": { command: "true" } } });
+        const loud = { command: compute(self.id, (id) => \`echo \${id.toUpperCase()}\`) };
+        const e = resource("terraform_data", "e", { for_each: { a: "b" }, input: compute(each.value, (s) => s.trim()), provisioner: { "local-exec": loud } });
+        resource("terraform_data", "f", { count: 1, input: compute([count.index, word], ([i, w]) => i.toFixed() + w.trim()) });
+        output("untyped", compute({ a: ref("local.x").y, e }, ({ a, e }) => a.trim() + e.a?.output.trim()));
+        output("declared", compute(ref("local.x").y, (y: string) => y.length));
+        local("x", { y: known(variable("untyped", { default: "y" })).trim() });
         output("bare", resource("random_pet", "bare").id);
         module("converted", { source: "./banner", text: 1 });`,
     });
@@ -110,6 +118,7 @@ describe("Terraform and OpenTofu", () => {
     output("keys", Object.fromEntries(literals.map((text) => [text, 1])));
     output("steps", [keyed["b c"].output, many[1].output, \`\${many[1].output}\`, keyed[local("key", "a")].output]);
     output("json", JSON.stringify({ count: fn.length(many), list: fn.concat(literals) }));
+    output("indented", JSON.stringify([many[1].output], null, 2));
     output("big", fn.tostring(2n ** 64n));`;
 
   it.skipIf(!haveTerraform || !haveTofu)(
@@ -124,13 +133,14 @@ describe("Terraform and OpenTofu", () => {
         keys: Object.fromEntries(literals.map((text) => [text, 1])),
         steps: ["b c", 1, "1", "a"],
         json: JSON.stringify({ count: 2, list: literals }),
+        indented: "[\n  1\n]",
         big: "18446744073709551616",
       });
       const plan = ["plan", "-no-color", "-detailed-exitcode"];
       const stopped = { code: 1, stderr: expect.stringContaining("run `landform synth` first") };
       expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([stopped, stopped]);
 
-      expect(await succeed(box, "synth")).toContain("0.0000001 where JavaScript writes 1e-7");
+      expect(await succeed(box, "synth")).toContain("may be a number");
       expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([{ code: 0 }, { code: 0 }]);
 
       box.write({ "more.tf.ts": `${imports}resource("terraform_data", "more", {});` });
@@ -148,7 +158,10 @@ describe("synth", () => {
     ['`a${variable("v", { default: 1e21 })}`', "1e+21"],
     ['JSON.stringify(variable("v", { default: { a: [1e-7] } }).a)', "1e-7"],
     ['variable("v", { default: "text" }).length', "fn.length"],
-    ['`a${variable("v", { default: { a: 8080, b: 1e21 } }).a}`', undefined],
+    ['`a${variable("v", { default: { a: 8080, b: 1e21 } }).a}`', "may be a number"],
+    ['`a${variable("v", { type: t.number })}`', "may be a number"],
+    ['JSON.stringify([resource("terraform_data", "a").output], null, 2)', "may be a number"],
+    ['`a${variable("v", { type: t.string })}${fn.format("%g", variable("n", { type: t.number }))}`', undefined],
     ['variable("v", { default: ["text"] }).length', undefined],
   ])("warns of %s: %s", async (value, word) => {
     const { code, stdout, stderr } = await sandbox({ "main.tf.ts": `${imports}output("o", ${value});` }).run(["synth"]);
@@ -165,6 +178,8 @@ describe("diagnostics", () => {
       "undeclared input variable",
       3,
     ],
+    [`variable("a", { type: t.list(t.string, ["x"]) });`, "t.list got too many arguments", 2],
+    [`import { readFileSync } from "node:fs";\nreadFileSync(asset("main.tf.ts").path);`, "import.meta.dirname", 3],
     [`for (const n of [1, 2])\n  resource("terraform_data", "a", {});`, "already declared at main.tf.ts:3", 3],
     [`\nthrow new Error("no budget");`, "no budget", 3],
     [`async function main() {\n  await 1;\n  throw new Error("later");\n}\nmain();`, "later", 4],

@@ -15,27 +15,18 @@ export const types = writingCommand(writeProjectTypes, {
   options: [],
 });
 
-/** No value is known here, so nothing tells whether a reference in a string will be such a number. */
-const numbersInText =
-  "Terraform and OpenTofu write a number in a string with all its digits: 0.0000001 where JavaScript writes 1e-7. To get one form everywhere, use fn.format.\n";
-
-export const synth = writingCommand(
-  synthProject,
-  {
-    synopsis: "synth",
-    summary: "Write the TypeScript configuration as .tf.json",
-    description: [
-      "Writes what the *.tf.ts files of each module declare to landform.generated.tf.json in its directory, for Terraform and OpenTofu to read.",
-    ],
-    options: [],
-  },
-  numbersInText,
-);
+export const synth = writingCommand(synthProject, {
+  synopsis: "synth",
+  summary: "Write the TypeScript configuration as .tf.json",
+  description: [
+    "Writes what the *.tf.ts files of each module declare to landform.generated.tf.json in its directory, for Terraform and OpenTofu to read.",
+  ],
+  options: [],
+});
 
 function writingCommand(
   write: (project: Project) => Promise<WithDiagnostics<readonly string[]>>,
   usage: Command["usage"],
-  remark = "",
 ): Command {
   return {
     usage,
@@ -49,7 +40,7 @@ function writingCommand(
       if (report(context, diagnostics, { sources: project.lookup })) return 1;
       const lines = files.map((file) => `Wrote ${file}\n`);
       const nothing = "The configuration has no *.tf.ts files, so there is nothing to write.\n";
-      context.terminal.out(lines.length === 0 ? nothing : lines.join("") + remark);
+      context.terminal.out(lines.length === 0 ? nothing : lines.join(""));
       return 0;
     },
   };

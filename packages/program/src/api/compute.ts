@@ -3,11 +3,10 @@ import { assume, valueName } from "./facts.js";
 import { snapshotOf } from "./real-values.js";
 import { expressionOf, reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
-import type { Expr, Ref, ValueOf } from "./value-types.js";
+import type { Expr, RealValue, Ref } from "./value-types.js";
 
-/** The value that `input` stands for. Where only the engine knows the type, the function declares it. */
-type Callback<Input, Result> =
-  unknown extends ValueOf<Input> ? (value: never) => Result : { call(value: ValueOf<Input>): Result }["call"];
+/** A method, so that the function can declare a narrower type for its parameter. */
+type Callback<Input, Result> = { call(value: RealValue<Input>): Result }["call"];
 
 /**
  * Apply any JavaScript to the real value of a reference, or of an array or object of references. The engine calls
@@ -28,7 +27,7 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
 }
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */
-export function known<Input extends Expr<unknown>>(value: Input): ValueOf<Input>;
+export function known<Input extends Expr<unknown>>(value: Input): RealValue<Input>;
 export function known(value: unknown, ...extra: readonly unknown[]): unknown {
   checkArity("known", extra);
   const code = expressionOf(value);

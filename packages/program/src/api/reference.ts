@@ -97,8 +97,12 @@ function interpolation(code: string): string {
 
 /** Stop the program, because it tried to do something with the value of `code`. */
 export function notKnown(code: string, attempt: string, remedy = useRealValue): never {
-  return refuse(`${valueName(code)} has no value while the program runs, so JavaScript cannot ${attempt}. ${remedy}`);
+  const advice = code === "path.module" && remedy === useRealValue ? useOwnDirectory : remedy;
+  return refuse(`${valueName(code)} has no value while the program runs, so JavaScript cannot ${attempt}. ${advice}`);
 }
+
+const useOwnDirectory =
+  'The path of an asset starts with it, and is only for arguments. To read a file here, write path.join(import.meta.dirname, "NAME"). For other uses there is compute(value, (real) => ...).';
 
 /** The placeholder for a reference in a string. */
 function asText(code: string): string {

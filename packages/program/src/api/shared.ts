@@ -35,6 +35,8 @@ export interface Computation {
   readonly isCheck?: boolean;
   /** An expression with which Terraform gets the same result for ordinary values. */
   readonly approximation?: string | undefined;
+  /** `approximation` gives the same result or fails. */
+  readonly isExact?: boolean;
 }
 
 /** The user's code around an inline program, which Node has loaded. */

@@ -85,6 +85,27 @@ export type ValueOf<I> =
         ? { readonly [Name in keyof I]: ValueOf<I[Name]> }
         : I;
 
+/** What JavaScript gets for an input. Unlike `ValueOf`, it keeps tuples, and allows every use of a value without a type. */
+export type RealValue<I> =
+  I extends Expr<infer T>
+    ? [T] extends [never]
+      ? Untyped
+      : Usable<T>
+    : I extends ReadonlySet<infer Element>
+      ? ReadonlySet<RealValue<Element>>
+      : I extends ReadonlyMap<infer Key, infer Member>
+        ? ReadonlyMap<RealValue<Key>, RealValue<Member>>
+        : I extends (...args: never[]) => unknown
+          ? I
+          : I extends object
+            ? { readonly [Name in keyof I]: RealValue<I[Name]> }
+            : I;
+
+type Usable<T> = unknown extends T ? Untyped : T extends object ? { [Name in keyof T]: Usable<T[Name]> } : T;
+
+/** As for JSON that has been parsed: with any other type, the compiler would reject programs that are right. */
+type Untyped = ReturnType<JSON["parse"]>;
+
 /** The type of a collection's elements. */
 export type ElementOf<I> =
   ValueOf<I> extends readonly (infer Element)[]

@@ -1,6 +1,6 @@
 import { encodeExpression } from "./encode.js";
 import { checkName } from "./meta-arguments.js";
-import type { Kind } from "./shared.js";
+import { checkArity, type Kind } from "./shared.js";
 import type { Written } from "./value-types.js";
 
 /** A type constraint whose values are `T`. */
@@ -28,19 +28,30 @@ export const t = {
   number: typeNamed<number>("number"),
   bool: typeNamed<boolean>("bool"),
   any: typeNamed<unknown>("any"),
-  list: <T>(element: VariableType<T>) => typeNamed<readonly T[]>(`list(${typeCode(element)})`),
-  set: <T>(element: VariableType<T>) => typeNamed<readonly T[]>(`set(${typeCode(element)})`),
-  map: <T>(element: VariableType<T>) => typeNamed<Readonly<Record<string, T>>>(`map(${typeCode(element)})`),
-  object<S extends Shape>(attributes: S): VariableType<ObjectOf<S>> {
+  list: <T>(element: VariableType<T>, ...extra: never[]) => collection<readonly T[]>("list", element, extra),
+  set: <T>(element: VariableType<T>, ...extra: never[]) => collection<readonly T[]>("set", element, extra),
+  map: <T>(element: VariableType<T>, ...extra: never[]) =>
+    collection<Readonly<Record<string, T>>>("map", element, extra),
+  object<S extends Shape>(attributes: S, ...extra: never[]): VariableType<ObjectOf<S>> {
+    checkArity("t.object", extra, defaultAdvice);
     const items = Object.entries(attributes).map(([name, type]) => `${checkName(name)} = ${typeCode(type)}`);
     return typeNamed(`object({ ${items.join(", ")} })`);
   },
   /** An attribute of an object that may be left out. */
-  optional<T>(type: VariableType<T>, fallback?: NoInfer<Written<T>> | null): OptionalType<T> {
+  optional<T>(type: VariableType<T>, fallback?: NoInfer<Written<T>> | null, ...extra: never[]): OptionalType<T> {
+    checkArity("t.optional", extra);
     const rest = fallback === undefined ? "" : `, ${encodeExpression(fallback)}`;
     return { code: `optional(${typeCode(type)}${rest})`, isOptional: true };
   },
 };
+
+const defaultAdvice =
+  'A default goes into the variable\'s "default", or for an attribute into t.optional(type, default).';
+
+function collection<T>(kind: string, element: unknown, extra: readonly unknown[]): VariableType<T> {
+  checkArity(`t.${kind}`, extra, defaultAdvice);
+  return typeNamed(`${kind}(${typeCode(element)})`);
+}
 
 export function typeCode(type: unknown): string {
   if (typeof type === "string") return type;

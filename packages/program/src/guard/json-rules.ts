@@ -1,5 +1,5 @@
 import { assumePresent, factsOf, valueName } from "../api/facts.js";
-import { textFunction } from "../api/function-names.js";
+import { failFunction, textFunction } from "../api/function-names.js";
 import { fromJsonText, jsonText } from "../api/json-text.js";
 import { checkedForm, descriptorOf, outerCode } from "../api/outer-code.js";
 import { hasPlaceholder, jsonPlaceholderFor, placeholderFor, replacePlaceholders } from "../api/placeholder.js";
@@ -21,22 +21,34 @@ function stringify(call: Call, { operations }: Checks): unknown {
   if (Array.isArray(replacer)) return unlisted(call);
   refuseSymbolic(replacer, "use it as a replacer");
   refuseSymbolic(indent, "indent by it");
-  const isCompact = !isCallable(replacer) && JSON.stringify([0], null, Object(indent)) === "[0]";
+  const gap = JSON.stringify([0], null, Object(indent)).slice(2, -3);
+  /** For each object that is being written, the depth of its members. */
+  const depths = new Map<unknown, number>();
+  const indented = new Set<string>();
   function replace(this: object, key: string, converted: unknown): unknown {
     const held: unknown =
       typeof converted === "string" && hasPlaceholder(converted) ? Reflect.get(this, key) : undefined;
     const member = expressionOf(held) === undefined ? converted : held;
     const result = isCallable(replacer) ? operations.callee(replacer, this, "the replacer")(key, member) : member;
     const code = expressionOf(result);
-    if (code === undefined)
-      return typeof result === "object" ? withCheckedToJson(operations.enumerate(result)) : result;
+    const depth = depths.get(this) ?? 0;
+    if (code === undefined) {
+      if (typeof result !== "object") return result;
+      const object = withCheckedToJson(operations.enumerate(result));
+      depths.set(object, depth + 1);
+      return object;
+    }
     if (!Array.isArray(this)) assumePresent(code);
-    if (!isCompact) assumePrimitive(code, "indent it or apply a replacer to it");
-    return jsonPlaceholderFor(code);
+    if (isCallable(replacer)) assumePrimitive(code, "apply a replacer to it");
+    if (gap === "" || isCallable(replacer) || isPrimitive(code)) return jsonPlaceholderFor(code);
+    const deferred = indentedJson(code, gap, depth);
+    indented.add(deferred);
+    return jsonPlaceholderFor(deferred);
   }
   const text = invoke(call, [checkedToJson(value), replace, indent]);
   if (typeof text !== "string") return text;
   return replacePlaceholders(text, (code, isJson) => {
+    if (indented.has(code)) return placeholderFor(code);
     const { kind } = factsOf(code);
     const needsNoEscapes = !isJson && (kind === "number" || kind === "boolean");
     if (collector().isComputed(code)) return placeholderFor(deferredJson(code, isJson));
@@ -66,6 +78,31 @@ function deferredJson(code: string, isWhole: boolean): string {
   const inputs = [isWhole ? code : `${textFunction}(${code})`];
   const jsonForm = jsonText(code, isWhole ? "value" : "inString");
   const deferred = collector().defer({ what: "The call of JSON.stringify", inputs, run, approximation: jsonForm });
+  collector().facts.set(deferred, { kind: "string", isNonNull: true, jsonForm });
+  return deferred;
+}
+
+function isPrimitive(code: string): boolean {
+  const { kind } = factsOf(code);
+  return kind === "string" || kind === "number" || kind === "boolean";
+}
+
+/** The JSON of a value that may be a list or an object. Terraform cannot indent one, so it fails for those. */
+function indentedJson(code: string, gap: string, depth: number): string {
+  const run = ([value]: readonly unknown[]): string =>
+    typeof value === "bigint"
+      ? String(value)
+      : (JSON.stringify(value, null, gap) ?? "null").replaceAll("\n", () => `\n${gap.repeat(depth)}`);
+  const jsonForm = jsonText(code, "value");
+  const problem = "Only landform can indent the JSON of a list or an object. Call JSON.stringify without indentation.";
+  const ifPrimitive = `(can(tostring(${code})) ? ${jsonForm} : ${failFunction}("${problem}"))`;
+  const deferred = collector().defer({
+    what: "The call of JSON.stringify with indentation",
+    inputs: [code],
+    run,
+    constants: () => [gap, depth],
+    ...(factsOf(code).kind === undefined && { approximation: ifPrimitive, isExact: true }),
+  });
   collector().facts.set(deferred, { kind: "string", isNonNull: true, jsonForm });
   return deferred;
 }

@@ -33,16 +33,17 @@ export function portableProgram({ declarations, computations, knownAt }: Program
     return Object.fromEntries(Object.entries(json).map(([name, item]) => [String(lower(name)), lower(item)]));
   };
   const lowered = declarations.map((declaration) => ({ ...declaration, body: lower(declaration.body) }));
-  const problems = [...Array.from(used, problemOf), ...problemsWithDefaults(declarations)];
+  const problems = [
+    ...[...used].filter(({ isExact }) => isExact !== true).map(problemOf),
+    ...problemsWithDefaults(declarations),
+  ];
   if (knownAt !== undefined) {
     const detail =
       "known makes the configuration depend on the present value of a variable. Use when, count or for_each instead.";
     problems.push({ ...knownAt, severity: "error", detail });
   }
-  return {
-    declarations: lowered,
-    problems: [...new Map(problems.map((each) => [`${each.severity}${each.file}:${each.line}`, each])).values()],
-  };
+  const byLine = new Map(problems.map((each) => [`${each.severity}${each.file}:${each.line}`, each]));
+  return { declarations: lowered, problems: [...byLine.values(), ...possibleNumbers(declarations, [...used])] };
 }
 
 /** `tobool` fails for a message, and quotes it. */
@@ -76,6 +77,34 @@ function problemsWithDefaults(declarations: readonly Declaration[]): readonly Po
       return { file, line, severity: "warning", detail };
     }),
   );
+}
+
+/** Captures the start of each expression that becomes text. */
+const textUse = new RegExp(String.raw`(?:${textFunction}|${jsonFunction})\((?=(var\.[\w-]+|.{1,24}))`, "g");
+
+/** The start of an expression that gives text, or a count. */
+const neverExponent =
+  /^(?:\\"|count\.index\)|landform::|(?:base64\w+|file\w*|format|join|jsonencode|length|lower|md5|replace|sha\d+|substr|trim\w*|upper)\()/;
+
+/** One warning for all the declarations that put a value into text which may be a number. */
+function possibleNumbers(
+  declarations: readonly Declaration[],
+  calls: readonly DeferredCall[],
+): readonly PortingProblem[] {
+  const hasNoNumbers = ({ path, body }: Declaration): boolean =>
+    path[0] === "variable" && !/\b(?:any|number)\b/.test(String(Reflect.get(Object(body), "type") ?? "any"));
+  const safe = new Set(declarations.filter(hasNoNumbers).map(({ path }) => `var.${path[1]}`));
+  const approximations = calls.map(({ approximation = "", file, line }) => ({ body: approximation, file, line }));
+  const found = [...declarations, ...approximations].filter(({ body }) =>
+    [...JSON.stringify(body).matchAll(textUse)].some(([, code = ""]) => !safe.has(code) && !neverExponent.test(code)),
+  );
+  const [first] = found;
+  if (first === undefined) return [];
+  const others = [...new Set(found.map(({ file, line }) => `${file}:${line}`))].slice(1);
+  const listed = others.length > 5 ? [...others.slice(0, 5), `${others.length - 5} more`] : others;
+  const also = others.length === 0 ? "" : ` The same holds for ${new Intl.ListFormat("en").format(listed)}.`;
+  const detail = `This puts a value into text that may be a number. From 1e21 up and below 1e-6, Terraform and OpenTofu write all its digits: 0.0000001 where JavaScript writes 1e-7. If it can be such a number, use fn.format.${also}`;
+  return [{ file: first.file, line: first.line, severity: "warning", detail }];
 }
 
 function withExponent(value: unknown): number | undefined {
