@@ -6,6 +6,7 @@ import path from "node:path";
 import { exportedSources, libraryEntries } from "./workspace.mjs";
 
 const importPattern = /(?<=\bfrom "|\bimport\("|^import ")[^"\n]+(?=")/gm;
+const everything = "*";
 
 /** Write `outdir/lib/ENTRY.d.ts` for each entry, and the declarations that these reach into `outdir/types`. */
 export async function writeDeclarations(root, outdir) {
@@ -15,27 +16,55 @@ export async function writeDeclarations(root, outdir) {
   execFileSync(process.execPath, [tsc, ...options], { cwd: root, stdio: ["ignore", "inherit", "inherit"] });
 
   const exported = exportedSources(root);
-  const reached = new Set();
+  /** By source: the names that others take from it. */
+  const wanted = new Map();
+  const pending = new Set();
+  const want = (source, names) => {
+    const known = wanted.get(source);
+    if (known !== undefined && names.every((name) => known.has(name))) return;
+    wanted.set(source, new Set([...(known ?? []), ...names]));
+    pending.add(source);
+  };
   for (const [name, source] of libraryEntries(root)) {
-    reached.add(source);
+    want(source, [everything]);
     const entry = path.join("lib", `${name}.d.ts`);
     await write(path.join(outdir, entry), `export * from "${specifierOf(path.join("types", source), entry)}";\n`);
   }
+  const declarations = new Map();
   // A set's iterator also visits what is added during the loop.
-  for (const source of reached) {
+  for (const source of pending) {
+    pending.delete(source);
     const declaration = source.replace(/\.ts$/, ".d.ts");
-    const text = await readFile(path.join(compiled, declaration), "utf8");
-    const rewritten = text.replace(importPattern, (specifier) => {
+    const text = withReExports(await readFile(path.join(compiled, declaration), "utf8"), wanted.get(source));
+    const rewritten = text.replace(importPattern, (specifier, offset) => {
       const imported = /^\.\.?\/.*\.js$/.test(specifier)
         ? path.join(path.dirname(source), specifier.replace(/\.js$/, ".ts"))
         : exported.get(specifier);
       if (imported === undefined) return specifier;
-      reached.add(imported);
+      want(imported, namesTaken(text.slice(0, offset), text.slice(offset + specifier.length)));
       return specifierOf(imported, source);
     });
-    await write(path.join(outdir, "types", declaration), withoutLibraries(rewritten));
+    declarations.set(declaration, rewritten);
   }
+  for (const [file, text] of declarations) await write(path.join(outdir, "types", file), withoutLibraries(text));
   await rm(compiled, { recursive: true });
+}
+
+/** `text`, re-exporting only `names`. Otherwise the index of each package would bring all of its files along. */
+function withReExports(text, names) {
+  if (names.has(everything)) return text;
+  return text.replace(/^(export (?:type )?)\{([^}]*)\}( from "[^"]+";\n)/gm, (_, start, list, end) => {
+    const kept = list.split(",").filter((item) => names.has(item.trim().split(" ").at(-1)));
+    return kept.length === 0 ? "" : `${start}{${kept.join(",").trimEnd()} }${end}`;
+  });
+}
+
+/** The names that an import or a re-export takes, given the text before and after its specifier. */
+function namesTaken(before, after) {
+  if (before.endsWith('import("')) return [/^"\)\.([\w$]+)/.exec(after)?.[1] ?? everything];
+  const statement = before.slice(before.lastIndexOf("\n") + 1);
+  const list = /^(?:import|export) (?:type )?\{([^}]*)\} from "$/.exec(statement)?.[1];
+  return list?.split(",").map((item) => item.trim().replace(/^type | as .*/g, "")) ?? [everything];
 }
 
 /** The package has no dependencies. Only internal declarations name a library's types, and these become `unknown`. */
