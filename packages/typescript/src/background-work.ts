@@ -1,5 +1,5 @@
 import timers from "node:timers";
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setImmediate } from "node:timers/promises";
 import { PendingCallbacks } from "./pending-callbacks.js";
 import { watchStrayFailures } from "./stray-failures.js";
 import { checkTimeLimit } from "./time-limit.js";
@@ -13,6 +13,7 @@ export class BackgroundWork {
   hasOpenConnection = false;
   readonly #busyTests: (() => boolean)[] = [];
   readonly #onFailure = new Set<() => void>();
+  readonly #polls = new Set<NodeJS.Timeout>();
   #pending = 0;
   #failure: { readonly error: unknown } | undefined;
 
@@ -26,7 +27,7 @@ export class BackgroundWork {
   }
 
   end(): void {
-    this.#pending--;
+    if (--this.#pending === 0) this.#keepPolling();
   }
 
   track(result: unknown): void {
@@ -38,7 +39,20 @@ export class BackgroundWork {
   /** Make `complete` throw `error`, even if the code goes on. */
   fail(error: unknown): void {
     this.#failure ??= { error };
+    this.#keepPolling();
     for (const listener of this.#onFailure) listener();
+  }
+
+  /** While a promise is pending, only what can settle it keeps the process alive. The time limit notices if nothing does. */
+  #poll(): Promise<unknown> {
+    return new Promise((resolve) => {
+      const timer = timers.setTimeout(() => resolve(this.#polls.delete(timer)), pollingMs);
+      this.#polls.add(this.#pending > 0 ? timer.unref() : timer);
+    });
+  }
+
+  #keepPolling(): void {
+    for (const timer of this.#polls) timer.ref();
   }
 
   /** Await `result`. After a failure, it may wait for ever, as for a stream whose callback has thrown. */
@@ -76,7 +90,7 @@ export class BackgroundWork {
       };
       while (!(await isDone()) && this.#failure === undefined) {
         checkTimeLimit();
-        await setTimeout(pollingMs);
+        await this.#poll();
       }
     } catch (error) {
       this.fail(error);

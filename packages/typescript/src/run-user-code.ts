@@ -1,6 +1,6 @@
 import type { Diagnostic, SourceRange, WithDiagnostics } from "@landform/diagnostics";
 import { LocatedError } from "./modules/imported-names.js";
-import { TimeLimitError, withTimeLimit } from "./time-limit.js";
+import { StuckError, TimeLimitError, withTimeLimit } from "./time-limit.js";
 import type { UserFiles } from "./user-files.js";
 
 export interface RunOptions {
@@ -36,6 +36,10 @@ function describeFailure(thrown: unknown, { what, timeoutMs, files }: RunOptions
   const [frame] = thrown instanceof Error ? (files?.linesIn(thrown.stack ?? "") ?? []) : [];
   const place = thrown instanceof LocatedError ? files?.lineOf(thrown.file, thrown.line) : frame;
   const subject = place?.file.rangeOfLine(place.line);
+  if (thrown instanceof StuckError) {
+    const detail = `${what} waits for a promise that can never settle, because nothing is left to run. Look for a path that calls neither resolve nor reject, or an event that has already passed.`;
+    return problem("TypeScript code cannot finish", detail, subject);
+  }
   if (thrown instanceof TimeLimitError) {
     const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, a promise that never settles, a timer that is not cleared, or a connection that is not closed.`;
     return problem("TypeScript code timed out", detail, subject);

@@ -1,8 +1,12 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import process from "node:process";
 import vm from "node:vm";
 import { isRecord } from "@landform/diagnostics";
 
 export class TimeLimitError extends Error {}
+
+/** The code waits, and nothing is left in the process that could wake it. */
+export class StuckError extends TimeLimitError {}
 
 interface Run {
   deadline: number;
@@ -11,6 +15,7 @@ interface Run {
 const currentRun = new AsyncLocalStorage<Run>();
 /** Includes runs that timed out, whose loops may still wake up. */
 let unfinishedRuns = 0;
+const waitingRuns = new Set<() => void>();
 
 /** Throws if the calling code belongs to a run that is out of time. */
 export function checkTimeLimit(): void {
@@ -18,13 +23,17 @@ export function checkTimeLimit(): void {
   if (run !== undefined && performance.now() > run.deadline) throw new TimeLimitError();
 }
 
-/** Await `action`, or throw a `TimeLimitError` after `timeoutMs`. */
+/** Await `action`, or throw a `TimeLimitError` after `timeoutMs`, or as soon as it is stuck. */
 export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: number): Promise<T> {
   const run = { deadline: performance.now() + timeoutMs };
   let timer: NodeJS.Timeout | undefined;
+  let onIdle = (): void => {};
   const expired = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new TimeLimitError()), timeoutMs);
+    timer = setTimeout(() => reject(new TimeLimitError()), timeoutMs).unref();
+    // Only a new task makes Node go on, and announce the next time that it is idle.
+    onIdle = () => void setImmediate(() => reject(new StuckError()));
   });
+  if (waitingRuns.add(onIdle).size === 1) process.on("beforeExit", stopWaitingRuns);
   unfinishedRuns++;
   let isFinished = true;
   try {
@@ -37,8 +46,14 @@ export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: 
     throw error;
   } finally {
     clearTimeout(timer);
+    waitingRuns.delete(onIdle);
+    if (waitingRuns.size === 0) process.off("beforeExit", stopWaitingRuns);
     if (isFinished) finish(run);
   }
+}
+
+function stopWaitingRuns(): void {
+  for (const stop of waitingRuns) stop();
 }
 
 function finish(run: Run): void {
