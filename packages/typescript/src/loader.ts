@@ -140,10 +140,10 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const env = options.blockEffect ? { ...(options.env ?? process.env) } : options.env;
   const isolation = new Isolation(env, work !== undefined, options.warn, options.unawaitedWork !== undefined);
   const modules = await createModuleSystem(options, { files, fileChanges, effects, isolation }, work);
-  const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
-    await isolation.run(() =>
-      work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)),
-    );
+  const complete = async (action: () => unknown, awaitsConnections = true, kind = "call"): Promise<void> => {
+    const run = (): unknown =>
+      work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections));
+    await isolation.run(run, kind);
   };
   for (const specifier of options.preload ?? []) await modules.import(specifier, "");
   let dryCopies: DryCopies | undefined;
@@ -176,7 +176,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const filename = realPathOf(file);
       const { text } = files.addEntry(filename, file, bytes);
       const evaluate = async (): Promise<Record<string, unknown>> => {
-        await complete(() => modules.importSource(filename, text), options.awaitsConnections === true);
+        await complete(() => modules.importSource(filename, text), options.awaitsConnections === true, filename);
         return modules.importSource(filename, text);
       };
       const result = await runUserCode(evaluate, { ...run, files });
@@ -213,6 +213,7 @@ async function createModuleSystem(
   const dryRun = blockEffect && new DryRun(blockEffect);
   const quiet = dryRun !== undefined || isQuiet === true ? noOutput() : undefined;
   const ownDirectory = unawaitedWork && new OwnDirectory(directory, isolation, unawaitedWork);
+  isolation.standalone = ownDirectory && unawaitedWork && { directory: ownDirectory, work: unawaitedWork };
   const process =
     ownDirectory !== undefined
       ? standaloneProcess(isolation, ownDirectory, (id): unknown => modules.builtIn(id))

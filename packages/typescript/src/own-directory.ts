@@ -1,9 +1,11 @@
 // A process has one working directory. Code that needs another gets forms of Node's modules that start there.
+import { EventEmitter } from "node:events";
 import { realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import type { Scope } from "./isolation/scope.js";
+import { withAwaitedCallbacks } from "./modules/adapted-built-ins.js";
 import { fileFunctionsIn } from "./modules/files-in-directory.js";
 import { withMembers, wrapped } from "./modules/wrapped-functions.js";
 import type { UnawaitedWork } from "./unawaited-work.js";
@@ -55,7 +57,7 @@ export class OwnDirectory {
         );
       case "node:child_process":
         return withMembers(exports, /^(?:exec|fork|spawn)/, (original) =>
-          wrapped(original, (call, args) => this.#work.untilCallback(call, this.#childArguments(args))),
+          wrapped(original, (call, args) => this.#awaited(call(this.#childArguments(args)), "close")),
         );
       case "node:worker_threads":
         return withMembers(exports, /^Worker$/, (original) => this.#worker(original));
@@ -65,7 +67,7 @@ export class OwnDirectory {
         this.warnOfEscape(`The module ${id}`);
         return exports;
       default:
-        return exports;
+        return withAwaitedCallbacks(id, exports, this.#work);
     }
   }
 
@@ -76,6 +78,13 @@ export class OwnDirectory {
       "Provider code runs in another directory",
       `${what} resolves relative paths in ${process.cwd()}, not in the provider's working directory, ${this.#path}. Give it absolute paths from path.resolve, run landform in that directory, or use the packed provider.`,
     );
+  }
+
+  /** `started` is a process or a Worker, or the result of a call that has waited for one. */
+  #awaited<T>(started: T, end: string): T {
+    const emitter: unknown = started instanceof Promise ? Reflect.get(started, "child") : started;
+    if (emitter instanceof EventEmitter) this.#work.untilEvent(emitter, [end]);
+    return started;
   }
 
   #paths(): object {
@@ -102,10 +111,26 @@ export class OwnDirectory {
       construct: (target, [file, options], type) => {
         this.warnOfEscape("A Worker");
         const isRelative = typeof file === "string" && options?.eval !== true && /^\.\.?[/\\]/.test(file);
-        return Reflect.construct(target, [isRelative ? path.resolve(this.#path, file) : file, options], type);
+        const args = [isRelative ? path.resolve(this.#path, file) : file, options];
+        return this.#awaited(withOwnErrors(Reflect.construct(target, args, type)), "exit");
       },
     });
   }
+}
+
+/** Node raises the exception of a listener for "exit" outside of its async context, which says whose it is. */
+function withOwnErrors(worker: EventEmitter): EventEmitter {
+  const emit = worker.emit.bind(worker);
+  worker.emit = (event, ...args) => {
+    if (event !== "exit") return emit(event, ...args);
+    try {
+      return emit(event, ...args);
+    } catch (error) {
+      void Promise.reject(error);
+      return true;
+    }
+  };
+  return worker;
 }
 
 const nativePaths = process.platform === "win32" ? "win32" : "posix";

@@ -1,9 +1,12 @@
+import type { EventEmitter } from "node:events";
 import { setTimeout } from "node:timers/promises";
 
 const pollingMs = 5;
 
-/** For code that stays loaded: counts its running async functions, and the promises that its statements drop. */
+/** For code that stays loaded: counts its running async functions, the promises that its statements drop, and its callbacks. */
 export class UnawaitedWork {
+  readonly #busyTests = new Set<() => boolean>();
+  readonly #onIdle: (() => void)[] = [];
   #pending = 0;
   /** How much was left when a wait last gave up. No later wait includes it. */
   #abandoned = 0;
@@ -15,6 +18,7 @@ export class UnawaitedWork {
   end(): void {
     this.#pending--;
     this.#abandoned = Math.min(this.#abandoned, this.#pending);
+    this.#notify();
   }
 
   /** A rejection stays unhandled. */
@@ -24,29 +28,60 @@ export class UnawaitedWork {
     void result.finally(() => this.end());
   }
 
-  /** Call `start` with `args`. If the last of them is a callback, the work lasts until that is called. */
-  untilCallback(start: (args: readonly unknown[]) => unknown, args: readonly unknown[]): unknown {
-    const callback = args.at(-1);
-    if (typeof callback !== "function") return start(args);
-    const finish = (...results: unknown[]): void => {
-      this.end();
-      callback(...results);
+  /** The work lasts until `emitter` emits one of `events`, or the result is called. As in Node, `unref` makes it not count. */
+  untilEvent(emitter: EventEmitter, events: readonly string[]): () => void {
+    let isReferenced = true;
+    const isBusy = (): boolean => isReferenced;
+    for (const name of ["ref", "unref"].filter((each) => each in emitter)) {
+      const value = new Proxy(Reflect.get(emitter, name), {
+        apply(original, receiver, args) {
+          isReferenced = name === "ref";
+          return Reflect.apply(original, receiver, args);
+        },
+      });
+      Object.defineProperty(emitter, name, { value, configurable: true, writable: true });
+    }
+    const end = (): void => {
+      this.#busyTests.delete(isBusy);
+      for (const event of events) emitter.off(event, end);
+      this.#notify();
     };
-    const result = start(args.with(-1, finish));
-    this.begin();
-    return result;
+    for (const event of events) emitter.on(event, end);
+    this.waitWhile(isBusy);
+    return end;
+  }
+
+  /** Let the next `finish` wait whenever `isBusy` holds. */
+  waitWhile(isBusy: () => boolean): void {
+    this.#busyTests.add(isBusy);
+  }
+
+  /** Call `listener` once no work is left, or a wait has given up. */
+  whenIdle(listener: () => void): void {
+    if (this.#isBusy) this.#onIdle.push(listener);
+    else listener();
   }
 
   /** Whether the work has ended within `timeoutMs`. */
   async finish(timeoutMs: number): Promise<boolean> {
     const deadline = performance.now() + timeoutMs;
-    while (this.#pending > this.#abandoned) {
-      if (performance.now() >= deadline) {
-        this.#abandoned = this.#pending;
-        return false;
-      }
-      await setTimeout(pollingMs);
-    }
-    return true;
+    while (this.#isBusy && performance.now() < deadline) await setTimeout(pollingMs);
+    const hasEnded = !this.#isBusy;
+    this.#abandoned = this.#pending;
+    this.#busyTests.clear();
+    for (const listener of this.#onIdle.splice(0)) listener();
+    return hasEnded;
+  }
+
+  get #isBusy(): boolean {
+    return this.#pending > this.#abandoned || [...this.#busyTests].some((test) => test());
+  }
+
+  /** Later, because the callback that follows the end of the work may start more. */
+  #notify(): void {
+    if (this.#onIdle.length === 0 || this.#isBusy) return;
+    setImmediate(() => {
+      for (const listener of this.#onIdle.splice(0)) this.whenIdle(listener);
+    });
   }
 }

@@ -93,17 +93,20 @@ export function userProcess(
 
 export const nodeMembers = new Set<PropertyKey>([...Reflect.ownKeys(process), "emit"]);
 
-/** `globalThis` for a run. What it sets is on the real object, where plain names find it. `replaced` are its own members. */
-export function userGlobal(replaced: object, members: OwnMembers): object {
+/** `globalThis` for a run. What it sets is on the real object, where plain names find it. `given` are its own members. */
+export function userGlobal(given: object, members: OwnMembers): object {
   const traps = members.traps();
   // A wrapper of a replaced member must not reach other code.
   const isReplaced = (name: PropertyKey): boolean => Object.hasOwn(replaced, name);
-  return new Proxy(globalThis, {
+  const own: object = new Proxy(globalThis, {
     get: (target, name) => Reflect.get(isReplaced(name) ? replaced : target, name),
     set: (target, name, value) => isReplaced(name) || traps.set(target, name, value),
     defineProperty: (target, name, member) => isReplaced(name) || traps.defineProperty(target, name, member),
     deleteProperty: (target, name) => isReplaced(name) || traps.deleteProperty(target, name),
   });
+  // core-js repairs a global object that does not name itself, which would put this one in the place of Node's.
+  const replaced: object = { ...given, global: own, globalThis: own };
+  return own;
 }
 
 /** Await `action`, and throw if it has set the real process's exit code, as a package can. */

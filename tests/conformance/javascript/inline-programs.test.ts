@@ -387,3 +387,23 @@ it("refuses a program whose variable is assigned by code that has no copy", asyn
   };
   await expect(applied(program)).rejects.toThrow("changes region");
 });
+
+const modeTests = `(function (a) { a = 2; return arguments[0]; })(1), (function () { return this === globalThis; })(),
+  (() => { { function inner() {} } return typeof inner; })()`;
+
+it.each(
+  [
+    `module.exports = function () { return [${modeTests}]; };`,
+    `module.exports = () => [${modeTests}];`,
+    `module.exports = async function () { return [${modeTests}]; };`,
+    `module.exports = { run() { return [${modeTests}]; } }.run;`,
+    `module.exports = (function () { "use strict"; return () => [${modeTests}]; })();`,
+    `module.exports = class { static run() { return [${modeTests}]; } }.run;`,
+  ].flatMap((source) => [source, `"use strict"; ${source}`]),
+)("keeps a function strict or non-strict: %s", async (source) => {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-strict-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(path.join(directory, "helper.cjs"), source);
+  const helper = createRequire(import.meta.url)(path.join(directory, "helper.cjs"));
+  expect((await applied(async () => output("o", await helper()))).outputs.o).toEqual(await helper());
+});

@@ -75,6 +75,25 @@ const states = [
     configure: "process.env.URL = url",
     value: "execSync('printf $URL')",
   },
+  {
+    name: "an agent of Node",
+    top: 'import https from "node:https";',
+    configure: "https.globalAgent = new https.Agent({ url })",
+    value: "https.globalAgent.options.url",
+  },
+  {
+    name: "an option that a hook sets on Node's agent",
+    top: 'import https from "node:https"; let kept;',
+    configure: "kept = url",
+    value: "https.globalAgent.options.url ??= kept",
+  },
+  {
+    name: "the name servers",
+    top: 'import dns from "node:dns";',
+    configure: "dns.setServers([`127.0.0.1:${url.length}`])",
+    value: '{ "127.0.0.1:3": "dev", "127.0.0.1:4": "prod" }[dns.getServers()]',
+  },
+  { name: "a prototype", configure: "String.prototype.kept = url", value: '"".kept' },
   { name: "a global", configure: "globalThis.kept = url", value: "kept" },
   {
     name: "a global that a timer reads",
@@ -194,4 +213,21 @@ it("warns of a Worker only if that has another directory", async () => {
   expect(result).toMatchObject({ ...fine, stdout: expect.not.stringContaining("Warning") });
   expect(await applyAll(all)).toContain("Provider code runs in another directory");
   expect([...stored(alone, "dev"), ...stored(all, "dev")]).toEqual(["done", "done"]);
+});
+
+it("finds a Unix socket in the root's directory", async () => {
+  const top = `import { once } from "node:events"; import { existsSync } from "node:fs"; import http from "node:http";
+    import net from "node:net"; import { text } from "node:stream/consumers";
+    let name;
+    async function ask() {
+      await once(http.createServer((_, response) => response.end(name)).listen("s.sock"), "listening");
+      await once(net.createServer((socket) => socket.end(name)).listen({ path: "./t.sock" }), "listening");
+      await new Promise((done) => setTimeout(done, name === "dev" ? 0 : 300));
+      const [response] = await once(http.get({ socketPath: "s.sock" }), "response");
+      return [existsSync("s.sock"), await text(response), await text(net.connect("t.sock"))];
+    }`;
+  const code = provider({ top, configure: "name = url", value: "await ask()" });
+  const box = sandbox({ ...root("dev"), ...root("prod"), "provider.ts": code });
+  expect(await applyAll(box)).not.toContain("Warning");
+  expect([...stored(box, "dev"), ...stored(box, "prod")]).toEqual(["true,dev,dev", "true,prod,prod"]);
 });

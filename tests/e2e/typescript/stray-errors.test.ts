@@ -42,6 +42,12 @@ it.each([
     create: '(await import("node:child_process")).exec("sleep 0.5", fail)',
     want: both,
   },
+  ...[
+    '(await import("node:child_process")).spawn("sleep", ["0.5"]).on("exit", fail)',
+    'new (await import("node:worker_threads")).Worker("setTimeout(() => {}, 500)", { eval: true }).on("exit", fail)',
+    '(await import("node:crypto")).pbkdf2("a", "b", 1e5, 64, "sha512", fail)',
+    `const http = await import("node:http"); const server = http.createServer((_, response) => setTimeout(() => response.end(), 500)); await new Promise((done) => server.listen(0, "127.0.0.1", done)); http.get({ host: "127.0.0.1", port: server.address().port }, fail)`,
+  ].map((create) => ({ name: `an exception after ${create}`, create, want: both })),
   {
     name: "an exception that leaves the hook waiting",
     create: "await new Promise(() => setTimeout(fail))",
@@ -158,6 +164,24 @@ it("warns once of work that does not end", async () => {
   const { code, stdout } = await box.run(["apply", "-auto-approve", "-no-color"], { env });
   expect([code, stdout.match(/Provider left work unfinished/g)?.length]).toEqual([0, 1]);
 });
+
+it.each([
+  ["", 1],
+  [".unref()", 0],
+])("does not hang on a child that lives on: spawn(...)%s", async (call, warnings) => {
+  const box = sandbox(project(`(await import("node:child_process")).spawn("cat")${call}`));
+  const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };
+  const { code, stdout } = await box.run(["apply", "-auto-approve", "-no-color"], { env });
+  expect([code, stdout.split("Provider left work unfinished").length - 1]).toEqual([0, warnings]);
+});
+
+it.each(["await new Promise(() => {});", "(async () => { await new Promise(() => {}); })();"])(
+  "fails at once if a program is stuck: %s",
+  async (source) => {
+    const result = await sandbox({ "main.tf.ts": source }).run(["plan", "-no-color"]);
+    expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("TypeScript code cannot finish") });
+  },
+);
 
 it("warns of a result that spells an attribute in another case", async () => {
   const result = await sandbox(project('return { ID: "1", other: 2 }')).run(["apply", "-auto-approve", "-no-color"]);

@@ -36,15 +36,19 @@ export function guardProvider(provider: Provider, guard: ProviderGuard): Provide
   return guardMethods(provider, (method, name, args) => {
     const isStream = name === "listResources" || name === "invokeAction";
     return isStream
-      ? guardStream(method, guard)
-      : guardCall({ provider, name, args, method: () => watchResult(method, guard) }, guard);
+      ? guardStream(method, name, guard)
+      : guardCall({ provider, name, args, method: () => watchResult(method, kindOf(name, args), guard) }, guard);
   });
 }
 
+function kindOf(method: string, [request]: readonly unknown[]): string {
+  return isRecord(request) && typeof request.typeName === "string" ? `${method} ${request.typeName}` : method;
+}
+
 /** Call `method`, and warn of what the engine would not see: the warnings of a function, and a failing exit code. */
-function watchResult(method: () => unknown, { name, errors, isolation }: ProviderGuard): unknown {
+function watchResult(method: () => unknown, kind: string, { name, errors, isolation }: ProviderGuard): unknown {
   const before = process.exitCode;
-  const result = isolation === undefined ? method() : isolation.run(method);
+  const result = isolation === undefined ? method() : isolation.run(method, kind);
   if (!(result instanceof Promise)) return result;
   return result.then((response: unknown) => {
     const warnings = isRecord(response) && Array.isArray(response.warnings) ? response.warnings : [];
@@ -72,10 +76,10 @@ function guardMethods<T extends object>(target: T, intercept: Intercept): T {
 }
 
 /** A generator runs in the context of whoever asks for its next item, so each such call is watched too. */
-function guardStream(open: () => unknown, guard: ProviderGuard): unknown {
-  const result = catchStrayErrors(strayErrorHandler(guard), () => watchResult(open, guard));
+function guardStream(open: () => unknown, name: string, guard: ProviderGuard): unknown {
+  const result = catchStrayErrors(strayErrorHandler(guard), () => watchResult(open, name, guard));
   if (typeof result !== "object" || result === null || result instanceof Promise) return result;
-  return guardMethods(result, (method) => guardStream(method, guard));
+  return guardMethods(result, (method) => guardStream(method, name, guard));
 }
 
 interface Call {

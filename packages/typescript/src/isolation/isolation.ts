@@ -2,11 +2,16 @@ import process from "node:process";
 import { type Environment, hostEnvironment, ownEnvironment, scopedForms, type Uses } from "./environment.js";
 import { redirectEnvironment, staleFiles, warnOfStaleFiles } from "./outside-code.js";
 import { fixedNames, installCurrentMembers, OwnMembers, stopTakingTurns, warnOfFixedMembers } from "./own-members.js";
+import { redirectSockets } from "./own-sockets.js";
 import { type Scope, scopes, type Warn } from "./scope.js";
 import { sharedObjects } from "./shared-objects.js";
 
 let activeScopes = 0;
 let restoreEnvironment: (() => void) | undefined;
+let restoreSockets: (() => void) | undefined;
+
+/** How many calls of one kind are searched for changes of shared objects. Keeps that cost constant. */
+const watchedCalls = 20;
 
 /** Keeps the environment and the globals of one loader's code apart from those of other runs and of the caller. */
 export class Isolation implements Scope, Uses {
@@ -18,6 +23,8 @@ export class Isolation implements Scope, Uses {
   readonly warn: Warn;
   /** Absent for code whose packages Node loads once. */
   readonly members: OwnMembers | undefined;
+  standalone: Scope["standalone"];
+  readonly #calls = new Map<string, number>();
   readonly #forms = scopedForms(() => this);
   #staleFiles: ReadonlyMap<string, string> = new Map();
   #fixedNames: readonly string[] = [];
@@ -49,24 +56,35 @@ export class Isolation implements Scope, Uses {
     return isShared(object) && this.members !== undefined ? new Proxy(object, this.members.traps()) : object;
   }
 
-  /** Call `action`. Until its result settles, all code that it starts has this environment and these globals, whoever has loaded it. */
-  run<T>(action: () => T): T {
+  /**
+   * Call `action`. Until its result settles, all code that it starts has this environment and these globals, whoever has loaded it.
+   * What unchecked code sets on shared objects is found in the first calls of each `kind`, and not without one.
+   */
+  run<T>(action: () => T, kind?: string): T {
     if (this.ownsProcess && this.members === undefined) return action();
     activeScopes++;
     this.#active++;
     if (!this.ownsProcess) restoreEnvironment ??= redirectEnvironment();
-    const leave = (): void => {
+    if (this.isStandalone) restoreSockets ??= redirectSockets();
+    const stopWatching = kind === undefined ? undefined : this.#watch(kind);
+    const end = (): void => {
       if (--this.#active === 0) this.members?.pause();
       if (--activeScopes === 0) leaveLastScope();
+    };
+    const leave = (): void => {
+      stopWatching?.();
+      // Work that nothing awaits needs the scope too.
+      if (this.#active === 1 && this.standalone !== undefined) this.standalone.work.whenIdle(end);
+      else end();
     };
     let result: T | undefined;
     try {
       result = scopes.run(this, () => this.#start(action));
       return result;
     } finally {
+      installCurrentMembers();
       if (result instanceof Promise) void result.then(leave, leave);
       else leave();
-      installCurrentMembers();
     }
   }
 
@@ -81,8 +99,14 @@ export class Isolation implements Scope, Uses {
     );
   }
 
+  #watch(kind: string): (() => void) | undefined {
+    const count = (this.#calls.get(kind) ?? 0) + 1;
+    this.#calls.set(kind, count);
+    return count <= watchedCalls ? this.members?.watch() : undefined;
+  }
+
   #start<T>(action: () => T): T {
-    this.members?.install();
+    installCurrentMembers();
     this.members?.resume();
     if (!this.#hasStarted) {
       this.#staleFiles = staleFiles(this);
@@ -98,9 +122,10 @@ function isShared(value: unknown): value is object {
 }
 
 function leaveLastScope(): void {
-  restoreEnvironment?.();
-  restoreEnvironment = undefined;
   stopTakingTurns();
+  restoreEnvironment?.();
+  restoreSockets?.();
+  restoreEnvironment = restoreSockets = undefined;
   // On Node 20, tracking the context slows down every promise of the process.
   scopes.disable();
 }

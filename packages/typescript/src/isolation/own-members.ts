@@ -1,31 +1,48 @@
-// `globalThis`, `process` and the built-in objects exist once. What a run sets on them is in place only while its code runs.
+// `globalThis`, `process`, Node's modules and the built-in objects exist once. What a run sets on them is in place only while its code runs.
 import { createHook } from "node:async_hooks";
+import { MemberSet } from "./member-set.js";
 import { type Scope, scopes } from "./scope.js";
-
-/** `undefined` stands for a member that is absent. */
-interface Member {
-  own: PropertyDescriptor | undefined;
-  original: PropertyDescriptor | undefined;
-}
+import { compareWatched, isNodeObject } from "./watched-objects.js";
 
 const membersByScope = new WeakMap<Scope, OwnMembers>();
-/** Whose members are in place. */
-const turn: { owner?: OwnMembers } = {};
+/** Whose code is running, and whose code ran last. */
+const turn: { running?: OwnMembers | undefined; owner?: OwnMembers } = {};
 /** The members that runs have defined for good. */
 export const fixedNames = new Set<string>();
 
-/** Runs take turns at each callback. The hook is enabled only once one of them has set a member. */
-const turns = createHook({ before: () => installCurrentMembers() });
+/** For each callback that is running, whose code it has interrupted. */
+const interrupted: (OwnMembers | undefined)[] = [];
+
+/** Runs take turns at each callback. */
+const turns = createHook({
+  before() {
+    interrupted.push(turn.running);
+    installCurrentMembers();
+  },
+  after() {
+    const outer = interrupted.pop();
+    if (interrupted.length > 0) switchTo(outer);
+  },
+});
 
 /** Put the members of the running code's scope in place of those of another. */
 export function installCurrentMembers(): void {
   const scope = scopes.getStore();
-  if (scope !== undefined) membersByScope.get(scope)?.install();
+  switchTo(scope && membersByScope.get(scope));
+}
+
+function switchTo(next: OwnMembers | undefined): void {
+  if (next === turn.running) return;
+  turn.running?.leave();
+  turn.running = next;
+  next?.enter();
 }
 
 /** No run is active any more. */
 export function stopTakingTurns(): void {
+  switchTo(undefined);
   turns.disable();
+  interrupted.length = 0;
 }
 
 export function warnOfFixedMembers({ warn }: Scope, names: readonly string[]): void {
@@ -39,8 +56,14 @@ export function warnOfFixedMembers({ warn }: Scope, names: readonly string[]): v
 /** The members that one run has set on objects of the whole process. */
 export class OwnMembers {
   readonly #scope: Scope;
-  readonly #members = new Map<object, Map<PropertyKey, Member>>();
+  /** In place until the code of another run starts. */
+  readonly #lasting = new MemberSet();
+  /** In place only while the run's code is running: landform and its caller must not get these. */
+  readonly #passing = new MemberSet();
   #isPaused = false;
+  #watchers = 0;
+  /** The run calls code that Node has loaded, which would not install its polyfills and patches a second time. */
+  sharesCode = false;
 
   constructor(scope: Scope) {
     this.#scope = scope;
@@ -49,17 +72,25 @@ export class OwnMembers {
 
   /** Whether the run has set a member other than the symbols that packages share. */
   get hasNames(): boolean {
-    return [...this.#all()].some(([, key]) => typeof key === "string");
+    return this.#lasting.keys.some((key) => typeof key === "string");
   }
 
   /** Call before the run changes this member. */
   claim(object: object, key: PropertyKey): void {
-    this.install();
-    const members = this.#members.get(object) ?? new Map<PropertyKey, Member>();
-    const original = Object.getOwnPropertyDescriptor(object, key);
-    if (!members.has(key)) members.set(key, { own: original, original });
-    this.#members.set(object, members);
+    if (turn.running === this && !this.#has(object, key)) this.#compare();
+    this.#install();
+    const set = isNodeObject(object) && turn.running === this ? this.#passing : this.#lasting;
+    if (!this.#has(object, key)) set.add(object, key, describe(object, key));
     this.resume();
+  }
+
+  /** Until the result is called, also find the changes that the run's code does not claim. That slows down each turn. */
+  watch(): () => void {
+    if (this.#watchers++ === 0 && turn.running === this) compareWatched();
+    return () => {
+      if (this.#watchers === 1 && turn.running === this) this.#compare();
+      this.#watchers--;
+    };
   }
 
   /** The traps of a proxy that claims what is changed through it. */
@@ -81,33 +112,48 @@ export class OwnMembers {
   /** The run has code to execute again. */
   resume(): void {
     this.#isPaused = false;
-    if (this.#members.size > 0 && scopes.getStore() !== undefined) turns.enable();
+    if (scopes.getStore() !== undefined) turns.enable();
   }
 
   /** The run's members stay until another run starts. What changes them until then is the caller's own code. */
   pause(): void {
-    if (turn.owner === this) for (const [object, key, member] of this.#all()) member.own = describe(object, key);
+    if (turn.owner === this) this.#lasting.record();
     this.#isPaused = true;
   }
 
-  install(): void {
-    if (turn.owner === this) return;
-    if (turn.owner !== undefined) turn.owner.#remove();
-    turn.owner = this;
-    for (const [object, key, member] of this.#all()) {
-      member.original = describe(object, key);
-      put(object, key, member.own);
-    }
+  /** The run's turn begins. */
+  enter(): void {
+    this.#install();
+    this.#passing.install();
+    if (this.#watchers > 0) compareWatched();
   }
 
-  #remove(): void {
-    for (const [object, key, member] of this.#all()) {
-      const present = describe(object, key);
-      if (this.#isPaused && !(Object.is(present?.value, member.own?.value) && isSameGetter(present, member.own)))
-        continue;
-      member.own = present;
-      put(object, key, member.original);
-    }
+  leave(): void {
+    this.#compare();
+    this.#passing.remove();
+  }
+
+  #install(): void {
+    if (turn.owner === this) return;
+    if (turn.owner !== undefined) turn.owner.#lasting.remove(turn.owner.#isPaused);
+    turn.owner = this;
+    this.#lasting.install();
+  }
+
+  #compare(): void {
+    if (this.#watchers === 0) return;
+    compareWatched((object, key, original) => {
+      if (this.#has(object, key)) return;
+      const isSetting = isNodeObject(object) && typeof describe(object, key)?.value !== "function";
+      if (this.sharesCode && !isSetting) return;
+      // A provider has many short turns, and to exchange its polyfills for each would be slow.
+      const isLasting = this.#scope.isStandalone && !isNodeObject(object);
+      (isLasting ? this.#lasting : this.#passing).add(object, key, original);
+    });
+  }
+
+  #has(object: object, key: PropertyKey): boolean {
+    return this.#lasting.has(object, key) || this.#passing.has(object, key);
   }
 
   /** A proxy has to define a member for good if its caller asks for that in so many words. */
@@ -120,19 +166,6 @@ export class OwnMembers {
     warnOfFixedMembers(this.#scope, [String(key)]);
     return member;
   }
-
-  *#all(): Iterable<readonly [object, PropertyKey, Member]> {
-    for (const [object, members] of this.#members) for (const [key, member] of members) yield [object, key, member];
-  }
 }
 
 const describe = Object.getOwnPropertyDescriptor;
-
-function isSameGetter(one: object | undefined, other: object | undefined): boolean {
-  return Reflect.get(one ?? {}, "get") === Reflect.get(other ?? {}, "get");
-}
-
-function put(object: object, key: PropertyKey, member: PropertyDescriptor | undefined): void {
-  if (member === undefined) Reflect.deleteProperty(object, key);
-  else Reflect.defineProperty(object, key, member);
-}

@@ -1,5 +1,7 @@
 // Several runs share one process. The async context says to which of them the running code belongs.
 import { AsyncLocalStorage } from "node:async_hooks";
+import type { Directory } from "../modules/files-in-directory.js";
+import type { UnawaitedWork } from "../unawaited-work.js";
 
 export type Warn = (summary: string, detail: string) => void;
 
@@ -10,6 +12,8 @@ export interface Scope {
   readonly ownsProcess: boolean;
   /** It stands in for a process of its own, and Node loads none of its files. */
   readonly isStandalone: boolean;
+  /** With `isStandalone`: its working directory, and what counts the work that it does not await. */
+  readonly standalone?: { readonly directory: Directory; readonly work: UnawaitedWork } | undefined;
   readonly warn: Warn;
 }
 

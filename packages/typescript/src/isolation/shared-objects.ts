@@ -1,8 +1,17 @@
-/** The built-in objects that exist once for the process: classes, their prototypes, and namespaces such as `Math`. */
-export const sharedObjects = new WeakSet<object>([globalThis, Atomics, Intl, JSON, Math, Reflect, console]);
-
 const values = [Array, BigInt, Boolean, Date, Function, Number, Object, Promise, RegExp, String, Symbol];
 const errors = [Error, RangeError, SyntaxError, TypeError];
 const collections = [ArrayBuffer, Buffer, Map, Set, Uint8Array, URL, URLSearchParams, WeakMap, WeakSet];
 
-for (const type of [...values, ...errors, ...collections]) sharedObjects.add(type).add(type.prototype);
+/** The built-in objects that exist once for the process: classes, their prototypes, and namespaces such as `Math`. */
+export const builtInObjects: readonly object[] = [
+  ...[...values, ...errors, ...collections].flatMap((type) => [type, type.prototype]),
+  globalThis,
+  Atomics,
+  Intl,
+  JSON,
+  Math,
+  Reflect,
+];
+
+/** Those, and the modules of Node that users' code has loaded. */
+export const sharedObjects = new WeakSet<object>([...builtInObjects, console]);

@@ -38,12 +38,32 @@ export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, 
     return adapted(exports, startsProcess, (original, name) =>
       withArguments(original, asChildOf(own, name === "fork", work)),
     );
-  // Their requests run in the thread pool, and async hooks do not report when those end.
-  if (id !== "node:crypto" && id !== "node:dns" && id !== "node:zlib") return exports;
+  return withAwaitedCallbacks(id, exports, work);
+}
+
+type Work = Pick<BackgroundWork, "begin" | "end" | "waitWhile">;
+
+/** `exports`, whose requests count as `work` if they run in the thread pool. Async hooks do not report when those end. */
+export function withAwaitedCallbacks(id: string, exports: object, work: Work): object {
+  if (id === "node:dns") return withAwaitedLookups(exports, work);
+  if (id !== "node:crypto" && id !== "node:zlib") return exports;
   const awaited = adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));
   return id === "node:zlib"
     ? adapted(awaited, /^(?:create)?[A-Z]/, (original) => awaitingStream(original, work))
     : awaited;
+}
+
+/** Not a copy: `setServers` replaces the module's functions, and `node:net` must see a patched `lookup`. */
+function withAwaitedLookups(dns: object, work: Work): object {
+  const forms = new WeakMap<object, object>();
+  return new Proxy(dns, {
+    get(_, name) {
+      const value = Reflect.get(dns, name);
+      if (typeof value !== "function" || !/^(?:lookup|resolve|reverse)/.test(String(name))) return value;
+      if (!forms.has(value)) forms.set(value, awaitingCallback(value, work));
+      return forms.get(value);
+    },
+  });
 }
 
 /** `exports`, whose functions that read the environment from native code use that of `isolation`. */
@@ -121,7 +141,7 @@ function asChildOf(own: OwnProcess, isFork: boolean, work: BackgroundWork): Adap
   };
 }
 
-function awaitingStream(original: Original, work: BackgroundWork): object {
+function awaitingStream(original: Original, work: Work): object {
   const awaited = (stream: unknown): object => {
     if (stream instanceof Duplex) work.waitWhile(() => isTransforming(stream));
     return Object(stream);
@@ -140,7 +160,7 @@ function isTransforming(stream: Duplex): boolean {
   return stream.writableLength > 0 || (stream.writableEnded && !stream.readableEnded);
 }
 
-function awaitingCallback(original: Original, work: BackgroundWork): object {
+function awaitingCallback(original: Original, work: Work): object {
   return new Proxy(original, {
     apply(_, receiver, args: unknown[]) {
       const callback = args.at(-1);

@@ -2,9 +2,17 @@ import vm from "node:vm";
 
 export type Script = ReturnType<typeof vm.compileFunction>;
 
-/** `undefined` if the text is not CommonJS, or uses `import()`. */
-export function compileScript(filename: string, source: string, globals: object): Script | undefined {
+const comparesGlobal = /[=!]=\s*global(?:This)?\b(?!\s*[.[]|\?\.)|(?<!typeof |\.)\bglobal(?:This)?\s*[=!]=/;
+/** The ways in which non-strict code gets the process's global object as its `this`. */
+const getsGlobal = /\breturn this\b[\s;"'`})]*\(\)|\bthis\s*[=!]==?\s*global|\bglobal(?:This)?\s*[=!]==?\s*this\b/;
+
+/** `undefined` if the text is not CommonJS, or needs the compiler, as `import()` does. */
+export function compileScript(filename: string, source: string, given: object): Script | undefined {
   if (/\b(?:await|return) import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
+  const comparesReceiver = comparesGlobal.test(source) && getsGlobal.test(source);
+  // Only the compiler can give `this` the run's global object. A file that needs none of its own members gets Node's.
+  if (comparesReceiver && /\b(?:global|globalThis)\.(?:process|console|fetch)\b/.test(source)) return undefined;
+  const globals = comparesReceiver ? { ...given, global: globalThis, globalThis } : given;
   try {
     const parameters = ["exports", "require", "module", "__filename", "__dirname"];
     // Unlike a parameter, this lets the file declare its own `process`.

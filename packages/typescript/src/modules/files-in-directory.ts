@@ -2,7 +2,7 @@ import { Dir, Dirent } from "node:fs";
 import path from "node:path";
 import { type Around, withMembers, wrapped } from "./wrapped-functions.js";
 
-interface Directory {
+export interface Directory {
   readonly path: string;
   /** What to put before a relative path. Empty if nothing is needed. */
   readonly prefix: string;

@@ -1,12 +1,18 @@
 import { existsSync, realpathSync } from "node:fs";
+import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { copyDirective, type Original, originalName } from "../instrument/function-copy.js";
+import { watchModule } from "../isolation/watched-objects.js";
 import type { Loader } from "../loader.js";
 import type { Callable, Origin } from "../operations.js";
 import { type Closure, closureOf, hiddenMembersOf, scopeOf } from "./closures.js";
 import { copyMembers } from "./copied-members.js";
 import { dependsOnLandform, packageDirectory } from "./packages.js";
+import { isNonStrict } from "./strictness.js";
+
+/** An inline program has imported its modules before, so the loader does not learn which they are. */
+const modulesWithSettings = ["dns", "events", "http", "https", "net", "tls", "util"].map((name) => `node:${name}`);
 
 /** Compiles checked copies of the functions that Node has loaded: an inline program, and what it calls. */
 export class FunctionCopies {
@@ -23,6 +29,9 @@ export class FunctionCopies {
   constructor(loader: Loader, file: string) {
     this.#loader = loader;
     this.#file = file;
+    const { members } = loader.isolation;
+    if (members !== undefined) members.sharesCode = true;
+    for (const id of modulesWithSettings) watchModule(id, createRequire(import.meta.url)(id));
   }
 
   /** `undefined` for a function of Node or of a package. Where a copy would not behave alike, it stops the program. */
@@ -96,7 +105,8 @@ export class FunctionCopies {
     // Beside the original, so that relative imports and assets are found.
     const filename = `${originalFile}.${this.#known.size}.cjs`.replaceAll(path.sep, "/");
     this.#loader.files.addEntry(filename, name, Buffer.from(text));
-    const copy = this.#compile(filename, text, variables, this.#original(callee, text, originalFile, variables));
+    const original = this.#original(callee, text, originalFile, variables);
+    const copy = this.#compile(filename, text, variables, original, isNonStrict(callee, text, file));
     if (!isCallable(copy)) return { origin: "builtIn" };
     this.#originals.set(copy, callee);
     if (variables.size > 0) this.#variables.set(callee, variables);
@@ -122,12 +132,18 @@ export class FunctionCopies {
   }
 
   /** A function that cannot be compiled by itself gets a copy that stops the program when it is called. */
-  #compile(filename: string, text: string, variables: Closure["variables"], original: Original): unknown {
+  #compile(
+    filename: string,
+    text: string,
+    variables: Closure["variables"],
+    original: Original,
+    isScript: boolean,
+  ): unknown {
     const compile = (code: string, scope: Closure["variables"]): unknown => {
       const source = `"${copyDirective}"; module.exports = (${originalName}, ...captured$) => { const [${[...scope.keys()].join(", ")}] = captured$; return ${code}; };`;
       const { modules } = this.#loader;
       const values = Array.from(scope.values(), (value) => modules.ownForm(value));
-      return Object(modules.requireSource(filename, source))(original, ...values);
+      return Object(modules.requireSource(filename, source, isScript))(original, ...values);
     };
     const refusing = (problem: string): unknown => {
       const reason = `call ${Object(original.self).name || "this function"}, which ${problem}. Call it before open, create its object inside of the program, or load its file there with await import(...).`;

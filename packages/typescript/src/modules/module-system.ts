@@ -11,7 +11,7 @@ import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
 import { hostEnvironment } from "../isolation/environment.js";
 import type { Isolation } from "../isolation/isolation.js";
-import { sharedObjects } from "../isolation/shared-objects.js";
+import { watchModule } from "../isolation/watched-objects.js";
 import type { Callable } from "../operations.js";
 import type { OwnDirectory } from "../own-directory.js";
 import type { UserFiles } from "../user-files.js";
@@ -119,9 +119,9 @@ export class ModuleSystem {
     return [...this.#loading].some((file) => packageDirectory(file) !== undefined);
   }
 
-  /** Compile and run text that needs no `await`, as strict code. */
-  requireSource(filename: string, source: string): unknown {
-    return this.#compile(filename, `${source}\nexport {};`, this.#options.treatment, false);
+  /** Compile and run text that needs no `await`, as strict code unless it `isScript`. */
+  requireSource(filename: string, source: string, isScript = false): unknown {
+    return this.#compile(filename, isScript ? source : `${source}\nexport {};`, this.#options.treatment, false);
   }
 
   async import(specifier: string, importer: string): Promise<object> {
@@ -385,7 +385,7 @@ export class ModuleSystem {
     const { ownDirectory, runtime, sharesPackages, work } = this.#options;
     const { process } = runtime;
     if (id === "node:process") return process;
-    sharedObjects.add(nativeRequire(id));
+    watchModule(id, nativeRequire(id));
     const scoped = withScopedForms(id, nativeRequire(id), this.#options.isolation);
     if (sharesPackages) return this.#options.isolation.ownsProcess ? nativeRequire(id) : scoped;
     if (id !== "node:module") {
