@@ -89,7 +89,7 @@ describe("imports", () => {
           'export const all = () => Promise.all(["a", "b"].map(async (n) => (await import("./" + n)).default));',
         "a.ts": 'import { size } from "./c.js"; export default size;',
         "b.ts": 'import { size } from "./c.js"; export default size;',
-        "c.ts": `import "./all.js"; import "./main.js"; ${slow} export const size = "large";`,
+        "c.ts": `import "./all.js"; ${slow} export const size = "large";`,
       },
       ["large", "large"],
     ],

@@ -182,7 +182,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const result = await runUserCode(evaluate, { ...run, files });
       // A program reports them with its other warnings, after its last file.
       if (result.value === undefined || options.operations !== undefined) return result;
-      return { ...result, diagnostics: (await modules.doubts.take()).map((each) => asWarning(each, files)) };
+      return { ...result, diagnostics: modules.doubts.take().map((each) => asWarning(each, files)) };
     },
   };
   return loader;

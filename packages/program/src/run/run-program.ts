@@ -252,7 +252,7 @@ class Run {
       const file = path.relative(directory, name).replaceAll(path.sep, "/");
       if (late !== undefined) collector.warnings.push({ summary: "Environment is set too late", file, ...late });
     }
-    for (const { file, ...doubt } of await loader.modules.doubts.take())
+    for (const { file, ...doubt } of loader.modules.doubts.take())
       collector.warnings.push({
         summary: "Import differs from Node",
         file: path.relative(directory, file).replaceAll(path.sep, "/"),

@@ -47,7 +47,13 @@ export async function loadProviderCopy(
     if (!errors.add(problem)) warnOfStrayError(problem);
   };
   const { directory } = module;
-  const loader = await openLoader(env, { env: programEnvironment(env), unawaitedWork, directory, warn });
+  const loader = await openLoader(env, {
+    env: programEnvironment(env),
+    preload: ["landform/provider-sdk"],
+    unawaitedWork,
+    directory,
+    warn,
+  });
   const { files, isolation } = loader;
   const timeoutMs = timeLimitMs(env);
   const guard = { name: formatProvider(module.address), files, isolation, errors, graceMs: timeoutMs / 3 };

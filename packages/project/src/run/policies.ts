@@ -74,6 +74,7 @@ async function load(
     awaitsBackgroundWork: true,
     enforcesAssertions: true,
     modules: { "landform/policy": async () => entry },
+    preload: ["landform/policy"],
     structuredClone: cloneValue,
     observer: observer.operations,
     blockEffect: observer.blockEffect,

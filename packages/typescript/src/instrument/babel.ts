@@ -47,8 +47,11 @@ export const runtimeName = "__landform";
 /** The module that compiled code requires for that. */
 export const runtimeSpecifier = "landform:runtime";
 
+/** The module that gives a file its `EvaluationSteps`. */
+export const stepsSpecifier = "landform:steps";
+
 /** Starts the specifier of each static import, so that the loader serves them all, Node's own modules included. */
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "27";
+export const instrumentationVersion = "28";

@@ -8,6 +8,7 @@ import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
 import { instrumentConnections } from "../instrument/connections.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
+import { instrumentEvaluation } from "../instrument/evaluation-steps.js";
 import { instrumentCopy } from "../instrument/function-copy.js";
 import { instrumentImports } from "../instrument/imports.js";
 import { markOrigin } from "../instrument/origin-marks.js";
@@ -17,7 +18,7 @@ import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { keepScript } from "../instrument/scripts.js";
 import { refuseDecorators } from "../instrument/standard-decorators.js";
 import { isOwnTypeScript, meantFile } from "./meant-file.js";
-import { isDeclaredModule, packageDirectory } from "./packages.js";
+import { type Condition, isDeclaredModule, packageDirectory } from "./packages.js";
 import { assignsClassFields, hasExperimentalDecorators, tsconfigCandidates } from "./tsconfig.js";
 
 const plugins = {
@@ -36,10 +37,12 @@ const plugins = {
   package: [instrumentImports, instrumentConnections, markOrigin("package")],
 };
 
+export type Treatment = keyof typeof plugins;
+
 export interface Compilation {
   readonly filename: string;
   readonly source: string;
-  readonly treatment: keyof typeof plugins;
+  readonly treatment: Treatment;
   /** Allows top-level `await`. The result is then a promise. */
   readonly async: boolean;
   /** Receives the module before its code starts. */
@@ -67,6 +70,7 @@ export class Compiler {
     const mayBeScript = /\.c?js$/.test(filename) && !isDeclaredModule(filename);
     const variant = mayBeScript ? "script" : isStandard ? `${fields}-standard` : fields;
     const syntax = [...(isStandard ? [refuseDecorators] : []), ...(fields === "assigned" ? [assignFields] : [])];
+    const last = [...(mayBeScript ? [keepScript] : []), ...(async ? [instrumentEvaluation] : [])];
     // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
     const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
     const jiti = this.#createJiti(filename, {
@@ -76,14 +80,14 @@ export class Compiler {
       interopDefault: false,
       virtualModules: new Proxy({}, { has: () => true, get: (_, specifier) => serve(String(specifier)) }),
       transformOptions: {
-        babel: { plugins: [...syntax, ...plugins[treatment], ...(mayBeScript ? [keepScript] : [])] },
+        babel: { plugins: [...syntax, ...plugins[treatment], ...last] },
       },
     });
     return jiti.evalModule(source, { filename, cache, async, forceTranspile: true });
   }
 
-  /** The real path of an import, with forward slashes. A package's CommonJS build is preferred: it needs no compiler. */
-  resolve(specifier: string, importer: string): string {
+  /** The real path of an import, with forward slashes. */
+  resolve(specifier: string, importer: string, condition: Condition): string {
     const directory = path.dirname(importer);
     const name = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
     const isAliasable = !name.startsWith(".") && !path.isAbsolute(name) && packageDirectory(importer) === undefined;
@@ -92,13 +96,18 @@ export class Compiler {
       const found = jiti.esmResolve(candidate, { try: true });
       if (found !== undefined) return meantFile(fileURLToPath(found).replaceAll(path.sep, "/"), name, importer);
     }
-    return meantFile(jiti.resolve(name).replaceAll(path.sep, "/"), name, importer);
+    const isPath = name.startsWith(".") || path.isAbsolute(name);
+    const found = isPath ? jiti.resolve(name) : fileURLToPath(jiti.esmResolve(name, conditionsFor(condition)));
+    return meantFile(found.replaceAll(path.sep, "/"), name, importer);
   }
 
   /** Whether Node's `import` also finds `file`, which it does not if a package has another build for that. */
   isImportedByNode(file: string, specifier: string, importer: string): boolean {
     if (packageDirectory(file) === undefined) return true;
-    const found = this.#resolverFor(path.dirname(importer)).esmResolve(specifier, { try: true });
+    const found = this.#resolverFor(path.dirname(importer)).esmResolve(specifier, {
+      ...conditionsFor("import"),
+      try: true,
+    });
     return found !== undefined && fileURLToPath(found).replaceAll(path.sep, "/") === file;
   }
 
@@ -113,4 +122,9 @@ export class Compiler {
     this.#resolvers.set(directory, jiti);
     return jiti;
   }
+}
+
+/** Node's own. If a package has nothing for them, jiti goes on to its other build. */
+function conditionsFor(condition: Condition): { readonly conditions: string[] } {
+  return { conditions: ["node", "node-addons", "module-sync", condition] };
 }

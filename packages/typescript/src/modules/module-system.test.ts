@@ -73,17 +73,55 @@ describe("an import of CommonJS", () => {
   });
 });
 
-describe("an import after a top-level await", () => {
-  const list = 'import { list } from "./list.mjs";\n';
+describe("a package with several builds", () => {
+  const files = {
+    "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./a.js" } }',
+    "node_modules/dual/a.js": 'exports.build = "require";',
+    "node_modules/dual/a.mjs": 'export const build = "import";',
+    "node_modules/sync/package.json": '{ "exports": { "module-sync": "./a.mjs", "default": "./a.js" } }',
+    "node_modules/sync/a.js": 'module.exports = "default";',
+    "node_modules/sync/a.mjs": 'const build = "module-sync"; export { build as "module.exports" };',
+  };
+  const declaration = 'export { build as default } from "dual";';
   it.each([
-    ["process.env.A = await 1;", "export const a = process.env.A;", ["warning a.mjs"]],
-    [`${list}await 0; list.push(1);`, `${list}list.push(2);`, ["warning a.mjs"]],
-    ["process.env.A = await 1;", 'import "./a.mjs"; export const a = process.env.A;', []],
-    ["export async function f() { process.env.A = await 1; }", "export const a = process.env.A;", []],
-    [`${list}export const a = await list.length;`, `${list}export const b = list.length + process.env.B;`, []],
+    ["main.mjs", declaration, {}, "import"],
+    ["main.mts", declaration, {}, "import"],
+    ["main.ts", declaration, { type: "module" }, "import"],
+    ["main.ts", declaration, {}, "require"],
+    ["main.ts", 'export default (await import("dual")).build;', {}, "import"],
+    ["main.mts", 'export default require("dual").build;', {}, "require"],
+    ["main.ts", 'export default require("sync");', {}, "module-sync"],
+  ])("%s: %s with %j", async (name, source, manifest, want) => {
+    expect(await run({ [name]: source, "package.json": JSON.stringify(manifest), ...files })).toEqual([want]);
+  });
+});
+
+describe("an import after a top-level await", () => {
+  const main = 'import "./a.mts"; export { default } from "./b.mts";';
+  it.each([
+    ["process.env.A = await 1;", 'export default process.env.A ?? "unset";', ["unset"]],
+    ["export const a = await 1;", 'export * from "./a.mts"; import { a } from "./b.mts"; export default a;', [1]],
+    ["export const a = await 1;", 'import { b } from "./a.mts"; export default b;', [undefined, "error b.mts"]],
+    ["export const a = await 1;", 'export default require("./a.mts").a;', [undefined, "error b.mts"]],
+    [
+      "module.exports = { a: await 1 };",
+      'import * as a from "./a.mts"; export default a.a;',
+      [undefined, "error a.mts"],
+    ],
+    ['await 0; throw new Error("late");', "export default 1;", [undefined, "error a.mts"]],
   ])("%s and %s", async (a, b, want) => {
-    const main = 'import "./a.mjs"; import "./b.mjs"; export default 1;';
-    const files = { "main.ts": main, "a.mjs": a, "b.mjs": b, "list.mjs": "export const list = [];" };
-    expect(await run(files)).toEqual([1, ...want]);
+    expect(await run({ "main.ts": main, "a.mts": a, "b.mts": b })).toEqual(want);
+  });
+
+  it("overtakes the importer of a file that never reaches its await", async () => {
+    const files = { "a.mts": 'import "./c.mts"; process.env.A = 1;', "c.mts": "if (process.env.C) await 0;" };
+    const b = 'export default process.env.A ?? "unset";';
+    expect(await run({ "main.ts": main, "b.mts": b, ...files })).toEqual(["unset"]);
+  });
+
+  it.each(['throw new Error("guard");', "const = 1;"])("does not start after %s", async (a) => {
+    const caught = `await import("./both.mts").catch(() => {}); export default process.env.B ?? "unset";`;
+    const files = { "both.mts": main, "a.mts": a, "b.mts": "export default process.env.B = 1;" };
+    expect(await run({ "main.ts": caught, ...files })).toEqual(["unset"]);
   });
 });

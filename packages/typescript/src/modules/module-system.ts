@@ -7,7 +7,7 @@ import type { BackgroundWork } from "../background-work.js";
 import type { DryRun } from "../dry-run.js";
 import type { EffectLog } from "../effect-log.js";
 import type { FileChanges } from "../file-changes.js";
-import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
+import { importPrefix, runtimeSpecifier, stepsSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
 import { hostEnvironment } from "../isolation/environment.js";
 import type { Isolation } from "../isolation/isolation.js";
@@ -22,17 +22,23 @@ import {
   withWatchedFiles,
   withWatchedResolve,
 } from "./adapted-built-ins.js";
+import { evaluationSteps, refuseLateExports, type StartedImport } from "./async-file.js";
 import { CommonJsImports } from "./commonjs-imports.js";
 import { compileScript, type Script } from "./compile-script.js";
-import type { Compilation, Compiler } from "./compiler.js";
-import type { SourceModule } from "./held-up-imports.js";
+import type { Compiler, Treatment } from "./compiler.js";
+import { type Evaluation, EvaluationOrder } from "./evaluation-order.js";
 import { ImportDoubts } from "./import-doubts.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
-import { asCompiled, namespaceOf } from "./namespaces.js";
+import { asCompiled, asRequired, namespaceOf } from "./namespaces.js";
 import { PackageValues } from "./package-values.js";
-import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.js";
-import { PendingImports } from "./pending-imports.js";
+import {
+  type Condition,
+  conditionOfDeclarations,
+  dependsOnLandform,
+  packageDirectory,
+  parseJsonFile,
+} from "./packages.js";
 import { scriptReceiver } from "./script-receiver.js";
 
 export interface ModuleSystemOptions {
@@ -69,9 +75,9 @@ export interface ModuleSystemOptions {
 export class ModuleSystem {
   readonly names = new ImportedNames();
   readonly packages = new PackageValues();
-  /** The files that have started, in that order. */
-  readonly #graph = new Map<string, SourceModule>();
-  readonly doubts = new ImportDoubts(this.#graph);
+  readonly doubts = new ImportDoubts();
+  /** The texts of the files that have started. */
+  readonly #sources = new Map<string, string>();
   /** The files that Node has imported. */
   readonly #shared = new Set<string>();
   readonly #commonJs = new Set<string>();
@@ -80,8 +86,9 @@ export class ModuleSystem {
   requests = 0;
   readonly #options: ModuleSystemOptions;
   readonly #loaded = new LoadedFiles();
-  readonly #pending = new PendingImports(this.#loaded);
-  readonly #loading = new Set<string>();
+  readonly #order = new EvaluationOrder();
+  /** The files that have not ended. The last is the latest to have started or gone on. */
+  readonly #loading = new Map<string, Evaluation | undefined>();
   readonly #forLandform = new Map<string, boolean>();
   #entry: string | undefined;
   #watchedPath: object | undefined;
@@ -94,7 +101,9 @@ export class ModuleSystem {
   async importSource(filename: string, source: string): Promise<Record<string, unknown>> {
     if (this.#options.mainFiles.has(filename)) this.#entry = filename;
     this.#loaded.keep(filename);
-    if (this.#loaded.get(filename) === undefined) await this.#compile(filename, source, this.#options.treatment, true);
+    while (this.#order.interrupted !== undefined) await this.#order.interrupted.passed.promise;
+    if (this.#loaded.get(filename) === undefined) this.#compile(filename, source, this.#options.treatment, true);
+    await this.#order.get(filename)?.result();
     this.names.verify(() => false);
     const exports: unknown = this.#loaded.get(filename)?.exports;
     return typeof exports === "function" ? { default: exports } : { ...Object(exports) };
@@ -102,21 +111,24 @@ export class ModuleSystem {
 
   /** The main file that is running. One of them may import another. */
   get mainFile(): string | undefined {
-    return [...this.#loading].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
+    return [...this.#loading.keys()].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
   }
 
   /** The real paths of the files that have been compiled. */
   get sourceFiles(): Iterable<string> {
-    return this.#graph.keys();
+    return this.#sources.keys();
   }
 
   /** The real path of what `importer` would load, or the name of a module of Node or of `landform`. */
   resolve(specifier: string, importer: string): string {
-    return this.#identify(specifier, importer);
+    return this.#identify(specifier, importer, conditionOfDeclarations(importer));
   }
 
+  /** False in doubt: of several files that are past a top-level `await`, any may be running. */
   get isLoadingPackage(): boolean {
-    return [...this.#loading].some((file) => packageDirectory(file) !== undefined);
+    const started = [...this.#loading].filter(([, each]) => each?.state !== "waiting" && each?.state !== "released");
+    const running = started.at(-1)?.[1]?.hasAwait ? started.filter(([, each]) => each?.hasAwait) : started.slice(-1);
+    return running.length > 0 && running.every(([file]) => packageDirectory(file) !== undefined);
   }
 
   /** Compile and run text that needs no `await`, as strict code unless it `isScript`. */
@@ -128,9 +140,22 @@ export class ModuleSystem {
     this.requests++;
     // The file must not start before the importer's next statements.
     await Promise.resolve();
-    const { id, query } = this.#identifyImport(specifier, importer);
-    const exports = this.#pending.awaitedBy(importer, id + query, false) ?? this.#load(id, true, query);
-    return this.#namespace(specifier, id, importer, await exports, []);
+    while (this.#order.interrupted !== undefined) await this.#order.interrupted.passed.promise;
+    const { id, query } = this.#identifyImport(specifier, importer, true);
+    const { evaluation, loading, exports } = this.#start(id, true, query);
+    await (loading ?? evaluation?.result());
+    return this.#namespace(specifier, id, importer, exports(), []);
+  }
+
+  #start(id: string, async: boolean, query: string): Omit<StartedImport, "link"> & { exports: () => unknown } {
+    const key = id + query;
+    const isKnown = this.#loaded.get(key) !== undefined;
+    if (async && !isKnown) this.#order.get(key)?.throwIfFailed();
+    let value = this.#load(id, async, query);
+    const evaluation = async ? this.#order.get(key) : undefined;
+    const isLoading = async && !isKnown && evaluation === undefined && value instanceof Promise;
+    const loading = isLoading ? Promise.resolve(value).then((loaded) => (value = loaded)) : undefined;
+    return { evaluation, loading, exports: () => (evaluation ? this.#loaded.get(key)?.exports : value) };
   }
 
   #namespace(
@@ -141,7 +166,7 @@ export class ModuleSystem {
     names: readonly ImportedName[],
   ): object {
     const namespace = namespaceOf(this.#exportsFor(id, importer, exports), id);
-    const source = this.#graph.get(importer)?.source ?? "";
+    const source = this.#sources.get(importer) ?? "";
     // Node has wrapped the CommonJS build of a package that also has an ES module, whose default the importer means.
     const wrapped: unknown = this.#shared.has(id) && !/\.default\b/.test(source) ? Object(exports).default : undefined;
     if (Object(wrapped).__esModule === true && !this.#options.compiler.isImportedByNode(id, specifier, importer))
@@ -158,7 +183,7 @@ export class ModuleSystem {
       namespace,
       names,
       isNodesFile: () => this.#options.compiler.isImportedByNode(id, specifier, importer),
-      warn: this.#graph.has(importer) && packageDirectory(importer) === undefined ? warn : undefined,
+      warn: this.#sources.has(importer) && packageDirectory(importer) === undefined ? warn : undefined,
     });
   }
 
@@ -183,18 +208,22 @@ export class ModuleSystem {
     return this.#watchedPath;
   }
 
-  #identify(specifier: string, importer: string): string {
+  #identify(specifier: string, importer: string, condition: Condition = "require"): string {
     if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
     // An optional file that is missing has been looked for all the same.
     if (path.isAbsolute(specifier)) this.#options.fileChanges?.note("exists", [specifier]);
-    return isEntry(specifier) ? specifier : this.#options.compiler.resolve(specifier, importer);
+    return isEntry(specifier) ? specifier : this.#options.compiler.resolve(specifier, importer, condition);
   }
 
   /** As in Node, each query in `./file.js?query` gives another instance of an ES module or a JSON file. */
-  #identifyImport(specifier: string, importer: string): { readonly id: string; readonly query: string } {
+  #identifyImport(
+    specifier: string,
+    importer: string,
+    isDynamic: boolean,
+  ): { readonly id: string; readonly query: string } {
     const [, name = specifier, query = ""] = /^((?:[./]|file:).*?)(\?.*)$/.exec(specifier) ?? [];
     try {
-      const id = this.#identify(name, importer);
+      const id = this.#identify(name, importer, isDynamic ? "import" : conditionOfDeclarations(importer));
       const text = query === "" ? "" : readFileSync(id, "utf8");
       if (/\bimport\.meta\.url\b/.test(text) && /\.search(?:Params)?\b/.test(text))
         throw new Error(
@@ -211,6 +240,8 @@ export class ModuleSystem {
   #load(id: string, async: boolean, query = ""): unknown {
     const key = id + query;
     const known = this.#loaded.get(key);
+    if (!async && this.#order.get(key)?.isPending === true)
+      throw new Error(`${path.basename(id)} waits for a top-level await, so require cannot load it. Import it.`);
     if (known !== undefined) return known.exports;
     if (id.startsWith("node:")) return this.#builtIn(id);
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
@@ -230,14 +261,12 @@ export class ModuleSystem {
       this.#shared.add(id);
       return compiler.importShared(id, import.meta.url).then(asCompiled);
     }
-    const compile = (as: Compilation["treatment"], isAsync: boolean): unknown => {
-      const result = this.#compile(id, source, as, isAsync, key);
-      return isAsync ? this.#pending.add(key, result) : result;
-    };
-    if (this.#isUsersCode(id, source)) return compile(treatment, async && !/\.c[jt]s$/.test(id));
+    if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id), key);
     const globals = { ...replacedGlobals, global, globalThis: global };
     const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
-    return script === undefined ? compile("package", async) : this.#runScript(id, source, script);
+    return script === undefined
+      ? this.#compile(id, source, "package", async, key)
+      : this.#runScript(id, source, script);
   }
 
   #isUsersCode(file: string, source: string): boolean {
@@ -256,41 +285,36 @@ export class ModuleSystem {
     return !searched.some((directory) => existsSync(path.join(directory, "landform")));
   }
 
-  #compile(
-    filename: string,
-    source: string,
-    treatment: Compilation["treatment"],
-    async: boolean,
-    key = filename,
-  ): unknown {
+  /** With `async`, the file may not have ended. Its `Evaluation` has the outcome. */
+  #compile(filename: string, source: string, treatment: Treatment, async: boolean, key = filename): unknown {
     const cache: ModuleCache = {};
     if (treatment !== "package") this.#options.files.add(filename);
-    const imports: string[] = [];
-    this.#graph.set(filename, { source, imports });
+    this.#sources.set(filename, source);
     let imported: readonly ImportedName[] = [];
+    let firstExports: unknown;
+    const verifyNames = (): void => this.names.verify((id) => this.#loading.has(id));
     const link = (specifier: string, target: string, exports: unknown): object => {
       const names = imported.filter((name) => name.specifier === specifier);
       const namespace = this.#namespace(specifier, target, filename, exports, names);
-      imports.push(target);
       if (treatment !== "package")
         for (const name of names) this.names.add({ ...name, importer: filename, target, namespace });
-      this.names.verify((id) => this.#loading.has(id));
+      verifyNames();
       const isLoading = (): boolean => this.#loading.has(target);
       return treatment !== "package" && isLoading() ? inCycle(namespace, specifier, isLoading) : namespace;
     };
-    const importStatically = (prefixed: string): unknown => {
+    const startImport = (prefixed: string): StartedImport => {
       const specifier = prefixed.slice(importPrefix.length);
-      const { id: target, query } = this.#identifyImport(specifier, filename);
-      if (!async) return link(specifier, target, this.#load(target, false, query));
-      const exports = this.#pending.awaitedBy(key, target + query, true) ?? this.#load(target, true, query);
-      return Promise.resolve(exports).then((loaded) => link(specifier, target, loaded));
+      const { id, query } = this.#identifyImport(specifier, filename, false);
+      const { exports, ...started } = this.#start(id, async, query);
+      return { ...started, link: () => link(specifier, id, exports()) };
     };
     const enter = (names: readonly ImportedName[], isScript: boolean): object => {
       imported = names;
       if (isScript) this.#commonJs.add(filename);
-      const require = this.#requireFor(filename, importStatically, treatment === "package" ? undefined : imports);
+      const require = this.#requireFor(filename, startImport);
       const main = this.#options.mainFiles.has(filename);
       const module = Object.assign(cache[filename] ?? { exports: {} }, { require });
+      firstExports = module.exports;
       // Older scripts take `!module.parent` for being the main module.
       if (!main) Object.defineProperty(module, "parent", { value: { children: [] } });
       this.#loaded.set(key, module);
@@ -305,24 +329,40 @@ export class ModuleSystem {
         import: (specifier: string) => this.import(String(specifier), filename),
       };
     };
-    const serve = (specifier: string): unknown =>
-      specifier === runtimeSpecifier ? enter : importStatically(specifier);
-    const finish = (): unknown => {
-      this.#loading.delete(filename);
-      return cache[filename]?.exports;
-    };
-    const fail = (error: unknown): never => {
+    const onFailure = (): void => {
       this.#loading.delete(filename);
       this.#loaded.delete(key);
-      throw error;
     };
-    this.#loading.add(filename);
+    const evaluation = async ? this.#order.begin(key) : undefined;
+    const steps =
+      evaluation &&
+      evaluationSteps(this.#order, evaluation, {
+        startImport,
+        onFailure,
+        onRun: () => {
+          this.#loading.delete(filename);
+          this.#loading.set(filename, evaluation);
+          verifyNames();
+        },
+        onFinish: () => {
+          if (evaluation.dependents.length > 0) refuseLateExports(filename, firstExports, cache[filename]?.exports);
+          this.#loading.delete(filename);
+        },
+      });
+    const serve = (specifier: string): unknown =>
+      specifier === runtimeSpecifier ? enter : specifier === stepsSpecifier ? steps : startImport(specifier).link();
+    this.#loading.set(filename, evaluation);
     try {
       const result = this.#options.compiler.evaluate({ filename, source, treatment, async, cache, serve });
-      return async ? Promise.resolve(result).then(finish, fail) : finish();
+      // It rejects if the file cannot be compiled.
+      if (steps !== undefined) Promise.resolve(result).catch(steps.fail);
+      else this.#loading.delete(filename);
     } catch (error) {
-      return fail(error);
+      steps?.fail(error);
+      onFailure();
+      throw error;
     }
+    return cache[filename]?.exports;
   }
 
   #runScript(filename: string, source: string, script: Script): unknown {
@@ -331,7 +371,7 @@ export class ModuleSystem {
     this.#loaded.set(filename, module);
     this.packages.addScript(source);
     this.#commonJs.add(filename);
-    this.#graph.set(filename, { source, imports: [] });
+    this.#sources.set(filename, source);
     try {
       Reflect.apply(script, module.exports, [module.exports, require, module, filename, path.dirname(filename)]);
     } catch (error) {
@@ -341,13 +381,12 @@ export class ModuleSystem {
     return module.exports;
   }
 
-  #requireFor(importer: string, importStatically?: (specifier: string) => unknown, required?: string[]): object {
+  #requireFor(importer: string, startImport?: (specifier: string) => StartedImport): object {
     const require = (specifier: string): unknown => {
-      if (importStatically !== undefined && specifier.startsWith(importPrefix)) return importStatically(specifier);
+      if (startImport !== undefined && specifier.startsWith(importPrefix)) return startImport(specifier).link();
       this.requests++;
       const id = this.#identify(specifier, importer);
-      if (this.#loading.has(importer)) required?.push(id);
-      return this.#exportsFor(id, importer, this.#load(id, false));
+      return this.#exportsFor(id, importer, asRequired(this.#load(id, false)));
     };
     const native = createRequire(importer);
     const resolve = (specifier: string, options?: { paths?: string[] }): string =>

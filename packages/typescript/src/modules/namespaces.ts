@@ -6,6 +6,12 @@ export function asCompiled(namespace: unknown): unknown {
   return isNamespace ? Object.defineProperty({ ...Object(namespace) }, "__esModule", { value: true }) : namespace;
 }
 
+/** An ES module can say what `require` gives for it. */
+export function asRequired(exports: unknown): unknown {
+  const isModule = typeof exports === "object" && exports !== null && Object.hasOwn(exports, "__esModule");
+  return isModule && Object.hasOwn(exports, "module.exports") ? Reflect.get(exports, "module.exports") : exports;
+}
+
 /**
  * What `import * as` gives. The exports of CommonJS are also the default. So are those of a package without a default
  * export, which may be the CommonJS build of an ES module and therefore does not list it.

@@ -18,6 +18,15 @@ export function isDeclaredModule(file: string): boolean {
   return file.endsWith(".mjs") || (file.endsWith(".js") && hasTypeModule(path.dirname(file)));
 }
 
+/** Chooses between the builds of a package. */
+export type Condition = "import" | "require";
+
+/** As for `tsc`, TypeScript is CommonJS unless its name or `package.json` says otherwise. */
+export function conditionOfDeclarations(file: string): Condition {
+  if (/\.tsx?$/.test(file)) return hasTypeModule(path.dirname(file)) ? "import" : "require";
+  return file.endsWith(".cts") ? "require" : "import";
+}
+
 function hasTypeModule(directory: string): boolean {
   if (!existsSync(path.join(directory, "package.json")))
     return path.dirname(directory) !== directory && hasTypeModule(path.dirname(directory));
