@@ -51,6 +51,11 @@ export class FileChanges {
     return { changes: this.#changes.length, timeMs: Date.now() + 1 };
   }
 
+  /** Whether the code has learned the working directory. */
+  get knowsCwd(): boolean {
+    return this.#knowsCwd;
+  }
+
   noteCwd(): void {
     this.#knowsCwd = true;
   }

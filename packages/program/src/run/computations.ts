@@ -42,6 +42,7 @@ export class Computations {
   #source: Source | undefined;
   /** The variables that functions with a sensitive input have changed. */
   readonly #secretVariables = new Set<string>();
+  readonly #warnings: ProgramWarning[] = [];
   readonly #originals = new OriginalResults();
   /** The other functions that the program's expressions call. */
   readonly functions = engineFunctions(this.#originals);
@@ -63,7 +64,7 @@ export class Computations {
 
   /** After `confirm`. */
   takeWarnings(): readonly ProgramWarning[] {
-    return this.#source?.confirmations.takeWarnings() ?? [];
+    return [...this.#warnings.splice(0), ...(this.#source?.confirmations.takeWarnings() ?? [])];
   }
 
   /** `inputs` is a wholly known tuple. Its marks carry over to the result. */
@@ -77,8 +78,13 @@ export class Computations {
     const what = `${call.what} at ${call.file}:${call.line}`;
     const isEphemeral = marks.has("ephemeral");
     const isSecret = isEphemeral || marks.has("sensitive");
-    const compute = (): Promise<Outcome> =>
+    const evaluate = (): Promise<Outcome> =>
       run.loader.isolation.run(() => this.#evaluate(id, call, plain, source, isSecret));
+    const warn = (summary: string, detail: string): void => {
+      const text = isSecret ? "This uses a relative path. Build it from import.meta.dirname." : detail;
+      this.#warnings.push({ summary, detail: text, file: call.file, line: call.line });
+    };
+    const compute = (): Promise<Outcome> => run.reads?.during(evaluate, warn) ?? evaluate();
     const { value: outcome, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: run.loader.files });
     if (outcome === undefined) {
       const hidden = `${what} failed. The reason is not shown, because it could quote a sensitive input`;

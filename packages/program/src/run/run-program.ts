@@ -46,6 +46,8 @@ export interface ProgramRun extends WithDiagnostics<Program> {
   readonly loader: Loader;
   readonly packageCalls: PackageCalls;
   readonly isInline: boolean;
+  /** Set if the working directory is not the root module's. */
+  readonly reads: MisplacedReads | undefined;
   /** It has set a global, which its functions can use without capturing it. */
   readonly setsGlobals: boolean;
   readonly replay: Replay;
@@ -112,12 +114,12 @@ class Run {
     const packageCalls = { all: 0, shared: 0 };
     const isInline = [...this.#request.entries.keys()].some((file) => this.#inlineAt(file) !== undefined);
     const isElsewhere = !isInline && replaying === undefined && realPathOf(rootDirectory) !== realPathOf(".");
-    const reads = isElsewhere ? new MisplacedReads(rootDirectory) : undefined;
+    const reads = isElsewhere ? new MisplacedReads(rootDirectory, () => this.#currentCollector()) : undefined;
     const loader: Loader = await openLoader({
       env,
       warn: (summary, detail) => this.#collector?.warn(summary, detail),
-      onRead: reads && ((file, mayBeRelative) => this.#collector && reads.note(this.#collector, file, mayBeRelative)),
-      onCwdUse: reads && ((use) => this.#collector && reads.noteUse(this.#collector, use)),
+      onRead: reads && ((file, mayBeRelative) => reads.note(file, mayBeRelative)),
+      onCwdUse: reads && ((use) => reads.noteUse(use)),
       beginAttempt: (code) => (this.#collector ? beginAttempt(this.#collector, code) : () => {}),
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
@@ -147,6 +149,7 @@ class Run {
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           onUncheckedCall: ({ callee, args, receiver }) => {
             if (callee === path.resolve) loader.fileChanges.noteResolve(args);
+            if (callee === path.resolve) reads?.noteResolve(args);
             if (isInline && replaying !== undefined)
               this.#reportEffect(effectOfCall(String(callee.name), args, receiver));
           },
@@ -185,6 +188,8 @@ class Run {
       return again.diagnostics.length === 0 ? withIsolatedCalls(again) : undefined;
     };
     const value = collector.result();
+    if (reads !== undefined && loader.fileChanges.knowsCwd)
+      collector.warnings.push(...reads.inDeclarations(value.declarations));
     const constants = replaying === undefined ? constantsOf(value, directory, loader) : [];
     const surroundings = replaying === undefined ? surroundingsOf(value, directory, loader) : {};
     const environment = passedEnvironment(loader.isolation.changes, collector);
@@ -199,6 +204,7 @@ class Run {
       loader,
       packageCalls,
       isInline,
+      reads,
       setsGlobals: this.#setsGlobals,
       replay,
       constants,
@@ -208,10 +214,12 @@ class Run {
   }
 
   /** The engine, other runs and the functions of `compute` are outside of this run's scope. */
+  #currentCollector(): DeclarationCollector | undefined {
+    return shared.scopes.getStore()?.collector === this.#collector ? this.#collector : undefined;
+  }
+
   readonly #reportEffect = (effect: string | undefined): void => {
-    const scope = shared.scopes.getStore();
-    if (effect !== undefined && scope !== undefined && scope.collector === this.#collector)
-      this.#replaying?.onEffect(effect);
+    if (effect !== undefined && this.#currentCollector() !== undefined) this.#replaying?.onEffect(effect);
   };
 
   #inlineAt(file: string): InlineProgram | undefined {
