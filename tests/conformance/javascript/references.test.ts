@@ -41,12 +41,24 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     "((A) => [new A([[s, 1]]).get(s), Object.getPrototypeOf(A) === Map, A.name])(class extends Map {})",
     "Reflect.construct(class { constructor(a) { this.a = a; } }, [s]).a",
     "new WeakMap().has(`${s}`)",
+    "((d) => (d.setIn(['a', 'b'], `${s}`), d.set('c', s), `${d}`))(YAML.parseDocument('a:\\n  b: !Sub x # keep'))",
+    "((h) => [s ?? h.made, h.n])({ n: 0, get made() { return ++this.n; } })",
+    "((h) => maybe ?? h.name)({ a: 'x', get name() { return `${this.a}!`; } })",
+    "((n) => [s ?? `${{ toString: () => ++n }}`, n])(0)",
   ])("gives the value of %s", async (code) => {
     expect(await resultOfReferences(code, values, source)).toEqual({ value: plainResult(code, values) });
   });
 
   it.each([
     ["b ? 1 : 0", "condition"],
+    ["((d) => (d.set('b', s), `${d}`))(YAML.parseDocument('b: !Sub x # keep'))", "another result"],
+    ["((d) => (d.setIn([`${s}`, 'cpu'], 4), `${d}`))(YAML.parseDocument('prod: { cpu: 1 }'))", "another result"],
+    ["((f) => (f.cache.set(`${s}`, 1), f('prod')))(_.memoize((x) => x))", "keeps it"],
+    ["((d) => [maybe ?? d, (d.a = 1)][0])({})", "has changed since"],
+    ["((d) => (maybe ?? d) === d)({})", "compare"],
+    ["((n) => (maybe?.slice(++n), n))(0)", "is null"],
+    ["maybe?.toUpperCase() ?? 'none'", "is null"],
+    ["`${maybe ?? 1e21}`", "is null"],
     ['`${s}` === "prod"', "compare"],
     ['["prod"].includes(s)', "compare"],
     ["n + 1", "calculate"],

@@ -15,14 +15,15 @@ export function component(key: unknown, build: () => unknown, ...extra: readonly
     encodeConstant(key, "The key of a component");
     throw new Error('component takes a key and a function: component("api", () => { ... }).');
   }
-  if (types.isGeneratorFunction(build))
-    throw new Error("A generator runs after component has returned, and so outside of it. Return a list instead.");
   const { collector, prefix, handOver, onDeclare } = currentScope();
   const text = String(encodeConstant(key, "The key of a component"));
-  return shared.scopes.run(
+  const result = shared.scopes.run(
     { collector, handOver, onDeclare, prefix: `${prefix}${nameFor(text, prefix === "")}_` },
     () => collector.call(build, []),
   );
+  if (types.isGeneratorObject(result))
+    throw new Error("A generator runs after component has returned, and so outside of it. Return a list instead.");
+  return result;
 }
 
 /** `name` as it is declared in the current component. */

@@ -46,7 +46,10 @@ function inserted(value: unknown, before: string): string {
 export function when<A, B>(condition: Argument<boolean>, whenTrue: A, whenFalse: B): Ref<NonNullable<ValueOf<A | B>>>;
 export function when(condition: unknown, whenTrue: unknown, whenFalse: unknown, ...extra: unknown[]): unknown {
   checkArity("when", extra);
-  return expr`${condition} ? ${whenTrue} : ${whenFalse}`;
+  const chosen = expr`${condition} ? ${whenTrue} : ${whenFalse}`;
+  for (const value of [whenTrue, whenFalse])
+    shared.scopes.getStore()?.collector.holdAlternative(encodeExpression(chosen), value, "a result of when");
+  return chosen;
 }
 
 /** A list with one result for each element of a list, set or map: a `for` expression. */

@@ -35,8 +35,23 @@ export function findSymbolic(value: unknown, readsGetter?: (getter: object) => b
   return undefined;
 }
 
-/** A deep copy in which `replace` has been applied to keys and to everything that is not a container. */
-export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, keepsHidden = true): unknown {
+const changeable = new WeakSet<object>();
+
+/** Let `mapLeaves` copy this instance of a class, and its copies, also while they hold no reference. */
+export function copyAlways(item: object): void {
+  changeable.add(item);
+}
+
+/**
+ * A deep copy in which `replace` has been applied to keys and to everything that is not a container. `contentOf` gives the
+ * object whose members stand for those of another.
+ */
+export function mapLeaves(
+  value: unknown,
+  replace: (leaf: unknown) => unknown,
+  keepsHidden = true,
+  contentOf = (item: object): object => item,
+): unknown {
   const copies = new Map<object, unknown>();
   const copy = (item: unknown): unknown => {
     if (typeof item !== "object" || item === null) return replace(item);
@@ -44,17 +59,20 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, k
     const target = emptyLike(item);
     if (target === undefined) return copyOfBuiltIn(item) ?? item;
     copies.set(item, target);
-    if (item instanceof Map && target instanceof Map)
-      for (const [key, member] of item) target.set(copy(key), copy(member));
-    if (item instanceof Set && target instanceof Set) for (const member of item) target.add(copy(member));
-    for (const [key, member] of Object.entries(withCheckedAccess(item)))
+    if (changeable.has(item)) changeable.add(target);
+    const content = contentOf(item);
+    if (Array.isArray(content) && Array.isArray(target)) target.length = content.length;
+    if (content instanceof Map && target instanceof Map)
+      for (const [key, member] of content) target.set(copy(key), copy(member));
+    if (content instanceof Set && target instanceof Set) for (const member of content) target.add(copy(member));
+    for (const [key, member] of Object.entries(withCheckedAccess(content)))
       Object.defineProperty(target, String(replace(key)), {
         value: copy(member),
         enumerable: true,
         writable: true,
         configurable: true,
       });
-    if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(item, target, copy);
+    if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(content, target, copy);
     return target;
   };
   return copy(value);
@@ -73,10 +91,10 @@ function copyHiddenMembers(item: object, target: object, copy: (value: unknown) 
 function emptyLike(item: object): object | undefined {
   // The texts of a tagged template never change, and a copy would lack `raw`.
   if (Array.isArray(item) && Object.isFrozen(item) && "raw" in item) return undefined;
-  if (Array.isArray(item)) return Object.assign([], { length: item.length });
+  if (Array.isArray(item)) return [];
   if (item instanceof Map) return new Map();
   if (item instanceof Set) return new Set();
-  return isPlainObject(item) || findSymbolic(item) !== undefined
+  return isPlainObject(item) || changeable.has(item) || findSymbolic(item) !== undefined
     ? Object.create(Object.getPrototypeOf(item))
     : undefined;
 }

@@ -63,6 +63,8 @@ export interface Collector {
   declare(path: readonly string[], body: Json, isRepeatable?: boolean): void;
   /** Warn if the program changes `args` after the last block that got them. `address` is that of the block. */
   holdArguments(address: string, args: unknown): void;
+  /** Refuse a block that uses `code` after the program has changed `value`, which `code` has a copy of and may choose. */
+  holdAlternative(code: string, value: unknown, name: string): void;
   /** Warn if `address`, which is written as text, is also a name that the current component declares. */
   noteAddress(address: string): void;
   /** Have the plan warn if it destroys what the `from` of a `moved` or `removed` would name inside of the current component. */

@@ -2,6 +2,7 @@ import { factsOf, isBlock } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { assumeDefined, assumeNonNull } from "./assumptions.js";
+import { isFallback } from "./fallbacks.js";
 import { isObject, type Outline, outlineOf, refuseValue, toPrimitive } from "./symbolic.js";
 
 const compareElsewhere = "Use known(...) for a variable, or compare inside of compute.";
@@ -42,6 +43,7 @@ export function certainlyEqual(left: unknown, right: unknown): boolean | undefin
   }
   const code = first ?? second;
   const other = first === undefined ? left : right;
+  if (code !== undefined && isObject(other) && isFallback(other) && !isWhole(code)) return undefined;
   if (code !== undefined) return isObject(other) || typeof other === "symbol" || isWhole(code) ? false : undefined;
   if (typeof left !== "string" || typeof right !== "string") return false;
   return canMatch(outlineOf(left), outlineOf(right)) ? undefined : false;

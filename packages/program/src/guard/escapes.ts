@@ -9,6 +9,7 @@ import { type Question, shared } from "../api/shared.js";
 import { assumeTruthy } from "./assumptions.js";
 import { type Call, invoke, isCallable } from "./call.js";
 import { noteOutcome } from "./failed-calls.js";
+import { keptBy } from "./hidden-state.js";
 import { refuseValue } from "./symbolic.js";
 
 /** Set while the innermost running call is one of a package. It collects what the program returns to that. */
@@ -160,6 +161,12 @@ export function noteKept({ args }: Call, result: unknown): void {
     kept.add(item);
     for (const { value } of Object.values(Object.getOwnPropertyDescriptors(item))) reached.add(value);
   }
+}
+
+/** A function that a package has made may keep state in a member, as in the `cache` of `memoize`. */
+export function noteMemberOf(owner: unknown, member: unknown): void {
+  if (typeof owner === "function" && typeof member === "object" && member !== null && keptBy(owner)?.maker)
+    kept.add(member);
 }
 
 export function isKept(object: object): boolean {

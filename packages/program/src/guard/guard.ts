@@ -14,7 +14,7 @@ import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js
 import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
-import { callChecked, returned, watched } from "./escapes.js";
+import { callChecked, noteMemberOf, returned, watched } from "./escapes.js";
 import { refuseEvaluatedGlobals } from "./evaluated-text.js";
 import { withFailureNotes } from "./failed-calls.js";
 import { refuseFunctionText, refuseTextResult } from "./function-text.js";
@@ -139,6 +139,7 @@ export function createGuard(options: GuardOptions): Operations {
     get(object, key) {
       const member = members.get(object, key);
       if (member === undefined) members.noteMissing(object, key, false);
+      noteMemberOf(object, member);
       return withoutStandIn(member);
     },
     superclass(given) {
@@ -278,6 +279,8 @@ function callOnReference(code: string, receiver: unknown, args: readonly unknown
       "Use compute(value, (real) => ...), known(...) for a variable, or map for a list.",
     );
   function callee(this: unknown, ...given: unknown[]): unknown {
+    if (this === null || this === undefined)
+      throw new Error(`The value is null, so it has no method ${method}. Use compute, or give it a fallback first.`);
     return Reflect.apply(Reflect.get(Object(this), method), this, given);
   }
   return deferText({ callee, receiver, args, name, isConstruction: false }, undefined);

@@ -11,6 +11,7 @@ import { isKept } from "./escapes.js";
 import { warnOfMissingExport } from "./missing-exports.js";
 import { isChecked } from "./origins.js";
 import { isObject, outlineOf, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
+import { beforeRead } from "./tentative.js";
 
 const lookUpElsewhere = "Use known(...) for a variable, or compute(key, (real) => table[real]).";
 
@@ -30,6 +31,7 @@ export class Members {
     if (code !== undefined) return memberOfReference(code, propertyKey(key));
     const name = this.#existingKey(object, key);
     if (name === "size") this.observe(object);
+    beforeRead(object, name);
     return read(withCheckedAccess(object, [name]), name);
   }
 

@@ -1,9 +1,7 @@
 import { operate } from "@landform/typescript";
-import { encodeExpression } from "../api/encode.js";
 import { factsOf, isBlock } from "../api/facts.js";
-import { isPlainObject, isSymbolic, snapshotOf } from "../api/real-values.js";
-import { expressionOf, reference } from "../api/reference.js";
-import { collector, shared } from "../api/shared.js";
+import { isSymbolic } from "../api/real-values.js";
+import { expressionOf } from "../api/reference.js";
 import {
   assumeDefined,
   assumeKind,
@@ -13,6 +11,7 @@ import {
   assumeWhetherArray,
 } from "./assumptions.js";
 import { compareTexts, looselyEqual, strictlyEqual } from "./comparison.js";
+import { withFallback } from "./fallbacks.js";
 import { hasOwnConversion, isObject, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 
 export function test(value: unknown): unknown {
@@ -38,45 +37,8 @@ export function testNullish(value: unknown): unknown {
 export function coalesce(value: unknown, otherwise: () => unknown): unknown {
   const code = expressionOf(value);
   if (code === undefined) return value ?? otherwise();
-  const found = factsOf(code).isNonNull || isBlock(code) ? undefined : encodeFallback(otherwise);
-  if (found === undefined) return testNullish(value);
-  const { fallback, isOptional, value: given } = found;
-  // Unlike a conditional between the two, an index leaves their types alone. A fallback that is not needed may fail.
-  const choice = (other: string): string =>
-    `[${code}, try(${other}, null)][${code} != null ? 0 : length([${fallback}])]`;
-  const chosen = choice(fallback);
-  if (isChangedByEngine(given)) {
-    const { inputs, withValues } = snapshotOf(given);
-    const original = { what: 'The fallback of "??"', inputs, run: withValues, approximation: fallback };
-    collector().substituteForJavaScript(chosen, () => choice(collector().defer(original)));
-  }
-  if (!isOptional) return reference(chosen);
-  // Facts go by the code, which must therefore differ from that of `?? null`.
-  shared.scopes.getStore()?.collector.facts.set(`(${chosen})`, { isNonNull: false, isOptional });
-  return reference(`(${chosen})`);
-}
-
-/** `undefined` if the fallback is nothing that the engine can take. */
-function encodeFallback(
-  otherwise: () => unknown,
-): { readonly value: unknown; readonly fallback: string; readonly isOptional: boolean } | undefined {
-  try {
-    const value = otherwise();
-    const fallback = encodeExpression(value);
-    return { value, fallback, isOptional: value === undefined || factsOf(fallback).isOptional === true };
-  } catch {
-    return undefined;
-  }
-}
-
-/** Whether the engine would sort keys of `value`, normalize a string or make an array of a set. */
-function isChangedByEngine(value: unknown): boolean {
-  if (typeof value === "string") return value !== value.normalize();
-  if (Array.isArray(value)) return value.some(isChangedByEngine);
-  if (!isPlainObject(value)) return value instanceof Set || value instanceof Map;
-  const keys = Object.keys(value);
-  const sorted = Object.keys(Object.fromEntries(keys.toSorted().map((key) => [key, null])));
-  return keys.some((key, index) => key !== sorted[index] || isChangedByEngine(value[key]));
+  const chosen = factsOf(code).isNonNull || isBlock(code) ? undefined : withFallback(code, otherwise);
+  return chosen ?? testNullish(value);
 }
 
 function awaited(value: unknown): unknown {

@@ -6,9 +6,10 @@ import { encodeExpression } from "../api/encode.js";
 import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "../api/real-values.js";
 import { type Computation, collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
+import { ObjectStates } from "./changed-instances.js";
 import { findConcealed } from "./concealed.js";
 import { deferText } from "./deferred-text.js";
-import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
+import { type Answer, callChecked, isKept, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isOwnFunction } from "./function-text.js";
 import { afterPackageCall, keptBy } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
@@ -60,6 +61,7 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
   const concealed = findConcealed(data) ?? (mayUseOriginal(plain) ? findSymbolic(call.receiver) : undefined);
   if (concealed !== undefined) refuseValue(concealed, `give it to ${call.name || "a package"} in a hidden member`);
   const before = passed !== undefined || call.args.some(isOwnFunction) ? copy(data) : data;
+  const states = before === data ? undefined : new ObjectStates(data);
   // A getter may return a reference that was passed. The repeated call shows whether it came from there.
   const late = new LateValues(call);
   const tasks = { callee: plain.callee, callbacks: plain.args.filter(isRecorder), isExclusive: true };
@@ -95,7 +97,11 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
   if (hidesReferences(result, call.receiver, isPure) || findConcealed(result) !== undefined)
     refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
   onChanged([data, result]);
-  verify(call, { before, after: data, result, callbacks });
+  const hasChangedInstance = states?.separateChanged() === true;
+  if (hasChangedInstance && isKept(Object(call.receiver)))
+    refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
+  const earlier = hasChangedInstance ? mapLeaves(data, (leaf) => leaf, true, states?.earlier) : before;
+  verify(call, { before: earlier, after: data, result, callbacks });
   return result;
 }
 
@@ -209,10 +215,13 @@ function verify(call: Call, outcome: Outcome): void {
       const callback = callbacks[next++];
       return isDeepStrictEqual(given.slice(0, 2), callback?.args) ? callback?.result : differs();
     };
+    // What both share would be equal whatever the call does to it.
+    const expectedStates = new ObjectStates([expected.after]);
     const result = invoke(
       { ...call, receiver },
       args.map((value) => (isOwnFunction(value) ? replay : value)),
     );
+    if (expectedStates.changed().length > 0) differs();
     const isSame = next === callbacks.length && isDeepStrictEqual([result, before], [expected.result, expected.after]);
     return isSame || differs();
   };
@@ -250,6 +259,6 @@ function deferCheck({ name }: Call, check: Pick<Computation, "inputs" | "run">):
 
 function differs(): never {
   throw new Error(
-    "For the real values it gives another result than the program got for the references. Call it inside of compute, or use known(...) for a variable.",
+    "For the real values it gives another result than the program got for the references. If it stores text, pass that in a template string. Otherwise call it inside of compute, or use known(...) for a variable.",
   );
 }

@@ -4,6 +4,7 @@ import { templateParts } from "../api/placeholder.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
 import { isChecked } from "./origins.js";
+import { beforeHook } from "./tentative.js";
 
 /** Stop the program, because it tried to do something with a reference or with a string that holds one. */
 export function refuseValue(value: unknown, attempt: string, remedy = useRealValue): never {
@@ -33,9 +34,11 @@ export function hasOwnConversion(value: unknown): boolean {
 export function toPrimitive(value: unknown, hint: "default" | "number" | "string"): unknown {
   if (!isObject(value)) return value;
   const own: unknown = checkedForm(Reflect.get(value, Symbol.toPrimitive));
+  beforeHook(own);
   if (typeof own === "function") return Reflect.apply(own, value, [hint]);
   for (const name of hint === "string" ? ["toString", "valueOf"] : ["valueOf", "toString"]) {
     const method: unknown = checkedForm(Reflect.get(value, name));
+    beforeHook(method);
     const result: unknown = typeof method === "function" ? Reflect.apply(method, value, []) : value;
     if (!isObject(result)) return result;
   }

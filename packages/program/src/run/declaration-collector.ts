@@ -19,7 +19,7 @@ import { functionName } from "../guard/rule-table.js";
 import { callerIn } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
-import { PassedObjects } from "./passed-objects.js";
+import { HeldAlternatives, PassedObjects } from "./passed-objects.js";
 import type {
   ComponentSource,
   Declaration,
@@ -66,6 +66,7 @@ export class DeclarationCollector implements Collector {
   readonly #checks = new Checks<Place>();
   readonly #unique = new Map<string, Declaration>();
   readonly #passed = new PassedObjects<Place>();
+  readonly #alternatives = new HeldAlternatives();
   /** The addresses that components have written as text, and the path that each would have inside of its component. */
   readonly #addresses: { readonly place: Place; readonly address: string; readonly inner: string }[] = [];
   readonly #componentSources: ComponentSource[] = [];
@@ -93,6 +94,7 @@ export class DeclarationCollector implements Collector {
       );
     }
     const declaration = { path: blockPath, body, isRepeatable, ...this.place() };
+    this.#alternatives.check(body);
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
     noteDeclaration();
@@ -101,6 +103,10 @@ export class DeclarationCollector implements Collector {
   holdArguments(address: string, args: unknown): void {
     const last = this.#declarations.at(-1);
     if (last !== undefined && this.#repeating === undefined) this.#passed.note(args, address, last);
+  }
+
+  holdAlternative(code: string, value: unknown, name: string): void {
+    if (typeof value === "object" && value !== null) this.#alternatives.note(code, value, name);
   }
 
   noteAddress(address: string): void {

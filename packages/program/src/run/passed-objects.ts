@@ -1,5 +1,6 @@
 import { types } from "node:util";
 import { isPlainObject } from "../api/real-values.js";
+import { type Json, refuse } from "../api/shared.js";
 
 /** Their lists are often built up from one block to the next. */
 const ordering = /^(?:depends_on|lifecycle)$/;
@@ -33,6 +34,29 @@ export class PassedObjects<Place> {
         names.set(place, name);
     }
     return names;
+  }
+}
+
+/** JavaScript's own choice between two objects gives one of them, and so its later changes. The engine's has copies. */
+export class HeldAlternatives {
+  /** By the code of the choice, as it stands in JSON. */
+  readonly #held = new Map<string, PassedObjects<string>>();
+
+  note(code: string, value: object, name: string): void {
+    const key = JSON.stringify(code).slice(1, -1);
+    const objects = this.#held.get(key) ?? new PassedObjects<string>();
+    this.#held.set(key, objects);
+    objects.note(value, name, name);
+  }
+
+  /** Stop the program if a block with this `body` would get an outdated copy. */
+  check(body: Json): void {
+    const text = this.#held.size === 0 ? "" : JSON.stringify(body);
+    for (const [code, objects] of this.#held)
+      for (const name of text.includes(code) ? objects.changed().keys() : [])
+        refuse(
+          `This block uses ${name}, which the program has changed since, but the engine chooses from a copy. Complete that value first, or use known(...) for a variable.`,
+        );
   }
 }
 

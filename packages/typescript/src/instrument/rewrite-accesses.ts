@@ -54,9 +54,11 @@ export class AccessRewriter {
     const [link, ...rest] = links;
     if (link === undefined) return value;
     if (link.optional === true) {
+      // What follows would be skipped for a reference that is null.
+      const tested = !isCallee && links.some(hasEffectfulOperand) ? build.call("testNullish", link, value) : value;
       const present = this.#follow(build.held(), [{ ...link, optional: false }, ...rest], isDeleted, isCallee);
       const absent = isDeleted ? types.booleanLiteral(true) : build.nothing();
-      return types.conditionalExpression(build.call("isPresent", link, value), present, absent);
+      return types.conditionalExpression(build.call("isPresent", link, tested), present, absent);
     }
     if (link.type === "OptionalCallExpression") {
       const callee = build.call("callee", link, value, build.nothing(), calleeName(link.callee));
@@ -100,4 +102,33 @@ export class AccessRewriter {
 
 export function isLink(node: t.Node): node is Link {
   return node.type === "OptionalMemberExpression" || node.type === "OptionalCallExpression";
+}
+
+/** Whether evaluating `node` without need is harmless. */
+export function hasNoEffects(node: t.Node | null): boolean {
+  switch (node?.type) {
+    case "MemberExpression":
+      return hasNoEffects(node.object) && hasNoEffects(node.property);
+    case "UnaryExpression":
+      return node.operator !== "delete" && hasNoEffects(node.argument);
+    case "LogicalExpression":
+    case "BinaryExpression":
+      return hasNoEffects(node.left) && hasNoEffects(node.right);
+    case "TemplateLiteral":
+      return node.expressions.every(hasNoEffects);
+    case "ArrayExpression":
+      return node.elements.every(hasNoEffects);
+    case "ObjectExpression":
+      return node.properties.every(hasNoEffects);
+    case "ObjectProperty":
+      return hasNoEffects(node.key) && hasNoEffects(node.value);
+    default:
+      return /^(?:Identifier|ThisExpression|\w+Literal)$/.test(node?.type ?? "");
+  }
+}
+
+function hasEffectfulOperand(link: Link | Member): boolean {
+  return !(link.type === "OptionalCallExpression" ? link.arguments : [link.property]).every(
+    (operand) => operand.type === "PrivateName" || /Function/.test(operand.type) || hasNoEffects(operand),
+  );
 }

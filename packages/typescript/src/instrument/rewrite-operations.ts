@@ -1,7 +1,7 @@
 import type * as t from "@babel/types";
 import { type Babel, type BabelFile, runtimeName, runtimeSpecifier } from "./babel.js";
 import { calleeName, NodeBuilder } from "./node-builder.js";
-import { AccessRewriter, isLink } from "./rewrite-accesses.js";
+import { AccessRewriter, hasNoEffects, isLink } from "./rewrite-accesses.js";
 import { destructured, isPattern, moveCatchPattern, moveLoopPattern, moveParameters } from "./rewrite-patterns.js";
 
 /** A Babel plugin that replaces each operation with a call of `Operations`. It runs last, on plain JavaScript. */
@@ -241,28 +241,5 @@ function isLoaderCode(node: t.Node): boolean {
     }
     default:
       return false;
-  }
-}
-
-/** Whether evaluating `node` without need is harmless. */
-function hasNoEffects(node: t.Node | null): boolean {
-  switch (node?.type) {
-    case "MemberExpression":
-      return hasNoEffects(node.object) && hasNoEffects(node.property);
-    case "UnaryExpression":
-      return node.operator !== "delete" && hasNoEffects(node.argument);
-    case "LogicalExpression":
-    case "BinaryExpression":
-      return hasNoEffects(node.left) && hasNoEffects(node.right);
-    case "TemplateLiteral":
-      return node.expressions.every(hasNoEffects);
-    case "ArrayExpression":
-      return node.elements.every(hasNoEffects);
-    case "ObjectExpression":
-      return node.properties.every(hasNoEffects);
-    case "ObjectProperty":
-      return hasNoEffects(node.key) && hasNoEffects(node.value);
-    default:
-      return /^(?:Identifier|ThisExpression|\w+Literal)$/.test(node?.type ?? "");
   }
 }
