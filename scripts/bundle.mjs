@@ -11,6 +11,7 @@ import { libraryEntries } from "./workspace.mjs";
 /** Libraries that few commands need. All groups share one copy. */
 const libraries = [
   "bcryptjs",
+  "fflate",
   "hash-wasm",
   "node-forge",
   "pg",

@@ -7,6 +7,7 @@ import { haveMoto, startMoto } from "../support/moto-server.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { manualFiles, typeErrors } from "../support/typescript-manual.js";
+import { unzip } from "../support/unzip.js";
 import { haveAws, providerMirror } from "./real-services.js";
 import { toolIn } from "./tools.js";
 
@@ -45,7 +46,8 @@ it.skipIf(!haveAws || !haveMoto)(
     expect(stored("aws_s3_object", "source")).toEqual(["./site/img/dot.svg", "./site/index.html"]);
     expect(stored("aws_lambda_function", "function_name")).toEqual(["dev-mail-worker", "dev-orders-worker"]);
     const [archive] = stored("aws_lambda_function", "filename");
-    expect(ours.read(archive)).toContain("body.slice(0,77)");
+    await unzip(path.join(directory, archive), path.join(directory, "unzipped"));
+    expect(ours.read("unzipped/summarize.mjs")).toContain("body.slice(0, 77)");
 
     writeFileSync(path.join(directory, "site", "index.html"), "changed");
     expect(await ours.succeed("plan", "-no-color")).toContain("0 to add, 1 to change, 0 to destroy");

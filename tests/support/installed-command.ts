@@ -36,7 +36,8 @@ const typescriptProject = {
     output("pet", resource("random_pet", "a", {}).id);
     output("note", resource("notes_note", "a", { text: "a" }).text);
     output("code", (await bundle("handler.ts")).sha256);`,
-  "handler.ts": "export const handler = (name: string) => name;",
+  // A namespace needs esbuild.
+  "handler.ts": "namespace N { export const a = 1; } export const handler = (name: string) => name + N.a;",
   "versions.tf": 'terraform {\n  required_providers { notes = { source = "example.com/acme/notes" } }\n}\n',
   "package.json": '{ "type": "module", "landform": { "providers": { "example.com/acme/notes": "./provider.js" } } }',
   // Node's own loader is needed for the package, and the library's files for the second entry.

@@ -15,10 +15,8 @@ export type { Captured } from "./modules/closures.js";
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { heldUpImports } from "./modules/held-up-imports.js";
 export { LocatedError } from "./modules/imported-names.js";
-export { isOwnTypeScript, sourceOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
-export { isDeclaredModule } from "./modules/packages.js";
-export { emitsDecoratorMetadata } from "./modules/tsconfig.js";
+export { assignsClassFields, compilerOptionsIn, tsconfigCandidates } from "./modules/tsconfig.js";
 export { operate } from "./native-operators.js";
 export {
   type Callable,

@@ -1,12 +1,13 @@
 // Node is the oracle: a module graph gives the same as a program and as a bundle, or landform reports an error or a warning.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { LandformError, open } from "landform";
 import _ from "lodash";
 import { expect, it, onTestFinished } from "vitest";
+import { unzip } from "../../support/unzip.js";
 import { generateModules } from "./generate-modules.js";
 
 function folderWith(files: Record<string, string>): string {
@@ -45,11 +46,9 @@ const ways = {
   async bundle(directory: string) {
     const { value, report } = await inLandform(directory, "", '(await bundle("main.mjs")).path');
     if (value === undefined) return { report };
-    // The archive stores its one file without compression, after a header of 30 bytes and the name.
-    const archive = readFileSync(path.resolve(directory, value));
-    const start = 30 + archive.readUInt16LE(26) + archive.readUInt16LE(28);
-    const code = archive.toString("utf8", start, start + archive.readUInt32LE(18));
-    return { ...inNode(folderWith({ "index.mjs": code }), "index.mjs"), report };
+    const unzipped = folderWith({});
+    await unzip(path.resolve(directory, value), unzipped);
+    return { ...inNode(unzipped, "index.mjs"), report };
   },
 };
 
@@ -68,12 +67,12 @@ it.each(Object.keys(ways))(`runs ${count} generated graphs as a %s`, { timeout: 
     else if (got.report === undefined) wrong.push({ seed, want, got });
     else tally[got.value === undefined ? "refused" : "warned"]++;
   };
-  // Bundles that overlap share one bundler, which is slow to start.
   for (const seeds of _.chunk(_.range(first, first + count), 6)) await Promise.all(seeds.map(compare));
   console.info(way, tally);
   expect(wrong).toEqual([]);
   // Warning of everything would pass too.
   expect(tally.equal).toBeGreaterThanOrEqual(count / 3);
+  if (way === "bundle") expect(tally).toMatchObject({ warned: 0, refused: 0 });
 });
 
 it.each([

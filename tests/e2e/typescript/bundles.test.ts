@@ -1,18 +1,54 @@
+// Node is the oracle: the unzipped archive gives what the sources give.
+import { chmodSync, cpSync, mkdirSync, readdirSync, statSync, symlinkSync, utimesSync } from "node:fs";
+import path from "node:path";
 import process from "node:process";
+import { open } from "landform";
 import { expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { type Sandbox, sandbox } from "../../support/sandbox.js";
+import { unzip } from "../../support/unzip.js";
 
 const head = 'import { assets, bundle, output } from "landform/config";\n';
 const apply = (box) => box.run(["apply", "-auto-approve", "-no-color"]);
+const program = (entry, options = {}) =>
+  `${head}output("path", (await bundle("${entry}", ${JSON.stringify(options)})).path);`;
+
+/** What the handler of `file` returns or throws. */
+async function inNode(box: Sandbox, file: string, flags: readonly string[] = []) {
+  const code = `try { const all = await import("./${file}"); console.log(await (all.handler ?? all.default.handler)()); } catch (error) { console.log(String(error)); }`;
+  return (await box.run([...flags, "--input-type=module", "-e", code], { program: process.execPath })).stdout.trim();
+}
+
+async function bundled(box: Sandbox, entry: string, options = {}) {
+  const project = await open({
+    directory: box.directory,
+    files: { "main.tf.ts": program(entry, options) },
+    init: false,
+  });
+  const { outputs, warnings } = await project.apply().finally(() => project.close());
+  const runtime = sandbox();
+  const archive = path.resolve(box.directory, String(outputs.path));
+  const files = await unzip(archive, runtime.directory);
+  const index = files.includes("index.mjs") ? "index.mjs" : "index.js";
+  // As in AWS Lambda.
+  const result = await inNode(runtime, index, ["--no-experimental-detect-module", "--no-experimental-require-module"]);
+  return { archive, files, index, result, runtime, warnings: warnings.map(({ detail }) => detail) };
+}
+
+function link(box: Sandbox, links: Record<string, string>): void {
+  for (const [name, target] of Object.entries(links)) {
+    mkdirSync(path.dirname(path.join(box.directory, name)), { recursive: true });
+    symlinkSync(path.join(box.directory, target), path.join(box.directory, name), "junction");
+  }
+}
+
 const withHandler = (name, code) =>
   sandbox({
-    "main.tf.ts": `${head}output("path", (await bundle("code/${name}")).path);`,
     [`code/${name}`]: code,
     "code/other.js": 'exports.handler = () => require("node:path").basename("a/ok");',
     "code/compiled.ts": 'export const handler = () => "ok";',
     "code/compiled.js": 'exports.handler = () => "outdated";',
     "code/named.ts": "export class ok {}",
-    "code/page.html": "",
+    "code/page.html": "ok",
     "code/sloppy.js":
       "exports.handler = () => { for (key in { ok: 1 }) last = key; return last; }; // a function in a class",
     "code/root.js": "var root = (function () { return this; })(); exports.handler = () => root.word;",
@@ -38,12 +74,23 @@ const withHandler = (name, code) =>
     "code/loop.ts": 'import * as a from "./a.js"; export const b = a.f();',
     "code/pure/package.json": '{ "sideEffects": false }',
     "code/pure/setup.js": 'globalThis.word = "ok"; export {};',
+    "code/types.ts": "export interface Shape {} export const ok = 'ok';",
+    "code/tsconfig.json":
+      '{ "compilerOptions": { "paths": { "@/*": ["./parts/*"] }, "jsx": "react", "jsxFactory": "h" } }',
+    "code/node_modules/made/index.js": 'module.exports = Object.assign(() => "ok", { ["wo" + "rd"]: "ok" });',
+    "code/node_modules/made/inner.js": 'exports.__esModule = true; exports.default = "ok";',
+    "code/node_modules/fonts/index.js":
+      'exports.load = (name) => require("fs").readFileSync(__dirname + "/" + name, "utf8");',
+    "code/node_modules/fonts/a.txt": "ok",
+    "code/node_modules/env/index.js": 'exports.load = () => require("path").resolve(process.cwd(), ".env");',
+    "code/node_modules/mac/index.js": "",
+    "code/node_modules/mac/a.node": "Mach-O",
   });
 
 it.each([
   ["a.js", 'exports.handler = () => "ok";', "index.js"],
   ["b.ts", 'export { handler } from "./compiled.js";', "index.mjs"],
-  ["c.ts", 'export * from "./other.js";', "index.js"],
+  ["c.ts", 'export * from "./other.js";', "index.mjs"],
   [
     "d.ts",
     'import * as o from "./named.js"; class ok {} export const handler = () => o.ok.name === ok.name && ok.name;',
@@ -80,7 +127,7 @@ it.each([
   ],
   [
     "s.cjs",
-    'const f = (crypto) => crypto; exports.handler = () => typeof crypto && f.toString().startsWith("crypto=") && f("ok");',
+    'const f = (crypto) => crypto; exports.handler = () => typeof crypto && f.toString().startsWith("(crypto) =") && f("ok");',
     "index.js",
   ],
   [
@@ -90,118 +137,261 @@ it.each([
   ],
   ["a.cjs", 'module.exports = { ...require("./other.js") };', "index.js"],
   ["a.ts", '// path.join(__dirname, "page.html")\nexport const handler = () => __dirname && "ok";', "index.mjs"],
-])("bundles %s so that a runtime finds its handler", async (name, code, file) => {
-  const box = withHandler(name, code);
-  expect(await apply(box)).toMatchObject({ code: 0 });
-  const archive = JSON.parse(box.read("terraform.tfstate")).outputs.path.value;
-  // The archive has one stored file, so its content follows the first header.
-  const runtime = `import fs from "node:fs";
-    const zip = fs.readFileSync(${JSON.stringify(archive)}), nameEnd = 30 + zip.readUInt16LE(26);
-    const name = String(zip.subarray(30, nameEnd)), start = nameEnd + zip.readUInt16LE(28);
-    fs.writeFileSync(name, zip.subarray(start, start + zip.readUInt32LE(18)));
-    const loaded = await import("./" + name);
-    console.log(name, (name.endsWith(".mjs") ? loaded : loaded.default).handler());`;
-  box.write({ "runtime.mjs": runtime, "package.json": "{}" });
-  expect(await box.run(["runtime.mjs"], { program: process.execPath })).toMatchObject({ stdout: `${file} ok\n` });
+])("bundles %s so that a runtime finds its handler", async (name, code, index) => {
+  expect(await bundled(withHandler(name, code), `code/${name}`)).toMatchObject({ index, result: "ok" });
+});
+
+const fs = 'import fs from "node:fs"; import path from "node:path";';
+
+it.each([
+  `${fs} export const handler = () => fs.readFileSync(path.join(__dirname, "page.html"), "utf8");`,
+  `${fs} export const handler = () => fs.readFileSync(new URL("./page.html", import.meta.url), "utf8");`,
+  `${fs} const here = import.meta.dirname; export const handler = (n = "k") => "o" + JSON.parse(fs.readFileSync(\`\${here}/words/\${n}/index.json\`));`,
+  'import { createRequire } from "node:module"; const load = createRequire(import.meta.url); export const { handler } = load("./other.js");',
+  'export const handler = require("./other").handler;',
+  'import k from "./words/k/index.json" assert { type: "json" }; export const handler = () => "o" + k;',
+  'import text from "fonts/a.txt"; export const handler = () => text;',
+  'import word from "./parts/a"; export const handler = () => require(word ? "./parts/a" : "./named").default && word;',
+  'import other = require("./other"); export = { handler: other.handler };',
+  'import word from "@/a"; module.exports.handler = () => word;',
+  'export const handler = async (name = "a") => (await import(`./parts/${name}.js`)).default;',
+  'export const handler = async (name = "a") => (await import(path.join(__dirname, "parts", name))).default; import path from "node:path";',
+  'export const handler = async (name = "data") => (await import(`./${name}.json`)).word.replace("old", "ok");',
+  'import { word } from "./data.json"; import k from "./words/k"; export const handler = () => word[0] + k;',
+  'import made, { word } from "made"; export const handler = () => made() === word && { word }.word;',
+  'import word from "made/inner"; export const handler = () => word;',
+  'import * as made from "made"; export const handler = async () => (await import("made")).word && made.word;',
+  'import { n, next } from "./counter.cjs"\nconst all = [0, "ok"]\nnext()\nexport const handler = () => all[n]',
+  'import { load } from "fonts"; export const handler = () => load("a.txt");',
+  'import { Shape, ok } from "./types"; import { Gone } from "gone"; export { Shape as S } from "./types"; export { Shape }; export const handler = (_: Gone) => ok;',
+  'import { ok as word } from "./word.mjs"; const f = (ok: string) => ok + word; export const handler = () => `${f}`.slice(1, 3);',
+  'import * as o from "./a.js"; export const n = "ok"; export function handler() { return this?.n ?? o.handler(); }',
+  'let word = "ok"; try { word = require("gone"); } catch {} export const handler = () => import("gone").catch(() => word);',
+  'namespace N { export const word = "ok"; } const keep = (c) => c; @keep class C {} export const handler = () => C.name === "C" && N.word;',
+])("runs the TypeScript %s", async (code) => {
+  expect(await bundled(withHandler("a.ts", code), "code/a.ts")).toMatchObject({ result: "ok", warnings: [] });
+});
+
+it("compiles JSX", async () => {
+  const box = withHandler("a.tsx", "const h = (tag: string) => tag; export const handler = () => <ok />;");
+  expect(await bundled(box, "code/a.tsx")).toMatchObject({ result: "ok" });
+});
+
+const counter = (version) => `let n = 0; exports.next = () => "${version}." + ++n;`;
+const store = (name, version) => `node_modules/.pnpm/${name}@${version}/node_modules`;
+
+it.each([
+  {
+    name: "an await beside another import",
+    files: {
+      "main.mjs": 'import "./a.mjs"; import { word } from "./b.mjs"; export const handler = () => word;',
+      "a.mjs": 'process.env.WORD = await "late";',
+      "b.mjs": 'export const word = process.env.WORD ?? "early";',
+    },
+    want: "early",
+  },
+  {
+    name: "a cycle",
+    files: {
+      "main.mjs": 'import "./a.mjs"; export const n = 1; export const handler = () => n;',
+      "a.mjs": 'import { n } from "./main.mjs"; export const m = n + 1;',
+    },
+    want: "ReferenceError: Cannot access 'n' before initialization",
+  },
+  {
+    name: "a script's own module, beside another index",
+    files: {
+      "main.js": 'exports.handler = () => require("./lib") + require("./index");',
+      "index.js": 'module.exports = require("path").basename(module.filename);',
+      "lib/package.json": '{ "main": "x.js" }',
+      "lib/x.js": "module.exports = (function () { return typeof this; })();",
+    },
+    want: "objectindex.js",
+  },
+  {
+    name: "the imports and exports of package.json",
+    files: {
+      "package.json": '{ "name": "me", "type": "module", "imports": { "#*": "./src/*.js" }, "exports": "./src/b.js" }',
+      "main.js": 'import a from "#a"; import b from "me"; export const handler = () => a + b;',
+      "src/a.js": 'export default "a";',
+      "src/b.js": 'export default "b";',
+    },
+    want: "ab",
+  },
+  {
+    name: "a worker",
+    files: {
+      "main.mjs": `import { Worker } from "node:worker_threads";
+        export const handler = () => new Promise((done) => new Worker(new URL("w.cjs", import.meta.url)).on("message", done));`,
+      "w.cjs": 'require("worker_threads").parentPort.postMessage(require("x").next());',
+      "node_modules/x/index.js": counter(1),
+    },
+    want: "1.1",
+  },
+  {
+    name: "npm's layout, with packages that are not declared or only named",
+    files: {
+      "package.json": '{ "dependencies": { "engine": "1" } }',
+      "main.cjs": 'exports.handler = () => [require("a")("engine"), require("x").next()].join();',
+      "node_modules/a/index.js":
+        'module.exports = (name) => [require("b")(), require("x").next(), require(name), require("hoisted")];',
+      "node_modules/a/node_modules/b/index.js": 'module.exports = require("x").next;',
+      "node_modules/a/node_modules/x/index.js": counter(2),
+      "node_modules/x/index.js": counter(1),
+      "node_modules/engine/index.js": 'module.exports = "e";',
+      "node_modules/hoisted/index.js": 'module.exports = "h";',
+    },
+    want: "2.1,2.2,e,h,1.1",
+  },
+  {
+    name: "pnpm's layout, with a second release that two packages share",
+    files: {
+      "main.mjs":
+        'import a from "a"; import b from "b"; import { next } from "x"; export const handler = () => [a(), b(), next()].join();',
+      [`${store("a", 1)}/a/index.js`]: 'module.exports = require("x").next;',
+      [`${store("b", 1)}/b/package.json`]: '{ "exports": "./b.mjs" }',
+      [`${store("b", 1)}/b/b.mjs`]: 'export { next as default } from "x";',
+      [`${store("x", 1)}/x/index.js`]: counter(1),
+      [`${store("x", 2)}/x/index.js`]: counter(2),
+    },
+    links: {
+      "node_modules/a": `${store("a", 1)}/a`,
+      "node_modules/b": `${store("b", 1)}/b`,
+      "node_modules/x": `${store("x", 1)}/x`,
+      [`${store("a", 1)}/x`]: `${store("x", 2)}/x`,
+      [`${store("b", 1)}/x`]: `${store("x", 2)}/x`,
+    },
+    want: "2.1,2.2,1.1",
+  },
+  {
+    name: "a workspace",
+    files: {
+      "app/main.mjs":
+        'import a from "@my/lib"; import b from "../lib/a.js"; import x from "x"; export const handler = () => [a(), b(), x.next()].join();',
+      "lib/package.json": '{ "type": "module", "exports": "./a.js" }',
+      "lib/a.js": 'import x from "x"; let n = 0; export default () => x.next() + "." + ++n;',
+      "lib/node_modules/x/index.js": counter(2),
+      "node_modules/x/index.js": counter(1),
+    },
+    links: { "node_modules/@my/lib": "lib" },
+    want: "2.1.1,2.2.2,1.1",
+  },
+])("gives Node's result for $name", async ({ files, links = {}, want }) => {
+  const box = sandbox(files);
+  link(box, links);
+  const [entry = ""] = Object.keys(files).filter((name) => name.includes("main."));
+  const { result, warnings, runtime, files: names } = await bundled(box, entry);
+  expect([await inNode(box, entry), result, warnings]).toEqual([want, want, []]);
+  expect(runtime.read(names.find((name) => name.endsWith(entry)) ?? "")).toBe(files[entry]);
 });
 
 it.each([
-  'export const handler = () => read(path.join(__dirname, "page.html"));',
-  'export const handler = () => read(new URL("./page.html", import.meta.url));',
-  'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); require("./other.js");',
-])("refuses to bundle %s", async (code) => {
-  const result = await apply(withHandler("a.ts", code));
-  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/a\.ts\sopens\s"/) });
-});
-
-it.each([
-  ['import "./secret.mjs"; export { word } from "./reader.mjs";', ["Import secret.mjs in reader.mjs"]],
-  ['export { n, next } from "./counter.cjs";', ["keeps the first"]],
-  ['export { next } from "./counter.cjs";', []],
-  ['export { table } from "./index.js";', ['user.ts:1: "ok" is used before word.mjs:1']],
-  ['export const handler = () => import("./index.js");', ['user.ts:1: "ok" is used before word.mjs:1']],
-  ['export * from "./loop.js"; const n = [1]; export function f() { return n; }', ['"n" is used before']],
-  ['export * from "./loop.js"; export const f = () => 1;', ['loop.ts:1: "f" is used before']],
-  ['export * from "./loop.js"; var n = [1]; export function f() { return n; }', []],
-  ['export * from "./loop.js"; const n = [1]; export function f() { return () => n; }', []],
-  ['import "./word.mjs"; export { table } from "./index.js";', []],
-  [
-    'import { ok as word } from "./word.mjs"; const f = (ok) => ok + word; export const text = `${f}`;',
-    ['the parameter "ok" becomes "ok2"'],
-  ],
-  ['export { default } from "only";', ['the condition "module"']],
-])("warns if the bundle of %s differs from Node", async (code, details) => {
-  const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject(
-    details.map((detail) => ({ severity: "warning", detail: expect.stringContaining(detail) })),
-  );
-});
-
-it("refuses a computed import that matches no file", async () => {
-  const box = withHandler("a.ts", 'export const handler = (name) => import("./texts/" + name + ".js");');
-  box.write({ "code/texts/de.ts": "export default 1;" });
-  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringMatching(/matches\sno\sfile/) });
+  ['import "gone";', /a\.ts:1 imports "gone", which cannot be found/],
+  ['export const handler = () => require("./gone");', /cannot be found/],
+  ['import { nope } from "./named.js"; nope();', /does not export/],
+  ['import page from "./page.html"; page();', /neither code nor JSON/],
+  ['export const handler = (name) => import("./texts/" + name + ".js");', /matches no file/],
+  ["export const = 1;", /a\.ts:1:13/],
+])("refuses to bundle %s", async (code, message) => {
+  await expect(bundled(withHandler("a.ts", code), "code/a.ts")).rejects.toThrow(message);
 });
 
 it("refuses decorators that would lack their metadata", async () => {
   const box = withHandler("a.ts", "@((type) => type) export class Service {}");
   const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
   box.write({ "code/tsconfig.json": JSON.stringify({ compilerOptions }) });
-  expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("emitDecoratorMetadata") });
+  await expect(bundled(box, "code/a.ts")).rejects.toThrow("emitDecoratorMetadata");
 });
 
-const withPackage = (code, options = "{}") =>
-  sandbox({
-    "main.tf.ts": `${head}\nawait bundle("a.ts", ${options});`,
-    "a.ts": code,
-    "node_modules/@x/fonts/index.js": 'exports.load = (name) => require("fs").readFileSync(__dirname + "/" + name);',
-    "node_modules/plain/index.js": '// __dirname\nexports.load = () => require("node:os").EOL;',
-    "node_modules/env/index.js": 'exports.load = () => require("path").resolve(process.cwd(), ".env");',
-    "node_modules/finder/index.js": "exports.load = (cwd = process.cwd()) => cwd;",
-    "node_modules/plugins/index.js": "exports.load = (name) => require(name);",
+it.each([
+  ['export { load } from "env";', 'selfContained: ["env"]'],
+  ['import "mac";', "mac cannot run on Linux"],
+  ["export const handler = (name) => import(name);", '"include"'],
+  [`${fs} export const handler = () => fs.existsSync("conf.json");`, 'selfContained: ["a.ts"]'],
+  ['import { access } from "node:fs/promises"; export const handler = () => access("conf.json");', '"include"'],
+  ["export const handler = (name) => read(path.join(import.meta.dirname, name));", '"include"'],
+  ['export const root = path.join(__dirname, "..");', '"include"'],
+  ['export const handler = () => new Worker("./w.js");', '"include"'],
+  ['export const handler = () => new Worker(new URL("named.js", import.meta.url));', "only named.ts exists"],
+  ['export const handler = () => require("./word.mjs");', "Use import"],
+  ['export const handler = (name) => require("/" + name);', '"include"'],
+  ['export * from "made";', "List the names"],
+  ['process.env.STAGE = "prod";\nimport "./other.js";', "Imports run before"],
+])("warns of %s", async (code, detail) => {
+  const { warnings } = await bundled(withHandler("a.ts", code), "code/a.ts");
+  expect(warnings).toEqual([expect.stringContaining(detail)]);
+});
+
+it.each([
+  [`${fs} export const handler = () => fs.readFileSync("/tmp/a");`, {}],
+  ['export { load } from "env";', { selfContained: ["env"] }],
+  ['import "@aws-sdk/client-s3";', {}],
+  ['import "gone/a"; import "mac";', { external: ["gone", "m*"] }],
+])("does not warn of %s with %j", async (code, options) => {
+  expect(await bundled(withHandler("a.ts", code), "code/a.ts", options)).toMatchObject({ warnings: [] });
+});
+
+it("takes a private file only by its own name, and keeps executable bits", async () => {
+  const box = sandbox({
+    "a.ts": 'export const handler = () => [__dirname + "/data", __dirname + "/.env"];',
+    ".env": "",
+    "data/.env.local": "",
+    "data/terraform.tfstate.backup": "",
+    "data/.terraform/a": "",
+    "data/run": "",
+    "more/b.txt": "",
+    "more/.env": "",
+    "node_modules/x/index.js": "",
   });
-
-it.each([
-  ['export { load } from "@x/fonts"; export { load as b } from "plain";', "@x/fonts"],
-  ['export { load } from "plugins";', "plugins"],
-  ['export { load } from "env";', "env"],
-  ['import fs from "node:fs"; export const handler = () => fs.existsSync("conf.json");', "a.ts"],
-  ['import { access } from "node:fs/promises"; export const handler = () => access("conf.json");', "a.ts"],
-  ["export const handler = (name) => read(path.join(import.meta.dirname, name));", "a.ts"],
-  ['import { readFileSync } from "node:fs"; export const handler = () => readFileSync("./page.html");', "a.ts"],
-  [
-    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = require("plain");',
-    "a.ts",
-  ],
-  ['import m from "node:module"; export const handler = m.createRequire(import.meta.url)("plain");', "a.ts"],
-  ['import { Worker } from "node:worker_threads"; export const handler = () => new Worker("./w.js");', "a.ts"],
-])("warns that the bundle of %s may lack files", async (code, seeker) => {
-  const { stdout } = await withPackage(code).run(["validate", "-json"]);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject([
-    {
-      severity: "warning",
-      detail: expect.stringContaining(`selfContained: ["${seeker}"]`),
-      range: { start: { line: 3 } },
-    },
+  chmodSync(path.join(box.directory, "data/run"), 0o700);
+  const plain = await bundled(box, "a.ts");
+  expect(plain.files.filter((name) => !/^(?:a\.|index|package|\.landform)/.test(name))).toEqual(["data/run"]);
+  expect(plain.warnings).toHaveLength(1);
+  if (process.platform !== "win32")
+    expect(statSync(path.join(plain.runtime.directory, "data/run")).mode & 0o100).toBe(0o100);
+  const { files, warnings } = await bundled(box, "a.ts", { include: [".env", "more", "x"] });
+  expect(files.filter((name) => !plain.files.includes(name))).toEqual([
+    ".env",
+    "more/b.txt",
+    "node_modules/x/index.js",
   ]);
+  expect(warnings).toEqual([]);
 });
 
-it.each([
-  ['export { load } from "plain";', "{}"],
-  ['export { load } from "finder";', "{}"],
-  ['import fs from "node:fs"; export const handler = () => fs.readFileSync("/tmp/a");', "{}"],
-  ['export { load } from "@x/fonts";', '{ selfContained: ["@x/fonts"] }'],
-  [
-    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = [require("fs"), require("@aws-sdk/client-s3")];',
-    "{}",
-  ],
-  [
-    'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); export const handler = require("plain/a");',
-    '{ external: ["plain"] }',
-  ],
-])("does not warn of %s with %s", async (code, options) => {
-  const { stdout } = await withPackage(code, options).run(["validate", "-json"]);
-  expect(JSON.parse(stdout).diagnostics).toEqual([]);
+it("builds again after any change, and only then", async () => {
+  const box = sandbox({
+    "src/a.ts": 'import x from "x"; export const handler = () => x;',
+    "node_modules/x/index.js": "module.exports = 1;",
+  });
+  const { archive } = await bundled(box, "src/a.ts");
+  const { ino } = statSync(archive);
+  expect(statSync((await bundled(box, "src/a.ts")).archive).ino).toBe(ino);
+  const file = path.join(box.directory, "node_modules/x/index.js");
+  const { atime, mtime } = statSync(file);
+  box.write({ "node_modules/x/index.js": "module.exports = 2;" });
+  utimesSync(file, atime, mtime);
+  expect((await bundled(box, "src/a.ts")).result).toBe("2");
+  box.write({ "src/node_modules/x/index.js": "module.exports = 3;", "b.ts": "export default 4;" });
+  expect((await bundled(box, "src/a.ts")).result).toBe("3");
+  box.write({ "tsconfig.json": '{ "compilerOptions": { "paths": { "x": ["./b.ts"] } } }' });
+  const last = await bundled(box, "src/a.ts");
+  box.write({ [path.relative(box.directory, last.archive)]: "damaged" });
+  expect([last.result, (await bundled(box, "src/a.ts")).result]).toEqual(["4", "4"]);
+});
+
+it("gives the same archive in another directory, where a saved plan is applied", async () => {
+  const box = withHandler(
+    "a.ts",
+    'import made from "made"; export const handler = () => made(require(`${__dirname}/words/${made}`));',
+  );
+  box.write({ "main.tf.ts": program("code/a.ts") });
+  const other = sandbox();
+  cpSync(box.directory, other.directory, { recursive: true });
+  expect(await box.run(["plan", `-out=${path.join(other.directory, "saved")}`])).toMatchObject({ code: 0 });
+  expect(await other.run(["apply", "saved"], { env: { TZ: "Asia/Tokyo" } })).toMatchObject({ code: 0 });
+  const archives = ({ directory }) =>
+    readdirSync(path.join(directory, ".terraform/assets")).filter((name) => name.endsWith(".zip"));
+  expect(archives(other)).toEqual(archives(box));
 });
 
 it.skipIf(process.platform === "darwin").each([{}, { "site/caf\u00e9.txt": "twin" }])(
@@ -211,25 +401,6 @@ it.skipIf(process.platform === "darwin").each([{}, { "site/caf\u00e9.txt": "twin
     expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });
   },
 );
-
-it.each([
-  ['import * as o from "./named.js"; export const handler = () => o.nope();', ["Correct the name"]],
-  [
-    'import * as o from "./a.js"; export const n = 1; export function handler() { return this.n ?? o.handler(); }',
-    ['gets no "this"'],
-  ],
-  ['import * as o from "./other.js"; export const handler = () => o();', ['without "* as"']],
-  ['process.env.STAGE = "prod";\nimport "./other.js";', ["Imports run before"]],
-  ['export const handler = (name) => import("./" + name + ".js");', ["could name ./compiled.ts"]],
-  ['export const handler = (name) => import("./words/" + name + ".js");', []],
-  ['export const handler = (name) => import("./parts/" + name);', []],
-  ['import * as o from "./named.js"; export const handler = () => o.nope?.();', []],
-])("has doubts about the bundle of %s: %j", async (code, want) => {
-  const { stdout } = await withHandler("a.ts", code).run(["validate", "-json"]);
-  expect(JSON.parse(stdout).diagnostics).toMatchObject(
-    want.map((text) => ({ severity: "warning", detail: expect.stringContaining(text) })),
-  );
-});
 
 it("warns of a program that sets its environment above an import", async () => {
   const box = sandbox({ "main.tf.ts": `${head}process.env.STAGE = "prod";\nimport "./a.js";`, "a.ts": "" });

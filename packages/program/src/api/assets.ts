@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
 import { encodeConstant } from "./encode.js";
@@ -20,7 +20,9 @@ export interface Asset {
 export interface BundleOptions {
   /** Packages that the function's runtime provides. The default is `["@aws-sdk/*"]`. */
   readonly external?: readonly string[];
-  /** Packages and files that get no warning, because they need no file that the archive lacks. */
+  /** Further files, directories and packages. A path is relative to the file that calls `bundle`. */
+  readonly include?: readonly string[];
+  /** Packages and files that get no warning, because the archive has all that they need. */
   readonly selfContained?: readonly string[];
 }
 
@@ -42,31 +44,45 @@ export function assets(directory: string, ...extra: never[]): readonly Asset[] {
     .map((name) => assetOf(path.join(base, name), name));
 }
 
-/** A ZIP archive with `index.mjs`, or `index.js` for CommonJS, which holds a function's code and all that it imports. Equal code gives equal bytes. */
+/** A ZIP archive with a function's files and packages. Its `index.mjs`, or `index.js` for CommonJS, has the exports of `entry`. Equal code gives equal bytes. */
 export async function bundle(entry: string, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
   checkArity("bundle", extra);
-  const { external = ["@aws-sdk/*"], selfContained = [], ...unknown } = options;
+  const { external = ["@aws-sdk/*"], include = [], selfContained = [], ...unknown } = options;
   const [name] = Object.keys(unknown);
   if (name !== undefined)
-    throw new Error(`bundle has no option "${name}". Its options are "external" and "selfContained".`);
-  const file = locate(entry);
+    throw new Error(`bundle has no option "${name}". Its options are "external", "include" and "selfContained".`);
+  const request = {
+    entry: locate(entry),
+    external: textsOf(external, "external"),
+    include: textsOf(include, "include"),
+    base: locate("."),
+  };
   const atCall = collector().fromThisLine();
   const directory = path.resolve(collector().directory, ".terraform", "assets");
-  const [{ bundleFunction }, { replaceFile }] = await Promise.all([
-    import("./bundle-function.js"),
-    import("@landform/system"),
-  ]);
-  const { archive, fileSeekers, doubts } = await collector().share(() => bundleFunction(file, external));
-  for (const doubt of doubts) atCall(() => collector().warn("Doubtful code in a bundle", doubt));
-  const doubtful = fileSeekers.filter((each) => !selfContained.includes(each));
-  if (doubtful.length > 0) {
-    const detail = `${new Intl.ListFormat("en").format(doubtful)} may look for files when the function runs, but the archive has only what is imported. Import those files, or build the archive yourself and use asset. If the function needs none, pass { selfContained: ${JSON.stringify(doubtful)} }.`;
-    atCall(() => collector().warn("Bundle may lack files", detail));
-  }
-  const target = path.join(directory, `${createHash("sha256").update(archive).digest("hex").slice(0, 32)}.zip`);
-  mkdirSync(directory, { recursive: true });
-  await replaceFile(target, archive);
-  return assetOf(target, path.basename(target));
+  const { bundleFunction } = await import("./bundle/bundle-function.js");
+  const built = await collector().share(() => bundleFunction(request, directory));
+  for (const doubt of built.doubts) atCall(() => collector().warn("Doubtful code in a bundle", doubt));
+  const warnOf = (names: readonly string[], summary: string, problem: string): void => {
+    const doubtful = names.filter((each) => !selfContained.includes(each));
+    const detail = `${new Intl.ListFormat("en").format(doubtful)} ${problem} pass { selfContained: ${JSON.stringify(doubtful)} }.`;
+    if (doubtful.length > 0) atCall(() => collector().warn(summary, detail));
+  };
+  warnOf(
+    built.seekers,
+    "Bundle may lack files",
+    'may look for files or packages that the archive lacks. List those in the option "include". When the function has all that it needs,',
+  );
+  warnOf(
+    built.foreign,
+    "Bundle has native code for another platform",
+    "cannot run on Linux with x64. Install the packages for the function's platform, as with npm install --os=linux --cpu=x64. If they fit it,",
+  );
+  return assetOf(path.join(directory, built.name), built.name);
+}
+
+function textsOf(list: readonly string[], option: string): readonly string[] {
+  if (!Array.isArray(list)) throw new Error(`The option "${option}" of bundle must be an array of strings.`);
+  return list.map((each) => String(encodeConstant(each, `The option "${option}" of bundle`)));
 }
 
 function locate(file: string): string {

@@ -4,10 +4,10 @@ import path from "node:path";
 import { isRecord } from "@landform/diagnostics";
 
 interface Settings {
+  readonly all?: Readonly<Record<string, unknown>>;
   readonly target?: string;
   readonly useDefineForClassFields?: boolean;
   readonly experimentalDecorators?: boolean;
-  readonly emitDecoratorMetadata?: boolean;
   readonly baseUrl?: string;
   readonly paths?: { readonly directory: string; readonly patterns: Readonly<Record<string, unknown>> };
 }
@@ -45,8 +45,9 @@ export function hasExperimentalDecorators(directory: string): boolean {
   return nearestSettings(directory).experimentalDecorators === true;
 }
 
-export function emitsDecoratorMetadata(directory: string): boolean {
-  return nearestSettings(directory).emitDecoratorMetadata === true;
+/** The `compilerOptions` of the nearest `tsconfig.json`, with the inherited ones. */
+export function compilerOptionsIn(directory: string): Readonly<Record<string, unknown>> {
+  return nearestSettings(directory).all ?? {};
 }
 
 function nearestSettings(directory: string): Settings {
@@ -58,9 +59,7 @@ function nearestSettings(directory: string): Settings {
 /** A missing base is skipped: the one that `landform types` writes is not there in a fresh clone. */
 function readSettings(file: string, extending: readonly string[]): Settings {
   const { extends: bases = [], compilerOptions } = parseWithComments(file);
-  const { baseUrl, emitDecoratorMetadata, experimentalDecorators, paths, target, useDefineForClassFields } = isRecord(
-    compilerOptions,
-  )
+  const { baseUrl, experimentalDecorators, paths, target, useDefineForClassFields } = isRecord(compilerOptions)
     ? compilerOptions
     : {};
   const directory = path.dirname(file);
@@ -72,10 +71,10 @@ function readSettings(file: string, extending: readonly string[]): Settings {
   return Object.assign(
     {},
     ...inherited,
+    { all: Object.assign({}, ...inherited.map(({ all }) => all), compilerOptions) },
     typeof target === "string" && { target },
     typeof useDefineForClassFields === "boolean" && { useDefineForClassFields },
     typeof experimentalDecorators === "boolean" && { experimentalDecorators },
-    typeof emitDecoratorMetadata === "boolean" && { emitDecoratorMetadata },
     typeof baseUrl === "string" && { baseUrl: path.resolve(directory, baseUrl) },
     isRecord(paths) && { paths: { directory, patterns: paths } },
   );

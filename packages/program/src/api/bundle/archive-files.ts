@@ -1,0 +1,137 @@
+import path from "node:path";
+import { type Content, isWithin } from "./disk.js";
+import { forwarder } from "./forwarders.js";
+import { linkModule, type Places } from "./link-module.js";
+import { type Placement, placePackages } from "./place-packages.js";
+import { installedIn, scopeOf, typeOf, upFrom } from "./resolve.js";
+import type { Trace } from "./trace.js";
+
+/** The files of the archive by their place, which is relative and has forward slashes. */
+export async function archiveFiles(entry: string, trace: Trace): Promise<ReadonlyMap<string, Content>> {
+  const { disk, sources, modules } = trace;
+  const own = [...new Set([...modules.keys(), ...trace.files])];
+  const root = upFrom(path.dirname(entry)).find((each) => own.every((file) => isWithin(each, file)));
+  if (root === undefined) throw new Error("its files are on several drives.");
+  const types = scopeTypes(own, trace);
+  const names = newNames(entry, root, types, trace);
+  const index = (await sources.formatOf(entry)) === "module" ? "index.mjs" : "index.js";
+  // A runtime must find no other index at the top, and must read this one in its format.
+  const isRival = (file: string): boolean =>
+    file !== entry && /^index(?:\.(?:[cm]?js|json|node))?$/.test(path.relative(root, names.get(file) ?? file));
+  const hasWrongType = index === "index.js" && types.get(scopeOf(path.join(root, index), disk)) === "module";
+  const top = hasWrongType || own.some(isRival) ? "code" : ".";
+  const placeOf = (file: string): string => path.posix.join(top, path.relative(root, file).replaceAll(path.sep, "/"));
+
+  const directories = own.flatMap((file) => upFrom(path.dirname(file)).filter((each) => isWithin(root, each)));
+  const ownPlaces = new Map(
+    directories.filter((each) => !trace.packages.has(each)).map((each) => [each, placeOf(each)]),
+  );
+  const placements = placePackages(trace.needs, ownPlaces, (directory) => trace.packages.has(directory));
+  const homes = new Map(placements.toReversed().map(({ directory, place }) => [directory, place]));
+  const places: Places = {
+    isRenamed: (file) => names.has(file),
+    of(file) {
+      const directory = modules.has(file) ? undefined : installedIn(file);
+      const home = directory && homes.get(directory);
+      return home ? home + file.slice(directory.length).replaceAll(path.sep, "/") : placeOf(names.get(file) ?? file);
+    },
+  };
+
+  const files = new Map<string, Content>();
+  for (const [scope, type] of types) {
+    const directory = scope !== undefined && isWithin(root, scope) ? scope : root;
+    files.set(placeOf(path.join(directory, "package.json")), generated(`${JSON.stringify({ type })}\n`));
+  }
+  for (const file of own) if (trace.files.has(file) || !names.has(file)) files.set(placeOf(file), disk.read(file));
+  for (const [file, module] of modules) {
+    files.set(places.of(file), disk.read(file));
+    for (const [place, text] of await linkModule(module, trace, places))
+      files.set(place, { ...disk.read(file), bytes: Buffer.from(text) });
+  }
+  for (const placement of placements)
+    for (const [name, content] of await packageFiles(
+      placement,
+      placement.place === homes.get(placement.directory),
+      trace,
+      places,
+    ))
+      files.set(`${placement.place}/${name}`, content);
+  if (places.of(entry) !== index) files.set(index, generated(await forwarder(entry, places.of(entry), index, sources)));
+  return files;
+}
+
+/**
+ * The `type` for each directory with a `package.json`, or for none. Some runtimes do not recognize an ES module by its syntax,
+ * so the type is declared if that fits all files.
+ */
+function scopeTypes(own: readonly string[], { disk, modules, files }: Trace): ReadonlyMap<string | undefined, unknown> {
+  const scopes = new Map<string | undefined, string[]>();
+  for (const file of own) {
+    const members = scopes.get(scopeOf(file, disk)) ?? [];
+    scopes.set(scopeOf(file, disk), members);
+    members.push(file);
+  }
+  return new Map(
+    Array.from(scopes, ([scope, members]) => {
+      const scripts = members.filter((file) => file.endsWith(".js"));
+      const isFree = scope === undefined || !files.has(path.join(scope, "package.json"));
+      const areModules = scripts.length > 0 && scripts.every((file) => modules.get(file)?.source.format === "module");
+      return [scope, isFree && areModules ? "module" : typeOf(members[0] ?? "", disk)];
+    }),
+  );
+}
+
+/** The path for each module whose own extension does not tell Node its format. */
+function newNames(
+  entry: string,
+  root: string,
+  types: ReadonlyMap<string | undefined, unknown>,
+  { disk, modules, files }: Trace,
+): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  const taken = new Set([...modules.keys(), ...files]);
+  for (const [file, { source }] of modules) {
+    const ending = source.format === "module" ? ".mjs" : ".cjs";
+    const isModule = types.get(scopeOf(file, disk)) === "module";
+    if (file.endsWith(ending) || (file.endsWith(".js") && isModule === (source.format === "module"))) continue;
+    const bare = file.replace(/\.\w+$/, "");
+    const isTaken = taken.has(bare + ending) || (bare === path.join(root, "index") && file !== entry);
+    const name = (isTaken ? file : bare) + ending;
+    names.set(file, name);
+    taken.add(name);
+  }
+  return names;
+}
+
+async function packageFiles(
+  { directory, place }: Placement,
+  isHome: boolean,
+  trace: Trace,
+  places: Places,
+): Promise<ReadonlyMap<string, Content>> {
+  const files = new Map<string, Content>();
+  const forward = async (file: string, name: string): Promise<Content> =>
+    generated(await forwarder(file, places.of(file), `${place}/${name}`, trace.sources));
+  const installed = trace.packages.get(directory);
+  for (const name of installed?.files ?? []) {
+    const file = path.join(directory, name);
+    files.set(name, isHome || !/\.[cm]?js$/.test(name) ? trace.disk.read(file) : await forward(file, name));
+  }
+  if (installed !== undefined) return files;
+
+  // The files of the user's own package stay where they are.
+  const exports: Record<string, Record<string, string>> = {};
+  for (const [subpath, ways] of trace.linked.get(directory) ?? [])
+    for (const [way, file] of Object.entries(ways)) {
+      const format = await trace.sources.formatOf(file);
+      const isCopied = format === "other" || format === "text" || (format === "json" && way === "import");
+      const name = files.size + (isCopied ? path.extname(file) : format === "module" ? ".mjs" : ".cjs");
+      files.set(name, isCopied ? trace.disk.read(file) : await forward(file, name));
+      exports[subpath] = { ...exports[subpath], [way]: `./${name}` };
+    }
+  return files.set("package.json", generated(`${JSON.stringify({ exports })}\n`));
+}
+
+function generated(text: string): Content {
+  return { bytes: Buffer.from(text), isExecutable: false };
+}

@@ -1,0 +1,114 @@
+// The design is in docs/decisions/2026-12-29-function-archives.md.
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import process from "node:process";
+import { fileURLToPath } from "node:url";
+import { messageOf } from "@landform/diagnostics";
+import { replaceFile } from "@landform/system";
+import { archiveFiles } from "./archive-files.js";
+import { Disk, isCurrent, type Observations, stampOf } from "./disk.js";
+import { requiredModules } from "./required-modules.js";
+import { isPath } from "./resolve.js";
+import { isCode, Sources } from "./source.js";
+import { Trace } from "./trace.js";
+import { zip } from "./zip.js";
+
+export interface BundleRequest {
+  /** An absolute path. */
+  readonly entry: string;
+  readonly external: readonly string[];
+  /** Packages, and paths that are relative to `base`. */
+  readonly include: readonly string[];
+  readonly base: string;
+}
+
+export interface Bundle {
+  /** The name of the archive in the directory. */
+  readonly name: string;
+  /** The packages and own files whose code may look for files that the archive lacks. */
+  readonly seekers: readonly string[];
+  /** The packages whose native code may not fit the runtime. */
+  readonly foreign: readonly string[];
+  /** What may fail or differ when the function runs. */
+  readonly doubts: readonly string[];
+}
+
+/** Write the archive for `bundle` to `directory`, unless it is there. Nothing in it depends on the time or the place of the build. */
+export async function bundleFunction(request: BundleRequest, directory: string): Promise<Bundle> {
+  const record = path.join(directory, `${digestOf(JSON.stringify(request))}.json`);
+  const builder = builderStamp();
+  const earlier = recorded(record, builder);
+  if (earlier !== undefined) return earlier;
+
+  const disk = new Disk();
+  const sources = new Sources(disk);
+  let [archive, trace]: [Buffer?, Trace?] = [];
+  try {
+    if (disk.kind(request.entry) !== "file" || !isCode(request.entry))
+      throw new Error(
+        `${request.entry} is not a file of JavaScript or TypeScript. Its path is relative to the file that names it.`,
+      );
+    const entry = disk.real(request.entry);
+    trace = await traced(entry, request, disk, sources);
+    const required = await requiredModules(trace);
+    for (const file of required) sources.makeScript(file);
+    if (required.size > 0) trace = await traced(entry, request, disk, sources);
+    archive = await zip(await archiveFiles(entry, trace));
+  } catch (error) {
+    throw new Error(`${path.basename(request.entry)} cannot be bundled: ${messageOf(error)}`);
+  } finally {
+    await sources.close();
+  }
+  const bundle = {
+    name: `${digestOf(archive)}.zip`,
+    seekers: [...trace.seekers],
+    foreign: [...trace.foreign],
+    doubts: [...trace.doubts],
+  };
+  mkdirSync(directory, { recursive: true });
+  await replaceFile(path.join(directory, bundle.name), archive);
+  await replaceFile(record, JSON.stringify({ builder, bundle, seen: disk.observations() }));
+  return bundle;
+}
+
+async function traced(entry: string, request: BundleRequest, disk: Disk, sources: Sources): Promise<Trace> {
+  const trace = new Trace(path.dirname(entry), request.external, disk, sources);
+  for (const name of request.include) await include(name, disk.real(request.base), entry, trace);
+  await trace.addModule(entry);
+  return trace;
+}
+
+async function include(name: string, base: string, entry: string, trace: Trace): Promise<void> {
+  const file = path.resolve(base, name);
+  if (trace.disk.kind(file) !== "none") await trace.addFiles(file);
+  else if (isPath(name) || !(await trace.addPackage(name, path.dirname(entry))))
+    throw new Error(
+      `"${name}" in include is no file, directory or installed package. A path is relative to the file that names it.`,
+    );
+}
+
+/** The result of an earlier build, if nothing that it has read has changed, and its archive is whole. */
+function recorded(record: string, builder: string): Bundle | undefined {
+  try {
+    const earlier: { builder: string; bundle: Bundle; seen: Observations } = JSON.parse(readFileSync(record, "utf8"));
+    if (earlier.builder !== builder || !isCurrent(earlier.seen)) return undefined;
+    const { bundle } = earlier;
+    return `${digestOf(readFileSync(path.join(path.dirname(record), bundle.name)))}.zip` === bundle.name
+      ? bundle
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Changes with landform's own code, which is beside this file or in the executable. */
+function builderStamp(): string {
+  const directory = path.dirname(fileURLToPath(import.meta.url));
+  const names = existsSync(directory) ? readdirSync(directory).filter((name) => isCode(name)) : [];
+  return digestOf([process.execPath, ...names.map((name) => path.join(directory, name))].map(stampOf).join());
+}
+
+function digestOf(content: string | Buffer): string {
+  return createHash("sha256").update(content).digest("hex").slice(0, 32);
+}

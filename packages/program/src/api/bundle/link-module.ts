@@ -1,0 +1,318 @@
+// Makes the imports of one of the user's files work in Node. A file that Node can run gets no edit.
+import path from "node:path";
+import type * as t from "@babel/types";
+import { unknownPart } from "./find-paths.js";
+import { specifierFor } from "./forwarders.js";
+import { installedIn, isTypeScript, type Resolved, resolve, type Way } from "./resolve.js";
+import { exportedNames, type Format } from "./source.js";
+import { ancestorsOf, type Edit, edited, insertion, nameOf, spanOf } from "./syntax.js";
+import type { Link, OwnModule, Trace } from "./trace.js";
+
+/** Where a file is in the archive. */
+export interface Places {
+  of(file: string): string;
+  isRenamed(file: string): boolean;
+}
+
+interface Linking extends OwnModule {
+  readonly trace: Trace;
+  readonly places: Places;
+  readonly place: string;
+  /** Add a module that serves this one, and give its specifier. `code` gets its place. */
+  addHelper(code: (place: string) => string): string;
+}
+
+/** The text of the module and of its helpers, by place. Without the module if it stays as it is. */
+export async function linkModule(
+  module: OwnModule,
+  trace: Trace,
+  places: Places,
+): Promise<ReadonlyMap<string, string>> {
+  const { source } = module;
+  const place = places.of(source.file);
+  const texts = new Map<string, string>();
+  const addHelper = (code: (place: string) => string): string => {
+    const helper = `.landform/${place}.${texts.size + 1}.mjs`;
+    texts.set(helper, code(helper));
+    return specifierFor(helper, place, "import");
+  };
+  const linking = { ...module, trace, places, place, addHelper };
+  const edits = [...commonJsNames(linking)];
+  for (const link of module.links) {
+    if (link.isUnused) edits.push({ ...spanOf(link.node), text: ";" });
+    else if (link.node.type.endsWith("Declaration")) edits.push(...(await linkDeclaration(link, linking)));
+    else edits.push(...(await linkCall(link, linking)));
+  }
+  if (edits.length > 0 || source.isCompiled) texts.set(place, edited(source.text, edits));
+  return texts;
+}
+
+/** An ES module lacks `require` and `__dirname`. They are imported, so that they also exist early in a cycle. */
+function commonJsNames({ source, place, addHelper }: Linking): readonly Edit[] {
+  const isTested = (name: string): boolean =>
+    source.reads.get(name)?.some((each) => source.parents.get(each)?.type === "UnaryExpression") === true;
+  const names = ["require", "module", "__dirname", "__filename"].filter(
+    (name) => source.globals.has(name) && ((source.isCompiled && name !== "module") || !isTested(name)),
+  );
+  if (source.format !== "module" || names.length === 0) return [];
+  const helper = addHelper(
+    (from) => `import { createRequire } from "node:module";
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
+export const __filename = fileURLToPath(new URL(${specifierFor(place, from, "import")}, import.meta.url));
+export const __dirname = dirname(__filename), require = createRequire(__filename), module = { filename: __filename, require };
+`,
+  );
+  return [insertion(source.program.body[0]?.start ?? 0, `import { ${names.join(", ")} } from ${helper}; `)];
+}
+
+/** How `link` has to name a target in the file `from`. `undefined` if its own specifier works. */
+function newSpecifier(link: Link, target: Resolved, { source, places }: Linking, from: string): string | undefined {
+  const isOwnPackage = target.via !== undefined && installedIn(target.file) === undefined;
+  const isFound = isOwnPackage ? !source.isCompiled : target.isNative && !places.isRenamed(target.file);
+  if (isFound && (link.isBuilt || (!link.specifier.startsWith("file:") && !path.isAbsolute(link.specifier))))
+    return undefined;
+  const query = link.way === "import" && target.isNative ? /\?.*/.exec(link.specifier)?.[0] : "";
+  return specifierFor(places.of(target.file), from, link.way, query);
+}
+
+/** Whether an import gets more than Node would give it, as it does from compilers. */
+function needsAdapter(link: Link, format: Format, { source }: Linking): boolean {
+  if (link.way !== "import" || link.onlyResolves) return false;
+  return format === "json" ? !link.hasAttributes : format === "text" || (format === "commonjs" && source.isCompiled);
+}
+
+/** Whether CommonJS is imported as `tsc` does it for CommonJS output. Otherwise its default is all of `module.exports`. */
+function isAsCompiled(target: Resolved, { source, trace: { sources } }: Linking): boolean {
+  return sources.isMadeScript(target.file) || !sources.isDeclaredModule(source.file);
+}
+
+/** A module with `names` of CommonJS, JSON or text, and with an object of all names as "*". */
+function addAdapter(target: Resolved, names: readonly string[], linking: Linking): string {
+  const takesDefault = !target.file.endsWith(".json") && isAsCompiled(target, linking);
+  return linking.addHelper((from) => {
+    const main = takesDefault ? 'loaded?.__esModule && "default" in loaded ? loaded.default : loaded' : "loaded";
+    const named = [...new Set(names)].filter((name) => name !== "*").map((name) => JSON.stringify(name));
+    const member = (name: string): string => (name === '"default"' ? "all.default" : `loaded[${name}]`);
+    const specifier = (way: Way): string => specifierFor(linking.places.of(target.file), from, way);
+    const load = target.file.endsWith(".txt")
+      ? `require("node:fs").readFileSync(new URL(${specifier("import")}, import.meta.url), "utf8")`
+      : `require(${specifier("require")})`;
+    // With `require`, an older script has a `module.parent`, and does not take itself for a command.
+    return `import { createRequire } from "node:module";
+const require = createRequire(import.meta.url), loaded = ${load};
+const all = Object.create(Object.getPrototypeOf(Object(loaded)), { default: { value: ${main}, enumerable: true } });
+for (const name of Object(loaded) === loaded ? Object.getOwnPropertyNames(loaded).sort() : [])
+  if (name !== "default") Object.defineProperty(all, name, { get: () => loaded[name], enumerable: {}.propertyIsEnumerable.call(loaded, name) });
+export { all as "*", loaded as "=" };
+${named.map((name, index) => `const value${index} = ${member(name)};\nexport { value${index} as ${name} };\n`).join("")}`;
+  });
+}
+
+async function linkCall(link: Link, linking: Linking): Promise<readonly Edit[]> {
+  const { source, trace, place } = linking;
+  const table = new Map<string, string>();
+  const adapters = new Map<string, string>();
+  for (const [spelling, target] of link.targets) {
+    const format = await trace.sources.formatOf(target.file);
+    const isComputed = link.specifier.includes(unknownPart);
+    // Node decides what a computed import of JavaScript gets.
+    if (
+      isComputed &&
+      !source.isCompiled &&
+      !linking.places.isRenamed(target.file) &&
+      trace.disk.kind(path.resolve(path.dirname(source.file), spelling)) !== "file"
+    )
+      continue;
+    if (
+      needsAdapter(link, format, linking) &&
+      !adapters.has(target.file) &&
+      (source.isCompiled || !isComputed || link.specifier.endsWith(".json"))
+    )
+      adapters.set(target.file, addAdapter(target, [], linking));
+    const specifier = adapters.get(target.file) ?? newSpecifier(link, target, linking, place);
+    if (specifier !== undefined) table.set(spelling, specifier);
+    if (
+      link.way === "require" &&
+      !link.onlyResolves &&
+      format === "module" &&
+      (source.isCompiled || isTypeScript(target.file))
+    )
+      trace.doubts.add(
+        `${trace.placeOf(source, link)} loads ${trace.nameOf(target.file)} with require, but that is an ES module. Node allows this from 20.19, unless the runtime turns it off. Use import.`,
+      );
+  }
+  const { start, end } = spanOf(link.argument);
+  const unwrap = adapters.size > 0 ? [insertion(link.node.end ?? 0, '.then((loaded) => loaded["*"] ?? loaded)')] : [];
+  const [only] = table.values();
+  if (only === undefined) return [];
+  if (!link.specifier.includes(unknownPart)) return [{ start, end, text: only }, ...unwrap];
+  // No absolute path gets into the archive: such a specifier is looked up by its end.
+  const base = link.specifier.slice(0, link.specifier.indexOf(unknownPart)).replace(/[^/\\]*$/, "");
+  const cut = path.isAbsolute(base) ? base.length - 1 : 0;
+  const pairs = [...table]
+    .sort(([a], [b]) => b.length - a.length)
+    .map(([key, value]) => `[${JSON.stringify(key.slice(cut))}, ${value}]`);
+  const test = cut > 0 ? 'String(name).replaceAll("\\\\", "/").endsWith(key)' : "name === key";
+  return [
+    insertion(start, `((name) => [${pairs.join(", ")}].find(([key]) => ${test})?.[1] ?? name)(`),
+    insertion(end, ")"),
+    ...unwrap,
+  ];
+}
+
+type Specifier = t.ImportDeclaration["specifiers"][number] | t.ExportNamedDeclaration["specifiers"][number];
+
+async function linkDeclaration(link: Link, linking: Linking): Promise<readonly Edit[]> {
+  const { source, trace, place } = linking;
+  const { node } = link;
+  const [target] = link.targets.values();
+  const format = target === undefined ? "other" : await trace.sources.formatOf(target.file);
+  const all: readonly Specifier[] = ("specifiers" in node && node.specifiers) || [];
+  const isTyped = isTypeScript(source.file);
+  let used = all.filter((each) => !isTyped || node.type !== "ImportDeclaration" || source.reads.has(localName(each)));
+  if (target !== undefined && all.length > 0 && needsAdapter(link, format, linking)) {
+    const isLive = format === "commonjs" && isAsCompiled(target, linking);
+    const adapter = addAdapter(target, used.map(takenName), linking);
+    return withAdapter(link, used, adapter, isLive, linking);
+  }
+  const specifier = target && newSpecifier(link, target, linking, place);
+  const edits: Edit[] = specifier === undefined ? [] : [{ ...spanOf(link.argument), text: specifier }];
+  if (format === "json" && !link.hasAttributes) edits.push(insertion(link.argument.end ?? 0, ' with { type: "json" }'));
+  // Node 22 has dropped the older keyword.
+  const older = /^\s*assert\b/.exec(source.text.slice(link.argument.end ?? 0, node.end ?? 0));
+  if (older)
+    edits.push({ start: link.argument.end ?? 0, end: (link.argument.end ?? 0) + older[0].length, text: " with" });
+  if (target !== undefined && format === "module") used = await withoutTypes(used, link, target.file, linking);
+  if (target !== undefined && format === "commonjs" && source.isCompiled && node.type === "ExportAllDeclaration")
+    checkStar(link, target.file, linking);
+  if (used.length === all.length) return edits;
+  const keyword = node.type === "ImportDeclaration" ? "import" : "export";
+  const text = (each: Specifier): string => source.text.slice(each.start ?? 0, each.end ?? 0);
+  const isListed = ({ type }: Specifier): boolean => type === "ImportSpecifier" || type === "ExportSpecifier";
+  const list = used.some((each) => each.type.includes("Namespace"))
+    ? []
+    : [`{ ${used.filter(isListed).map(text).join(", ")} }`];
+  const clause = [...used.filter((each) => !isListed(each)).map(text), ...list].join(", ");
+  const exports = all.filter((each) => !used.includes(each)).flatMap((each) => localExports(each, link, linking));
+  return [
+    { start: node.start ?? 0, end: link.argument.start ?? 0, text: `${keyword} ${clause} from ` },
+    ...edits,
+    ...exports,
+  ];
+}
+
+/** Where a compiler would give CommonJS, an imported name follows later changes. So each use reads the member. */
+function withAdapter(
+  link: Link,
+  used: readonly Specifier[],
+  adapter: string,
+  isLive: boolean,
+  { source, links }: Linking,
+): readonly Edit[] {
+  const isImport = link.node.type === "ImportDeclaration";
+  const pairs = used.map((each) => {
+    const name =
+      "exported" in each ? source.text.slice(each.exported.start ?? 0, each.exported.end ?? 0) : each.local.name;
+    return `${JSON.stringify(takenName(each))} as ${name}`;
+  });
+  const object = `__import${links.indexOf(link)}`;
+  const uses = (isLive && isImport ? used : [])
+    .filter((each) => !/^(?:default|\*)$/.test(takenName(each)))
+    .flatMap((each) =>
+      (source.reads.get(localName(each)) ?? []).flatMap((use): readonly Edit[] => {
+        const parent = source.parents.get(use);
+        if (parent?.type === "ExportSpecifier" || Object(parent).tag === use) return [];
+        const member = `${object}[${JSON.stringify(takenName(each))}]`;
+        if (parent?.type === "ObjectProperty" && parent.shorthand)
+          return [{ ...spanOf(use), text: `${use.name}: ${member}` }];
+        if (Object(parent).callee !== use || parent?.type === "NewExpression")
+          return [{ ...spanOf(use), text: member }];
+        // A parenthesis would continue a line above that has no semicolon.
+        const isFirst = ancestorsOf(use, source).some(
+          ({ type, start }) => type === "ExpressionStatement" && start === use.start,
+        );
+        return [{ ...spanOf(use), text: `${isFirst ? "0, " : ""}(0, ${member})` }];
+      }),
+    );
+  const list = [...pairs, ...(uses.length > 0 ? [`"=" as ${object}`] : [])].join(", ");
+  return [{ ...spanOf(link.node), text: `${isImport ? "import" : "export"} { ${list} } from ${adapter};` }, ...uses];
+}
+
+/** TypeScript can pass a type on without saying that it is one. Any other name that is missing is an error. */
+async function withoutTypes(
+  specifiers: readonly Specifier[],
+  link: Link,
+  file: string,
+  { source, trace }: Linking,
+): Promise<Specifier[]> {
+  const kept = [];
+  for (const each of specifiers) {
+    const name = takenName(each);
+    const uses = link.node.type === "ImportDeclaration" ? (source.reads.get(localName(each)) ?? []) : [];
+    const mayBeType =
+      isTypeScript(source.file) && uses.every((use) => source.parents.get(use)?.type === "ExportSpecifier");
+    const isChecked = name !== "*" && (mayBeType || installedIn(file) === undefined);
+    if (!isChecked || (await mayExport(file, name, trace, new Set()))) kept.push(each);
+    else if (!mayBeType)
+      throw new Error(
+        `${trace.placeOf(source, link)} imports "${name}", which "${link.specifier}" does not export. Correct the name, or export it.`,
+      );
+  }
+  return kept;
+}
+
+async function mayExport(file: string, name: string, trace: Trace, seen: Set<string>): Promise<boolean> {
+  if (seen.has(`${name} ${file}`)) return false;
+  seen.add(`${name} ${file}`);
+  if ((await trace.sources.formatOf(file)) !== "module") return true;
+  const source = await trace.sources.get(file);
+  const from = async (specifier: string, inner: string): Promise<boolean> => {
+    const found = inner === "*" ? undefined : resolve(specifier, file, "import", trace.disk);
+    return found === undefined || (await mayExport(found.file, inner, trace, seen));
+  };
+  const { body } = source.program;
+  for (const node of isTypeScript(file) ? body : []) {
+    const passed =
+      node.type === "ExportNamedDeclaration"
+        ? node.specifiers.find((each) => nameOf(each.exported) === name)
+        : undefined;
+    if (passed === undefined) continue;
+    if ("source" in node && node.source) return from(nameOf(node.source), takenName(passed));
+    for (const other of body.filter((each) => each.type === "ImportDeclaration")) {
+      const imported = other.specifiers.find(({ local }) => local.name === takenName(passed));
+      if (imported !== undefined) return from(other.source.value, takenName(imported));
+    }
+  }
+  if (exportedNames(source).includes(name)) return true;
+  for (const node of name === "default" ? [] : body)
+    if (node.type === "ExportAllDeclaration" && (await from(node.source.value, name))) return true;
+  return false;
+}
+
+/** Removes `export { name }` for an import that is gone. */
+function localExports(specifier: Specifier, link: Link, { source }: Linking): readonly Edit[] {
+  const uses = link.node.type === "ImportDeclaration" ? (source.reads.get(localName(specifier)) ?? []) : [];
+  return uses.map((use) => {
+    const { start, end } = spanOf(source.parents.get(use) ?? use);
+    return { start, end: end + (/^\s*,/.exec(source.text.slice(end))?.[0].length ?? 0), text: "" };
+  });
+}
+
+function checkStar(link: Link, file: string, { source, trace }: Linking): void {
+  if (/\bmodule\.exports\s*=(?!=|\s*(?:require\(|__toCommonJS\(|\{[\s\w$,]*\}))/.test(trace.disk.text(file)))
+    trace.doubts.add(
+      `${trace.placeOf(source, link)} has export * of CommonJS, which passes on only the names that Node sees in the text of "${link.specifier}". List the names, as in export { handler } from.`,
+    );
+}
+
+/** The name in the other module. "*" for all of them. */
+function takenName(specifier: Specifier): string {
+  if (specifier.type === "ImportSpecifier") return nameOf(specifier.imported);
+  if (specifier.type === "ExportSpecifier") return nameOf(specifier.local);
+  return specifier.type.includes("Namespace") ? "*" : "default";
+}
+
+function localName(specifier: Specifier): string {
+  return "local" in specifier ? specifier.local.name : "";
+}

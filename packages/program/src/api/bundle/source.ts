@@ -1,0 +1,164 @@
+import path from "node:path";
+import type * as t from "@babel/types";
+import { isRecord } from "@landform/diagnostics";
+import { assignsClassFields, childrenOf } from "@landform/typescript";
+import type { TransformOptions } from "esbuild-wasm";
+import type { Disk } from "./disk.js";
+import { eraseTypes } from "./erase-types.js";
+import { isTypeScript, typeOf } from "./resolve.js";
+import { nameOf, parse, type Syntax } from "./syntax.js";
+
+export type Format = "module" | "commonjs" | "json" | "text" | "other";
+
+/** A file of code, as JavaScript. */
+export interface Source extends Syntax {
+  readonly file: string;
+  readonly format: "module" | "commonjs";
+  /** Whether Node could not parse the original. */
+  readonly isCompiled: boolean;
+}
+
+export function isCode(file: string): boolean {
+  return /\.(?:[cm]?[jt]s|[jt]sx)$/.test(file);
+}
+
+/** Reads each file once. Call `close` at the end. */
+export class Sources {
+  static #compilerUsers = 0;
+  readonly #disk: Disk;
+  readonly #sources = new Map<string, Promise<Source>>();
+  readonly #scripts = new Set<string>();
+  #usesCompiler = false;
+
+  constructor(disk: Disk) {
+    this.#disk = disk;
+  }
+
+  /** Throws if the file is invalid. */
+  get(file: string): Promise<Source> {
+    const source = this.#sources.get(file) ?? this.#load(file);
+    this.#sources.set(file, source);
+    return source;
+  }
+
+  /** Parses only the files whose name, package and text leave a doubt. */
+  async formatOf(file: string): Promise<Format> {
+    if (!isCode(file)) return file.endsWith(".json") ? "json" : file.endsWith(".txt") ? "text" : "other";
+    if (!this.#sources.has(file) && file.endsWith("js")) {
+      if (this.isDeclaredModule(file)) return "module";
+      const mayBeModule =
+        /(?:^|[;}])\s*(?:import\s*[{*"']|import\s+[\w$]+\s*(?:,|from\b)|export\s*[{*]|export\s+[a-z])/m;
+      if (file.endsWith(".cjs") || !mayBeModule.test(this.#disk.text(file))) return "commonjs";
+      return (await parse(this.#disk.text(file), "js", "unambiguous"))?.program.sourceType === "module"
+        ? "module"
+        : "commonjs";
+    }
+    return (await this.get(file)).format;
+  }
+
+  isDeclaredModule(file: string): boolean {
+    return /\.m[jt]s$/.test(file) || (!/\.c[jt]s$/.test(file) && typeOf(file, this.#disk) === "module");
+  }
+
+  /** Compile a file of TypeScript to CommonJS from now on, although it is written as an ES module. */
+  makeScript(file: string): void {
+    this.#scripts.add(file);
+    this.#sources.delete(file);
+  }
+
+  isMadeScript(file: string): boolean {
+    return this.#scripts.has(file);
+  }
+
+  async close(): Promise<void> {
+    if (this.#usesCompiler && --Sources.#compilerUsers === 0) await (await import("esbuild-wasm")).stop();
+  }
+
+  async #load(file: string): Promise<Source> {
+    const text = this.#disk.text(file);
+    const isDeclared = this.isDeclaredModule(file);
+    const asJavaScript = (code: string): Promise<Syntax | undefined> =>
+      parse(code, "js", isDeclared && !isTypeScript(file) ? "module" : "unambiguous");
+    const plain = file.endsWith("js") ? await asJavaScript(text) : undefined;
+    if (plain !== undefined && !usesExports(plain))
+      return {
+        ...plain,
+        file,
+        format: plain.program.sourceType === "module" ? "module" : "commonjs",
+        isCompiled: false,
+      };
+    if (plain !== undefined && (isDeclared || plain.program.sourceType === "script"))
+      return { ...plain, file, format: isDeclared ? "module" : "commonjs", isCompiled: false };
+
+    const typed = file.endsWith("ts") ? await parse(text, "ts", "unambiguous") : undefined;
+    // This records the settings that `assignsClassFields` reads.
+    this.#disk.options(path.dirname(file));
+    const erased = typed && eraseTypes(typed, assignsClassFields(path.dirname(file)));
+    let syntax = plain ?? (erased === undefined ? undefined : await asJavaScript(erased));
+    syntax ??= await asJavaScript(await this.#compile(file, {}));
+    const isScript = syntax !== undefined && (this.#scripts.has(file) || usesExports(syntax));
+    if (isScript && syntax?.program.sourceType === "module")
+      syntax = await asJavaScript(await this.#compile(file, { format: "cjs", platform: "node" }));
+    if (syntax === undefined) throw new Error(`${path.basename(file)} has syntax that is not supported.`);
+    const isModule = isDeclared || [syntax, typed].some((each) => each?.program.sourceType === "module");
+    return { ...syntax, file, format: isModule && !isScript ? "module" : "commonjs", isCompiled: true };
+  }
+
+  /** For decorators, namespaces, JSX and older class fields, and for the message of a syntax error. */
+  async #compile(file: string, extra: TransformOptions): Promise<string> {
+    const compilerOptions = this.#disk.options(path.dirname(file));
+    const text = this.#disk.text(file);
+    if (!this.#usesCompiler) Sources.#compilerUsers++;
+    this.#usesCompiler = true;
+    const { transform } = await import("esbuild-wasm");
+    const options: TransformOptions = {
+      loader: file.endsWith("ts") ? "ts" : file.endsWith("tsx") ? "tsx" : file.endsWith("x") ? "jsx" : "js",
+      sourcefile: path.basename(file),
+      target: "node20.19",
+      supported: { "import-attributes": true },
+      logLevel: "silent",
+      tsconfigRaw: JSON.stringify({ compilerOptions: { ...compilerOptions, jsx: reactMode(compilerOptions) } }),
+      ...extra,
+    };
+    const { code } = await transform(text, options);
+    if (compilerOptions.emitDecoratorMetadata === true && code.includes("__decorateClass("))
+      throw new Error(
+        `the decorators of ${path.basename(file)} would lack the types that "emitDecoratorMetadata" asks for. Compile it with tsc into another directory and bundle that, or turn the option off.`,
+      );
+    // The calls that restore names show in the text of functions, so only a file with a renamed function or class gets them.
+    const declared = code.matchAll(
+      /\b(?:class|function\*?) ([\w$]+)|([\w$]+\d) = (?:async|class|function|\(|[\w$]+ =>)/g,
+    );
+    const words = new Set(text.split(/[^\w$]+/));
+    const renames = Array.from(declared, ([, a, b]) => a ?? b ?? "").some((name) => !words.has(name));
+    return renames ? (await transform(text, { ...options, keepNames: true })).code : code;
+  }
+}
+
+/** Node cannot run JSX that is preserved. */
+function reactMode(options: unknown): unknown {
+  return isRecord(options) && /^react(?:-jsx|-jsxdev)?$/i.test(String(options.jsx)) ? options.jsx : undefined;
+}
+
+/** Whether a file exports in the way of CommonJS alone. */
+function usesExports({ program, reads, parents, globals }: Syntax): boolean {
+  const isExport = (each: t.Node): boolean => each.type.startsWith("Export") && childrenOf(each).length > 0;
+  if (program.body.some(isExport)) return false;
+  const members = globals.has("module") ? reads.get("module")?.map((each) => nameOf(parents.get(each))) : [];
+  return globals.has("exports") || members?.includes("exports") === true;
+}
+
+/** The names that an ES module exports by itself. */
+export function exportedNames({ program }: Syntax): readonly string[] {
+  const bound = (node: t.Node | null | undefined): readonly string[] => {
+    if (!node || node.type === "Identifier") return node ? [node.name] : [];
+    if ("id" in node) return bound(node.id);
+    if (node.type === "ObjectProperty") return bound(node.value);
+    return node.type === "AssignmentPattern" ? bound(node.left) : childrenOf(node).flatMap(bound);
+  };
+  return program.body.flatMap((node) => {
+    if (node.type === "ExportDefaultDeclaration") return "default";
+    if (node.type !== "ExportNamedDeclaration") return [];
+    return [...bound(node.declaration), ...node.specifiers.map(({ exported }) => nameOf(exported))];
+  });
+}
