@@ -61,9 +61,23 @@ describe("the manual and the example", () => {
       `fn.uper("x");`,
       `compute(count.index, (i) => i.trim());`,
       `t.list(t.string, ["x"]);`,
+      `compute(self.id, (id) => id.toFixed());`,
+      `compute([count.index, self.id], ([i, n]: readonly [string, number]) => i + n);`,
+      `known(ref("var.a")).toFixed();`,
+      `variable("a", { type: t.object({ a: t.optional(t.number, 1) }), default: { a: 1, b: 1 } });`,
+      `known(variable("a", { default: 1 })).trim();`,
+      `known<number>(variable("a", { type: t.string }));`,
+      `known(variable("a", { type: t.string, default: null })).trim();`,
+      `known(variable("a", { type: t.object({ a: t.optional(t.string) }) })).a.trim();`,
+      `variable("a", { type: t.object({ a: t.number, b: t.optional(t.number, 1) }), default: { b: 1 } });`,
+      `resource("random_pet", "a", { keepers: ["x"] });`,
+      `resource("random_pet", "a", { keepers: count.index });`,
+      `resource("random_pet", "a", { keepers: Promise.resolve({}) });`,
+      `resource("random_pet", "a", { keepers: () => ({}) });`,
     ];
     box.write({
-      "converted.tf.ts": `${imports}const n = variable("n", { type: t.number, default: "1" });
+      "converted.tf.ts": `${imports}import type { AttributesOf, Ref } from "landform/config";
+        const n = variable("n", { type: t.number, default: "1" });
         const word = variable("word", { type: t.string, default: 8 });
         variable("o", { type: t.object({ a: t.optional(t.list(t.string), [1]) }), default: { a: new Set(["a"]) } });
         resource("random_password", "p", { length: "8", special: "false", keepers: { a: 1, b: true, c: null, d: n } });
@@ -77,6 +91,18 @@ describe("the manual and the example", () => {
         output("untyped", compute({ a: ref("local.x").y, e }, ({ a, e }) => a.trim() + e.a?.output.trim()));
         output("declared", compute(ref("local.x").y, (y: string) => y.length));
         local("x", { y: known(variable("untyped", { default: "y" })).trim() });
+        output("annotated", compute([ref("local.n").n, word], ([n, w]: readonly [number, string]) => n.toFixed() + w));
+        local("n", { n: known(variable("three", { default: 3 })).toFixed().length });
+        const zones = known<number[]>(variable("zones", { default: [] }));
+        const sized = t.list(t.object({ size: t.optional(t.number, 1) }));
+        output("filled", known(variable("sized", { type: sized, default: [{}] })).map(({ size }) => size + zones.length));
+        const names = variable("names", { type: t.list(t.string), default: ["a"] });
+        resource("random_shuffle", "set", { input: compute(names, (all) => new Set(all)) });
+        output("map", compute(new Map([["a", word]]), (all) => all.get("a")?.trim()));
+        interface Keepers { name: string }
+        const keepers: Keepers = { name: "a" };
+        resource("random_pet", "interface", { keepers });
+        const pet: Ref<AttributesOf<"random_pet">> = resource("random_pet", "map", { keepers: compute(word, (w) => new Map([[w, w]])) });
         output("bare", resource("random_pet", "bare").id);
         module("converted", { source: "./banner", text: 1 });`,
     });
@@ -84,6 +110,8 @@ describe("the manual and the example", () => {
     await succeed(box, "validate");
     box.write({ "wrong.tf.ts": imports + mistakes.map((line) => `// @ts-expect-error\n${line}\n`).join("") });
     expect(typeErrors(box.directory)).toBe("");
+    box.write({ "wrong.tf.cts": `${imports}fn.uper("x");` });
+    expect(typeErrors(box.directory)).toContain("wrong.tf.cts");
   });
 
   it("applies and type-checks examples/typescript", async () => {

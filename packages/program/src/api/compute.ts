@@ -6,13 +6,22 @@ import { checkArity, collector } from "./shared.js";
 import type { Expr, RealValue, Ref } from "./value-types.js";
 
 /** A method, so that the function can declare a narrower type for its parameter. */
-type Callback<Input, Result> = { call(value: RealValue<Input>): Result }["call"];
+type Callback<Value, Result> = { call(value: Value): Result }["call"];
 
 /**
  * Apply any JavaScript to the real value of a reference, or of an array or object of references. The engine calls
- * `transform` during the plan if the value is known by then, and during the apply.
+ * `transform` during the plan if the value is known by then, and during the apply. Where only the engine knows a type,
+ * the parameter has `string`, unless it is annotated.
  */
-export function compute<const Input, Result>(input: Input, transform: Callback<Input, Result>): Ref<Awaited<Result>>;
+export function compute<const Input, Result>(
+  input: Input,
+  transform: Callback<RealValue<Input>, Result>,
+): Ref<Awaited<Result>>;
+/** The parameter's annotation chooses the types that only the engine knows. */
+export function compute<const Input, Result>(
+  input: Input,
+  transform: (value: RealValue<Input, never>) => Result,
+): Ref<Awaited<Result>>;
 export function compute(input: unknown, transform: unknown, ...extra: readonly unknown[]): unknown {
   const form = "Write compute([a, b], ([a, b]) => ...) for several values.";
   if (typeof transform !== "function" || expressionOf(transform) !== undefined)
@@ -28,6 +37,8 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */
 export function known<Input extends Expr<unknown>>(value: Input): RealValue<Input>;
+/** The type argument chooses the types that only the engine knows. */
+export function known<Value>(value: Expr<Value extends object ? object : Value>): Value;
 export function known(value: unknown, ...extra: readonly unknown[]): unknown {
   checkArity("known", extra);
   const code = expressionOf(value);

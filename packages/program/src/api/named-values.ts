@@ -3,13 +3,13 @@ import { encodeValue, entriesOf, withoutUndefined } from "./encode.js";
 import { type Address, addresses, type Conditions, constant, encodeBlock } from "./meta-arguments.js";
 import { reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
-import type { Ref, ValueOf, Written } from "./value-types.js";
+import type { DefaultHint, Ref, ValueOf, Written } from "./value-types.js";
 import { kindOf, typeCode, type VariableType } from "./variable-types.js";
 
-interface VariableOptions<T> {
+interface VariableOptions<T, Given, Default> {
   /** Built with `t`. Without it, any value is accepted. */
-  readonly type?: VariableType<T>;
-  readonly default?: NoInfer<Written<T>> | null;
+  readonly type?: VariableType<T, Given>;
+  readonly default?: NoInfer<Written<Given>> | (unknown extends T ? Default : Default & null);
   readonly description?: string;
   readonly sensitive?: boolean;
   readonly ephemeral?: boolean;
@@ -26,12 +26,16 @@ interface OutputOptions {
 }
 
 /** Declare the input variable `var.NAME`. */
-export function variable<T = unknown>(name: string, options: VariableOptions<T> = {}, ...extra: never[]): Ref<T> {
+export function variable<T = unknown, Given = T, Default = unknown>(
+  name: string,
+  options?: VariableOptions<T, Given, Default>,
+): Ref<T> & DefaultHint<T, Default>;
+export function variable(name: string, options: object = {}, ...extra: unknown[]): unknown {
   checkArity("variable", extra);
   const label = scopedName(name);
   const { type, nullable, validation } = Object.fromEntries(entriesOf(options));
   collector().facts.set(`var.${label}`, { kind: kindOf(type), isNonNull: nullable === false });
-  const value = reference<Ref<T>>(`var.${label}`);
+  const value = reference(`var.${label}`);
   const block = {
     ...options,
     validation: typeof validation === "function" ? collector().call(Object(validation), [value]) : validation,

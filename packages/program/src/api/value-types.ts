@@ -1,5 +1,6 @@
 declare const valueType: unique symbol;
 declare const contentType: unique symbol;
+declare const defaultType: unique symbol;
 
 /** An expression of type `T`. The engine evaluates it after the program has ended. */
 export interface Expr<T> {
@@ -38,9 +39,13 @@ export type Argument<T> = unknown extends T ? unknown : Expr<Convertible<T>> | W
 /** The types of the expressions that may convert to a `T`. */
 type Convertible<T> = T extends string | number | boolean
   ? T | string | (string extends T ? number | boolean : never)
-  : T extends object
-    ? { readonly [Name in keyof T]: Convertible<T[Name]> }
-    : T;
+  : T extends readonly (infer Element)[]
+    ? readonly Convertible<Element>[] | ReadonlySet<Convertible<Element>>
+    : T extends object
+      ?
+          | { readonly [Name in keyof T]: Convertible<T[Name]> }
+          | (string extends keyof T ? ReadonlyMap<string, Convertible<T[keyof T]>> : never)
+      : T;
 
 /** The JavaScript values that convert to a `T`. */
 export type Written<T> = T extends string
@@ -56,8 +61,17 @@ export type Written<T> = T extends string
           : T extends object
             ?
                 | { readonly [Name in keyof T]: Argument<T[Name]> | null | (string extends Name ? undefined : never) }
-                | (string extends keyof T ? ReadonlyMap<string, Argument<T[keyof T]>> : never)
+                | (string extends keyof T ? ReadonlyMap<string, Argument<T[keyof T]>> | Interface<T[keyof T]> : never)
             : T;
+
+/**
+ * A value of an `interface` type has no index signature, so it fits a map only as some object that is no reference,
+ * collection, promise or function. The compiler still checks the members of an object literal against the map.
+ */
+type Interface<Member> = Member extends object
+  ? never
+  : object & { readonly [Name in typeof valueType | typeof contentType | BuiltInMark]?: never };
+type BuiltInMark = typeof Symbol.iterator | typeof Symbol.toStringTag | typeof Symbol.hasInstance;
 
 /** A template string with a reference, whose text only the engine knows. */
 type Template = `${Digits}${Ref<string> | Ref<number>}${string}`;
@@ -85,26 +99,55 @@ export type ValueOf<I> =
         ? { readonly [Name in keyof I]: ValueOf<I[Name]> }
         : I;
 
-/** What JavaScript gets for an input. Unlike `ValueOf`, it keeps tuples, and allows every use of a value without a type. */
-export type RealValue<I> =
+/**
+ * What JavaScript gets for an input. Unlike `ValueOf`, it keeps tuples. `Untyped` stands for each part whose type only
+ * the engine knows.
+ */
+export type RealValue<I, Untyped = string> =
   I extends Expr<infer T>
     ? [T] extends [never]
-      ? Untyped
-      : Usable<T>
-    : I extends ReadonlySet<infer Element>
-      ? ReadonlySet<RealValue<Element>>
-      : I extends ReadonlyMap<infer Key, infer Member>
-        ? ReadonlyMap<RealValue<Key>, RealValue<Member>>
+      ? [I, string] extends [WithDefault<infer Default>, Untyped]
+        ? LikeDefault<Default>
+        : Untyped
+      : Usable<T, Untyped> | (I extends WithDefault<null> ? null : never)
+    : I extends ReadonlyMap<infer Key, infer Member>
+      ? Map<RealValue<Key, Untyped>, RealValue<Member, Untyped>>
+      : I extends ReadonlySet<infer Element>
+        ? Set<RealValue<Element, Untyped>>
         : I extends (...args: never[]) => unknown
           ? I
           : I extends object
-            ? { readonly [Name in keyof I]: RealValue<I[Name]> }
+            ? { -readonly [Name in keyof I]: RealValue<I[Name], Untyped> }
             : I;
 
-type Usable<T> = unknown extends T ? Untyped : T extends object ? { [Name in keyof T]: Usable<T[Name]> } : T;
+type Usable<T, Untyped> = unknown extends T
+  ? Untyped
+  : T extends (...args: never[]) => unknown
+    ? T
+    : T extends object
+      ? { -readonly [Name in keyof T]: Usable<T[Name], Untyped> }
+      : T;
 
-/** As for JSON that has been parsed: with any other type, the compiler would reject programs that are right. */
-type Untyped = ReturnType<JSON["parse"]>;
+/** What a variable's default says about its real value: the likely type if it declares none, or that it may be null. */
+export type DefaultHint<T, Default> = unknown extends Default
+  ? unknown
+  : unknown extends T
+    ? WithDefault<Default>
+    : null extends Default
+      ? WithDefault<null>
+      : unknown;
+
+interface WithDefault<Default> {
+  readonly [defaultType]: Default;
+}
+
+type LikeDefault<Default> = Default extends null | undefined
+  ? string | null
+  : Default extends readonly never[]
+    ? string[]
+    : keyof Default extends never
+      ? Record<string, string>
+      : RealValue<Default>;
 
 /** The type of a collection's elements. */
 export type ElementOf<I> =

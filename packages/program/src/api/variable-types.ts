@@ -3,24 +3,30 @@ import { checkName } from "./meta-arguments.js";
 import { checkArity, type Kind } from "./shared.js";
 import type { Written } from "./value-types.js";
 
-/** A type constraint whose values are `T`. */
-export interface VariableType<T> {
+/** A type constraint whose values are `T`. They are converted from `Given`, which may lack attributes that have a default. */
+export interface VariableType<T, Given = T> {
   /** In HCL: `list(string)`. */
   readonly code: string;
   /** Only for the compiler. */
   readonly value?: T;
+  readonly given?: Given;
 }
 
-interface OptionalType<T> extends VariableType<T> {
+interface OptionalType<T, Given, HasDefault> extends VariableType<T, Given> {
   readonly isOptional: true;
+  /** Only for the compiler. */
+  readonly hasDefault?: HasDefault;
 }
 
 type Shape = Readonly<Record<string, VariableType<unknown>>>;
-type TypeOf<V> = V extends VariableType<infer T> ? T : never;
-type OptionalNames<S> = { [Name in keyof S]: S[Name] extends { isOptional: true } ? Name : never }[keyof S];
-type ObjectOf<S> = { readonly [Name in Exclude<keyof S, OptionalNames<S>>]: TypeOf<S[Name]> } & {
-  readonly [Name in OptionalNames<S>]?: TypeOf<S[Name]>;
-};
+type NamesOf<S, Type> = { [Name in keyof S]: S[Name] extends Type ? Name : never }[keyof S];
+type ObjectOf<S extends Shape, Side extends "value" | "given", Optional extends keyof S> = {
+  readonly [Name in Exclude<keyof S, Optional>]: Required<S[Name]>[Side];
+} & { readonly [Name in Optional]?: Required<S[Name]>[Side] };
+type ObjectType<S extends Shape> = VariableType<
+  ObjectOf<S, "value", NamesOf<S, OptionalType<unknown, unknown, false>>>,
+  ObjectOf<S, "given", NamesOf<S, OptionalType<unknown, unknown, boolean>>>
+>;
 
 /** The types of variables: `t.map(t.object({ size: t.number, tier: t.optional(t.string, "basic") }))`. */
 export const t = {
@@ -28,27 +34,39 @@ export const t = {
   number: typeNamed<number>("number"),
   bool: typeNamed<boolean>("bool"),
   any: typeNamed<unknown>("any"),
-  list: <T>(element: VariableType<T>, ...extra: never[]) => collection<readonly T[]>("list", element, extra),
-  set: <T>(element: VariableType<T>, ...extra: never[]) => collection<readonly T[]>("set", element, extra),
-  map: <T>(element: VariableType<T>, ...extra: never[]) =>
-    collection<Readonly<Record<string, T>>>("map", element, extra),
-  object<S extends Shape>(attributes: S, ...extra: never[]): VariableType<ObjectOf<S>> {
+  list: <T, Given = T>(element: VariableType<T, Given>, ...extra: never[]) =>
+    collection<readonly T[], readonly Given[]>("list", element, extra),
+  set: <T, Given = T>(element: VariableType<T, Given>, ...extra: never[]) =>
+    collection<readonly T[], readonly Given[]>("set", element, extra),
+  map: <T, Given = T>(element: VariableType<T, Given>, ...extra: never[]) =>
+    collection<Readonly<Record<string, T>>, Readonly<Record<string, Given>>>("map", element, extra),
+  object<S extends Shape>(attributes: S, ...extra: never[]): ObjectType<S> {
     checkArity("t.object", extra, defaultAdvice);
     const items = Object.entries(attributes).map(([name, type]) => `${checkName(name)} = ${typeCode(type)}`);
     return typeNamed(`object({ ${items.join(", ")} })`);
   },
-  /** An attribute of an object that may be left out. */
-  optional<T>(type: VariableType<T>, fallback?: NoInfer<Written<T>> | null, ...extra: never[]): OptionalType<T> {
-    checkArity("t.optional", extra);
-    const rest = fallback === undefined ? "" : `, ${encodeExpression(fallback)}`;
-    return { code: `optional(${typeCode(type)}${rest})`, isOptional: true };
-  },
+  optional,
 };
+
+/** An attribute of an object that may be left out. */
+function optional<T, Given = T>(
+  type: VariableType<T, Given>,
+  fallback: NoInfer<Written<Given>> & {},
+): OptionalType<T, Given, true>;
+function optional<T, Given = T>(
+  type: VariableType<T, Given>,
+  fallback?: NoInfer<Written<Given>> | null,
+): OptionalType<T, Given, false>;
+function optional(type: unknown, fallback?: unknown, ...extra: unknown[]): OptionalType<unknown, unknown, boolean> {
+  checkArity("t.optional", extra);
+  const rest = fallback === undefined ? "" : `, ${encodeExpression(fallback)}`;
+  return { code: `optional(${typeCode(type)}${rest})`, isOptional: true };
+}
 
 const defaultAdvice =
   'A default goes into the variable\'s "default", or for an attribute into t.optional(type, default).';
 
-function collection<T>(kind: string, element: unknown, extra: readonly unknown[]): VariableType<T> {
+function collection<T, Given>(kind: string, element: unknown, extra: readonly unknown[]): VariableType<T, Given> {
   checkArity(`t.${kind}`, extra, defaultAdvice);
   return typeNamed(`${kind}(${typeCode(element)})`);
 }
@@ -75,6 +93,6 @@ export function kindOf(type: unknown): Kind | undefined {
   return type === undefined ? undefined : kinds[/^\w*/.exec(typeCode(type))?.[0] ?? ""];
 }
 
-function typeNamed<T>(code: string): VariableType<T> {
+function typeNamed<T, Given = T>(code: string): VariableType<T, Given> {
   return { code };
 }

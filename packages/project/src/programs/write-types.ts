@@ -71,7 +71,7 @@ function compilerSettings(projectDirectory: string, directory: string): object {
       typeRoots: ["./packages", ...typePackages(projectDirectory)],
     },
     files: ["schemas.d.ts"],
-    include: ["*.tf.ts", "*.tf.mts", "policies/**/*.ts", "*policy.ts"].map(
+    include: ["*.tf.ts", "*.tf.mts", "*.tf.cts", "policies/**/*.ts", "*policy.ts"].map(
       (files) => `${relativePath(directory, projectDirectory)}/**/${files}`,
     ),
   };
