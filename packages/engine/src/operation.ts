@@ -121,9 +121,9 @@ export interface ApplyRequest {
   readonly variables: InputValues;
   /**
    * Called before the first change, unless the plan is rejected. The journal that it returns records each provider result
-   * at once. Without one, a crash loses the changes since the last saved snapshot.
+   * at once. Without one, a crash loses the changes since the last saved snapshot. `state` may be saved until the first `onState`.
    */
-  readonly onStart?: () => ApplyJournal | undefined;
+  readonly onStart?: (state: State) => ApplyJournal | undefined;
   /** Called after each change. `snapshot` copies the current state, so call it sparingly. */
   readonly onState?: (snapshot: () => State) => void;
   /** A planned change is over, whatever came of it. */

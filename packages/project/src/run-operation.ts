@@ -200,9 +200,9 @@ async function applyAndSave(
   const result = await apply(withTimeouts(context, timeouts), {
     plan: planned,
     variables: options.variables,
-    onStart: () => {
+    onStart: (state) => {
       hasStarted = true;
-      return session.startApply(planned.priorState);
+      return session.startApply(state);
     },
     onState: (snapshot) => session.checkpoint(snapshot),
     onChangeEnd: () => session.countChange(),

@@ -1,4 +1,4 @@
-import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import type { InputValue } from "@landform/config";
 import { isWhollyKnown, type Value, withMark } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
@@ -27,6 +27,7 @@ import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { walk } from "../walk/walk.js";
+import { UncheckedImports } from "./unchecked-imports.js";
 
 /** Apply a plan. The returned state records every completed change, even when there are errors. */
 export function apply(context: OperationContext, request: ApplyRequest): Promise<ApplyResult> {
@@ -61,10 +62,10 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect, state: prior } = input;
-  const journal = request.onStart?.();
+  const unchecked = new UncheckedImports(context.guard === undefined ? [] : plan.changes);
+  const journal = request.onStart?.(unchecked.omitFrom(plan.priorState));
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
   const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
-  const configured = new Set<string>();
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -94,9 +95,9 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     begin: (operation) => journal === undefined || beginOperation(operation, journal, stop),
     record: (effect) => {
       recordApplyEffect(effect, run);
-      if (effect.kind === "providerConfigured") configured.add(formatAbsProviderConfig(effect.provider.address));
+      if (effect.kind === "providerConfigured") unchecked.allow(effect.provider.address);
       writeJournal(effect, journal);
-      if (effect.kind === "object") request.onState?.(() => working.snapshot());
+      if (effect.kind === "object") request.onState?.(() => unchecked.omitFrom(working.snapshot()));
     },
   };
   declareChecks(config, run.checks);
@@ -119,7 +120,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
-  if (context.guard !== undefined && diags.hasErrors) dropUncheckedImports(run, configured);
+  if (diags.hasErrors) unchecked.removeFrom(working);
   if (journal?.halted?.aborted === true) diags.add(notRecordable);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }
@@ -131,13 +132,6 @@ function reportGeneratedImports({ changes }: Plan, { onEvent }: OperationContext
     onEvent?.({ kind: "importStart", address, ...shownImport(change.importing) });
     onEvent?.({ kind: "importDone", address, ...shownImport(change.importing) });
   }
-}
-
-/** The prior state has the plan's imports already. They stay only if the guard has let their provider be `configured`. */
-function dropUncheckedImports({ plan, working }: ApplyRun, configured: ReadonlySet<string>): void {
-  for (const { address, provider, change } of plan.changes)
-    if (change.importing !== undefined && !configured.has(formatAbsProviderConfig(provider)))
-      working.removeObject(address);
 }
 
 function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {

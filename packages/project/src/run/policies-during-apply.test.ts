@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isUnknown, valueAt } from "@landform/policy";
 import { attr, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { open, openAll } from "landform";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 
 useOwnFolders();
@@ -328,25 +328,49 @@ it("leaves only the member unknown that a program or a provider computes", async
   ]);
 });
 
+const item = defineResource({
+  type: "demo_item",
+  schema: { id: attr.string({ computed: true }) },
+  create: () => ({ id: "new" }),
+  read: ({ prior }) => prior,
+  import: ({ id }) => ({ id }),
+  delete() {},
+});
+const demo = defineProvider({
+  name: "demo",
+  version: "1.0.0",
+  schema: { region: attr.string({ optional: true }) },
+  resources: [item],
+});
+const importing = `terraform {\nrequired_providers {\ndemo = { source = "example.com/a/demo" }\n}\n}
+    provider "demo" { region = terraform_data.setting.input }
+    resource "demo_item" "a" {}
+    import {\nto = demo_item.a\nid = "a"\n}`;
+
 it.each([
   { denied: "public", state: ["setting"] },
   { denied: "other", state: ["demo_item.a", "setting"] },
 ])("imports only through a provider that is not denied: $denied", async ({ denied, state }) => {
-  const item = defineResource({
-    type: "demo_item",
-    schema: { id: attr.string({ computed: true }) },
-    create: () => ({ id: "new" }),
-    read: ({ prior }) => prior,
-    import: ({ id }) => ({ id }),
-    delete() {},
-  });
-  const schema = { region: attr.string({ optional: true }) };
-  const demo = defineProvider({ name: "demo", version: "1.0.0", schema, resources: [item] });
-  const config = `terraform {\nrequired_providers {\ndemo = { source = "example.com/a/demo" }\n}\n}
-    provider "demo" { region = terraform_data.setting.input }
-    resource "demo_item" "a" {}
-    import {\nto = demo_item.a\nid = "a"\n}`;
   const check = ({ providers }) => providers.every((each) => each.config.region !== denied);
-  const result = await applied(config, check, { providers: { "example.com/a/demo": demo } });
+  const result = await applied(importing, check, { providers: { "example.com/a/demo": demo } });
   expect(result.state).toEqual(state);
+});
+
+it("keeps an import out of the snapshots that are saved before its provider is checked", async () => {
+  let snapshot = "";
+  const check = async ({ providers }) => {
+    if (providers.every((each) => each.config.region !== "public")) return true;
+    snapshot ||= await vi.waitFor(() => {
+      const text = readFileSync("terraform.tfstate", "utf8");
+      expect(text).toContain("setting");
+      return text;
+    }, 10_000);
+    return false;
+  };
+  const env = { LANDFORM_SNAPSHOT_INTERVAL: "0" };
+  expect((await applied(importing, check, { providers: { "example.com/a/demo": demo }, env })).state).toEqual([
+    "setting",
+  ]);
+  expect(snapshot).toContain("setting");
+  expect(snapshot).not.toContain("demo_item");
 });
