@@ -16,7 +16,7 @@ export interface CommandContext extends ViewContext {
   /** What `projectOptions` passes on to each project. The prompts are set only where the user may be asked. */
   readonly forProjects: Pick<
     ProjectOptions,
-    "providers" | "pluginLog" | "askVariable" | "askProviderArgument" | "otherStates"
+    "providers" | "pluginLog" | "askVariable" | "askProviderArgument" | "otherStates" | "secretVariables"
   >;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;

@@ -54,6 +54,8 @@ export interface ProjectOptions {
   readonly plannedVariables?: ReadonlyMap<string, Value>;
   /** Values that `known` gives in place of those from anywhere else. */
   readonly knownVariables?: ReadonlyMap<string, Value>;
+  /** Root variables that get a secret of another root. `known` refuses them. */
+  readonly secretVariables?: ReadonlySet<string>;
   /** The locks in that saved plan. */
   readonly plannedLocks?: PlannedLocks;
   /** A program of the root module, besides its `*.tf.ts` files. */

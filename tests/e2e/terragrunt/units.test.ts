@@ -26,6 +26,29 @@ const onlyMocks = (setting) =>
   `dependency "d" {\nconfig_path = "../d"\n${setting}\nmock_outputs = { v = 1 }\n}\ninputs = { v = dependency.d.outputs.v }`;
 
 describe("Terragrunt units", () => {
+  it("keeps a dependency's sensitive output from known, also in one unit", async () => {
+    const program = (name) => `import { known, output, t, variable } from "landform/config";
+      const all = { name: variable("name", { type: t.string }), token: variable("token", { type: t.string }) };
+      const reversed = [...known(all.${name})].reverse().join("");
+      console.log(reversed);
+      output("o", reversed);`;
+    const { run, write } = units({
+      "db/terragrunt.hcl": "",
+      "db/main.tf": 'output "name" { value = "plain" }\noutput "token" {\nvalue = "hunter2"\nsensitive = true\n}',
+      "app/terragrunt.hcl": 'dependency "db" { config_path = "../db" }\ninputs = dependency.db.outputs',
+      "app/main.tf.ts": program("name"),
+    });
+    await run("-chdir=db apply -auto-approve");
+    expect(await run("-chdir=app apply -auto-approve")).toContain('o = "nialp"');
+    write({ "app/main.tf.ts": program("token") });
+    for (const command of ["-chdir=app plan", "-chdir=app apply -auto-approve", "plan -all"]) {
+      const text = await run(command, 1);
+      expect(text).not.toContain("2retnuh");
+      expect(text).toContain("which is secret");
+    }
+    await run("-chdir=app state list");
+  });
+
   it("builds a new tree from a saved plan, and follows a change downstream without showing secrets", async () => {
     const { run, outputs } = units(tree);
     const first = await run("plan -all -out=saved");

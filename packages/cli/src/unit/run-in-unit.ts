@@ -53,7 +53,7 @@ export async function runInUnit(
   report(aside, opening.diagnostics, { sources });
   if (unit === undefined) return opening.isExcluded ? 0 : 1;
 
-  const { directory, dialect, otherStates } = unit.options;
+  const { directory, dialect, otherStates, secretVariables } = unit.options;
   const writesToCopy =
     command === "moves" && takeSwitch(args, "write").value === true && directory !== path.dirname(file);
   if (writesToCopy && report(aside, [writingToCopy])) return 1;
@@ -76,7 +76,11 @@ export async function runInUnit(
       choose: () => Promise.resolve({ dialect: own, reason: unit.dialectReason, diagnostics: [] }),
     },
     env: unit.options.env ?? env,
-    forProjects: { ...context.forProjects, ...(otherStates && { otherStates }) },
+    forProjects: {
+      ...context.forProjects,
+      ...(otherStates && { otherStates }),
+      ...(secretVariables && { secretVariables }),
+    },
     originalDirectory: directory,
     compactWarnings: context.compactWarnings || extra.compactWarnings,
     showSensitive,

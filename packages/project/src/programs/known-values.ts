@@ -35,6 +35,8 @@ export async function knownValues(
       throw new Error(`var.${name} is not declared. Declare it before this line, or in an HCL file.`);
     if (variable.sensitive || variable.ephemeral)
       throw new Error(`var.${name} is secret, and known would lose that mark. Use compute.`);
+    if (options.secretVariables?.has(name))
+      throw new Error(`var.${name} gets an input which is secret, and known would lose that mark. Use compute.`);
     names.add(name);
     const diags = new DiagnosticList();
     const given = options.knownVariables?.get(name);

@@ -43,6 +43,7 @@ import { unitEnvironment, unitOptions } from "./unit-arguments.js";
 import { unitFiles } from "./unit-files.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { UnitPackages } from "./unit-packages.js";
+import { secretLinks } from "./unit-secrets.js";
 import { copyLockFileBack, updateWorkingCopy } from "./working-copy.js";
 
 export interface RunnerOptions extends UnitCommand {
@@ -137,11 +138,22 @@ export class UnitRunner {
       const { cliConfig, project } = this.options;
       const directory = unit.source.workingDirectory;
       const workspace = await currentWorkspace(env, directory);
+      const secretVariables = new Set(
+        secretLinks(unit).flatMap((link) => (link.kind === "variable" ? link.variable : [])),
+      );
       return {
         ...context,
         dialectReason,
         states,
-        options: { ...project(dialect), ...(cliConfig && { cliConfig }), dialect, directory, env, workspace },
+        options: {
+          ...project(dialect),
+          ...(cliConfig && { cliConfig }),
+          dialect,
+          directory,
+          env,
+          workspace,
+          secretVariables,
+        },
       };
     });
   }
