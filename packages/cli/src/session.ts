@@ -21,6 +21,7 @@ import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
 import { showsText } from "./views/output-mode.js";
 import { report, showNotice } from "./views/report.js";
+import { withKnownFromWorkspace } from "./workspace-known.js";
 
 /** Load the configuration and report its diagnostics. Undefined after errors. */
 export async function loadProject(
@@ -86,22 +87,29 @@ export async function readInputs(
   return diags.hasErrors ? fail() : { values: new Map([...values, ...(stored?.value ?? [])]), warnings: diags.items };
 }
 
+export interface LocalProject {
+  readonly project: Project;
+  /** To pass to `readInputs`. */
+  readonly workspace: RemoteWorkspace | undefined;
+}
+
 /**
- * Like `readInputs`, for `import` and `console`, which run here even if the workspace has remote execution. They then
- * use its variables, and must go on with the returned project.
+ * Like `loadProject`, for `import`, `console` and `moves`, which run here even if the workspace has remote execution. They then
+ * use its variables.
  */
-export async function readLocalInputs(
+export async function loadForLocalRun(
   context: CommandContext,
-  loaded: Project,
-  options: InputOptions,
-): Promise<(ReadInputs & { readonly project: Project }) | undefined> {
-  const { value, diagnostics } = await findRemoteWorkspace(loaded);
+  options: Pick<ProjectOptions, "configDirectory"> = {},
+): Promise<LocalProject | undefined> {
+  const loaded = await loadProject(context, options);
+  if (loaded === undefined) return undefined;
+  const { value: workspace, diagnostics } = await findRemoteWorkspace(loaded);
   if (report(context, diagnostics, { sources: loaded.lookup })) return undefined;
-  const workspace = value?.runsRemotely ? value : undefined;
-  const project =
-    workspace === undefined ? loaded : { ...loaded, backendAccess: { ...loaded.backendAccess, allowsLocalRun: true } };
-  const inputs = await readInputs(context, project, { ...options, workspace });
-  return inputs && { ...inputs, project };
+  if (!workspace?.runsRemotely) return { project: loaded, workspace: undefined };
+  const again = { ...(await projectOptions(context)), forOperation: true, ...options };
+  const { value: project, diagnostics: problems } = await withKnownFromWorkspace(loaded, workspace, again);
+  if (report(context, problems, { sources: project.lookup })) return undefined;
+  return { project: { ...project, backendAccess: { ...project.backendAccess, allowsLocalRun: true } }, workspace };
 }
 
 function withUnknown(

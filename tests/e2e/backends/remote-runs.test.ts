@@ -474,6 +474,36 @@ describe("in a workspace with remote execution", () => {
     );
   });
 
+  it("import and console give known its variables", async () => {
+    const { run, here, workspace, server, env } = await initialized();
+    here.write({
+      "known.tf.ts": `import { known, local, resource, t, variable } from "landform/config";
+        const stage = known(variable("stage", { type: t.string, default: "dev" }));
+        const size = known(variable(\`\${stage}_size\`, { type: t.number }));
+        resource("terraform_data", stage, {});
+        local("seen", \`\${stage} \${size + 1}\`);`,
+    });
+    workspace.variables.push(
+      { key: "stage", value: "prod", category: "terraform" },
+      { key: "prod_size", value: "2", category: "terraform" },
+    );
+    const seen = async (...args: string[]) => {
+      const { stdout, stderr } = await here.run(["console", ...args], {
+        env,
+        input: "local.seen",
+        dialect: "terraform",
+      });
+      return stdout + stderr;
+    };
+    expect(await seen()).toContain('"prod 3"');
+    expect(await seen("-var=prod_size=5")).toContain('"prod 6"');
+    expect(await run("import -var=prod_size=5 terraform_data.dev x", 1)).toContain("does not exist");
+    await run("import terraform_data.prod x");
+    expect(server.current("app")?.state).toContain('"prod"');
+    workspace.variables.splice(0, 2, { key: "stage", value: null, sensitive: true, category: "terraform" });
+    expect(await seen()).toContain("Sensitive variable is read by known");
+  });
+
   it("output works without permission to read the state", async () => {
     const { run, here, server, env } = await initialized();
     here.write({

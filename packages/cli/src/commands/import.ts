@@ -22,7 +22,7 @@ import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { closingSession, loadProject, openState, readLocalInputs } from "../session.js";
+import { closingSession, loadForLocalRun, openState, readInputs } from "../session.js";
 import { showImport } from "../views/import-progress.js";
 import { type Message, prose, showMessage } from "../views/message.js";
 import { showsText } from "../views/output-mode.js";
@@ -73,10 +73,11 @@ export const importObject: Command = withJsonOption({
       const { graceful: signal } = interrupts;
       const { input, parallelism } = parsed.flags;
       const loading = { ...withVariablePrompts(context, input, signal), variables: variables.options };
-      const project = address && (await loadProject(loading, { configDirectory: parsed.flags.config || "." }));
-      if (address === undefined || project === undefined || !isDeclared(context, project, address)) return 1;
-      const inputs = await readLocalInputs(loading, project, { options: variables.options, missing: "require" });
-      const session = inputs && (await openState(context, inputs.project, parsed.flags, "import", signal));
+      const loaded = address && (await loadForLocalRun(loading, { configDirectory: parsed.flags.config || "." }));
+      if (address === undefined || loaded === undefined || !isDeclared(context, loaded.project, address)) return 1;
+      const { project, workspace } = loaded;
+      const inputs = await readInputs(loading, project, { options: variables.options, missing: "require", workspace });
+      const session = inputs && (await openState(context, project, parsed.flags, "import", signal));
       if (session === undefined || inputs === undefined) return 1;
       const { originalDirectory } = context;
       const options = {

@@ -8,7 +8,7 @@ import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { closingSession, isEmptyConfiguration, loadProject, openState, readLocalInputs } from "../session.js";
+import { closingSession, isEmptyConfiguration, loadForLocalRun, openState, readInputs } from "../session.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
 import { movesDocument, movesText } from "../views/show-moves.js";
@@ -59,12 +59,13 @@ export const moves: Command = {
     try {
       const { graceful: signal } = interrupts;
       const context = { ...withVariablePrompts(given, input && !json, signal), variables };
-      const loaded = await loadProject(context);
+      const loaded = await loadForLocalRun(context);
       if (loaded === undefined) return 1;
-      if (isEmptyConfiguration(loaded) && report(context, [noConfigurationFiles(".", context.dialect)])) return 1;
-      const inputs = await readLocalInputs(context, loaded, { options: variables, missing: "require" });
+      const { project, workspace } = loaded;
+      if (isEmptyConfiguration(project) && report(context, [noConfigurationFiles(".", context.dialect)])) return 1;
+      const inputs = await readInputs(context, project, { options: variables, missing: "require", workspace });
       if (inputs === undefined) return 1;
-      const { project, values } = inputs;
+      const { values } = inputs;
       const access = { ...parsed.flags, "state-out": undefined, backup: undefined };
       const session = await openState(context, project, access, "OperationTypePlan", signal);
       if (session === undefined) return 1;
