@@ -31,7 +31,8 @@ export class UnawaitedWork {
   /** The work lasts until `emitter` emits one of `events`, or the result is called. As in Node, `unref` makes it not count. */
   untilEvent(emitter: EventEmitter, events: readonly string[]): () => void {
     let isReferenced = true;
-    const isBusy = (): boolean => isReferenced;
+    // After `removeAllListeners`, the end would never be seen.
+    const isBusy = (): boolean => isReferenced && events.every((event) => emitter.listeners(event).includes(end));
     for (const name of ["ref", "unref"].filter((each) => each in emitter)) {
       const value = new Proxy(Reflect.get(emitter, name), {
         apply(original, receiver, args) {

@@ -168,6 +168,7 @@ it("warns once of work that does not end", async () => {
 it.each([
   ["", 1],
   [".unref()", 0],
+  [".removeAllListeners().kill()", 0],
 ])("does not hang on a child that lives on: spawn(...)%s", async (call, warnings) => {
   const box = sandbox(project(`(await import("node:child_process")).spawn("cat")${call}`));
   const env = { LANDFORM_TYPESCRIPT_TIMEOUT: "9" };

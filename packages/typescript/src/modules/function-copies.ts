@@ -12,7 +12,9 @@ import { dependsOnLandform, packageDirectory } from "./packages.js";
 import { isNonStrict } from "./strictness.js";
 
 /** An inline program has imported its modules before, so the loader does not learn which they are. */
-const modulesWithSettings = ["dns", "events", "http", "https", "net", "tls", "util"].map((name) => `node:${name}`);
+const modulesWithSettings = ["dns", "events", "fs", "http", "https", "net", "tls", "util"].map(
+  (name) => `node:${name}`,
+);
 
 /** Compiles checked copies of the functions that Node has loaded: an inline program, and what it calls. */
 export class FunctionCopies {
