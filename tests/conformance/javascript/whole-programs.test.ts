@@ -233,6 +233,8 @@ describe("with other files", () => {
         constructor(parent) { this.children = []; this[Symbol.for("self")] = [this]; parent?.children.push(this); }
         measure(name) { return this[name].length; }
       };
+      class Names extends Array { insert(name) { if (!this.includes(name)) this.push(name); } }
+      exports.Registry = class { names = new Names(); add(name) { this.names.insert(name); return "added"; } };
       exports.count = () => (globalThis.packageCount = (global.packageCount ?? 0) + 1);`,
     );
     writeFileSync(
@@ -247,6 +249,10 @@ describe("with other files", () => {
     [
       'import { Tree } from "pack"; class A extends Tree { id = `${late}`; } const a = new A(); new A(a); new Tree(a); output("o", [a.children.length, a.children[0].id])',
       [2, "x"],
+    ],
+    [
+      'import { Registry } from "pack"; const r = new Registry(); r.add("y"); r.add(`${late}`); output("o", [...r.names])',
+      ["y", "x"],
     ],
     ['import { tag } from "pack"; output("o", tag` a${late}b `)', "axb"],
     [
@@ -267,6 +273,10 @@ describe("with other files", () => {
   });
 
   it.each([
+    [
+      'import { Registry } from "pack"; const r = new Registry(); r.add("x"); r.add(`${late}`); output("o", [...r.names])',
+      "another result",
+    ],
     ['import { name, next } from "./counter.js"; compute(late, (v) => name(v)); next()', "reads count through name"],
     ['import { say, swap } from "pack"; output("o", [compute(late, (v) => say(v)), swap("b")])', "at its line"],
     [

@@ -73,6 +73,9 @@ export function mapLeaves(
         configurable: true,
       });
     if (keepsHidden && !Array.isArray(item)) copyHiddenMembers(content, target, copy);
+    // Last, because a subclass of a collection may have its own `add` or `set`.
+    if (Object.getPrototypeOf(target) !== Object.getPrototypeOf(item))
+      Object.setPrototypeOf(target, Object.getPrototypeOf(item));
     return target;
   };
   return copy(value);

@@ -1,6 +1,6 @@
 // Copies of data share the instances of classes, because a copy lacks private members. But the engine can repeat a
 // package's call only on the state from before it, so the instances that the call changes have to be copied.
-import { copyAlways, isPlainObject } from "../api/real-values.js";
+import { copyAlways, findSymbolic, isPlainObject } from "../api/real-values.js";
 
 /** The members of all objects that a value leads to, at one moment. */
 export class ObjectStates {
@@ -25,6 +25,14 @@ export class ObjectStates {
 
   changed(): readonly object[] {
     return [...this.#states].flatMap(([item, state]) => (isSame(partsOf(item), partsOf(state)) ? [] : [item]));
+  }
+
+  /** Whether an object has a new member that holds a reference. */
+  hasStoredReference(): boolean {
+    return this.changed().some((item) => {
+      const before = new Set(partsOf(this.earlier(item)));
+      return findSymbolic(partsOf(item).filter((part) => !before.has(part))) !== undefined;
+    });
   }
 
   /** Let copies have their own form of each object that has changed, and of each that leads to one. False if all are plain data. */

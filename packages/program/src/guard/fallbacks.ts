@@ -42,17 +42,17 @@ function encodeFallback(
   try {
     const value = tentatively(otherwise);
     const fallback = encodeExpression(value);
-    if (hasInexactInteger(value)) return undefined;
+    if (hasHugeNumber(value)) return undefined;
     return { value, fallback, isOptional: value === undefined || factsOf(fallback).isOptional === true };
   } catch {
     return undefined;
   }
 }
 
-/** The engine would give it back as a `bigint`. */
-function hasInexactInteger(value: unknown): boolean {
+/** The engine would give it back as a `bigint`, whose text has no exponent. */
+function hasHugeNumber(value: unknown): boolean {
   let isFound = false;
-  mapLeaves(value, (leaf) => (isFound ||= Number.isInteger(leaf) && !Number.isSafeInteger(leaf)));
+  mapLeaves(value, (leaf) => (isFound ||= typeof leaf === "number" && Math.abs(leaf) >= 1e21));
   return isFound;
 }
 

@@ -87,7 +87,7 @@ function callAndVerify(given: Call, plain: Call, onChanged: OnChanged): unknown 
   if (result instanceof Promise) result.catch(() => {});
   if (passed === undefined && isCache(plain.callee) && callbacks.length === 1) return result;
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
-  if (isPure && typeof result === "string") {
+  if (isPure && typeof result === "string" && states?.hasStoredReference() !== true) {
     const text = deferText(call, result, true);
     // Even if the program does not use the text, it may have acted on its being a string.
     collector().verify(encodeExpression(text));
