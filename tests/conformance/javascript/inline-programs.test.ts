@@ -407,3 +407,14 @@ it.each(
   const helper = createRequire(import.meta.url)(path.join(directory, "helper.cjs"));
   expect((await applied(async () => output("o", await helper()))).outputs.o).toEqual(await helper());
 });
+
+it.each([
+  ["helper.mjs", "export const kinds ="],
+  ["helper.cjs", "exports.kinds ="],
+])("gives a function of %s the names of CommonJS only if it has them", async (name, start) => {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-format-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(path.join(directory, name), `${start} () => [typeof __dirname, typeof require, typeof module];`);
+  const { kinds } = createRequire(import.meta.url)(path.join(directory, name));
+  expect((await applied(() => output("o", kinds()))).outputs.o).toEqual(kinds());
+});

@@ -156,7 +156,7 @@ class Run {
           checkedCopy: (callee) =>
             callee === fetch
               ? loader.effects.global(callee)
-              : this.#inline && (this.#inline.copies.copyOf(callee) ?? modules.adapt(callee)),
+              : this.#inline && (this.#inline.copies.copyOf(callee) ?? modules.builtIns.adapt(callee)),
           onUse: (callee) => this.#used.add(callee),
         })),
     });

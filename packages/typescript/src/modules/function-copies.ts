@@ -144,7 +144,7 @@ export class FunctionCopies {
     const compile = (code: string, scope: Closure["variables"]): unknown => {
       const source = `"${copyDirective}"; module.exports = (${originalName}, ...captured$) => { const [${[...scope.keys()].join(", ")}] = captured$; return ${code}; };`;
       const { modules } = this.#loader;
-      const values = Array.from(scope.values(), (value) => modules.ownForm(value));
+      const values = Array.from(scope.values(), (value) => modules.builtIns.ownForm(value));
       return Object(modules.requireSource(filename, source, isScript))(original, ...values);
     };
     const refusing = (problem: string): unknown => {
@@ -154,11 +154,17 @@ export class FunctionCopies {
     // As a method of another object, it would compile and find another base.
     if (!text.startsWith("class") && /\bsuper\s*[.[]/.test(text)) return refusing('uses "super"');
     try {
-      return compile(expressionOfFunction(text), variables);
+      return compile(expressionOfFunction(text), new Map([...absentNames(text), ...variables]));
     } catch {
       return refusing(/#\w/.test(text) ? "uses a private member" : "does not compile apart from the code around it");
     }
   }
+}
+
+/** The copy is CommonJS. An original that is CommonJS too has captured the names that it tests for. */
+function absentNames(text: string): readonly (readonly [string, undefined])[] {
+  const tests = text.matchAll(/\btypeof[\s(]+(__dirname|__filename|exports|module|require)\b(?!\.)/g);
+  return Array.from(tests, ([, name = ""]) => [name, undefined]);
 }
 
 /** landform runs from its packages, or from one directory of bundles. */

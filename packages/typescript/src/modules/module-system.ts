@@ -1,35 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
-import nodeModule, { createRequire, isBuiltin } from "node:module";
+import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import type { ModuleCache } from "jiti";
-import type { BackgroundWork } from "../background-work.js";
-import type { DryRun } from "../dry-run.js";
-import type { EffectLog } from "../effect-log.js";
-import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier, stepsSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
-import { hostEnvironment } from "../isolation/environment.js";
-import type { Isolation } from "../isolation/isolation.js";
-import { watchModule } from "../isolation/watched-objects.js";
-import type { Callable } from "../operations.js";
-import type { OwnDirectory } from "../own-directory.js";
-import type { UserFiles } from "../user-files.js";
-import {
-  adaptBuiltIn,
-  withOwnEnvironment,
-  withScopedForms,
-  withWatchedFiles,
-  withWatchedResolve,
-} from "./adapted-built-ins.js";
+import { withWatchedResolve } from "./adapted-built-ins.js";
 import { evaluationSteps, refuseLateExports, type StartedImport } from "./async-file.js";
+import { BuiltInModules } from "./built-in-modules.js";
 import { CommonJsImports } from "./commonjs-imports.js";
 import { compileScript, type Script } from "./compile-script.js";
-import type { Compiler, Treatment } from "./compiler.js";
+import type { Treatment } from "./compiler.js";
 import { type Evaluation, EvaluationOrder } from "./evaluation-order.js";
 import { ImportDoubts } from "./import-doubts.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
+import type { ModuleSystemOptions } from "./module-options.js";
 import { asCompiled, asRequired, namespaceOf } from "./namespaces.js";
 import { PackageValues } from "./package-values.js";
 import {
@@ -41,40 +26,11 @@ import {
 } from "./packages.js";
 import { scriptReceiver } from "./script-receiver.js";
 
-export interface ModuleSystemOptions {
-  readonly compiler: Compiler;
-  readonly files: UserFiles;
-  /** Receives the uses of files, if they matter. */
-  readonly fileChanges: FileChanges | undefined;
-  readonly effects: EffectLog | undefined;
-  readonly dryRun: DryRun | undefined;
-  readonly isolation: Isolation;
-  /** What CommonJS packages get in place of Node's globals. */
-  readonly replacedGlobals: object;
-  /** How the user's own files and packages of components are compiled. */
-  readonly treatment: "checked" | "observed" | "plain";
-  /** Loads an entry of `landform`. */
-  readonly importEntry: (specifier: string) => Promise<unknown>;
-  /** Loads an entry for `require`, if nothing has imported it. */
-  readonly requireEntry: (specifier: string) => unknown;
-  /** Leave installed JavaScript to Node, which loads it once for the process. */
-  readonly sharesPackages: boolean;
-  /** For code that stays loaded. */
-  readonly ownDirectory?: OwnDirectory | undefined;
-  /** What compiled code finds on its runtime, besides `require` and `import`. */
-  readonly runtime: { readonly process: NodeJS.Process };
-  /** For code that runs to an end. */
-  readonly work: BackgroundWork | undefined;
-  /** What the user's files and their packages get as `globalThis`. */
-  readonly global: object;
-  /** The real paths of the files that count as the main module. */
-  readonly mainFiles: ReadonlySet<string>;
-}
-
 /** Loads each file once, and shares nothing with Node's module cache or with another instance. */
 export class ModuleSystem {
   readonly names = new ImportedNames();
   readonly packages = new PackageValues();
+  readonly builtIns: BuiltInModules;
   readonly doubts = new ImportDoubts();
   /** The texts of the files that have started. */
   readonly #sources = new Map<string, string>();
@@ -95,6 +51,7 @@ export class ModuleSystem {
 
   constructor(options: ModuleSystemOptions) {
     this.#options = options;
+    this.builtIns = new BuiltInModules(options, (file) => this.#requireFor(file));
   }
 
   /** The exports of a file whose text is given. */
@@ -243,7 +200,7 @@ export class ModuleSystem {
     if (!async && this.#order.get(key)?.isPending === true)
       throw new Error(`${path.basename(id)} waits for a top-level await, so require cannot load it. Import it.`);
     if (known !== undefined) return known.exports;
-    if (id.startsWith("node:")) return this.#builtIn(id);
+    if (id.startsWith("node:")) return this.#remember(id, this.builtIns.load(id));
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
     this.#options.fileChanges?.note("readFile", [id]);
     if (id.endsWith(".json")) return this.#remember(key, parseJsonFile(id));
@@ -399,45 +356,9 @@ export class ModuleSystem {
     });
   }
 
-  /** What an inline program calls in place of a function that has no checked copy. */
-  adapt(callee: Callable): Callable {
-    const { fileChanges, isolation, runtime, work } = this.#options;
-    const scoped = isolation.formOf(callee);
-    if (scoped !== undefined) return Object(scoped);
-    const watched = fileChanges?.watched(callee) ?? callee;
-    return work === undefined ? watched : withOwnEnvironment(callee, watched, work, runtime.process);
-  }
-
-  /** What an inline program gets for a variable around it: its own `process` and `env` in place of Node's. */
-  ownForm(value: unknown): unknown {
-    const { process } = this.#options.runtime;
-    if (value === globalThis.process) return process;
-    return value === hostEnvironment() ? process.env : value;
-  }
-
   /** What the code gets for one of Node's modules. */
   builtIn(specifier: string): unknown {
     return this.#load(this.#identify(specifier, ""), false);
-  }
-
-  #builtIn(id: string): unknown {
-    const { ownDirectory, runtime, sharesPackages, work } = this.#options;
-    const { process } = runtime;
-    if (id === "node:process") return process;
-    watchModule(id, nativeRequire(id));
-    const scoped = withScopedForms(id, nativeRequire(id), this.#options.isolation);
-    if (sharesPackages) return this.#options.isolation.ownsProcess ? nativeRequire(id) : scoped;
-    if (id !== "node:module") {
-      if (work === undefined) return this.#remember(id, ownDirectory?.builtIn(id, scoped) ?? scoped);
-      const exports = withWatchedFiles(id, scoped, this.#options.fileChanges);
-      const adapted = adaptBuiltIn(id, exports, work, process);
-      return this.#remember(id, (this.#options.dryRun ?? this.#options.effects)?.builtIn(id, adapted) ?? adapted);
-    }
-    const ownRequire = (file: string | URL): object =>
-      this.#requireFor(String(file).startsWith("file:") ? fileURLToPath(file) : String(file));
-    return new Proxy(nodeModule, {
-      get: (target, name) => (name === "createRequire" ? ownRequire : Reflect.get(target, name)),
-    });
   }
 
   async #importEntry(specifier: string): Promise<unknown> {
