@@ -70,6 +70,7 @@ describe("the manual and the example", () => {
       `known(variable("a", { type: t.string, default: null })).trim();`,
       `known(variable("a", { type: t.object({ a: t.optional(t.string) }) })).a.trim();`,
       `variable("a", { type: t.object({ a: t.number, b: t.optional(t.number, 1) }), default: { b: 1 } });`,
+      `const { a = "" } = known(variable("a", { type: t.object({ a: t.optional(t.string) }) })); a.trim();`,
       `resource("random_pet", "a", { keepers: ["x"] });`,
       `resource("random_pet", "a", { keepers: count.index });`,
       `resource("random_pet", "a", { keepers: Promise.resolve({}) });`,

@@ -125,8 +125,11 @@ type Usable<T, Untyped> = unknown extends T
   : T extends (...args: never[]) => unknown
     ? T
     : T extends object
-      ? { -readonly [Name in keyof T]: Usable<T[Name], Untyped> }
+      ? { -readonly [Name in keyof T]: Usable<T[Name], Untyped> | NullIfOptional<T[Name]> }
       : T;
+
+/** The engine gives null for an attribute that is not set. */
+type NullIfOptional<T> = unknown extends T ? never : undefined extends T ? null : never;
 
 /** What a variable's default says about its real value: the likely type if it declares none, or that it may be null. */
 export type DefaultHint<T, Default> = unknown extends Default
