@@ -197,6 +197,15 @@ it.each([
   expect(await outcome([path.resolve("policies")])).toEqual(want && expect.stringContaining(want));
 });
 
+it("runs a policy's imports before it, and waits for their top-level await", async () => {
+  write({
+    "_limit.ts": 'import "node:os"; export const limit = await Promise.resolve("Too many.");',
+    "a.ts": `import { limit } from "./_limit.js"; const message = limit;
+      export default { name: "p", check({ deny }) { deny(message); } };`,
+  });
+  expect(await outcome([path.resolve("policies")])).toBe("error Too many.");
+});
+
 it.each([
   [() => ["too big"], "returned a list"],
   [({ changes }) => changes.filter(() => true), "returned a list"],

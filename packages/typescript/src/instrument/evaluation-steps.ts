@@ -26,9 +26,8 @@ export function instrumentEvaluation({ template, types }: Babel): object {
   const awaitIf = (test: t.Expression, method: keyof EvaluationSteps): t.Expression =>
     types.logicalExpression("&&", test, types.awaitExpression(call(method)));
   const linkImport = (node: t.Node): void => {
-    if (node.type !== "AwaitExpression" || node.argument.type !== "CallExpression") return;
-    const [specifier] = node.argument.arguments;
-    if (specifier?.type !== "StringLiteral" || !specifier.value.startsWith(importPrefix)) return;
+    const specifier = node.type === "AwaitExpression" ? specifierIn(node.argument) : undefined;
+    if (specifier === undefined) return;
     const parts = [awaitIf(call("start", specifier), "started"), call("link", types.stringLiteral(specifier.value))];
     Object.assign(node, types.sequenceExpression(parts), { argument: undefined, loc: node.loc });
   };
@@ -56,4 +55,10 @@ export function instrumentEvaluation({ template, types }: Babel): object {
       ];
     },
   };
+}
+
+/** Other plugins may have put calls around that of the import. */
+function specifierIn(node: t.Node | undefined): t.StringLiteral | undefined {
+  if (node?.type === "CallExpression") return specifierIn(node.arguments[0]);
+  return node?.type === "StringLiteral" && node.value.startsWith(importPrefix) ? node : undefined;
 }
