@@ -150,6 +150,7 @@ it("keeps the settings of an inline program and a policy to them, and those of t
 
 it.each([
   "(function () { return this === globalThis; })()",
+  "(function () { var root = this; return root === globalThis; })()",
   'Function("return this")() === global',
   "globalThis.globalThis === globalThis && global.global === global",
   "(function () { return globalThis === this && globalThis.process === process; })()",

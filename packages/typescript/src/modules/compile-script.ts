@@ -4,7 +4,8 @@ export type Script = ReturnType<typeof vm.compileFunction>;
 
 const comparesGlobal = /[=!]=\s*global(?:This)?\b(?!\s*[.[]|\?\.)|(?<!typeof |\.)\bglobal(?:This)?\s*[=!]=/;
 /** The ways in which non-strict code gets the process's global object as its `this`. */
-const getsGlobal = /\breturn this\b[\s;"'`})]*\(\)|\bthis\s*[=!]==?\s*global|\bglobal(?:This)?\s*[=!]==?\s*this\b/;
+const getsGlobal =
+  /\b(?:const|let|var)\s+[\w$]+\s*=\s*this\s*[;,\n]|\breturn this\b[\s;"'`})]*\(\)|\bthis\s*[=!]==?\s*global|\bglobal(?:This)?\s*[=!]==?\s*this\b/;
 
 /** `undefined` if the text is not CommonJS, or needs the compiler, as `import()` does. */
 export function compileScript(filename: string, source: string, given: object): Script | undefined {
