@@ -16,6 +16,10 @@ export async function unzip(archive: string, directory: string): Promise<readonl
   });
   for (const entry of entries) {
     const file = path.join(directory, entry.fileName);
+    if (entry.fileName.endsWith("/")) {
+      mkdirSync(file, { recursive: true });
+      continue;
+    }
     const content = await buffer(
       await promisify<yauzl.Entry, NodeJS.ReadableStream>(zip.openReadStream.bind(zip))(entry),
     );

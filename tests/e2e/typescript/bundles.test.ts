@@ -84,6 +84,24 @@ const withHandler = (name, code) =>
     "code/node_modules/fonts/a.txt": "ok",
     "code/node_modules/env/index.js": 'exports.load = () => require("path").resolve(process.cwd(), ".env");',
     "code/node_modules/mac/index.js": "",
+    "code/node_modules/intel/package.json":
+      '{ "optionalDependencies": { "intel-linux-x64": "1", "intel-darwin-x64": "1" } }',
+    "code/node_modules/intel/index.js": "",
+    "code/node_modules/intel-linux-x64/package.json": '{ "os": ["linux"], "cpu": ["x64"] }',
+    "code/node_modules/intel-darwin-x64/package.json": '{ "os": ["darwin"], "cpu": ["x64"] }',
+    "code/node_modules/cosmiconfig/index.js": "",
+    "code/node_modules/db/index.js": 'exports.find = ({ from = "./migrations" }) => [process.cwd(), from];',
+    "code/migrations/1.sql": "",
+    "code/node_modules/typed/package.json": '{ "main": "src/index.ts" }',
+    "code/node_modules/typed/src/index.ts":
+      'import { o } from "./o"; import k from "./k"; import made from "made"; export const word: string = made() && o + k;',
+    "code/node_modules/typed/src/o.ts":
+      'export const o: string = require("fs").readFileSync(__dirname + "/o.txt", "utf8");',
+    "code/node_modules/typed/src/o.mjs": "",
+    "code/node_modules/typed/src/o.txt": "o",
+    "code/node_modules/typed/src/k.js": 'module.exports = "k";',
+    "code/passed.ts":
+      'import { next, n } from "./counter.cjs"; export { n as m } from "./counter.cjs"; export { next, n };',
     "code/node_modules/mac/a.node": "Mach-O",
   });
 
@@ -168,6 +186,10 @@ it.each([
   'import * as o from "./a.js"; export const n = "ok"; export function handler() { return this?.n ?? o.handler(); }',
   'let word = "ok"; try { word = require("gone"); } catch {} export const handler = () => import("gone").catch(() => word);',
   'namespace N { export const word = "ok"; } const keep = (c) => c; @keep class C {} export const handler = () => C.name === "C" && N.word;',
+  'import { word } from "typed"; export const handler = () => word;',
+  'import { m, n, next } from "./passed"; next(); export const handler = () => [0, 0, "ok"][m + n];',
+  'import { ok } from "./word.mjs"; const keep = (c) => c; @keep class C { constructor(ok) { this.a = { ok }; } } export const handler = () => ok && new C(1).a.ok && /constructor\\((\\w+)/.exec(`${C}`)[1];',
+  'namespace N { export const a = 1; } const ok = "ok"; const f = ({ ok }) => (ok) => ok; export const handler = () => `${f}` === "({ ok }) => (ok) => ok" && f({})(ok);',
 ])("runs the TypeScript %s", async (code) => {
   expect(await bundled(withHandler("a.ts", code), "code/a.ts")).toMatchObject({ result: "ok", warnings: [] });
 });
@@ -264,6 +286,54 @@ it.each([
     want: "2.1,2.2,1.1",
   },
   {
+    name: "plugins that are loaded by a computed name, and a generated package",
+    files: {
+      "package.json": '{ "dependencies": { "host": "1", "driver": "1", "kit-a": "1", "peer": "1", "unused": "1" } }',
+      "main.cjs": 'exports.handler = () => require("host").join();',
+      "node_modules/host/index.js":
+        'module.exports = ["driver", "kit-" + "a", atob("cGVlcg==")].map((name) => require(name)).concat(require(".made/client"));',
+      "node_modules/driver/index.js": 'module.exports = "d";',
+      "node_modules/kit-a/index.js": 'module.exports = "k";',
+      "node_modules/peer/package.json": '{ "peerDependencies": { "host": "1" } }',
+      "node_modules/peer/index.js": 'module.exports = "p";',
+      "node_modules/unused/a.node": "",
+      "node_modules/.made/client/index.js": 'module.exports = "m";',
+    },
+    want: "d,k,p,m",
+  },
+  {
+    name: "the project's package.json, a package's .env and directories without files",
+    files: {
+      "package.json": '{ "name": "me", "version": "1.2.3" }',
+      "main.cjs":
+        'exports.handler = () => [...require("a"), require("fs").readdirSync(__dirname + "/uploads").length > 9].join();',
+      "uploads/.DS_Store": "",
+      "node_modules/a/index.js": `const fs = require("fs"), { name, version } = JSON.parse(fs.readFileSync("package.json"));
+        module.exports = [name, version, fs.readFileSync(__dirname + "/.env"), fs.existsSync(__dirname + "/cache")];`,
+      "node_modules/a/.env": "A=1",
+      "node_modules/a/cache/.DS_Store": "",
+    },
+    want: "me,1.2.3,A=1,true,false",
+  },
+  {
+    name: "a script that is read from a package with two places",
+    files: {
+      "main.cjs": 'exports.handler = () => [require("a"), require("b"), require("x")].join();',
+      [`${store("a", 1)}/a/index.js`]: 'module.exports = require("x");',
+      [`${store("b", 1)}/b/index.js`]: 'module.exports = require("fs").readFileSync(require.resolve("x"));',
+      [`${store("x", 1)}/x/index.js`]: "module.exports = 1;",
+      [`${store("x", 2)}/x/index.js`]: "module.exports = 2;",
+    },
+    links: {
+      "node_modules/a": `${store("a", 1)}/a`,
+      "node_modules/b": `${store("b", 1)}/b`,
+      "node_modules/x": `${store("x", 1)}/x`,
+      [`${store("a", 1)}/x`]: `${store("x", 2)}/x`,
+      [`${store("b", 1)}/x`]: `${store("x", 2)}/x`,
+    },
+    want: "2,module.exports = 2;,1",
+  },
+  {
     name: "a workspace",
     files: {
       "app/main.mjs":
@@ -306,6 +376,11 @@ it("refuses decorators that would lack their metadata", async () => {
 it.each([
   ['export { load } from "env";', 'selfContained: ["env"]'],
   ['import "mac";', "mac cannot run on Linux"],
+  ['import "intel";', "intel-linux-x64 cannot run on Linux with arm64"],
+  ['import "cosmiconfig";', 'selfContained: ["cosmiconfig"]'],
+  ['import "db";', "db (which names migrations)"],
+  ['export const handler = () => configure({ directory: "words" });', "a.ts (which names words)"],
+  ['export const handler = (name) => import("made/" + name);', "Use require"],
   ["export const handler = (name) => import(name);", '"include"'],
   [`${fs} export const handler = () => fs.existsSync("conf.json");`, 'selfContained: ["a.ts"]'],
   ['import { access } from "node:fs/promises"; export const handler = () => access("conf.json");', '"include"'],
@@ -326,9 +401,23 @@ it.each([
   [`${fs} export const handler = () => fs.readFileSync("/tmp/a");`, {}],
   ['export { load } from "env";', { selfContained: ["env"] }],
   ['import "@aws-sdk/client-s3";', {}],
+  ['import "intel";', { architecture: "x86_64" }],
+  ['import "db";', { include: ["code/migrations"] }],
   ['import "gone/a"; import "mac";', { external: ["gone", "m*"] }],
 ])("does not warn of %s with %j", async (code, options) => {
   expect(await bundled(withHandler("a.ts", code), "code/a.ts", options)).toMatchObject({ warnings: [] });
+});
+
+it("reads a workspace's script by require.resolve, and leaves out a .env that its package does not name", async () => {
+  const box = sandbox({
+    "a.cjs": 'require("x"); exports.handler = () => String(require("fs").readFileSync(require.resolve("lib")));',
+    "lib/index.js": "// ok",
+    "node_modules/x/index.js": "process.env.A;",
+    "node_modules/x/.env": "",
+  });
+  link(box, { "node_modules/lib": "lib" });
+  const { result, files } = await bundled(box, "a.cjs");
+  expect([result, files.filter((name) => name.includes(".env"))]).toEqual(["// ok", []]);
 });
 
 it("takes a private file only by its own name, and keeps executable bits", async () => {

@@ -24,6 +24,8 @@ export interface BundleOptions {
   readonly include?: readonly string[];
   /** Packages and files that get no warning, because the archive has all that they need. */
   readonly selfContained?: readonly string[];
+  /** The processor of the function, against which native code is checked. Without it, the code has to run on both. */
+  readonly architecture?: "x86_64" | "arm64";
 }
 
 /** A file, relative to the file that calls this. */
@@ -47,10 +49,14 @@ export function assets(directory: string, ...extra: never[]): readonly Asset[] {
 /** A ZIP archive with a function's files and packages. Its `index.mjs`, or `index.js` for CommonJS, has the exports of `entry`. Equal code gives equal bytes. */
 export async function bundle(entry: string, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
   checkArity("bundle", extra);
-  const { external = ["@aws-sdk/*"], include = [], selfContained = [], ...unknown } = options;
+  const { external = ["@aws-sdk/*"], include = [], selfContained = [], architecture, ...unknown } = options;
   const [name] = Object.keys(unknown);
   if (name !== undefined)
-    throw new Error(`bundle has no option "${name}". Its options are "external", "include" and "selfContained".`);
+    throw new Error(
+      `bundle has no option "${name}". Its options are "architecture", "external", "include" and "selfContained".`,
+    );
+  if (architecture !== undefined && architecture !== "x86_64" && architecture !== "arm64")
+    throw new Error('The option "architecture" of bundle must be "x86_64" or "arm64".');
   const request = {
     entry: locate(entry),
     external: textsOf(external, "external"),
@@ -62,20 +68,25 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
   const { bundleFunction } = await import("./bundle/bundle-function.js");
   const built = await collector().share(() => bundleFunction(request, directory));
   for (const doubt of built.doubts) atCall(() => collector().warn("Doubtful code in a bundle", doubt));
-  const warnOf = (names: readonly string[], summary: string, problem: string): void => {
+  const warnOf = (names: readonly string[], summary: string, problem: string, label = (each: string) => each): void => {
     const doubtful = names.filter((each) => !selfContained.includes(each));
-    const detail = `${new Intl.ListFormat("en").format(doubtful)} ${problem} pass { selfContained: ${JSON.stringify(doubtful)} }.`;
+    const detail = `${new Intl.ListFormat("en").format(doubtful.map(label))} ${problem} pass { selfContained: ${JSON.stringify(doubtful)} }.`;
     if (doubtful.length > 0) atCall(() => collector().warn(summary, detail));
   };
   warnOf(
     built.seekers,
     "Bundle may lack files",
     'may look for files or packages that the archive lacks. List those in the option "include". When the function has all that it needs,',
+    (each) => (Object.hasOwn(built.missed, each) ? `${each} (which names ${built.missed[each]})` : each),
   );
+  // One warning is enough: the next run shows whether a package fits the architecture that is then given.
+  const checked = architecture ?? (built.foreign.x86_64.length > 0 ? "x86_64" : "arm64");
+  const remedy = `install the packages for it, as with npm install --os=linux --cpu=${checked === "arm64" ? checked : "x64"}`;
+  const other = checked === "arm64" ? "x86_64" : "arm64";
   warnOf(
-    built.foreign,
+    built.foreign[checked],
     "Bundle has native code for another platform",
-    "cannot run on Linux with x64. Install the packages for the function's platform, as with npm install --os=linux --cpu=x64. If they fit it,",
+    `cannot run on Linux with ${checked}. If the function runs on ${other}, pass { architecture: "${other}" }. Otherwise ${remedy}. If the function does not need the native code,`,
   );
   return assetOf(path.join(directory, built.name), built.name);
 }

@@ -1,16 +1,23 @@
+import { isBuiltin } from "node:module";
 import path from "node:path";
 import { type Content, isWithin } from "./disk.js";
-import { forwarder } from "./forwarders.js";
+import { forwarder, specifierFor } from "./forwarders.js";
 import { linkModule, type Places } from "./link-module.js";
 import { type Placement, placePackages } from "./place-packages.js";
-import { installedIn, scopeOf, typeOf, upFrom } from "./resolve.js";
+import { installedIn, resolve, scopeOf, typeOf, upFrom } from "./resolve.js";
 import type { Trace } from "./trace.js";
+
+/** The fields of a `package.json` that name files which the archive may lack, or may have the credentials of a build. */
+const forTools =
+  /^(?:main|module|exports|imports|bin|scripts|config|workspaces|publishConfig|overrides|resolutions|pnpm)$|ependencies/;
 
 /** The files of the archive by their place, which is relative and has forward slashes. */
 export async function archiveFiles(entry: string, trace: Trace): Promise<ReadonlyMap<string, Content>> {
   const { disk, sources, modules } = trace;
-  const own = [...new Set([...modules.keys(), ...trace.files])];
-  const root = upFrom(path.dirname(entry)).find((each) => own.every((file) => isWithin(each, file)));
+  const isOwn = (file: string): boolean => trace.holderOf(file) === undefined;
+  const own = [...new Set([...modules.keys(), ...trace.files])].filter(isOwn);
+  const empty = [...trace.directories].filter(isOwn);
+  const root = upFrom(path.dirname(entry)).find((each) => [...own, ...empty].every((file) => isWithin(each, file)));
   if (root === undefined) throw new Error("its files are on several drives.");
   const types = scopeTypes(own, trace);
   const names = newNames(entry, root, types, trace);
@@ -28,20 +35,32 @@ export async function archiveFiles(entry: string, trace: Trace): Promise<Readonl
   );
   const placements = placePackages(trace.needs, ownPlaces, (directory) => trace.packages.has(directory));
   const homes = new Map(placements.toReversed().map(({ directory, place }) => [directory, place]));
+  const repeated = new Set(
+    placements.filter((each) => each.place !== homes.get(each.directory)).map((each) => each.directory),
+  );
   const places: Places = {
+    isForwarded: (file) => repeated.has(installedIn(file) ?? ""),
     isRenamed: (file) => names.has(file),
     of(file) {
-      const directory = modules.has(file) ? undefined : installedIn(file);
+      const directory = modules.has(file) ? trace.holderOf(file) : installedIn(file);
+      const named = names.get(file) ?? file;
       const home = directory && homes.get(directory);
-      return home ? home + file.slice(directory.length).replaceAll(path.sep, "/") : placeOf(names.get(file) ?? file);
+      return home ? home + named.slice(directory.length).replaceAll(path.sep, "/") : placeOf(named);
     },
   };
 
   const files = new Map<string, Content>();
   for (const [scope, type] of types) {
     const directory = scope !== undefined && isWithin(root, scope) ? scope : root;
-    files.set(placeOf(path.join(directory, "package.json")), generated(`${JSON.stringify({ type })}\n`));
+    const fields = Object.entries(scope === undefined ? {} : disk.manifest(scope)).filter(
+      ([key]) => !forTools.test(key),
+    );
+    files.set(
+      placeOf(path.join(directory, "package.json")),
+      generated(`${JSON.stringify({ ...Object.fromEntries(fields), type })}\n`),
+    );
   }
+  for (const directory of empty) if (directory !== root) files.set(`${placeOf(directory)}/`, generated(""));
   for (const file of own) if (trace.files.has(file) || !names.has(file)) files.set(placeOf(file), disk.read(file));
   for (const [file, module] of modules) {
     files.set(places.of(file), disk.read(file));
@@ -95,7 +114,10 @@ function newNames(
     const isModule = types.get(scopeOf(file, disk)) === "module";
     if (file.endsWith(ending) || (file.endsWith(".js") && isModule === (source.format === "module"))) continue;
     const bare = file.replace(/\.\w+$/, "");
-    const isTaken = taken.has(bare + ending) || (bare === path.join(root, "index") && file !== entry);
+    const isTaken =
+      taken.has(bare + ending) ||
+      (installedIn(file) !== undefined && disk.kind(bare + ending) !== "none") ||
+      (bare === path.join(root, "index") && file !== entry);
     const name = (isTaken ? file : bare) + ending;
     names.set(file, name);
     taken.add(name);
@@ -115,7 +137,9 @@ async function packageFiles(
   const installed = trace.packages.get(directory);
   for (const name of installed?.files ?? []) {
     const file = path.join(directory, name);
-    files.set(name, isHome || !/\.[cm]?js$/.test(name) ? trace.disk.read(file) : await forward(file, name));
+    if (name.endsWith("/")) files.set(name, generated(""));
+    else if (!/\.[cm]?js$/.test(name)) files.set(name, trace.disk.read(file));
+    else files.set(name, isHome ? withRealPaths(file, trace, places) : await forward(file, name));
   }
   if (installed !== undefined) return files;
 
@@ -130,6 +154,20 @@ async function packageFiles(
       exports[subpath] = { ...exports[subpath], [way]: `./${name}` };
     }
   return files.set("package.json", generated(`${JSON.stringify({ exports })}\n`));
+}
+
+/** A package's script, in which `require.resolve` leads past forwarding modules, because its caller may read the file. */
+function withRealPaths(file: string, { disk }: Trace, places: Places): Content {
+  const content = disk.read(file);
+  if (!content.bytes.includes(".resolve(")) return content;
+  const call = /(?<=\b(require|import\.meta)\.resolve\()(["'])([\w@][\w./@-]*)\2(?=\))/g;
+  const text = content.bytes.toString("latin1").replaceAll(call, (literal, loader: string, _, specifier: string) => {
+    const way = loader === "require" ? "require" : "import";
+    const target = isBuiltin(specifier) ? undefined : resolve(specifier, file, way, disk)?.file;
+    if (target === undefined || !places.isForwarded(target)) return literal;
+    return specifierFor(places.of(target), places.of(file), way).replaceAll('"', literal.charAt(0));
+  });
+  return { ...content, bytes: Buffer.from(text, "latin1") };
 }
 
 function generated(text: string): Content {

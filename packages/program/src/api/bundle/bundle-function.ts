@@ -8,6 +8,8 @@ import { messageOf } from "@landform/diagnostics";
 import { replaceFile } from "@landform/system";
 import { archiveFiles } from "./archive-files.js";
 import { Disk, isCurrent, type Observations, stampOf } from "./disk.js";
+import { type Architecture, unfitFor } from "./native-code.js";
+import { addPlugins, missedFiles } from "./project.js";
 import { requiredModules } from "./required-modules.js";
 import { isPath } from "./resolve.js";
 import { isCode, Sources } from "./source.js";
@@ -28,8 +30,10 @@ export interface Bundle {
   readonly name: string;
   /** The packages and own files whose code may look for files that the archive lacks. */
   readonly seekers: readonly string[];
-  /** The packages whose native code may not fit the runtime. */
-  readonly foreign: readonly string[];
+  /** For some of those, a file or directory that they name. */
+  readonly missed: Readonly<Record<string, string>>;
+  /** The packages whose native code does not run there. */
+  readonly foreign: Readonly<Record<Architecture, readonly string[]>>;
   /** What may fail or differ when the function runs. */
   readonly doubts: readonly string[];
 }
@@ -60,10 +64,13 @@ export async function bundleFunction(request: BundleRequest, directory: string):
   } finally {
     await sources.close();
   }
+  const missed = missedFiles(disk.real(request.entry), trace);
+  const packages = [...trace.packages.values()];
   const bundle = {
     name: `${digestOf(archive)}.zip`,
-    seekers: [...trace.seekers],
-    foreign: [...trace.foreign],
+    seekers: [...new Set([...trace.seekers, ...missed.keys()])],
+    missed: Object.fromEntries(missed),
+    foreign: { x86_64: unfitFor("x86_64", packages), arm64: unfitFor("arm64", packages) },
     doubts: [...trace.doubts],
   };
   mkdirSync(directory, { recursive: true });
@@ -76,6 +83,7 @@ async function traced(entry: string, request: BundleRequest, disk: Disk, sources
   const trace = new Trace(path.dirname(entry), request.external, disk, sources);
   for (const name of request.include) await include(name, disk.real(request.base), entry, trace);
   await trace.addModule(entry);
+  await addPlugins(entry, trace);
   return trace;
 }
 

@@ -78,16 +78,25 @@ export class Disk {
 
   /** The files below a directory, with forward slashes. `takes` gets such names, also of directories. Links are followed. */
   filesBelow(directory: string, takes: (name: string) => boolean): readonly string[] {
+    return this.entriesBelow(directory, takes).filter((name) => !name.endsWith("/"));
+  }
+
+  /** Like `filesBelow`, with the directories that have none of the files, each with a slash at its end. */
+  entriesBelow(directory: string, takes: (name: string) => boolean): readonly string[] {
+    const inner = (prefix: string, around: readonly string[]): readonly string[] => {
+      const names = list(prefix, around);
+      return names.length > 0 ? names : [prefix];
+    };
     const list = (prefix: string, around: readonly string[]): readonly string[] =>
       this.#entries(path.join(directory, prefix)).flatMap((entry) => {
         const name = prefix + entry.slice(0, -1);
         if (!takes(name)) return [];
         if (entry.endsWith(".")) return name;
-        if (entry.endsWith("/")) return list(`${name}/`, around);
+        if (entry.endsWith("/")) return inner(`${name}/`, around);
         const link = path.join(directory, name);
         if (this.kind(link) !== "directory") return this.kind(link) === "file" ? name : [];
         const passed = [...around, this.real(path.dirname(link))];
-        return passed.some((each) => isWithin(this.real(link), each)) ? [] : list(`${name}/`, passed);
+        return passed.some((each) => isWithin(this.real(link), each)) ? [] : inner(`${name}/`, passed);
       });
     return list("", []);
   }

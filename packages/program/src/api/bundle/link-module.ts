@@ -12,6 +12,8 @@ import type { Link, OwnModule, Trace } from "./trace.js";
 export interface Places {
   of(file: string): string;
   isRenamed(file: string): boolean;
+  /** Whether the name of its package may lead to a module that only forwards to it. */
+  isForwarded(file: string): boolean;
 }
 
 interface Linking extends OwnModule {
@@ -69,7 +71,9 @@ export const __dirname = dirname(__filename), require = createRequire(__filename
 /** How `link` has to name a target in the file `from`. `undefined` if its own specifier works. */
 function newSpecifier(link: Link, target: Resolved, { source, places }: Linking, from: string): string | undefined {
   const isOwnPackage = target.via !== undefined && installedIn(target.file) === undefined;
-  const isFound = isOwnPackage ? !source.isCompiled : target.isNative && !places.isRenamed(target.file);
+  const needsRealFile = link.onlyResolves && (isOwnPackage || places.isForwarded(target.file));
+  const isFound =
+    !needsRealFile && (isOwnPackage ? !source.isCompiled : target.isNative && !places.isRenamed(target.file));
   if (isFound && (link.isBuilt || (!link.specifier.startsWith("file:") && !path.isAbsolute(link.specifier))))
     return undefined;
   const query = link.way === "import" && target.isNative ? /\?.*/.exec(link.specifier)?.[0] : "";
@@ -87,8 +91,13 @@ function isAsCompiled(target: Resolved, { source, trace: { sources } }: Linking)
   return sources.isMadeScript(target.file) || !sources.isDeclaredModule(source.file);
 }
 
-/** A module with `names` of CommonJS, JSON or text, and with an object of all names as "*". */
-function addAdapter(target: Resolved, names: readonly string[], linking: Linking): string {
+/** A module with `names` of CommonJS, JSON or text, and with an object of all names as "*". Those in `live` follow assignments. */
+function addAdapter(
+  target: Resolved,
+  names: readonly string[],
+  linking: Linking,
+  live: readonly string[] = [],
+): string {
   const takesDefault = !target.file.endsWith(".json") && isAsCompiled(target, linking);
   return linking.addHelper((from) => {
     const main = takesDefault ? 'loaded?.__esModule && "default" in loaded ? loaded.default : loaded' : "loaded";
@@ -98,6 +107,11 @@ function addAdapter(target: Resolved, names: readonly string[], linking: Linking
     const load = target.file.endsWith(".txt")
       ? `require("node:fs").readFileSync(new URL(${specifier("import")}, import.meta.url), "utf8")`
       : `require(${specifier("require")})`;
+    const followed = named.flatMap((name, index) =>
+      live.includes(JSON.parse(name)) && name !== '"default"'
+        ? `follow(${name}, (next) => { value${index} = next; });\n`
+        : [],
+    );
     // With `require`, an older script has a `module.parent`, and does not take itself for a command.
     return `import { createRequire } from "node:module";
 const require = createRequire(import.meta.url), loaded = ${load};
@@ -105,9 +119,23 @@ const all = Object.create(Object.getPrototypeOf(Object(loaded)), { default: { va
 for (const name of Object(loaded) === loaded ? Object.getOwnPropertyNames(loaded).sort() : [])
   if (name !== "default") Object.defineProperty(all, name, { get: () => loaded[name], enumerable: {}.propertyIsEnumerable.call(loaded, name) });
 export { all as "*", loaded as "=" };
-${named.map((name, index) => `const value${index} = ${member(name)};\nexport { value${index} as ${name} };\n`).join("")}`;
+${named.map((name, index) => `let value${index} = ${member(name)};\nexport { value${index} as ${name} };\n`).join("")}${followed.length > 0 ? follow + followed.join("") : ""}`;
   });
 }
+
+/** An export of an ES module cannot be a getter, so the adapter has to hear of each assignment. */
+const follow = `function follow(name, update) {
+  if (typeof loaded !== "object" || !Object.isExtensible(loaded) || typeof loaded[name] === "function") return;
+  const own = Object.getOwnPropertyDescriptor(loaded, name);
+  if (own ? !own.configurable || !(own.writable || own.set) : name in loaded) return;
+  let value = own?.value;
+  Object.defineProperty(loaded, name, { configurable: true, get: own?.get ?? (() => value), set(next) {
+    if (own?.set) own.set.call(this, next); else value = next;
+    if (!own) Reflect.defineProperty(loaded, name, { enumerable: true });
+    update(loaded[name]);
+  } });
+}
+`;
 
 async function linkCall(link: Link, linking: Linking): Promise<readonly Edit[]> {
   const { source, trace, place } = linking;
@@ -173,7 +201,15 @@ async function linkDeclaration(link: Link, linking: Linking): Promise<readonly E
   let used = all.filter((each) => !isTyped || node.type !== "ImportDeclaration" || source.reads.has(localName(each)));
   if (target !== undefined && all.length > 0 && needsAdapter(link, format, linking)) {
     const isLive = format === "commonjs" && isAsCompiled(target, linking);
-    const adapter = addAdapter(target, used.map(takenName), linking);
+    const isPassedOn = (each: Specifier): boolean =>
+      node.type !== "ImportDeclaration" ||
+      (source.reads.get(localName(each)) ?? []).some((use) => source.parents.get(use)?.type === "ExportSpecifier");
+    const adapter = addAdapter(
+      target,
+      used.map(takenName),
+      linking,
+      isLive ? used.filter(isPassedOn).map(takenName) : [],
+    );
     return withAdapter(link, used, adapter, isLive, linking);
   }
   const specifier = target && newSpecifier(link, target, linking, place);

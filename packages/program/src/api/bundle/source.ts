@@ -6,6 +6,7 @@ import type { TransformOptions } from "esbuild-wasm";
 import type { Disk } from "./disk.js";
 import { eraseTypes } from "./erase-types.js";
 import { isTypeScript, typeOf } from "./resolve.js";
+import { boundBy, restoreParameters } from "./restore-parameters.js";
 import { nameOf, parse, type Syntax } from "./syntax.js";
 
 export type Format = "module" | "commonjs" | "json" | "text" | "other";
@@ -95,10 +96,15 @@ export class Sources {
     this.#disk.options(path.dirname(file));
     const erased = typed && eraseTypes(typed, assignsClassFields(path.dirname(file)));
     let syntax = plain ?? (erased === undefined ? undefined : await asJavaScript(erased));
-    syntax ??= await asJavaScript(await this.#compile(file, {}));
+    const compiled = async (options: TransformOptions): Promise<Syntax | undefined> => {
+      const output = await asJavaScript(await this.#compile(file, options));
+      const restored = output && restoreParameters(output, text);
+      return restored === undefined || restored === output?.text ? output : asJavaScript(restored);
+    };
+    syntax ??= await compiled({});
     const isScript = syntax !== undefined && (this.#scripts.has(file) || usesExports(syntax));
     if (isScript && syntax?.program.sourceType === "module")
-      syntax = await asJavaScript(await this.#compile(file, { format: "cjs", platform: "node" }));
+      syntax = await compiled({ format: "cjs", platform: "node" });
     if (syntax === undefined) throw new Error(`${path.basename(file)} has syntax that is not supported.`);
     const isModule = isDeclared || [syntax, typed].some((each) => each?.program.sourceType === "module");
     return { ...syntax, file, format: isModule && !isScript ? "module" : "commonjs", isCompiled: true };
@@ -150,15 +156,9 @@ function usesExports({ program, reads, parents, globals }: Syntax): boolean {
 
 /** The names that an ES module exports by itself. */
 export function exportedNames({ program }: Syntax): readonly string[] {
-  const bound = (node: t.Node | null | undefined): readonly string[] => {
-    if (!node || node.type === "Identifier") return node ? [node.name] : [];
-    if ("id" in node) return bound(node.id);
-    if (node.type === "ObjectProperty") return bound(node.value);
-    return node.type === "AssignmentPattern" ? bound(node.left) : childrenOf(node).flatMap(bound);
-  };
   return program.body.flatMap((node) => {
     if (node.type === "ExportDefaultDeclaration") return "default";
     if (node.type !== "ExportNamedDeclaration") return [];
-    return [...bound(node.declaration), ...node.specifiers.map(({ exported }) => nameOf(exported))];
+    return [...boundBy(node.declaration), ...node.specifiers.map(({ exported }) => nameOf(exported))];
   });
 }

@@ -42,6 +42,8 @@ export class Trace {
   readonly modules = new Map<string, OwnModule>();
   /** The user's files that are copied as they are. */
   readonly files = new Set<string>();
+  /** The user's directories that are there even if they are empty. */
+  readonly directories = new Set<string>();
   readonly packages = new Map<string, InstalledPackage>();
   /** By the directory of the user's files, or of a package. */
   readonly needs = new Map<string, Needs>();
@@ -49,8 +51,6 @@ export class Trace {
   readonly linked = new Map<string, Map<string, Partial<Record<Way, string>>>>();
   /** The own files and packages that may look for files which the archive lacks. */
   readonly seekers = new Set<string>();
-  /** The packages whose native code may not fit the runtime. */
-  readonly foreign = new Set<string>();
   readonly doubts = new Set<string>();
   readonly disk: Disk;
   readonly sources: Sources;
@@ -72,6 +72,12 @@ export class Trace {
 
   placeOf({ file }: Source, { node }: Pick<Load, "node">): string {
     return `${this.nameOf(file)}:${node.loc?.start.line}`;
+  }
+
+  /** The directory of the package that is copied with this file in it. `undefined` for the function's own files. */
+  holderOf(file: string): string | undefined {
+    const directory = installedIn(file);
+    return directory !== installedIn(this.#base) && this.packages.has(directory ?? "") ? directory : undefined;
   }
 
   /** Add a file that is imported. */
@@ -101,8 +107,14 @@ export class Trace {
   async addFiles(file: string, takes: (name: string) => boolean = () => true): Promise<void> {
     const isWanted = (name: string): boolean =>
       !isPrivate(name) && !/(?:^|\/)node_modules$|\.tf(?:\.ts|\.json)?$/.test(name);
-    const names = this.disk.kind(file) === "file" ? [""] : this.disk.filesBelow(file, isWanted).filter(takes);
-    for (const each of names.map((name) => path.join(file, name))) {
+    const names = this.disk.kind(file) === "file" ? [""] : this.disk.entriesBelow(file, isWanted).filter(takes);
+    if (names.length === 0) this.directories.add(file);
+    for (const name of names) {
+      const each = path.resolve(file, name);
+      if (name.endsWith("/")) {
+        this.directories.add(each);
+        continue;
+      }
       this.files.add(each);
       if (this.#scanned.has(each) || installedIn(each) !== undefined) continue;
       this.#scanned.add(each);
@@ -169,18 +181,26 @@ export class Trace {
     const { file, via, manifest } = found;
     const [from, installed] = [path.dirname(source.file), installedIn(file)];
     const problem =
-      installed !== undefined && isTypeScript(file)
-        ? "is TypeScript in an installed package, which Node does not run. Use a compiled release of the package, or link it as a workspace"
-        : load.way === "import" && !load.onlyResolves && /\.(?![cm]?[jt]sx?$|json$|txt$)\w+$/.test(path.basename(file))
-          ? "is neither code nor JSON. Read the file with node:fs, or load an add-on with require"
-          : undefined;
+      load.way === "import" && !load.onlyResolves && /\.(?![cm]?[jt]sx?$|json$|txt$)\w+$/.test(path.basename(file))
+        ? "is neither code nor JSON. Read the file with node:fs, or load an add-on with require"
+        : undefined;
     if (problem !== undefined && !isCopied)
       throw new Error(`${this.placeOf(source, load)} imports "${load.specifier}", which ${problem}.`);
-    if (installed !== undefined && !(installedIn(source.file) === installed && via === undefined)) {
+    const isSibling = installedIn(source.file) === installed && via === undefined;
+    if (installed !== undefined && !isSibling) {
       const name =
         via?.directory === installed ? via.name : installed.replace(/^.*[/\\]node_modules[/\\]/, "").replace("\\", "/");
       await this.#need(from, name, installed);
       if (this.packages.get(installed)?.seeksFiles) this.seekers.add(name);
+    }
+    if (installed !== undefined && (!isSibling || this.holderOf(file) !== undefined)) {
+      // The package has its JavaScript already.
+      if (isCode(file) && !file.endsWith("js") && !isCopied && !load.onlyResolves) await this.addModule(file);
+    } else if (via !== undefined && load.onlyResolves && !isCopied) {
+      // Only the imported files of a workspace are in the archive.
+      if (/^(?:dirname|join|resolve|URL)$/.test(nameOf(Object(source.parents.get(load.node)).callee)))
+        this.seekers.add(this.nameOf(source.file));
+      await this.addModule(file);
     } else if (via !== undefined && (!source.isCompiled || isCopied)) {
       await this.#need(from, via.name, via.directory);
       await this.#addLinked(found, load.way);
@@ -196,11 +216,11 @@ export class Trace {
   }
 
   async #need(from: string, name: string, directory: string | undefined): Promise<void> {
-    this.needs.set(from, (this.needs.get(from) ?? new Map()).set(name, directory));
+    const needer = this.holderOf(from) ?? from;
+    this.needs.set(needer, (this.needs.get(needer) ?? new Map()).set(name, directory));
     if (directory === undefined || installedIn(directory) === undefined || this.packages.has(directory)) return;
     const found = readPackage(directory, this.disk);
     this.packages.set(directory, found);
-    if (found.isForeign) this.foreign.add(name);
     for (const each of found.needs) await this.addPackage(each, directory);
   }
 
@@ -218,6 +238,10 @@ export class Trace {
         installedIn(findPackage(name, from, this.disk) ?? "") !== undefined;
       if (isInstalled) await this.addPackage(name, from);
       else this.seekers.add(this.nameOf(source.file));
+      if (isInstalled && (await this.#lacksInterop(load, name, source)))
+        this.doubts.add(
+          `${this.placeOf(source, load)} imports a computed path of the CommonJS package "${name}". Node needs the file's extension for that, and gives all exports as the default. Use require, or import each file by its name.`,
+        );
       return [];
     }
     const directory = path.resolve(from, prefix);
@@ -240,6 +264,13 @@ export class Trace {
         `${this.placeOf(source, load)} imports a computed path that matches no file, so it would fail when it runs. Correct the path, or import each file by its name.`,
       );
     return [...new Set(spellings)];
+  }
+
+  /** Whether `tsc` would make a `require` of this import. */
+  async #lacksInterop({ way, onlyResolves }: Load, name: string, { file, isCompiled }: Source): Promise<boolean> {
+    if (way !== "import" || onlyResolves || !isCompiled || this.sources.isDeclaredModule(file)) return false;
+    const main = resolve(name, file, way, this.disk);
+    return main === undefined || (await this.sources.formatOf(main.file)) === "commonjs";
   }
 
   /** Add what `importer` may mean by a path that it builds from its own place. */

@@ -13,7 +13,7 @@ export async function zip(files: ReadonlyMap<string, Content>): Promise<Buffer> 
     // Version 2.0, names in UTF-8, and midnight of 1 January 1980.
     const header = [fields(2, 20, 0x800, method, 0, 0x21), fields(4, crc32(bytes), data.length, bytes.length)];
     header.push(fields(2, name.length, 0));
-    const mode = isExecutable ? 0o100755 : 0o100644;
+    const mode = file.endsWith("/") ? 0o40755 : isExecutable ? 0o100755 : 0o100644;
     entries.push(fields(4, 0x04034b50), ...header, name, data);
     // Made on Unix, so that the mode counts.
     directory.push(fields(4, 0x02014b50), fields(2, 0x314), ...header, fields(2, 0, 0, 0, 0, mode));
