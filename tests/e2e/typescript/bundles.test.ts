@@ -190,6 +190,8 @@ it.each([
   'import { m, n, next } from "./passed"; next(); export const handler = () => [0, 0, "ok"][m + n];',
   'import { ok } from "./word.mjs"; const keep = (c) => c; @keep class C { constructor(ok) { this.a = { ok }; } } export const handler = () => ok && new C(1).a.ok && /constructor\\((\\w+)/.exec(`${C}`)[1];',
   'namespace N { export const a = 1; } const ok = "ok"; const f = ({ ok }) => (ok) => ok; export const handler = () => `${f}` === "({ ok }) => (ok) => ok" && f({})(ok);',
+  "const f = (): void => { /* ok */ }; export const handler = () => /ok/.exec(`${f}`)?.[0];",
+  'import { basename, ParsedPath } from "node:path"; export { ParsedPath }; export { Stats, PathLike } from "node:fs"; export const handler = () => basename("a/ok");',
 ])("runs the TypeScript %s", async (code) => {
   expect(await bundled(withHandler("a.ts", code), "code/a.ts")).toMatchObject({ result: "ok", warnings: [] });
 });

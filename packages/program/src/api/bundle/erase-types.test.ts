@@ -31,9 +31,12 @@ it("keeps names, comments and lines", async () => {
   expect(await erased("const a = (a: {\n}) => /* b */ a!;")).toBe("const a = (a   \n ) => /* b */ a ;");
 });
 
-it.each(["namespace N { export const a = 1 }", "@d class A {}", "<number>a", "a + b as number * c"])(
-  "leaves %s to a compiler",
-  async (source) => {
-    expect(await erased(source)).toBeUndefined();
-  },
-);
+it.each([
+  "namespace N { export const a = 1 }",
+  "@d class A {}",
+  "<number>a",
+  "function f() { return <T>\n(a: T) => a }",
+  "a + b as number * c",
+])("leaves %s to a compiler", async (source) => {
+  expect(await erased(source)).toBeUndefined();
+});

@@ -79,7 +79,10 @@ function needsCompiler(node: t.Node, { text, parents }: Syntax, assignsFields: b
       return node.const === true && text.slice(0, node.start ?? 0).includes(`${node.id.name}.`);
     case "ArrowFunctionExpression":
       // After `return`, a line break would end the statement.
-      return node.typeParameters?.loc?.start.line !== node.typeParameters?.loc?.end.line;
+      return (
+        node.typeParameters?.type === "TSTypeParameterDeclaration" &&
+        text.slice(node.start ?? 0, nextToken(text, node.typeParameters.end ?? 0)).includes("\n")
+      );
     case "TSAsExpression":
     case "TSSatisfiesExpression":
       // `a + b as T * c` would bind in another way.

@@ -4,7 +4,7 @@ import type * as t from "@babel/types";
 import { unknownPart } from "./find-paths.js";
 import { specifierFor } from "./forwarders.js";
 import { installedIn, isTypeScript, type Resolved, resolve, type Way } from "./resolve.js";
-import { exportedNames, type Format } from "./source.js";
+import { exportedNames, type Format, type Source } from "./source.js";
 import { ancestorsOf, type Edit, edited, insertion, nameOf, spanOf } from "./syntax.js";
 import type { Link, OwnModule, Trace } from "./trace.js";
 
@@ -212,7 +212,7 @@ async function linkDeclaration(link: Link, linking: Linking): Promise<readonly E
     );
     return withAdapter(link, used, adapter, isLive, linking);
   }
-  const specifier = target && newSpecifier(link, target, linking, place);
+  const specifier = target ? newSpecifier(link, target, linking, place) : addTypeGuard(link, used, linking);
   const edits: Edit[] = specifier === undefined ? [] : [{ ...spanOf(link.argument), text: specifier }];
   if (format === "json" && !link.hasAttributes) edits.push(insertion(link.argument.end ?? 0, ' with { type: "json" }'));
   // Node 22 has dropped the older keyword.
@@ -275,6 +275,25 @@ function withAdapter(
   return [{ ...spanOf(link.node), text: `${isImport ? "import" : "export"} { ${list} } from ${adapter};` }, ...uses];
 }
 
+/** What TypeScript passes on from a module of the runtime may be a type. That is `undefined` here, where Node would refuse to link. */
+function addTypeGuard(link: Link, used: readonly Specifier[], { source, addHelper }: Linking): string | undefined {
+  const names = used.filter((each) => mayBeType(each, link, source)).map(takenName);
+  const doubtful = [...new Set(names)].filter((name) => name !== "*" && name !== "default");
+  if (doubtful.length === 0 || link.specifier.startsWith("#")) return undefined;
+  const from = JSON.stringify(link.specifier);
+  const lines = [`import * as all from ${from};`, `export * from ${from};`];
+  if (used.some((each) => takenName(each) === "default")) lines.push(`export { default } from ${from};`);
+  for (const [index, name] of doubtful.map((each) => JSON.stringify(each)).entries())
+    lines.push(`const value${index} = all[${name}] ?? all.default?.[${name}];`, `export { value${index} as ${name} };`);
+  return addHelper(() => `${lines.join("\n")}\n`);
+}
+
+/** Whether TypeScript does nothing with the name but export it. */
+function mayBeType(specifier: Specifier, link: Link, source: Source): boolean {
+  const uses = link.node.type === "ImportDeclaration" ? (source.reads.get(localName(specifier)) ?? []) : [];
+  return isTypeScript(source.file) && uses.every((use) => source.parents.get(use)?.type === "ExportSpecifier");
+}
+
 /** TypeScript can pass a type on without saying that it is one. Any other name that is missing is an error. */
 async function withoutTypes(
   specifiers: readonly Specifier[],
@@ -285,12 +304,10 @@ async function withoutTypes(
   const kept = [];
   for (const each of specifiers) {
     const name = takenName(each);
-    const uses = link.node.type === "ImportDeclaration" ? (source.reads.get(localName(each)) ?? []) : [];
-    const mayBeType =
-      isTypeScript(source.file) && uses.every((use) => source.parents.get(use)?.type === "ExportSpecifier");
-    const isChecked = name !== "*" && (mayBeType || installedIn(file) === undefined);
+    const isDoubtful = mayBeType(each, link, source);
+    const isChecked = name !== "*" && (isDoubtful || installedIn(file) === undefined);
     if (!isChecked || (await mayExport(file, name, trace, new Set()))) kept.push(each);
-    else if (!mayBeType)
+    else if (!isDoubtful)
       throw new Error(
         `${trace.placeOf(source, link)} imports "${name}", which "${link.specifier}" does not export. Correct the name, or export it.`,
       );

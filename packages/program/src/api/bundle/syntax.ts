@@ -37,7 +37,8 @@ export async function parse(
   let syntax: Syntax | undefined;
   const takeTree = (): object => ({
     manipulateOptions(_: unknown, options: { plugins: unknown[] }): void {
-      options.plugins.push("deprecatedImportAssert");
+      // For TypeScript, jiti adds a plugin that does the same, and Babel refuses to have both.
+      if (language === "js") options.plugins.push("deprecatedImportAssert");
       Object.assign(options, { sourceType, allowReturnOutsideFunction: true, attachComment: false });
     },
     // The other plugins get an empty program, so they change no node.
