@@ -380,8 +380,8 @@ it.each([
   ['import "mac";', "mac cannot run on Linux"],
   ['import "intel";', "intel-linux-x64 cannot run on Linux with arm64"],
   ['import "cosmiconfig";', 'selfContained: ["cosmiconfig"]'],
-  ['import "db";', "db (which names migrations)"],
-  ['export const handler = () => configure({ directory: "words" });', "a.ts (which names words)"],
+  ['import "db";', "db (for migrations at"],
+  ['export const handler = () => configure({ directory: "words" });', "a.ts (for words at"],
   ['export const handler = (name) => import("made/" + name);', "Use require"],
   ["export const handler = (name) => import(name);", '"include"'],
   [`${fs} export const handler = () => fs.existsSync("conf.json");`, 'selfContained: ["a.ts"]'],
@@ -404,6 +404,7 @@ it.each([
   ['export { load } from "env";', { selfContained: ["env"] }],
   ['import "@aws-sdk/client-s3";', {}],
   ['import "intel";', { architecture: "x86_64" }],
+  [`${fs} export const handler = () => path.join(__dirname, "./page.html");`, {}],
   ['import "db";', { include: ["code/migrations"] }],
   ['import "gone/a"; import "mac";', { external: ["gone", "m*"] }],
 ])("does not warn of %s with %j", async (code, options) => {
@@ -420,6 +421,13 @@ it("reads a workspace's script by require.resolve, and leaves out a .env that it
   link(box, { "node_modules/lib": "lib" });
   const { result, files } = await bundled(box, "a.cjs");
   expect([result, files.filter((name) => name.includes(".env"))]).toEqual(["// ok", []]);
+});
+
+it("warns of a directory that is included, but not where the working directory has it", async () => {
+  const box = withHandler("a.ts", 'import "db"; import "../shared.js";');
+  box.write({ "shared.js": "" });
+  const { warnings } = await bundled(box, "code/a.ts", { include: ["code/migrations"] });
+  expect(warnings).toEqual([expect.stringContaining("db (for migrations at")]);
 });
 
 it("takes a private file only by its own name, and keeps executable bits", async () => {

@@ -47,7 +47,7 @@ export async function bundleFunction(request: BundleRequest, directory: string):
 
   const disk = new Disk();
   const sources = new Sources(disk);
-  let [archive, trace]: [Buffer?, Trace?] = [];
+  let [archive, trace, missed]: [Buffer?, Trace?, ReadonlyMap<string, string>?] = [];
   try {
     if (disk.kind(request.entry) !== "file" || !isCode(request.entry))
       throw new Error(
@@ -58,13 +58,14 @@ export async function bundleFunction(request: BundleRequest, directory: string):
     const required = await requiredModules(trace);
     for (const file of required) sources.makeScript(file);
     if (required.size > 0) trace = await traced(entry, request, disk, sources);
-    archive = await zip(await archiveFiles(entry, trace));
+    const files = await archiveFiles(entry, trace);
+    missed = missedFiles(entry, trace, [...files.keys()]);
+    archive = await zip(files);
   } catch (error) {
     throw new Error(`${path.basename(request.entry)} cannot be bundled: ${messageOf(error)}`);
   } finally {
     await sources.close();
   }
-  const missed = missedFiles(disk.real(request.entry), trace);
   const packages = [...trace.packages.values()];
   const bundle = {
     name: `${digestOf(archive)}.zip`,

@@ -11,7 +11,7 @@ export interface InstalledPackage {
   readonly files: readonly string[];
   /** The names of the packages that it declares or visibly imports, sorted. They need not be installed. */
   readonly needs: readonly string[];
-  /** If it loads by a computed name: the texts in its code that can be a package's name or the start of one. */
+  /** If it loads by a computed name: the texts near that which can be a package's name or the start of one. */
   readonly loadable: ReadonlySet<string>;
   /** Whether looking for the project's files is what it is for, as with dotenv. */
   readonly seeksFiles: boolean;
@@ -23,6 +23,8 @@ export interface InstalledPackage {
 const imported = /(?:\brequire(?:\.resolve)?\(|\bimport\s*\(?|\bfrom)\s*["'`]((?:@[\w.-]+\/)?[\w.-]+)["'`/]/g;
 const computedLoad = /(?<![\w$.])(?:require(?:\.resolve)?|import)\(\s*(?:[\w$]|`[\w@/-]*\$\{|["'][\w@/-]+["']\s*\+)/;
 const quotedName = /["'`](@[\w.-]+\/[\w.-]*|\w[\w.-]*)(?=["'`/]|\$\{)/g;
+/** As in `loadDriver("pg")`. */
+const loadedName = /(?:[Ll]oad|[Rr]equire|[Ii]mport)\w*\(\s*["'`]((?:@[\w.-]+\/)?\w[\w.-]*)["'`/]/g;
 const commentLine = /^[ \t]*(?:\/\/|\*[ \t]).*/gm;
 /** What these import is for the package's authors, although the user may have it too. */
 const forDevelopment =
@@ -45,8 +47,8 @@ export function readPackage(directory: string, disk: Disk): InstalledPackage {
     .filter((each) => /\.[cm]?js$/.test(each) && !forDevelopment.test(each))
     .map((each) => disk.read(path.join(directory, each)).bytes.toString("latin1").replaceAll(commentLine, ""));
   const has = (pattern: RegExp): boolean => texts.some((text) => pattern.test(text));
-  const found = (pattern: RegExp): readonly string[] =>
-    texts.flatMap((text) => Array.from(text.matchAll(pattern), ([, first = ""]) => first));
+  const found = (pattern: RegExp, where = texts): readonly string[] =>
+    where.flatMap((text) => Array.from(text.matchAll(pattern), ([, first = ""]) => first));
 
   const lists = ["dependencies", "optionalDependencies", "peerDependencies", "peerDependenciesMeta"];
   const needs = new Set(lists.flatMap((list) => Object.keys(Object(manifest[list]))));
@@ -58,11 +60,12 @@ export function readPackage(directory: string, disk: Disk): InstalledPackage {
     .filter((each) => each.endsWith(".node"))
     .map((each) => disk.read(path.join(directory, each)).bytes);
   const workingNames = has(/\bprocess\.cwd\(|\brequire\(["'](?:node:)?path["']\)/) ? found(workingName) : [];
+  const loaders = texts.filter((text) => computedLoad.test(text));
   return {
     name,
     files: all.filter((each) => takesSettings || !isSettings(each)),
     needs: [...needs].sort(),
-    loadable: new Set(has(computedLoad) ? [name, ...found(quotedName)] : []),
+    loadable: new Set(loaders.length > 0 ? [name, ...found(quotedName, loaders), ...found(loadedName)] : []),
     seeksFiles: finders.test(name) || has(namesWorkingFile),
     workingNames: [...new Set(workingNames)].filter((each) => !commonName.test(each) && !all.includes(each)),
     architectures: architecturesOf(manifest, addOns),

@@ -1,6 +1,5 @@
 // What code may take from the project around it, without an import that shows it.
 import path from "node:path";
-import { isWithin } from "./disk.js";
 import type { InstalledPackage } from "./installed-package.js";
 import { findPackage, installedIn, scopeOf } from "./resolve.js";
 import { nameOf } from "./syntax.js";
@@ -30,19 +29,18 @@ function mayLoad({ name: host, loadable }: InstalledPackage, name: string): bool
   return loadable.has(name) || starts.some((start) => start === `${host}-` || loadable.has(start));
 }
 
-/** For packages and own files: a file or directory of the project that they name from the working directory, and the archive lacks. */
-export function missedFiles(entry: string, trace: Trace): ReadonlyMap<string, string> {
-  const { disk, modules, files } = trace;
+/** For packages and own files: a file or directory of the project that they name from the working directory, and that is not at that place in the archive. */
+export function missedFiles(entry: string, trace: Trace, places: readonly string[]): ReadonlyMap<string, string> {
+  const { disk, modules } = trace;
   const project = scopeOf(entry, disk) ?? path.dirname(entry);
-  const held = [...modules.keys(), ...files, ...trace.directories];
   const isMissed = (name: string): boolean => {
-    const file = path.join(project, name);
-    return disk.kind(file) !== "none" && !held.some((each) => isWithin(file, each));
+    const place = path.posix.join(name, "/");
+    return disk.kind(path.join(project, name)) !== "none" && !places.some((each) => `${each}/`.startsWith(place));
   };
   const missed = new Map<string, string>();
   const check = (seeker: string, names: readonly string[]): void => {
     const name = names.find(isMissed);
-    if (name !== undefined) missed.set(seeker, trace.nameOf(path.join(project, name)));
+    if (name !== undefined) missed.set(seeker, path.posix.normalize(name));
   };
   for (const { name, workingNames } of trace.packages.values()) check(name, workingNames);
   for (const [file, { source, links }] of modules) {
@@ -52,6 +50,8 @@ export function missedFiles(entry: string, trace: Trace): ReadonlyMap<string, st
       if (node.type !== "StringLiteral" || specifiers.has(node) || !/^(?:\.\/)?\.?\w[\w./-]*$/.test(node.value))
         return [];
       const label = "callee" in parent ? nameOf(parent.callee) : "key" in parent ? nameOf(parent.key) : "";
+      // The first argument decides where the path starts.
+      if ("arguments" in parent && /^(?:join|resolve)$/.test(label) && parent.arguments[0] !== node) return [];
       const isPath = /^\.\/|\.(?:json|ya?ml|proto|graphql|pem|html)$/.test(node.value) && label !== "URL";
       return (isPath || /^static$|(?:dir|directory|folder)$/i.test(label)) && node.value !== "package.json"
         ? node.value
