@@ -20,7 +20,7 @@ import { ModuleSystem } from "./modules/module-system.js";
 import { type Observer, type Operations, operationRuntime } from "./operations.js";
 import { OwnDirectory } from "./own-directory.js";
 import { untracked } from "./pending-callbacks.js";
-import { type RunOptions, runUserCode } from "./run-user-code.js";
+import { isInvalidCode, type RunOptions, runUserCode } from "./run-user-code.js";
 import { standaloneProcess } from "./standalone-process.js";
 import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
@@ -78,6 +78,11 @@ export interface LoaderOptions {
   readonly beginAttempt?: (code: AttemptedCode) => Attempt;
   /** With `operations`: learns of the effects that the code has through Node's modules, except those that Node announces. */
   readonly reportEffect?: ReportEffect | undefined;
+  /**
+   * With `awaitsBackgroundWork`: receives the error of a file of the user's that `import()` or `require` has found, which the
+   * code may catch. Without this option, and for invalid syntax or a missing export, the error is a failure all the same.
+   */
+  readonly onFailedImport?: (error: unknown) => void;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -201,6 +206,7 @@ async function createModuleSystem(
     isQuiet,
     mainFiles = [],
     observer,
+    onFailedImport,
     onRead,
     operations,
     structuredClone = globalThis.structuredClone,
@@ -269,6 +275,8 @@ async function createModuleSystem(
     isolation,
     global: isolation.members === undefined ? globalThis : userGlobal(replacedGlobals, isolation.members),
     mainFiles: new Set(mainFiles.map(realPathOf)),
+    onFailedImport: (error) =>
+      onFailedImport === undefined || isInvalidCode(error) ? work?.fail(error) : onFailedImport(error),
     treatment: operations ? "checked" : observer ? "observed" : "plain",
     sharesPackages: (work ?? unawaitedWork) === undefined,
     ownDirectory,

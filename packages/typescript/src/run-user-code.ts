@@ -26,6 +26,11 @@ export async function runUserCode<T>(
 /** How jiti reports a file that Babel cannot parse. */
 const parseError = /^ParseError: (?<message>.*?)\s*\n (?<file>.+):(?<line>\d+):\d+$/s;
 
+/** Whether `thrown` says that a file has invalid syntax, or imports a name that is not exported. */
+export function isInvalidCode(thrown: unknown): boolean {
+  return thrown instanceof LocatedError || parseError.test(describeThrown(thrown));
+}
+
 function describeFailure(thrown: unknown, { what, timeoutMs, files }: RunOptions): Diagnostic {
   const message = describeThrown(thrown);
   const syntax = parseError.exec(message)?.groups;

@@ -81,7 +81,7 @@ export function withFailureNotes(call: Call): Call {
 }
 
 /** By its own text, or through the program's functions that it uses. */
-function mayReachDeclaration(callee: object): boolean {
+export function mayReachDeclaration(callee: object): boolean {
   const declares = (each: unknown): boolean =>
     isOwnFunction(each) &&
     (shared.trusted.has(each) ? declaring.test(each.name) : declaringCall.test(Function.prototype.toString.call(each)));

@@ -11,6 +11,13 @@ const goesOn = "The program goes on after an error of this code, so the plan lac
 /** The errors that an attempt has got. */
 const judged = new WeakMap<DeclarationCollector, Set<unknown>>();
 
+const failedImports = new WeakMap<DeclarationCollector, Set<unknown>>();
+
+/** A file has failed to load, so nobody knows what it would have declared. */
+export function noteFailedImport(collector: DeclarationCollector, error: unknown): void {
+  failedImports.set(collector, (failedImports.get(collector) ?? new Set()).add(error));
+}
+
 /**
  * Code starts whose failure does not end the program. If it fails after it has begun to declare, or the whole program declares
  * nothing, the result is partial. That is an error if nothing acts on the failure, and otherwise a warning. So is a failure of
@@ -31,7 +38,8 @@ export function beginAttempt(collector: DeclarationCollector, { isDeclaring, isP
       const isPartial = hasBegun || collector.size === 0;
       if (isPartial && isIgnored)
         return `Nothing acts on an error of this code, so the plan would destroy what the rest of it declares. ${advice}`;
-      if (isPartial || isDeclaring) atThisLine(() => collector.warn(incomplete, `${goesOn} ${advice}`));
+      if (isPartial || isDeclaring || failedImports.get(collector)?.has(error) === true)
+        atThisLine(() => collector.warn(incomplete, `${goesOn} ${advice}`));
       return undefined;
     };
     atThisLine(() => collector.checkAtEnd(findProblem));
@@ -40,7 +48,7 @@ export function beginAttempt(collector: DeclarationCollector, { isDeclaring, isP
 
 /** Once the program has ended: warn of the errors of declaring code that something other than an attempt has swallowed. */
 export async function warnOfSwallowedErrors(collector: DeclarationCollector, files: UserFiles): Promise<void> {
-  for (const error of await errorsOfDeclaringCode(collector)) {
+  for (const error of new Set([...(await errorsOfDeclaringCode(collector)), ...(failedImports.get(collector) ?? [])])) {
     if (judged.get(collector)?.has(error) === true) continue;
     const [place] = files.linesIn(String(Object(error).stack));
     const file = path.relative(collector.directory, place?.file.name ?? collector.entry).replaceAll(path.sep, "/");

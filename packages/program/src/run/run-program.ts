@@ -12,9 +12,10 @@ import {
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
 import { isCallable } from "../guard/call.js";
+import { mayReachDeclaration } from "../guard/failed-calls.js";
 import { isOwnFunction } from "../guard/function-text.js";
 import { createGuard } from "../guard/guard.js";
-import { beginAttempt, warnOfSwallowedErrors } from "./attempts.js";
+import { beginAttempt, noteFailedImport, warnOfSwallowedErrors } from "./attempts.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
 import { constantsOf } from "./constants.js";
 import { DeclarationCollector, type FindKnown } from "./declaration-collector.js";
@@ -121,6 +122,7 @@ class Run {
       onRead: reads && ((file, mayBeRelative) => reads.note(file, mayBeRelative)),
       onCwdUse: reads && ((use) => reads.noteUse(use)),
       beginAttempt: (code) => (this.#collector ? beginAttempt(this.#collector, code) : () => {}),
+      onFailedImport: (error) => this.#collector && noteFailedImport(this.#collector, error),
       isQuiet: replaying !== undefined,
       recorded: replaying?.hasEffects === false ? replaying.first.effects : undefined,
       reportEffect: replaying && this.#reportEffect,
@@ -285,7 +287,9 @@ class Run {
   #uncalled(file: string, exports: Readonly<Record<string, unknown>>, loader: Loader): readonly Diagnostic[] {
     const realPath = realPathOf(file);
     return Object.entries(exports).flatMap(([name, value]): readonly Diagnostic[] => {
-      const members = name === "default" ? membersOfDefault(value, this.#collector?.size === 0) : [value];
+      const direct = name === "default" ? membersOfDefault(value, this.#collector?.size === 0) : [value];
+      const listed = Array.isArray(value) ? value : isPlainObject(value) ? Object.values(value) : [];
+      const members = [...direct, ...listed.filter((member) => isOwnFunction(member) && mayReachDeclaration(member))];
       const functions = members.filter(isCallable).filter((member) => !isSymbolic(member));
       if (functions.length === 0 || functions.some((member) => this.#used.has(member))) return [];
       if (loader.modules.names.isImported(realPath, name)) return [];

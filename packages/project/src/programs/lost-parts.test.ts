@@ -17,6 +17,8 @@ async function outcome(code) {
     "root/main.tf.ts": `${head}\n${code}`,
     "root/.env": "",
     "root/c.ts": "export const region = 1;",
+    "root/invalid.ts": "export const = 1;",
+    "root/needs.ts": 'import "absent";',
     "root/both": "",
     both: "",
     outer: "",
@@ -85,6 +87,19 @@ it.each([
     none,
   ],
   ['compute(add("a").input, () => { try { fail(); } catch (error) { console.debug(error.name); } });', none],
+
+  ['add("a"); try { await import("./invalid.js"); } catch {}', /^error 1 .*cannot be compiled/],
+  [
+    'add("a"); try { require("./needs.js"); } catch {}',
+    /^warning 2 The program goes on .*absent[^\n]*(?:\n(?!warning)|$)/,
+  ],
+  [
+    'add("a"); await Promise.race([import("./needs.js"), 1]); await import("./c.js");',
+    /^warning \d The program goes on/,
+  ],
+  ['add("a"); await import("./absent.js").catch(() => {}); await import("absent").catch(() => {});', none],
+  ['add("a"); export const stacks = [() => add("b")];', /^error 2 .*calls none of its exports/],
+  ['add("a"); export const names = { of: (name) => name };', none],
 
   ['fs.existsSync(".env");', /^error 2 This reads .*import\.meta\.dirname/],
   ['try { fs.readFileSync(path.resolve(".env")); } catch {}', /^error 2 This reads/],

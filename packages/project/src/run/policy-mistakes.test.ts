@@ -197,6 +197,17 @@ it.each([
   expect(await outcome([path.resolve("policies")])).toEqual(want && expect.stringContaining(want));
 });
 
+it.each([
+  ['await import("./_rule.js").catch(() => {});', ""],
+  ["", 'await Promise.allSettled([import("./_rule.js")]).then(String);'],
+])("fails if a caught import of its own file does: %s%s", async (atLoad, inCheck) => {
+  write({
+    "_rule.ts": 'import "absent";',
+    "a.ts": `${atLoad} export default { name: "p", async check() { ${inCheck} } };`,
+  });
+  expect(await outcome([path.resolve("policies")])).toMatch(/^error .*"absent"/);
+});
+
 it("runs a policy's imports before it, and waits for their top-level await", async () => {
   write({
     "_limit.ts": 'import "node:os"; export const limit = await Promise.resolve("Too many.");',

@@ -17,9 +17,10 @@ import { instrumentReturns } from "../instrument/returns.js";
 import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { keepScript } from "../instrument/scripts.js";
 import { refuseDecorators } from "../instrument/standard-decorators.js";
+import { keepImports } from "../instrument/verbatim-imports.js";
 import { isOwnTypeScript, meantFile } from "./meant-file.js";
 import { type Condition, isDeclaredModule, packageDirectory } from "./packages.js";
-import { assignsClassFields, hasExperimentalDecorators, tsconfigCandidates } from "./tsconfig.js";
+import { assignsClassFields, hasExperimentalDecorators, keepsUnusedImports, tsconfigCandidates } from "./tsconfig.js";
 
 const plugins = {
   checked: [
@@ -68,8 +69,15 @@ export class Compiler {
     const fields = isOwn && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
     const isStandard = isOwn && !hasExperimentalDecorators(path.dirname(filename));
     const mayBeScript = /\.c?js$/.test(filename) && !isDeclaredModule(filename);
-    const variant = mayBeScript ? "script" : isStandard ? `${fields}-standard` : fields;
-    const syntax = [...(isStandard ? [refuseDecorators] : []), ...(fields === "assigned" ? [assignFields] : [])];
+    const isVerbatim = isOwn && keepsUnusedImports(path.dirname(filename));
+    const variant = mayBeScript
+      ? "script"
+      : `${fields}${isStandard ? "-standard" : ""}${isVerbatim ? "-verbatim" : ""}`;
+    const syntax = [
+      ...(isStandard ? [refuseDecorators] : []),
+      ...(fields === "assigned" ? [assignFields] : []),
+      ...(isVerbatim ? [keepImports] : []),
+    ];
     const last = [...(mayBeScript ? [keepScript] : []), ...(async ? [instrumentEvaluation] : [])];
     // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
     const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);

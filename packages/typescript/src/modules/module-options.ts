@@ -35,4 +35,6 @@ export interface ModuleSystemOptions {
   readonly global: object;
   /** The real paths of the files that count as the main module. */
   readonly mainFiles: ReadonlySet<string>;
+  /** Receives the error of a file of the user's that `import()` or `require` has found. The code may catch it. */
+  readonly onFailedImport: (error: unknown) => void;
 }

@@ -120,8 +120,35 @@ describe("an import after a top-level await", () => {
   });
 
   it.each(['throw new Error("guard");', "const = 1;"])("does not start after %s", async (a) => {
-    const caught = `await import("./both.mts").catch(() => {}); export default process.env.B ?? "unset";`;
-    const files = { "both.mts": main, "a.mts": a, "b.mts": "export default process.env.B = 1;" };
-    expect(await run({ "main.ts": caught, ...files })).toEqual(["unset"]);
+    const caught = `const state = require("./state.cjs"); await import("./both.mts").catch(() => {}); export default state;`;
+    const files = { "both.mts": main, "a.mts": a, "b.mts": 'export default require("./state.cjs").b = 1;' };
+    expect(await run({ "main.ts": caught, "state.cjs": "", ...files }, false)).toEqual([{}]);
+  });
+});
+
+describe("tsconfig.json", () => {
+  const main = 'import { b } from "./b.js"; import { type C } from "./c.js"; import type { D } from "./d.js";';
+  const files = Object.fromEntries(
+    ["b", "c", "d"].map((name) => [`${name}.ts`, `process.env.RAN += "${name}"; export const ${name} = 1;`]),
+  );
+  it.each([
+    [{}, undefined],
+    [{ verbatimModuleSyntax: true }, "undefinedbc"],
+  ])("with %j, unused imports give %s", async (compilerOptions, want) => {
+    const settings = { "tsconfig.json": JSON.stringify({ compilerOptions }) };
+    expect(await run({ "main.ts": `${main} export default process.env.RAN;`, ...files, ...settings })).toEqual([want]);
+  });
+
+  it("leaves a directory to the referenced project that includes it", async () => {
+    const project = (include, target) => JSON.stringify({ include, compilerOptions: { paths: { "@a": [target] } } });
+    const references = [{ path: "./tsconfig.web.json" }, { path: "./tsconfig.infra.json" }];
+    const result = await run({
+      "infra/main.ts": 'export { default } from "@a";',
+      "infra/a.ts": "export default 1;",
+      "tsconfig.json": JSON.stringify({ files: [], references }),
+      "tsconfig.web.json": project(["web"], "./web/a.ts"),
+      "tsconfig.infra.json": project(["infra/**/*.ts"], "./infra/a.ts"),
+    });
+    expect(result).toEqual([1]);
   });
 });

@@ -99,9 +99,18 @@ export class ModuleSystem {
     await Promise.resolve();
     while (this.#order.interrupted !== undefined) await this.#order.interrupted.passed.promise;
     const { id, query } = this.#identifyImport(specifier, importer, true);
-    const { evaluation, loading, exports } = this.#start(id, true, query);
-    await (loading ?? evaluation?.result());
-    return this.#namespace(specifier, id, importer, exports(), []);
+    try {
+      const { evaluation, loading, exports } = this.#start(id, true, query);
+      await (loading ?? evaluation?.result());
+      return this.#namespace(specifier, id, importer, exports(), []);
+    } catch (error) {
+      return this.#failImport(id, error);
+    }
+  }
+
+  #failImport(id: string, error: unknown): never {
+    if (/\.[cm]?[jt]sx?$/.test(id) && this.#isUsersCode(id, "")) this.#options.onFailedImport(error);
+    throw error;
   }
 
   #start(id: string, async: boolean, query: string): Omit<StartedImport, "link"> & { exports: () => unknown } {
@@ -343,7 +352,11 @@ export class ModuleSystem {
       if (startImport !== undefined && specifier.startsWith(importPrefix)) return startImport(specifier).link();
       this.requests++;
       const id = this.#identify(specifier, importer);
-      return this.#exportsFor(id, importer, asRequired(this.#load(id, false)));
+      try {
+        return this.#exportsFor(id, importer, asRequired(this.#load(id, false)));
+      } catch (error) {
+        return this.#failImport(id, error);
+      }
     };
     const native = createRequire(importer);
     const resolve = (specifier: string, options?: { paths?: string[] }): string =>

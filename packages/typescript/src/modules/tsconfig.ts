@@ -45,15 +45,43 @@ export function hasExperimentalDecorators(directory: string): boolean {
   return nearestSettings(directory).experimentalDecorators === true;
 }
 
+/** Whether an import whose names are unused, or only types, still runs its file. */
+export function keepsUnusedImports(directory: string): boolean {
+  const {
+    importsNotUsedAsValues = "remove",
+    preserveValueImports,
+    verbatimModuleSyntax,
+  } = compilerOptionsIn(directory);
+  return verbatimModuleSyntax === true || preserveValueImports === true || importsNotUsedAsValues !== "remove";
+}
+
 /** The `compilerOptions` of the nearest `tsconfig.json`, with the inherited ones. */
 export function compilerOptionsIn(directory: string): Readonly<Record<string, unknown>> {
   return nearestSettings(directory).all ?? {};
 }
 
-function nearestSettings(directory: string): Settings {
-  const file = path.join(directory, "tsconfig.json");
-  if (existsSync(file)) return readSettings(file, []);
-  return path.dirname(directory) === directory ? {} : nearestSettings(path.dirname(directory));
+function nearestSettings(directory: string, above = directory): Settings {
+  const file = path.join(above, "tsconfig.json");
+  if (existsSync(file)) return readSettings(projectFor(directory, file), []);
+  return path.dirname(above) === above ? {} : nearestSettings(directory, path.dirname(above));
+}
+
+/** A file that only lists other projects leaves each directory to the first of them that includes it. */
+function projectFor(directory: string, file: string): string {
+  const { files, include = [], references } = parseWithComments(file);
+  if (!Array.isArray(references) || !Array.isArray(files) || [files, include].flat().length > 0) return file;
+  const projects = references
+    .map((each) => path.resolve(path.dirname(file), String(Object(each).path)))
+    .map((place) => (place.endsWith(".json") ? place : path.join(place, "tsconfig.json")))
+    .filter((project) => existsSync(project));
+  const includes = (project: string): boolean => {
+    const { files: listed, include: patterns = listed === undefined ? ["."] : [] } = parseWithComments(project);
+    return [patterns].flat().some((pattern) => {
+      const start = path.resolve(path.dirname(project), String(pattern).replace(/[^/]*[*?].*/s, ""));
+      return `${path.resolve(directory)}${path.sep}`.startsWith(start + path.sep);
+    });
+  };
+  return projects.find(includes) ?? file;
 }
 
 /** A missing base is skipped: the one that `landform types` writes is not there in a fresh clone. */
