@@ -6,9 +6,12 @@ import type { ActionInvocation } from "@landform/plan";
 
 /** Sees the values that a plan did not know, as the apply learns them. Values keep their marks. */
 export interface ApplyGuard {
-  /** Called with the final value of a step, just before it is taken. An error stops the step and its dependents. */
+  /**
+   * Called with the final value of a step, just before it is taken. An error stops the step and its dependents.
+   * A read has a second call with its result, before anything uses that.
+   */
   before(step: GuardedStep, value: Value): Promise<readonly Diagnostic[]>;
-  /** Called with an object that has been changed or read. */
+  /** Called with an object that has been changed. */
   applied(address: AbsResourceInstance, value: Value): void;
 }
 

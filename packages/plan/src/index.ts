@@ -38,6 +38,7 @@ export type {
   DeferredChange,
   DeferredReason,
   OutputChange,
+  PendingRead,
   Plan,
   PlanBackend,
   PlanMode,

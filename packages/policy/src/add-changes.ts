@@ -135,6 +135,7 @@ function provisioner(
     schema,
     owner: type,
     planned: () => values.body(body, schema, instance.key),
+    lasting: () => values.lasting.body(body, schema, instance.key),
     isExpected: (path) => builtinProvisioners.has(path),
   });
   return input.item("A provisioner", {

@@ -3,7 +3,8 @@ import type { AbsResourceInstance } from "@landform/addrs";
 import { rawEquals, type Value } from "@landform/cty";
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import type { ApplyGuard, GuardedStep } from "@landform/engine";
-import type { Policy } from "./policy.js";
+import { withPlannedNulls } from "./final-values.js";
+import type { PlanReads } from "./plan-reads.js";
 import { type Items, keyOf, type PolicyInput, variablesKey } from "./policy-input.js";
 import type { Slot } from "./slot.js";
 
@@ -16,10 +17,9 @@ interface CheckedPlan {
   readonly input: PolicyInput;
   /** The findings about the plan, which are not repeated. */
   readonly reported: readonly Diagnostic[];
-  /** The policies that have read an unknown value in any of these slots. */
-  readonly waitingFor: (keys: readonly string[]) => readonly Policy[];
+  readonly reads: PlanReads;
   /** `keys` are those of the slots whose values are new. */
-  readonly run: (policies: readonly Policy[], items: Items, keys: readonly string[]) => Promise<readonly Diagnostic[]>;
+  readonly run: (items: Items, keys: readonly string[]) => Promise<readonly Diagnostic[]>;
   readonly masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[];
 }
 
@@ -39,11 +39,13 @@ const itemsPerStep = 250;
 /** Each denial costs a run on the whole plan. After this many, the steps that are left are stopped unchecked. */
 const maxDenials = 20;
 
-/** Runs policies again as an apply learns the values that they found unknown. Steps that wait together share a run. */
+/** Runs policies again as an apply learns the values that they found unknown, or finds others than they have seen. Steps that wait together share a run. */
 export class Rechecks implements ApplyCheck {
   readonly #plan: CheckedPlan;
   readonly #reported: Set<string>;
   readonly #learned = new Set<string>();
+  /** The slots that have had a value that the policies were asked about. */
+  readonly #asked = new Set<string>();
   readonly #reached = new Set<string>();
   #queue: Request[] = [];
   #isDraining = false;
@@ -63,7 +65,7 @@ export class Rechecks implements ApplyCheck {
 
   applied(address: AbsResourceInstance, value: Value): void {
     const slot = this.#plan.input.slots.get(keyOf({ kind: "change", address }));
-    if (slot !== undefined) this.#learn(slot, value);
+    if (slot !== undefined) this.#learn(slot, withPlannedNulls(slot.current, value));
   }
 
   /** The findings about the final value of the slot with `key`. */
@@ -71,12 +73,13 @@ export class Rechecks implements ApplyCheck {
     const slot = this.#plan.input.slots.get(key);
     if (slot === undefined) return [];
     this.#reached.add(key);
-    const isAwaited = this.#plan.waitingFor([key]).length > 0;
+    const isAwaited = this.#plan.reads.isNews(slot, value);
     if (isAwaited && rawEquals(slot.planned, value)) return [];
     if (!isAwaited) {
       this.#learn(slot, value);
       return [];
     }
+    this.#asked.add(key);
     return new Promise((answer, abort) => {
       this.#queue.push({ slot, value, answer, abort });
       if (!this.#isDraining) void this.#drain();
@@ -84,9 +87,9 @@ export class Rechecks implements ApplyCheck {
   }
 
   async finish(): Promise<readonly Diagnostic[]> {
-    const { waitingFor, run, input } = this.#plan;
-    const keys = [...this.#learned];
-    const found = await run(waitingFor(keys), input.whole, keys);
+    const { reads, run, input } = this.#plan;
+    const keys = [...this.#learned].filter((key) => this.#asked.has(key) || reads.waitingFor(key).length > 0);
+    const found = await run(input.whole, keys);
     const note = "This was found only after the changes had been made. They are recorded in the state.";
     const findings = this.#unreported(found).map((each) => (each.severity === "error" ? noted(each, note) : each));
     return [...findings, ...this.#uncheckedProviders()];
@@ -94,10 +97,10 @@ export class Rechecks implements ApplyCheck {
 
   /** The apply configures only the providers that have something to do, so it learns nothing about the others. */
   #uncheckedProviders(): readonly Diagnostic[] {
-    const { waitingFor, input } = this.#plan;
+    const { reads, input } = this.#plan;
     const keys = input.whole.providers.map(({ address }) => address).filter((key) => !this.#reached.has(key));
     return keys.flatMap((address) =>
-      waitingFor([address]).map(({ name }): Diagnostic => {
+      reads.waitingFor(address).map(({ name }): Diagnostic => {
         const subject = input.ranges.get(address);
         const detail = `The policy ${quoted(name)} has read an unknown setting of ${address}. This apply has not configured that provider, so the policy never got the value, although the plan may have used it. Deny the unknown value, or set it from variables and built-in functions.`;
         const extra = { kind: "policy", policy: name } as const;
@@ -160,16 +163,15 @@ export class Rechecks implements ApplyCheck {
   }
 
   async #run(slots: readonly Slot[]): Promise<readonly Diagnostic[]> {
-    const { waitingFor, run, input } = this.#plan;
+    const { run, input } = this.#plan;
     const keys = slots.map(({ key }) => key);
-    const policies = waitingFor(keys);
     this.#credit += itemsPerStep * slots.length;
     if (this.#credit >= input.ranges.size) this.#credit -= input.ranges.size;
     else if (!keys.includes(variablesKey)) {
       // The next run on the whole plan reports the warnings that hold.
-      if (!hasErrors(await run(policies, input.only(slots.map(({ address }) => address)), keys))) return [];
+      if (!hasErrors(await run(input.only(slots.map(({ address }) => address)), keys))) return [];
     }
-    return run(policies, input.whole, keys);
+    return run(input.whole, keys);
   }
 
   #unreported(findings: readonly Diagnostic[]): readonly Diagnostic[] {

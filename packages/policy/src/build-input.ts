@@ -95,7 +95,14 @@ function addModule(input: PolicyInput, subject: PlanToCheck, values: EarlyValues
   for (const { name, alias, body, range } of module.providerConfigs.values()) {
     const provider = module.configuredProviders.get(name) ?? impliedProvider(name, subject.dialect.registryHost);
     const config = { module: path, provider, ...(alias !== undefined && { alias }) };
-    addProvider(input, subject, { config, name, range, family, planned: (schema) => values.body(body, schema) });
+    addProvider(input, subject, {
+      config,
+      name,
+      range,
+      family,
+      planned: (schema) => values.body(body, schema),
+      lasting: (schema) => values.lasting.body(body, schema),
+    });
   }
   for (const { name, source, versionConstraint, range } of module.moduleCalls.values()) {
     const child = values.children.get(name);
@@ -113,7 +120,14 @@ function addDefaultProviders(input: PolicyInput, subject: PlanToCheck, family: S
   const planned = (schema: BlockSchema | undefined): Value => (schema ? emptyValue(schema) : dynamicUnknown);
   for (const { provider: config } of [...changes, ...invocations, ...priorState.resources.values()]) {
     if (isBuiltInProvider(config.provider) || input.ranges.has(formatAbsProviderConfig(config))) continue;
-    addProvider(input, subject, { config, name: config.provider.type, range: undefined, family, planned });
+    addProvider(input, subject, {
+      config,
+      name: config.provider.type,
+      range: undefined,
+      family,
+      planned,
+      lasting: planned,
+    });
   }
 }
 
@@ -123,10 +137,11 @@ interface ProviderParts {
   readonly range: SourceRange | undefined;
   readonly family: SchemaFamily;
   readonly planned: (schema: BlockSchema | undefined) => Value;
+  readonly lasting: ProviderParts["planned"];
 }
 
 function addProvider(input: PolicyInput, subject: PlanToCheck, parts: ProviderParts): void {
-  const { config, name, range, family, planned } = parts;
+  const { config, name, range, family, planned, lasting } = parts;
   const address = formatAbsProviderConfig(config);
   const schema = subject.schemasOf(config.provider)?.provider.block;
   const slot = input.slot({
@@ -135,6 +150,7 @@ function addProvider(input: PolicyInput, subject: PlanToCheck, parts: ProviderPa
     schema,
     owner: `provider.${name}`,
     planned: () => planned(schema),
+    lasting: () => lasting(schema),
     isExpected: (names) => family.has(names),
     isSecret: (attribute = "") => credential.test(attribute),
   });

@@ -1,6 +1,7 @@
 // Node has loaded a policy that is passed as an object. It cannot be loaded afresh, and its operations are not observed.
 import { type Diagnostic, hasErrors, invariant, quoted } from "@landform/diagnostics";
 import { type KeptState, keptStateOf } from "./kept-state.js";
+import { placeOf } from "./plan-reads.js";
 import type { Policy } from "./policy.js";
 import { type Items, variablesKey } from "./policy-input.js";
 import { isUnknown, valueAt } from "./policy-value.js";
@@ -10,7 +11,7 @@ import { viewKind } from "./strict-members.js";
 import { costlyNearMisses } from "./trials.js";
 
 /** What stays the same for all runs on one plan. */
-type Surroundings = Pick<PolicyRun, "input" | "onLate" | "readUnknown" | "runtime" | "subject">;
+type Surroundings = Pick<PolicyRun, "input" | "onLate" | "read" | "readUnknown" | "runtime" | "subject">;
 
 /** A copy may wait for something that only the original is told. It gets this much time, and some times the original's. */
 const copyTime = { baseMs: 5000, factor: 10 };
@@ -48,7 +49,10 @@ export class ObjectPolicy {
     const started = performance.now();
     const result = await this.#call(this.#policy, {
       items,
-      read,
+      read: (key, location) => {
+        read(key, location);
+        this.#surroundings.read(key, location);
+      },
       readUnknown: (key, location) => {
         read(key, location);
         readUnknown(key, location);
@@ -187,8 +191,4 @@ function doubtfulText({ code, asyncNames }: KeptState, { observation }: Observed
 
 function isShared(value: object): boolean {
   return value === isUnknown || value === valueAt || viewKind(value) !== undefined || isUnknown(value);
-}
-
-function placeOf(key: string, location: string): string {
-  return `${key}\n${location}`;
 }

@@ -1,9 +1,9 @@
-import { asList, asMap, isSecret, type Type, type Value, walkValue } from "@landform/cty";
+import { asList, asMap, isSecret, isWhollyKnown, type Type, type Value, walkValue } from "@landform/cty";
 import { textsIn } from "@landform/plan";
 import { type BlockSchema, impliedType, markSensitive } from "@landform/schema";
-import { isUnknown, type PolicyValue } from "./policy-value.js";
+import type { PolicyValue } from "./policy-value.js";
 import type { Reader } from "./strict-members.js";
-import { type ViewOptions, valueView } from "./value-view.js";
+import { isUnsettled, type ViewOptions, valueView } from "./value-view.js";
 
 export interface SlotOptions extends Partial<Pick<ViewOptions, "owner" | "isExpected">> {
   readonly key: string;
@@ -11,6 +11,8 @@ export interface SlotOptions extends Partial<Pick<ViewOptions, "owner" | "isExpe
   readonly address: string;
   /** Called on first use: most policies read few values. */
   readonly planned: () => Value;
+  /** For a value that the apply evaluates anew: the planned one, with the parts that may differ by then unknown. */
+  readonly lasting?: () => Value;
   readonly schema?: BlockSchema | undefined;
   /** Whether an attribute of this name, or with `undefined` the whole value, is a secret without being marked as one. */
   readonly isSecret?: (name: string | undefined) => boolean;
@@ -23,6 +25,7 @@ export class Slot {
   readonly #options: SlotOptions;
   readonly #reader: () => Reader;
   #planned: Value | undefined;
+  #lasting: Value | undefined;
   #current: Value | undefined;
   readonly #views = new WeakMap<Value, PolicyValue>();
   /** A policy has read an unknown part. */
@@ -42,6 +45,15 @@ export class Slot {
     return this.#planned;
   }
 
+  get current(): Value {
+    return this.#current ?? this.planned;
+  }
+
+  /** The plan does not store its value. */
+  get isEarly(): boolean {
+    return this.#options.lasting !== undefined;
+  }
+
   /** `undefined` restores the planned value. */
   set(value: Value | undefined): void {
     this.#current = value;
@@ -52,20 +64,19 @@ export class Slot {
     reader.read(this.key, "");
     const value = (reader.isAsPlanned ? undefined : this.#current) ?? this.planned;
     const view = this.#views.get(value) ?? this.#show(value);
-    if (isUnknown(view)) this.#readUnknown("");
+    if (isUnsettled(view)) this.#readUnknown("");
     return view;
   }
 
   /** Whether the planned value is unknown at a `location` that a `Reader` has received. */
   isUnknownAt(location: string): boolean {
-    let part: Value | undefined = this.planned;
-    for (const step of location.split("/").slice(1).map(decodeURIComponent)) {
-      if (part?.kind !== "known") return false;
-      const { kind }: Type = part.type;
-      if (kind === "map" || kind === "object") part = asMap(part).get(step);
-      else part = kind === "list" || kind === "set" || kind === "tuple" ? asList(part)[Number(step)] : undefined;
-    }
-    return part?.kind === "unknown";
+    return isUnknownAt(this.planned, location);
+  }
+
+  /** Whether the apply may have another value there, although the planned one may be known. */
+  mayChangeAt(location: string): boolean {
+    this.#lasting ??= this.#options.lasting?.();
+    return this.#lasting !== undefined && isUnknownAt(this.#lasting, location);
   }
 
   #show(value: Value): PolicyValue {
@@ -74,7 +85,7 @@ export class Slot {
       owner,
       isExpected,
       onUnknown: (location) => this.#readUnknown(location),
-      onKnown: this.#wasAwaited ? (location) => this.#reader().read(this.key, location) : undefined,
+      onKnown: this.#wasAwaited || this.isEarly ? (location) => this.#reader().read(this.key, location) : undefined,
       onList: (...listing) => this.#reader().listed(...listing),
       onNoBlocks: (location, name) => this.#reader().readNoBlocks(this.key, location, name),
       doubt: (message) => this.#reader().doubt(message),
@@ -105,4 +116,15 @@ export class Slot {
     }
     return secrets.flatMap(textsIn);
   }
+}
+
+function isUnknownAt(value: Value, location: string): boolean {
+  let part: Value | undefined = value;
+  for (const step of location.split("/").slice(1).map(decodeURIComponent)) {
+    if (part?.kind !== "known") return false;
+    const { kind }: Type = part.type;
+    if (kind === "map" || kind === "object") part = asMap(part).get(step);
+    else part = kind === "list" || kind === "set" || kind === "tuple" ? asList(part)[Number(step)] : undefined;
+  }
+  return part?.kind === "unknown" || (part?.type.kind === "set" && !isWhollyKnown(part));
 }

@@ -25,8 +25,24 @@ export class SpareCopies {
 
   /** No value if the files can no longer be loaded. No value and no error if they cannot be loaded without an effect. */
   async take(original: Policy, mustBeFresh: boolean): Promise<WithDiagnostics<PolicyCopy | undefined>> {
+    const { value: spare, diagnostics } = await this.#load(mustBeFresh && this.#used.has(original));
+    if (spare === undefined) return { value: undefined, diagnostics };
+    const policy = spare.policies[this.#originals.policies.indexOf(original)] ?? original;
+    const value = { policy, runtime: spare.runtime, isFresh: !this.#used.has(original) };
+    this.#used.add(original);
+    return { value, diagnostics: [] };
+  }
+
+  /** The same for all policies, from one load in which none has run. */
+  async takeAll(): Promise<WithDiagnostics<LoadedPolicies | undefined>> {
+    const loaded = await this.#load(this.#used.size > 0);
+    for (const policy of this.#originals.policies) this.#used.add(policy);
+    return loaded;
+  }
+
+  async #load(isSpent: boolean): Promise<WithDiagnostics<LoadedPolicies | undefined>> {
     if (this.#needsEffects) return { value: undefined, diagnostics: [] };
-    if (this.#spare === undefined || (mustBeFresh && this.#used.has(original))) {
+    if (this.#spare === undefined || isSpent) {
       const { value, diagnostics } = await this.#originals.runtime.reload(this.#isDry);
       this.#needsEffects = value.runtime.observer.hasBlockedEffect;
       if (this.#needsEffects) return { value: undefined, diagnostics: [] };
@@ -34,9 +50,6 @@ export class SpareCopies {
       this.#spare = value;
       this.#used.clear();
     }
-    const policy = this.#spare.policies[this.#originals.policies.indexOf(original)] ?? original;
-    const value = { policy, runtime: this.#spare.runtime, isFresh: !this.#used.has(original) };
-    this.#used.add(original);
-    return { value, diagnostics: [] };
+    return { value: this.#spare, diagnostics: [] };
   }
 }

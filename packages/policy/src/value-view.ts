@@ -1,5 +1,15 @@
 import { inspect } from "node:util";
-import { asBool, asList, asMap, asNumber, asString, formatNumber, type Type, type Value } from "@landform/cty";
+import {
+  asBool,
+  asList,
+  asMap,
+  asNumber,
+  asString,
+  formatNumber,
+  isWhollyKnown,
+  type Type,
+  type Value,
+} from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { isUnknown, type PolicyObject, type PolicyValue, unknown } from "./policy-value.js";
@@ -64,7 +74,11 @@ export function valueView(
         ...listHooks(element, options, path),
         ...(isBlocks && elements.length === 0 && { onRead }),
       };
-      return asView(watched(elements, location, options, hooks), isBlocks ? "blocks" : "data");
+      const isOpen = value.type.kind === "set" && !isWhollyKnown(value);
+      const reporting = isOpen ? { ...hooks, onRead: () => options.onUnknown(location) } : hooks;
+      const view = asView(watched(elements, location, options, reporting), isBlocks ? "blocks" : "data");
+      if (isOpen) openSets.add(view);
+      return view;
     }
     case "map":
     case "object":
@@ -72,6 +86,14 @@ export function valueView(
     default:
       return null;
   }
+}
+
+/** Sets with an unknown part. Their elements may turn out to be equal, so neither their number nor their order is known. */
+const openSets = new WeakSet<object>();
+
+/** Whether taking this part of a view counts as reading an unknown value. */
+export function isUnsettled(part: unknown): boolean {
+  return typeof part === "object" && part !== null && (openSets.has(part) || isUnknown(part));
 }
 
 function objectView(
@@ -109,9 +131,9 @@ function watched<T extends object>(
 ): T {
   const onRead = (name: string, member: unknown): void => {
     hooks?.onRead?.(name, member);
-    (isUnknown(member) ? onUnknown : onKnown)?.(inside(location, name));
+    (isUnsettled(member) ? onUnknown : onKnown)?.(inside(location, name));
   };
-  const unknownName = Object.entries(container).find(([, member]) => isUnknown(member))?.[0];
+  const unknownName = Object.entries(container).find(([, member]) => isUnsettled(member))?.[0];
   if (unknownName === undefined) {
     Object.freeze(container);
     return hooks || onKnown ? watchMembers(container, { ...hooks, ...(onKnown && { onRead }) }) : container;

@@ -36,7 +36,7 @@ export async function applyData(
   if (!found.isRead) return { value: found.value, effects };
   const object = storedData(instance, found.value, config, diags);
   const value = block.otherStates?.completeRead(address, found.value) ?? found.value;
-  block.guard?.applied(address, value);
+  if (block.guard && !(await isAllowed(block.guard, { kind: "change", address }, value, diags))) return { effects };
   if (object !== undefined) {
     effects.push({ kind: "object", in: "working", address, object, ...managerOf(block) });
   }

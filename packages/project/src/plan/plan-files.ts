@@ -38,7 +38,7 @@ import {
 } from "./config-snapshot.js";
 import { discardedPlanDetail, isDiscardedPlan } from "./discard-plan.js";
 import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
-import { pendingPolicies } from "./policy-checks.js";
+import { pendingChecks } from "./policy-checks.js";
 import { readAsItsRelease } from "./read-as-its-release.js";
 
 /** Save a plan with everything that applying it needs: the configuration, the state and the lock file. */
@@ -61,7 +61,7 @@ export async function encodeProjectPlan(
   if (encryption === undefined) return failed(...diagnostics);
   const schemas = await SchemaCatalog.load(project, providersIn(plan));
   const content = {
-    plan: { ...plan, pendingPolicies: pendingPolicies(plan) },
+    plan: { ...plan, ...pendingChecks(plan) },
     lineage: plan.origin.lineage,
     serial: plan.origin.serial,
     recovery: plan.origin.recovery,

@@ -1,5 +1,5 @@
 import { type Diagnostic, DiagnosticList, quoted, type WithDiagnostics } from "@landform/diagnostics";
-import type { Plan } from "@landform/plan";
+import type { PendingRead, Plan } from "@landform/plan";
 import type { ApplyCheck, PlanCheck } from "@landform/policy/check";
 
 /**
@@ -10,27 +10,51 @@ const passedChecks = new WeakMap<Plan["changes"], readonly PlanCheck[]>();
 
 /** A new check takes the place of an earlier one by the same policies, unless only that is waiting for a value. */
 export function recordPassedCheck(plan: Plan, check: PlanCheck): void {
-  const isReplaced = ({ names, pending }: PlanCheck): boolean =>
-    names.every((name) => check.names.includes(name)) && pending.every((name) => check.pending.includes(name));
+  const isReplaced = ({ names, pending, reads }: PlanCheck): boolean =>
+    names.every((name) => check.names.includes(name)) &&
+    pending.every((name) => check.pending.includes(name)) &&
+    unrepeated(reads.open, [check]).length === 0;
   const others = checksOf(plan).filter((earlier) => !isReplaced(earlier));
   passedChecks.set(plan.changes, [...others, check]);
 }
 
-/** The names of the policies that have read an unknown value of the plan. */
-export function pendingPolicies(plan: Plan): readonly string[] {
-  return [...new Set([...(plan.pendingPolicies ?? []), ...checksOf(plan).flatMap(({ pending }) => pending)])];
+/** What a saved plan records of the policies that have read a value that is not final. */
+export function pendingChecks(plan: Plan): Pick<Plan, "pendingPolicies" | "pendingReads"> {
+  const checks = checksOf(plan);
+  const names = [...(plan.pendingPolicies ?? []), ...checks.flatMap(({ pending }) => pending)];
+  const reads = [...(plan.pendingReads ?? []), ...checks.flatMap((check) => check.reads.open)];
+  return {
+    pendingPolicies: [...new Set(names)],
+    pendingReads: [...new Map(reads.map((read) => [identityOf(read), read])).values()],
+  };
 }
 
-/** An error if a saved plan is waiting for policies that have not been given again. */
+/** An error if a saved plan is waiting for policies that have not been given again, or that no longer read the same values. */
 export function missingPolicies(plan: Plan): readonly Diagnostic[] {
   const given = checksOf(plan).flatMap(({ names }) => names);
   const missing = (plan.pendingPolicies ?? []).filter((name) => !given.includes(name));
-  if (missing.length === 0) return [];
-  const detail = `These policies read values that were unknown when the plan was saved, and have to check them during the apply: ${missing.map((name) => quoted(name)).join(", ")}. Apply the plan with the same -policy options ("policies" in the library), or create a new plan.`;
-  return [{ severity: "error", summary: "Saved plan needs its policies", detail }];
+  const [unread] = unrepeated(plan.pendingReads ?? [], checksOf(plan));
+  const summary = "Saved plan needs its policies";
+  const advice = 'Apply the plan with the same -policy options ("policies" in the library)';
+  if (missing.length > 0) {
+    const detail = `These policies read values that were not final when the plan was saved, and have to check them during the apply: ${missing.map((name) => quoted(name)).join(", ")}. ${advice}, or create a new plan.`;
+    return [{ severity: "error", summary, detail }];
+  }
+  if (unread === undefined) return [];
+  const detail = `When the plan was saved, a policy named ${quoted(unread.policy)} read a value of ${unread.address} that was not final. That policy is missing or does not read the value now, so it would go unchecked. ${advice} and the same environment, or create a new plan.`;
+  return [{ severity: "error", summary, detail }];
 }
 
-/** The guard for an apply of the plan, if a policy needs one. After errors, the apply must not start. */
+function unrepeated(reads: readonly PendingRead[], checks: readonly PlanCheck[]): readonly PendingRead[] {
+  const repeated = new Set(checks.flatMap((check) => check.reads.all.map(identityOf)));
+  return reads.filter((read) => !repeated.has(identityOf(read)));
+}
+
+function identityOf({ policy, address, location, ordinal }: PendingRead): string {
+  return JSON.stringify([policy, address, location, ordinal]);
+}
+
+/** The guard for an apply of the plan, if policies have checked it. After errors, the apply must not start. */
 export async function checkDuringApply(plan: Plan): Promise<WithDiagnostics<ApplyCheck | undefined>> {
   const diags = new DiagnosticList();
   diags.addAll(missingPolicies(plan));

@@ -37,22 +37,36 @@ export async function openPolicies(
 ): Promise<WithDiagnostics<Policies>> {
   if (sources.length === 0) return { value: noPolicies, diagnostics: [] };
   const { PlanCheck } = await import("@landform/policy/check");
-  const {
-    value: { policies, runtime },
-    diagnostics,
-  } = await load(sources, env, onRead);
+  const first = await load(sources, env, onRead);
+  const { diagnostics } = first;
+  const { runtime } = first.value;
+  const hasFiles = sources.some((source) => typeof source === "string");
+  const runtimes = [runtime];
+  let isUsed = false;
   const reviewer: PlanReviewer = async (subject) => {
     if (hasErrors(diagnostics)) return diagnostics;
-    const check = new PlanCheck(policies, await planToCheck(subject), runtime);
+    // What the files remember of one root or round must not decide about another.
+    const loading = isUsed && hasFiles ? runtime.limiter.run(() => runtime.reload(false)) : first;
+    isUsed = true;
+    const { value: loaded, diagnostics: problems } = await loading;
+    if (hasErrors(problems)) return problems;
+    // All loads share the policies that are objects, and so take turns.
+    const own = loaded === first.value ? runtime : { ...loaded.runtime, limiter: runtime.limiter };
+    runtimes.push(own);
+    const check = new PlanCheck(loaded.policies, await planToCheck(subject), own);
     const findings = await check.run();
     if (!hasErrors(findings)) recordPassedCheck(subject.plan, check);
     return findings;
   };
   const withSources = (lookup = noSources): SourceLookup => {
-    const own = sourceLookup(runtime.loader.files.sources);
-    // A check may make copies after this call.
-    const ofCopies = (): SourceLookup => sourceLookup(runtime.forObjects?.loader.files.sources ?? new Map());
-    return { ...lookup, source: (file) => lookup.source(file) ?? own.source(file) ?? ofCopies().source(file) };
+    // A check may load files and make copies after this call.
+    const own: SourceLookup["source"] = (file) =>
+      runtimes
+        .flatMap((each) => [each, each.forObjects ?? []].flat())
+        .map(({ loader }) => loader.files.sources)
+        .filter((files) => files.has(file))
+        .map((files) => sourceLookup(files).source(file))[0];
+    return { ...lookup, source: (file) => lookup.source(file) ?? own(file) };
   };
   return { value: { reviewers: [reviewer], withSources }, diagnostics };
 }

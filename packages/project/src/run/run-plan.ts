@@ -38,7 +38,9 @@ async function checkPlan(request: PlanRequest, hooks: RunHooks, planned: Planned
     hooks.report(diagnostics, "plan");
     return { kind: "failed" };
   }
-  const review = hasErrors(diagnostics) ? undefined : await reviewPlan({ project, plan }, policies.reviewers);
+  // The `refresh` command makes a normal plan, and saves only what that has read.
+  const checked: ProjectPlan = request.goal === "refresh" ? { ...plan, mode: "refresh-only" } : plan;
+  const review = hasErrors(diagnostics) ? undefined : await reviewPlan({ project, plan: checked }, policies.reviewers);
   const findings = [...(review?.diagnostics ?? []), ...(review?.value === undefined ? [] : missingPolicies(plan))];
   const hasPassed = review?.value !== undefined && !hasErrors(findings);
   const saved = await saveStep(request, hasPassed ? plan : { ...plan, errored: true });
