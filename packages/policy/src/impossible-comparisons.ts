@@ -15,7 +15,7 @@ const rules: readonly Rule[] = [
   comparedActionLists,
   shortProviders,
   otherRegistries,
-  foreignWords,
+  sentinelModes,
   undefinedForNull,
   absentForNull,
   asyncPredicates,
@@ -23,16 +23,21 @@ const rules: readonly Rule[] = [
 ];
 
 interface Texts {
-  readonly files: readonly string[];
+  readonly files: readonly { readonly name: string; readonly text: string }[];
   /** Of the policies that are objects. Their `console` is the caller's, so a failed assertion cannot be observed. */
   readonly checks: readonly string[];
 }
 
 /** Errors for the tests in the policies' source texts that can never hold, and so would let every plan pass. */
 export function impossibleComparisons({ files, checks }: Texts, subject: PlanToCheck): readonly Diagnostic[] {
-  const details = [...files, ...checks]
-    .map(withoutComments)
-    .flatMap((code) => rules.flatMap((rule) => rule(code, subject)));
+  const codes = [...files, ...checks.map((text) => ({ name: "", text }))].map(({ name, text }) => ({
+    start: name && `${name}: `,
+    code: withoutComments(text),
+  }));
+  const active = codes.some(({ code }) => translatesTypes.test(code)) ? rules : [...rules, pulumiTypes];
+  const details = codes.flatMap(({ start, code }) =>
+    active.flatMap((rule) => rule(code, subject)).map((problem) => start + problem),
+  );
   if (checks.some((text) => withoutComments(text).includes("console.assert(")))
     details.push("A policy calls console.assert, which only prints. Use deny, or node:assert.");
   return Array.from(new Set(details), (detail) => ({ severity: "error", summary: "Invalid policy", detail }));
@@ -128,20 +133,22 @@ function otherRegistries(code: string, { plan }: PlanToCheck): readonly string[]
   });
 }
 
-/** What Pulumi and Sentinel call types and modes. */
-function foreignWords(code: string): readonly string[] {
-  const types = matches(code, /(?<![\w.\]])\w+\.type\s*[!=]==?\s*"([a-z-]+:[\w/]+:[A-Z]\w+)"/g);
-  const modes = matches(code, /(?<![\w.\]])(?:(?!after|before|config)\w+\.)?mode\s*[!=]==?\s*"(resource|plan|apply)"/g);
-  return [
-    ...types.map(
-      (name) =>
-        `A policy compares a type with ${quoted(name)}. Write the name that a resource block has, such as "aws_s3_bucket".`,
-    ),
-    ...modes.map(
-      (name) =>
-        `There is no mode ${quoted(name)}. That of a change is managed or data, and that of the plan is normal, destroy or refresh-only.`,
-    ),
-  ];
+/** An adapter for Pulumi's policies pairs our types with Pulumi's, or builds those in a template. */
+const translatesTypes =
+  /\b[a-z\d]+_\w+"?\s*[:,]\s*(?:return\s+)?"[a-z-]+:[\w/]+:[A-Z]|"[a-z-]+:[\w/]+:[A-Z]\w+"\s*[:,]\s*"[a-z\d]+_\w+"|:\$\{[^}]+\}\/\$\{[^}]+\}:\$\{/;
+
+function pulumiTypes(code: string): readonly string[] {
+  return matches(code, /(?<![\w.\]])\w+\.type\s*[!=]==?\s*"([a-z-]+:[\w/]+:[A-Z]\w+)"/g).map(
+    (name) =>
+      `A policy compares a type with ${quoted(name)}. Write the name that a resource block has, such as "aws_s3_bucket".`,
+  );
+}
+
+function sentinelModes(code: string): readonly string[] {
+  return matches(code, /(?<![\w.\]])(?:(?!after|before|config)\w+\.)?mode\s*[!=]==?\s*"(resource|plan|apply)"/g).map(
+    (name) =>
+      `There is no mode ${quoted(name)}. That of a change is managed or data, and that of the plan is normal, destroy or refresh-only.`,
+  );
 }
 
 /** Only a test that leads to a finding counts: others may be there to skip the types that lack an attribute. */

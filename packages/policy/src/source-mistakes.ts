@@ -33,7 +33,7 @@ export async function sourceMistakes(
       details.add(`${name}: ${problem}`);
     for (const doubt of wordsBesideActions(source)) doubts.add(`${name}: A policy tests actions.join(). ${doubt}`);
   }
-  const texts = { files: files.map(({ text }) => text), checks: checks.map(({ text }) => text) };
+  const texts = { files, checks: checks.map(({ text }) => text) };
   return [
     ...impossibleComparisons(texts, subject),
     ...[...own, ...checks].flatMap(({ text }) => unseenReads(withoutComments(text), subject)),

@@ -40,6 +40,14 @@ export class Copies {
     }
     const source = this.#sourceOf(object);
     if (typeof source !== "object" || source === null || source === object || name in Object(object)) return;
+    // A copy with names in camel case lacks what its original lacks under the name in snake case.
+    const isRenamed = Object.keys(Object(object)).some(
+      (own) => own !== snakeCase(own) && Object.keys(source).includes(snakeCase(own)),
+    );
+    if (isRenamed && name !== snakeCase(name)) {
+      if (!this.#isAdded(name)) Reflect.get(source, snakeCase(name));
+      return;
+    }
     // The original knows the message, and which names other types have.
     if (misspelledName(name, Object.keys(source)) !== undefined || !this.#isAdded(name)) Reflect.get(source, name);
   }
@@ -69,6 +77,10 @@ export class Copies {
     this.#added.set(name, isAdded);
     return isAdded;
   }
+}
+
+function snakeCase(name: string): string {
+  return name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
 /** A copy may leave some members out, as the rest of a pattern does. */

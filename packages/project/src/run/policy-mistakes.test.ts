@@ -333,6 +333,11 @@ it.each([
   ['a.actions.some((each) => ["delete", "replace"].includes(each))', 'no action "replace"'],
   ['["create", "update"].includes(a.actions)', "as a whole"],
   ['a.type === "aws:s3/bucket:Bucket"', "that a resource block has"],
+  ['a.type === "aws:s3/bucket:Bucket"', "a.ts: A policy compares"],
+  [
+    '[{ type: { aws_s3_bucket: "aws:s3/bucket:Bucket" }[a.type] }].some((r) => r.type === "aws:s3/bucket:Bucket")',
+    undefined,
+  ],
   ['a.mode === "resource"', 'no mode "resource"'],
   ['mode === "apply"', 'no mode "apply"'],
   ["a.after.tags === undefined", "Write after.tags == null"],
@@ -518,6 +523,34 @@ it.each([
   const text = await outcome([path.resolve("policies")], { "disk.tf": 'resource "demo_disk" "d" {}' });
   expect(text).toEqual(want && expect.stringContaining(want));
   expect(readFileSync("log", "utf8").trim()).toBe("x");
+});
+
+it.each([
+  ["userData", /^$/],
+  ["userDta", /^error .*no attribute "user_dta"/],
+])("lets a copy in camel case lack %s only if another type has it", async (name, want) => {
+  const text = attr.string({ optional: true });
+  const resources = [
+    resource("demo_a", { a: text, b: text, c: text, key_id: text }),
+    resource("demo_b", { user_data: text }),
+  ];
+  write({
+    "a.ts": `const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
+    export default { name: "p", check({ changes: [{ after }], deny }) {
+      const props = Object.fromEntries(Object.entries(after).map(([name, value]) => [camel(name), value]));
+      if (props.${name} === "a") deny("No."); } };`,
+  });
+  const project = await open({
+    files: { "main.tf": `${files["main.tf"].split("variable")[0]}resource "demo_a" "a" {}` },
+    providers: { "example.com/a/demo": defineProvider({ name: "demo", version: "1.0.0", resources }) },
+    policies: [path.resolve("policies")],
+  });
+  expect(
+    await project.plan().then(
+      () => "",
+      ({ diagnostics }) => `error ${diagnostics[0].detail}`,
+    ),
+  ).toMatch(want);
 });
 
 it("lists a provider that has no block", async () => {
