@@ -201,4 +201,14 @@ describe("runUserCode", () => {
     const { diagnostics } = await runUserCode(run, { what: "It", timeoutMs: 30, files: loader.files });
     expect(diagnostics.map(({ summary }) => summary)).toEqual(["TypeScript code timed out"]);
   });
+
+  it.each([
+    [async () => 1, []],
+    [() => new Promise(() => {}), ["TypeScript code timed out"]],
+  ])("does not count the time of landform's own work before %s", async (rest, want) => {
+    const loader = await createLoader();
+    const run = () => loader.share(() => new Promise((done) => setTimeout(done, 1200))).then(rest);
+    const { diagnostics } = await runUserCode(run, { what: "It", timeoutMs: 1000 });
+    expect(diagnostics.map(({ summary }) => summary)).toEqual(want);
+  });
 });

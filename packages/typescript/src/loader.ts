@@ -23,7 +23,7 @@ import { untracked } from "./pending-callbacks.js";
 import { isInvalidCode, type RunOptions, runUserCode } from "./run-user-code.js";
 import { standaloneProcess } from "./standalone-process.js";
 import { syntaxTree } from "./syntax-tree.js";
-import { checkTimeLimit } from "./time-limit.js";
+import { checkTimeLimit, stopClock } from "./time-limit.js";
 import type { UnawaitedWork } from "./unawaited-work.js";
 import { UserFiles } from "./user-files.js";
 import { assertingConsole, errorConsole, userGlobal, userProcess, withoutExitCode } from "./user-globals.js";
@@ -101,7 +101,7 @@ export interface LoaderOptions {
   readonly observer?: (files: UserFiles) => Observer;
 }
 
-export interface LoadOptions extends Omit<RunOptions, "files"> {
+export interface LoadOptions extends Omit<RunOptions, "compilingMs" | "files"> {
   /** The file's content, if it is not to be read from disk. Its imports still are. */
   readonly source?: Uint8Array;
 }
@@ -123,7 +123,7 @@ export interface Loader {
   fail(error: unknown): void;
   /** With `awaitsBackgroundWork`: let the running `load` or `complete` wait for `promise`. */
   waitFor(promise: Promise<void>): void;
-  /** The same for the result of `action`, but not for the processes that it starts, which other loaders may use too. */
+  /** The same for the result of `action`, but not for the processes that it starts, which other loaders may use too. Its time does not count. */
   share<T>(action: () => Promise<T>): Promise<T>;
   /** With `awaitsBackgroundWork`: whether a `load` has left a connection open. */
   hasOpenConnection(): boolean;
@@ -164,7 +164,11 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     waitFor: (promise) => work?.track(promise),
     share(action) {
       work?.begin();
-      return untracked(action).finally(() => work?.end());
+      const startClock = stopClock();
+      return untracked(action).finally(() => {
+        startClock();
+        work?.end();
+      });
     },
     hasOpenConnection: () => work?.hasOpenConnection === true,
     capturedValues: async (...args) => (await import("./modules/closures.js")).capturedValues(...args),
@@ -184,7 +188,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
         await complete(() => modules.importSource(filename, text), options.awaitsConnections === true, filename);
         return modules.importSource(filename, text);
       };
-      const result = await runUserCode(evaluate, { ...run, files });
+      const result = await runUserCode(evaluate, { ...run, files, compilingMs: 10 * run.timeoutMs });
       // A program reports them with its other warnings, after its last file.
       if (result.value === undefined || options.operations !== undefined) return result;
       return { ...result, diagnostics: modules.doubts.take().map((each) => asWarning(each, files)) };

@@ -7,6 +7,8 @@ export interface RunOptions {
   /** Starts the diagnostic's sentence: `The policy "keep-databases"`. */
   readonly what: string;
   readonly timeoutMs: number;
+  /** How long the compiler may take besides, before `action` first waits. */
+  readonly compilingMs?: number;
   /** The files that a failure may point at. */
   readonly files?: UserFiles;
 }
@@ -17,7 +19,7 @@ export async function runUserCode<T>(
   options: RunOptions,
 ): Promise<WithDiagnostics<T | undefined>> {
   try {
-    return { value: await withTimeLimit(action, options.timeoutMs), diagnostics: [] };
+    return { value: await withTimeLimit(action, options.timeoutMs, options.compilingMs), diagnostics: [] };
   } catch (thrown) {
     return { value: undefined, diagnostics: [describeFailure(thrown, options)] };
   }

@@ -10,6 +10,9 @@ export class StuckError extends TimeLimitError {}
 
 interface Run {
   deadline: number;
+  /** How many tasks of landform's own have stopped the clock, and when the first did. */
+  stops: number;
+  stoppedAt: number;
 }
 
 const currentRun = new AsyncLocalStorage<Run>();
@@ -20,16 +23,36 @@ const waitingRuns = new Set<() => void>();
 /** Throws if the calling code belongs to a run that is out of time. */
 export function checkTimeLimit(): void {
   const run = currentRun.getStore();
-  if (run !== undefined && performance.now() > run.deadline) throw new TimeLimitError();
+  if (run !== undefined && timeLeft(run) < 0) throw new TimeLimitError();
 }
 
-/** Await `action`, or throw a `TimeLimitError` after `timeoutMs`, or as soon as it is stuck. */
-export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: number): Promise<T> {
-  const run = { deadline: performance.now() + timeoutMs };
+/** Until the result is called, the time does not count for the calling code: landform compiles it, or builds something for it. */
+export function stopClock(): () => void {
+  const run = currentRun.getStore();
+  let isStopped = true;
+  if (run !== undefined && run.stops++ === 0) run.stoppedAt = performance.now();
+  return () => {
+    if (run !== undefined && isStopped && --run.stops === 0) run.deadline += performance.now() - run.stoppedAt;
+    isStopped = false;
+  };
+}
+
+function timeLeft({ deadline, stops, stoppedAt }: Run): number {
+  return deadline - (stops > 0 ? stoppedAt : performance.now());
+}
+
+/** Await `action`, or throw a `TimeLimitError` after `timeoutMs`, or as soon as it is stuck. `compilingMs` may pass besides in its synchronous part. */
+export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: number, compilingMs = 0): Promise<T> {
+  const run = { deadline: performance.now() + timeoutMs, stops: 0, stoppedAt: 0 };
   let timer: NodeJS.Timeout | undefined;
   let onIdle = (): void => {};
   const expired = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new TimeLimitError()), timeoutMs).unref();
+    const wait = (): void => {
+      const left = timeLeft(run);
+      if (left <= 0) reject(new TimeLimitError());
+      else timer = setTimeout(wait, left).unref();
+    };
+    timer = setTimeout(wait, timeoutMs).unref();
     // Only a new task makes Node go on, and announce the next time that it is idle.
     onIdle = () => void setImmediate(() => reject(new StuckError()));
   });
@@ -37,9 +60,12 @@ export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: 
   unfinishedRuns++;
   let isFinished = true;
   try {
-    const result = await Promise.race([currentRun.run(run, () => interruptible(action, timeoutMs)), expired]);
+    const result = await Promise.race([
+      currentRun.run(run, () => interruptible(action, timeoutMs + compilingMs)),
+      expired,
+    ]);
     // The code may have caught the error that stopped its loop.
-    if (performance.now() > run.deadline) throw new TimeLimitError();
+    if (timeLeft(run) < 0) throw new TimeLimitError();
     return result;
   } catch (error) {
     isFinished = !(error instanceof TimeLimitError);

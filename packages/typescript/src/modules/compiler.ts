@@ -18,6 +18,7 @@ import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { keepScript } from "../instrument/scripts.js";
 import { refuseDecorators } from "../instrument/standard-decorators.js";
 import { keepImports } from "../instrument/verbatim-imports.js";
+import { stopClock } from "../time-limit.js";
 import { isOwnTypeScript, meantFile } from "./meant-file.js";
 import { type Condition, isDeclaredModule, packageDirectory } from "./packages.js";
 import { assignsClassFields, hasExperimentalDecorators, keepsUnusedImports, tsconfigCandidates } from "./tsconfig.js";
@@ -81,17 +82,27 @@ export class Compiler {
     const last = [...(mayBeScript ? [keepScript] : []), ...(async ? [instrumentEvaluation] : [])];
     // jiti rewrites an entry in place. Two processes with different texts for one path would mix their code in it.
     const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
+    // The compiled code starts by asking for the runtime.
+    const startClock = stopClock();
+    const get = (_: object, specifier: PropertyKey): unknown => {
+      startClock();
+      return serve(String(specifier));
+    };
     const jiti = this.#createJiti(filename, {
       fsCache: directory !== undefined && path.join(directory, instrumentationVersion, treatment, variant, digest),
       moduleCache: false,
       tryNative: false,
       interopDefault: false,
-      virtualModules: new Proxy({}, { has: () => true, get: (_, specifier) => serve(String(specifier)) }),
+      virtualModules: new Proxy({}, { has: () => true, get }),
       transformOptions: {
         babel: { plugins: [...syntax, ...plugins[treatment], ...last] },
       },
     });
-    return jiti.evalModule(source, { filename, cache, async, forceTranspile: true });
+    try {
+      return jiti.evalModule(source, { filename, cache, async, forceTranspile: true });
+    } finally {
+      startClock();
+    }
   }
 
   /** The real path of an import, with forward slashes. */
