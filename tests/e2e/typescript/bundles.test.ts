@@ -392,6 +392,11 @@ it.each([
   ['export const handler = () => new Worker(new URL("named.js", import.meta.url));', "only named.ts exists"],
   ['export const handler = () => require("./word.mjs");', "Use import"],
   ['export const handler = (name) => require("/" + name);', '"include"'],
+  ['export const handler = () => load(path.join(__dirname, "**/*.html"));', '"include"'],
+  ["export const handler = () => loadAll(module);", '"include"'],
+  ['export const handler = () => path.dirname(require.resolve("./other.js"));', '"include"'],
+  ['export const handler = () => configure("words");', "a.ts (for words at"],
+  ["export const handler = (name) => ({ loadPath: `words/{{lng}}/${name}.json` });", "a.ts (for words/ at"],
   ['export * from "made";', "List the names"],
   ['process.env.STAGE = "prod";\nimport "./other.js";', "Imports run before"],
 ])("warns of %s", async (code, detail) => {
@@ -409,6 +414,18 @@ it.each([
   ['import "gone/a"; import "mac";', { external: ["gone", "m*"] }],
 ])("does not warn of %s with %j", async (code, options) => {
   expect(await bundled(withHandler("a.ts", code), "code/a.ts", options)).toMatchObject({ warnings: [] });
+});
+
+it("takes the files that a pattern from the code's place may match, and warns of those that a template includes", async () => {
+  const box = sandbox({
+    "a.cjs": 'exports.handler = () => [__dirname + "/locales/{{lng}}.json", module.path + "/views/a.pug"].length;',
+    "locales/de.json": "{}",
+    "views/a.pug": "include b",
+    "views/b.pug": "",
+  });
+  const { files, warnings } = await bundled(box, "a.cjs");
+  expect(files).toEqual(expect.arrayContaining(["locales/de.json", "views/a.pug"]));
+  expect(warnings).toEqual([expect.stringContaining("views/a.pug (for views/b.pug)")]);
 });
 
 it("reads a workspace's script by require.resolve, and leaves out a .env that its package does not name", async () => {

@@ -77,7 +77,7 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
     built.seekers,
     "Bundle may lack files",
     'may look for files or packages that the archive lacks. List those in the option "include". When the function has all that it needs,',
-    (each) => (Object.hasOwn(built.missed, each) ? `${each} (for ${built.missed[each]} at the archive's top)` : each),
+    (each) => (Object.hasOwn(built.missed, each) ? `${each} (for ${built.missed[each]})` : each),
   );
   // One warning is enough: the next run shows whether a package fits the architecture that is then given.
   const checked = architecture ?? (built.foreign.x86_64.length > 0 ? "x86_64" : "arm64");

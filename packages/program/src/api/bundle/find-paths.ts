@@ -6,6 +6,11 @@ import { nameOf } from "./syntax.js";
 /** Stands for the computed parts of a text. */
 export const unknownPart = "\0";
 
+/** `text` with `unknownPart` from its first wildcard or placeholder on, as in `*.txt`, `{{lng}}` and `%s`. */
+export function withoutPattern(text: string): string {
+  return text.replace(/(?:[*?[{%<]|\$\w|(?<=[/\\])(?::|__\w+__)).*/s, unknownPart);
+}
+
 /** The value of an expression as far as it is constant. The file's own place is an absolute path, also where the code has a URL. */
 export function constantText(node: t.Node, source: Source): string {
   return evaluate(node, source, new Set());
@@ -29,7 +34,11 @@ export function findPaths(source: Source, skipped: readonly t.Node[]): readonly 
   const paths = new Set<string>();
   for (const [node, parent] of parents) {
     if (ignored.has(parent)) ignored.add(node);
-    if (ignored.has(node) || evaluated.has(node) || !node.type.match(/^(?:Identifier|TemplateLiteral)$|Expression$/))
+    if (
+      ignored.has(node) ||
+      evaluated.has(node) ||
+      !node.type.match(/^(?:Identifier|MetaProperty|TemplateLiteral)$|Expression$/)
+    )
       continue;
     const used = new Set<t.Node>();
     const value = evaluate(node, source, used);
@@ -39,6 +48,7 @@ export function findPaths(source: Source, skipped: readonly t.Node[]): readonly 
     const isExported = parents.get(parents.get(parent) ?? parent)?.type === "ExportNamedDeclaration";
     if (parent.type === "VariableDeclarator" && !isExported && isConstant(node, source)) continue;
     if (/^(?:Binary|Unary)Expression$/.test(parent.type)) continue;
+    if ("callee" in parent && nameOf(parent.callee) === "basename" && value === file) continue;
     const isItself = "callee" in parent && /createRequire$|^(?:Worker|fork)$/.test(nameOf(parent.callee));
     if (value !== file || !isItself) paths.add(path.isAbsolute(value) && isBuiltPath(node, source) ? value : file);
   }
@@ -59,7 +69,14 @@ function evaluate(node: t.Node, source: Source, used: Set<t.Node>, depth = 0): s
   return value;
 }
 
-function ownPlace(node: t.Node, { file, reads }: Source): string | undefined {
+function ownPlace(node: t.Node, { file, parents, reads }: Source): string | undefined {
+  const isModule = (each: t.Node): boolean =>
+    each.type === "Identifier" && reads.get("module")?.includes(each) === true;
+  if (node.type === "MemberExpression" && isModule(node.object))
+    return nameOf(node) === "path" ? path.dirname(file) : nameOf(node) === "filename" ? file : undefined;
+  // A function that gets the module, or `import.meta`, takes its place from that.
+  const parent = parents.get(node);
+  if (parent !== undefined && "arguments" in parent && (isModule(node) || node.type === "MetaProperty")) return file;
   const isMeta = node.type === "MemberExpression" && node.object.type === "MetaProperty";
   const isGlobal =
     node.type === "Identifier" && /^__(?:dir|file)name$/.test(node.name) && reads.get(node.name)?.includes(node);

@@ -3,7 +3,7 @@ import path from "node:path";
 import { lateSetting } from "../../run/late-settings.js";
 import { type Disk, isWithin } from "./disk.js";
 import { findLoads, isUnused, type Load } from "./find-loads.js";
-import { findPaths, unknownPart, usesWorkingDirectory } from "./find-paths.js";
+import { findPaths, unknownPart, usesWorkingDirectory, withoutPattern } from "./find-paths.js";
 import { type InstalledPackage, readPackage } from "./installed-package.js";
 import { isPrivate } from "./private-files.js";
 import {
@@ -17,6 +17,7 @@ import {
   type Resolved,
   resolve,
   scopeOf,
+  upFrom,
   type Way,
 } from "./resolve.js";
 import { isCode, type Source, type Sources } from "./source.js";
@@ -170,7 +171,7 @@ export class Trace {
     if (targets.size > 0 || isComputed) return targets;
     if (!load.isOptional)
       throw new Error(
-        `${this.placeOf(source, load)} imports "${specifier}", which cannot be found. Install it or correct the name. If the runtime provides it, list it in "external".`,
+        `${this.placeOf(source, load)} imports "${specifier}", which cannot be found. Install it or correct the name. If the runtime provides it, list it in "external".${load.node.type === "ExportNamedDeclaration" && isTypeScript(source.file) ? ' For types, write "export type".' : ""}`,
       );
     const name = packageName(specifier);
     if (!isPath(specifier) && findPackage(name, from, this.disk) === undefined) await this.#need(from, name, undefined);
@@ -186,6 +187,9 @@ export class Trace {
         : undefined;
     if (problem !== undefined && !isCopied)
       throw new Error(`${this.placeOf(source, load)} imports "${load.specifier}", which ${problem}.`);
+    // Only the imported files of the user's directories are in the archive.
+    const isStart = /^(?:dirname|join|resolve|URL)$/.test(nameOf(Object(source.parents.get(load.node)).callee));
+    if (load.onlyResolves && isStart && installed === undefined) this.seekers.add(this.nameOf(source.file));
     const isSibling = installedIn(source.file) === installed && via === undefined;
     if (installed !== undefined && !isSibling) {
       const name =
@@ -197,9 +201,6 @@ export class Trace {
       // The package has its JavaScript already.
       if (isCode(file) && !file.endsWith("js") && !isCopied && !load.onlyResolves) await this.addModule(file);
     } else if (via !== undefined && load.onlyResolves && !isCopied) {
-      // Only the imported files of a workspace are in the archive.
-      if (/^(?:dirname|join|resolve|URL)$/.test(nameOf(Object(source.parents.get(load.node)).callee)))
-        this.seekers.add(this.nameOf(source.file));
       await this.addModule(file);
     } else if (via !== undefined && (!source.isCompiled || isCopied)) {
       await this.#need(from, via.name, via.directory);
@@ -275,7 +276,10 @@ export class Trace {
 
   /** Add what `importer` may mean by a path that it builds from its own place. */
   async #open(opened: string, importer: string): Promise<void> {
-    const [start = "", ...rest] = opened.split(unknownPart);
+    const [constant = ""] = opened.split(unknownPart);
+    // The directories that exist may have any character in their names.
+    const existing = upFrom(constant).find((each) => this.disk.kind(each) !== "none") ?? "";
+    const [start = "", ...rest] = (existing + withoutPattern(opened.slice(existing.length))).split(unknownPart);
     const file = path.resolve(rest.length === 0 ? start : path.dirname(`${start}_`));
     const namePrefix = rest.length === 0 ? "" : path.basename(`${start}_`).slice(0, -1);
     const name = this.nameOf(importer);

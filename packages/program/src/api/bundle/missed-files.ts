@@ -1,0 +1,83 @@
+// What code may take from the project around it, without an import or a path from its own place that shows it.
+import path from "node:path";
+import type * as t from "@babel/types";
+import { constantText, unknownPart, withoutPattern } from "./find-paths.js";
+import { isPrivate } from "./private-files.js";
+import { scopeOf } from "./resolve.js";
+import { isCode, type Source } from "./source.js";
+import { nameOf } from "./syntax.js";
+import type { Trace } from "./trace.js";
+
+const forPeopleAndTools = /(?:^|\/)(?:\.|node_modules$|(?:package|tsconfig)[^/]*\.json$|README)|\.(?:lock|map|tf)$/i;
+const maxTemplateBytes = 1_000_000;
+
+/** For packages and own files: a file or directory of the project that they name, and that is not at that place in the archive. */
+export function missedFiles(entry: string, trace: Trace, places: readonly string[]): ReadonlyMap<string, string> {
+  const { disk, modules } = trace;
+  const starts = [...new Set([scopeOf(entry, disk) ?? path.dirname(entry), path.dirname(entry)])];
+  const archived = new Set(places);
+  const isMissed = (name: string): boolean => {
+    const place = path.posix.join(name, "/");
+    const exists = starts.some((start) => disk.kind(path.join(start, name)) !== "none");
+    return exists && !places.some((each) => `${each}/`.startsWith(place));
+  };
+  const lacksData = (name: string): boolean =>
+    starts.some((start) => {
+      if (disk.kind(path.join(start, name)) !== "directory") return false;
+      const files = disk.filesBelow(
+        path.join(start, name),
+        (each) => !isPrivate(each) && !forPeopleAndTools.test(each),
+      );
+      return files.some((each) => !isCode(each) && !archived.has(path.posix.join(name, each)));
+    });
+  const missed = new Map<string, string>();
+  const note = (seeker: string, name: string | undefined): void => {
+    if (name !== undefined) missed.set(seeker, `${path.posix.normalize(name)} at the archive's top`);
+  };
+  for (const { name, workingNames } of trace.packages.values()) note(name, workingNames.find(isMissed));
+  for (const [file, { source, links }] of modules) {
+    if (trace.holderOf(file) !== undefined) continue;
+    const names = relativePaths(source, new Set(links.map(({ argument }) => argument)));
+    note(trace.nameOf(file), names.find(({ name, isLikely }) => (isLikely && isMissed(name)) || lacksData(name))?.name);
+  }
+  for (const file of trace.files) {
+    const other = includedBy(file, trace).find((each) => !trace.files.has(each));
+    if (other !== undefined) missed.set(trace.nameOf(file), trace.nameOf(other));
+  }
+  return missed;
+}
+
+/** The constant starts of the texts that may be paths from the working directory. `isLikely`: its form or its place says so. */
+function relativePaths(source: Source, skipped: ReadonlySet<t.Node>): readonly { name: string; isLikely: boolean }[] {
+  return [...source.parents].flatMap(([node, parent]) => {
+    if ((node.type !== "StringLiteral" && node.type !== "TemplateLiteral") || skipped.has(node)) return [];
+    const text = withoutPattern(constantText(node, source));
+    const name = text.includes(unknownPart) ? text.slice(0, text.indexOf(unknownPart)).replace(/[^/]*$/, "") : text;
+    if (!/^(?:\.\/)?\.?\w[\w./-]*$/.test(name) || name === "package.json") return [];
+    const label = "callee" in parent ? nameOf(parent.callee) : "key" in parent ? nameOf(parent.key) : "";
+    // The first argument decides where the path starts.
+    const isContinued = "arguments" in parent && /^(?:join|resolve)$/.test(label) && parent.arguments[0] !== node;
+    if (
+      isContinued ||
+      label === "URL" ||
+      ("right" in parent && parent.type === "BinaryExpression" && parent.right === node)
+    )
+      return [];
+    const isLikely =
+      /^\.\/|\.(?:json|ya?ml|proto|graphql|pem|html)$/.test(name) || /^static$|(?:dir|directory|folder)$/i.test(label);
+    return [{ name, isLikely }];
+  });
+}
+
+/** The files of its own kind that a template or a schema names, as in `include header` or `"$ref": "user.json"`. */
+function includedBy(file: string, trace: Trace): readonly string[] {
+  const { disk } = trace;
+  const ending = path.extname(file);
+  if (ending === "" || isCode(file) || forPeopleAndTools.test(path.basename(file))) return [];
+  const { bytes } = disk.read(file);
+  if (bytes.length > maxTemplateBytes || bytes.includes(0)) return [];
+  const includes = /(?:\b(?:extends|import|include|layout|render)|\{\{>|\$ref["']?:)[\s("']*([\w./-]+)/g;
+  return Array.from(bytes.toString().matchAll(includes), ([, name = ""]) =>
+    path.resolve(path.dirname(file), name.endsWith(ending) ? name : name + ending),
+  ).filter((each) => disk.kind(each) === "file");
+}
