@@ -38,8 +38,35 @@ function runCommandLine(bundles, openCodeCache) {
     .main(process.argv, process.env)
     .then((code) => {
       if (code === 0 || code === 2) codeCache.update(scripts);
+      reportFailingExitListeners();
       process.exit(code);
     });
+}
+
+/** The exception of one listener would skip the others, print a bundle's source, and leave the exit code as it is. */
+function reportFailingExitListeners() {
+  const listeners = process.rawListeners("exit");
+  let hasFailed = false;
+  process.removeAllListeners("exit");
+  for (const listener of listeners) {
+    process.on("exit", (code) => {
+      try {
+        listener.call(process, code);
+      } catch (error) {
+        hasFailed = true;
+        require("node:fs").writeSync(2, describeExitFailure(error));
+      }
+      if (hasFailed) process.exitCode = 1;
+    });
+  }
+}
+
+function describeExitFailure(error) {
+  const frames = String(error?.stack ?? "").matchAll(/^ +at (?:.*\()?(.+):(\d+):\d+\)?$/gm);
+  const [, file, line] = [...frames].find(([, name]) => !/^node:|\.cjs$|launcher\.js$/.test(name)) ?? [];
+  const place = file === undefined ? "" : `  on ${path.relative(".", file)} line ${line}\n\n`;
+  const message = error instanceof Error ? error.message : require("node:util").inspect(error);
+  return `\nError: Exit listener failed\n\n${place}A listener for "exit" of a program, a policy or a provider threw an error: ${message}\n\nIt ran after the command had done its work, so it has prevented nothing. Move a test to the end of the file or into the hook, and catch the errors of a cleanup.\n`;
 }
 
 /** `read` gives the text of a bundle by its name, and `dist` is the directory that bundles see as their own. */
