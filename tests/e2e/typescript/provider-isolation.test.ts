@@ -88,6 +88,12 @@ const states = [
     value: "https.globalAgent.options.url ??= kept",
   },
   {
+    name: "an agent that a timer sets between hooks",
+    top: 'import https from "node:https";',
+    configure: "setTimeout(() => { https.globalAgent = new https.Agent({ url }); }, 1)",
+    value: "https.globalAgent.options.url",
+  },
+  {
     name: "the name servers",
     top: 'import dns from "node:dns";',
     configure: "dns.setServers([`127.0.0.1:${url.length}`])",
@@ -230,4 +236,27 @@ it("finds a Unix socket in the root's directory", async () => {
   const box = sandbox({ ...root("dev"), ...root("prod"), "provider.ts": code });
   expect(await applyAll(box)).not.toContain("Warning");
   expect([...stored(box, "dev"), ...stored(box, "prod")]).toEqual(["true,dev,dev", "true,prod,prod"]);
+});
+
+it.each([
+  { change: "https.globalAgent = new https.Agent({ url: kept })", warns: false },
+  { change: "https.globalAgent.options.url = kept", warns: false },
+  { change: "String.prototype.late = kept", warns: true },
+  { change: "query.escape = () => kept", warns: true },
+])("keeps $change apart after many calls, or warns", async ({ change, warns }) => {
+  const top = 'import https from "node:https"; import query from "node:querystring"; let kept, calls = 0;';
+  const value = `(++calls === 35 && (${change}), https.globalAgent.options.url)`;
+  const box = sandbox({
+    ...aliases,
+    "main.tf": aliases["main.tf"]
+      .replace('"a" {}', '"a" { count = 35 }')
+      .replace("{ provider = demo.prod }", "{\n provider = demo.prod\n depends_on = [demo_thing.a]\n}"),
+    "provider.ts": provider({ top, configure: "kept = url", value }),
+  });
+  const { code, stdout } = await box.run(["apply", "-auto-approve", "-no-color"]);
+  expect([code, stdout.includes("Change applies to the whole process"), stored(box)[1]]).toEqual([
+    0,
+    warns,
+    "undefined",
+  ]);
 });

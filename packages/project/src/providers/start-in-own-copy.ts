@@ -59,6 +59,7 @@ export function startInOwnCopy(
         const { slot, provider } = instance;
         instance = { provider };
         await provider.close();
+        slot?.copy.loader.isolation.members?.finish();
         // Its timers may go on, and must not find the globals of another copy.
         if (slot?.copy.loader.isolation.members?.hasNames !== true) leave?.();
         leave = undefined;

@@ -10,7 +10,7 @@ let activeScopes = 0;
 let restoreEnvironment: (() => void) | undefined;
 let restoreSockets: (() => void) | undefined;
 
-/** How many calls of one kind are searched for changes of shared objects. Keeps that cost constant. */
+/** How many calls of one kind are searched for changes of all shared objects. Later, only settings are, and the rest gets a warning. */
 const watchedCalls = 20;
 
 /** Keeps the environment and the globals of one loader's code apart from those of other runs and of the caller. */
@@ -66,6 +66,8 @@ export class Isolation implements Scope, Uses {
     this.#active++;
     if (!this.ownsProcess) restoreEnvironment ??= redirectEnvironment();
     if (this.isStandalone) restoreSockets ??= redirectSockets();
+    // A provider's code also runs between its hooks.
+    if (this.isStandalone && kind === undefined) this.members?.skipWatching();
     const stopWatching = kind === undefined ? undefined : this.#watch(kind);
     const end = (): void => {
       if (--this.#active === 0) this.members?.pause();
@@ -102,7 +104,7 @@ export class Isolation implements Scope, Uses {
   #watch(kind: string): (() => void) | undefined {
     const count = (this.#calls.get(kind) ?? 0) + 1;
     this.#calls.set(kind, count);
-    return count <= watchedCalls ? this.members?.watch() : undefined;
+    return count <= watchedCalls ? this.members?.watch() : this.members?.skipWatching();
   }
 
   #start<T>(action: () => T): T {

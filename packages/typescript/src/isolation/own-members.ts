@@ -1,14 +1,20 @@
 // `globalThis`, `process`, Node's modules and the built-in objects exist once. What a run sets on them is in place only while its code runs.
 import { createHook } from "node:async_hooks";
+import { types } from "node:util";
 import { MemberSet } from "./member-set.js";
 import { type Scope, scopes } from "./scope.js";
-import { compareWatched, isNodeObject } from "./watched-objects.js";
+import { compareSettings, compareWatched, isNodeObject } from "./watched-objects.js";
 
 const membersByScope = new WeakMap<Scope, OwnMembers>();
 /** Whose code is running, and whose code ran last. */
 const turn: { running?: OwnMembers | undefined; owner?: OwnMembers } = {};
 /** The members that runs have defined for good. */
 export const fixedNames = new Set<string>();
+
+/** The names that any run has had for itself. Their values change with the turns. */
+const ownedKeys = new Set<PropertyKey>();
+/** Whether code has run whose changes were not searched for, since all objects were last compared. */
+let hasUnwatchedTurns = false;
 
 /** For each callback that is running, whose code it has interrupted. */
 const interrupted: (OwnMembers | undefined)[] = [];
@@ -62,6 +68,7 @@ export class OwnMembers {
   readonly #passing = new MemberSet();
   #isPaused = false;
   #watchers = 0;
+  #hasSkippedCalls = false;
   /** The run calls code that Node has loaded, which would not install its polyfills and patches a second time. */
   sharesCode = false;
 
@@ -79,6 +86,7 @@ export class OwnMembers {
   claim(object: object, key: PropertyKey): void {
     if (turn.running === this && !this.#has(object, key)) this.#compare();
     this.#install();
+    ownedKeys.add(key);
     const set = isNodeObject(object) && turn.running === this ? this.#passing : this.#lasting;
     if (!this.#has(object, key)) set.add(object, key, describe(object, key));
     this.resume();
@@ -86,11 +94,35 @@ export class OwnMembers {
 
   /** Until the result is called, also find the changes that the run's code does not claim. That slows down each turn. */
   watch(): () => void {
-    if (this.#watchers++ === 0 && turn.running === this) compareWatched();
+    if (this.#watchers++ === 0 && turn.running === this) this.#warnOfSharedChanges();
     return () => {
       if (this.#watchers === 1 && turn.running === this) this.#compare();
       this.#watchers--;
     };
+  }
+
+  /** In place of `watch`: only the settings of connections are kept apart in this call. */
+  skipWatching(): undefined {
+    this.#hasSkippedCalls = true;
+  }
+
+  /** The run has had its last call, for now. What changes from here on is the caller's. */
+  finish(): void {
+    this.#warnOfSharedChanges();
+    this.#hasSkippedCalls = false;
+  }
+
+  /** Compare all objects, and warn of changes that may be a run's, but were found too late to tell whose. */
+  #warnOfSharedChanges(): void {
+    const isSuspect = hasUnwatchedTurns;
+    hasUnwatchedTurns = false;
+    compareWatched((object, key, original) => {
+      if (!isSuspect || !mayBeLeak(object, key, original)) return;
+      this.#scope.warn(
+        "Change applies to the whole process",
+        `"${key}" of a built-in object or of one of Node's modules was changed too late to keep it from other provider configurations, policies and programs. Make the change while the file loads, or in a provider's configure.`,
+      );
+    });
   }
 
   /** The traps of a proxy that claims what is changed through it. */
@@ -125,7 +157,8 @@ export class OwnMembers {
   enter(): void {
     this.#install();
     this.#passing.install();
-    if (this.#watchers > 0) compareWatched();
+    if (this.#watchers > 0) this.#warnOfSharedChanges();
+    else compareSettings();
   }
 
   leave(): void {
@@ -141,13 +174,15 @@ export class OwnMembers {
   }
 
   #compare(): void {
-    if (this.#watchers === 0) return;
-    compareWatched((object, key, original) => {
+    const isWatched = this.#watchers > 0;
+    hasUnwatchedTurns ||= !isWatched && this.#hasSkippedCalls;
+    (isWatched ? compareWatched : compareSettings)((object, key, original) => {
       if (this.#has(object, key)) return;
       const isSetting = isNodeObject(object) && typeof describe(object, key)?.value !== "function";
       if (this.sharesCode && !isSetting) return;
       // A provider has many short turns, and to exchange its polyfills for each would be slow.
       const isLasting = this.#scope.isStandalone && !isNodeObject(object);
+      ownedKeys.add(key);
       (isLasting ? this.#lasting : this.#passing).add(object, key, original);
     });
   }
@@ -166,6 +201,14 @@ export class OwnMembers {
     warnOfFixedMembers(this.#scope, [String(key)]);
     return member;
   }
+}
+
+function mayBeLeak(object: object, key: PropertyKey, original: PropertyDescriptor | undefined): boolean {
+  // Runs claim their globals, while the libraries that landform loads on demand add globals and symbols too.
+  if (object === globalThis || object === Symbol || typeof key === "symbol" || ownedKeys.has(key)) return false;
+  const [before, after] = [original, describe(object, key)].map((member) => member?.value);
+  // landform's own replacements are proxies.
+  return before !== after && !types.isProxy(before) && !types.isProxy(after);
 }
 
 const describe = Object.getOwnPropertyDescriptor;

@@ -13,6 +13,8 @@ const { getOwnPropertyDescriptor: describe, ownKeys } = Reflect;
 const watched = new Map<object, Members>(builtInObjects.map((object) => [object, membersOf(object)]));
 /** Node's modules and what belongs to them, unlike the objects of JavaScript itself. */
 const nodeObjects = new WeakSet<object>();
+/** Those that decide where and how code connects. They are few enough to compare at every turn. */
+const settingObjects = new Set<object>();
 
 export function isNodeObject(object: object): boolean {
   return nodeObjects.has(object);
@@ -34,11 +36,23 @@ export function watchModule(id: string, exports: object): void {
     nodeObjects.add(part);
     watched.set(part, membersOf(part));
   }
+  const holder = /^node:(?:https?|tls)$/.test(id) ? exports : undefined;
+  for (const part of [holder, settings, globalAgent?.options]) if (watched.has(part)) settingObjects.add(part);
 }
 
 /** Report what has changed since the last call. */
 export function compareWatched(onChange?: OnChange): void {
-  for (const [object, before] of watched) {
+  compare(watched.keys(), onChange);
+}
+
+/** The same for the settings of connections alone. */
+export function compareSettings(onChange?: OnChange): void {
+  compare(settingObjects, onChange);
+}
+
+function compare(objects: Iterable<object>, onChange: OnChange | undefined): void {
+  for (const object of objects) {
+    const before: Members = watched.get(object) ?? new Map();
     const keys = ownKeys(object);
     if (keys.length === before.size && keys.every((key) => isSame(before.get(key), describe(object, key)))) continue;
     const after = membersOf(object);
