@@ -6,7 +6,7 @@ const unfinishedWork: Diagnostic = {
   severity: "warning",
   summary: "Provider left work unfinished",
   detail:
-    "A provider that runs from source has started a promise, a process, a Worker or a request that no hook awaits, and that is still running. It ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a process or a Worker that is meant to live on.",
+    'A provider has started a promise, a timer, a process, a Worker or a request that no hook awaits, and that is still pending, or listens for "beforeExit". That ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a timer, a connection, a process or a Worker that is meant to live on.',
 };
 
 /** The errors that a project's source providers throw outside of their hooks. They fail the operation that is running. */
@@ -14,6 +14,7 @@ export class StrayErrors {
   readonly #operations = new Set<Diagnostic[]>();
   #unclaimed: Diagnostic[] | undefined;
   readonly #finishWork: () => Promise<boolean>;
+  readonly #hookWork: (() => Promise<boolean>)[] = [];
 
   /** `finishWork` waits for what the hooks have not awaited, and tells whether that has ended. */
   constructor(finishWork: () => Promise<boolean>) {
@@ -27,6 +28,15 @@ export class StrayErrors {
       if (!found.some(({ detail }) => detail === problem.detail)) found.push(problem);
     }
     return this.#operations.size > 0;
+  }
+
+  /** Let the running operation end with `finish`, which tells whether a hook's work has ended. False if there is none. */
+  readonly finishLater = (finish: () => Promise<boolean>): boolean =>
+    this.#operations.size > 0 && this.#hookWork.push(finish) > 0;
+
+  async #finish(): Promise<boolean> {
+    const hooks = await Promise.all([this.#finishWork(), ...this.#hookWork.splice(0).map((finish) => finish())]);
+    return hooks.every(Boolean);
   }
 
   /** For an error that neither an operation nor a hook's response has taken. */
@@ -56,7 +66,7 @@ export class StrayErrors {
       const result = await operation();
       // The hooks of another operation would count as unfinished.
       const isLast = this.#operations.size === 1;
-      if (isLast && !(await this.#finishWork()) && !hasErrors(found)) found.push(unfinishedWork);
+      if (isLast && !(await this.#finish()) && !hasErrors(found)) found.push(unfinishedWork);
       // Node reports an unhandled rejection only when the current task has ended.
       await setImmediate();
       // A provider that is also configured has reported the warnings of its functions already.
@@ -64,6 +74,8 @@ export class StrayErrors {
       return added.length === 0 ? result : { ...result, diagnostics: [...result.diagnostics, ...added] };
     } finally {
       this.#operations.delete(found);
+      // After an exception, the hooks' work is still being observed.
+      if (this.#operations.size === 0) for (const finish of this.#hookWork.splice(0)) void finish();
     }
   }
 }

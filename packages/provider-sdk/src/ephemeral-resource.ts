@@ -66,13 +66,11 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
     validate: (request) => validateConfig(model, definition, mistakes, request.config),
     async open(request, call) {
       const report = new Report(request);
-      const store = new PrivateStore(noBytes);
+      const store = new PrivateStore(noBytes, report);
       let renewAt: Date | undefined;
       const opened = await report.run(`Could not open ${type}`, async () => {
         const config = model.planned(request.config);
-        const setRenewal = (time: Date) => {
-          renewAt = time;
-        };
+        const setRenewal = report.inTime("renewAt", (time: Date) => (renewAt = time));
         const result = await definition.open({ ...contextOf(report, store, call), config, renewAt: setRenewal });
         return result === undefined
           ? undefined
@@ -87,7 +85,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
     },
     async renew(request, call) {
       const report = new Report();
-      const store = new PrivateStore(request.private);
+      const store = new PrivateStore(request.private, report);
       const renewAt = await report.run(`Could not renew ${type}`, () =>
         definition.renew?.(contextOf(report, store, call)),
       );
@@ -99,7 +97,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
     },
     async close(request, call) {
       const report = new Report();
-      const store = new PrivateStore(request.private);
+      const store = new PrivateStore(request.private, report);
       await report.run(`Could not close ${type}`, () => definition.close?.(contextOf(report, store, call)));
       return { diagnostics: report.diagnostics };
     },

@@ -1,5 +1,8 @@
+import { syncBuiltinESMExports } from "node:module";
 import process from "node:process";
 import { serve, serveForDebugging } from "@landform/provider-protocol/serve";
+import { observeWork } from "./late/observe-work.js";
+import { watchHooks } from "./late/watch-hooks.js";
 import type { ProviderDefinition } from "./provider/provider-definition.js";
 import { standardErrorLog } from "./provider/standard-error-log.js";
 
@@ -10,7 +13,10 @@ import { standardErrorLog } from "./provider/standard-error-log.js";
  * program also accepts `-debug` or `--debug`, and then prints the setting that attaches an engine to that process.
  */
 export async function serveProvider(definition: ProviderDefinition, address?: string): Promise<void> {
-  const provider = definition.open(standardErrorLog(definition.name));
+  // For the life of the process, so that named imports of Node's timers are observed too.
+  observeWork();
+  syncBuiltinESMExports();
+  const provider = watchHooks(definition.open(standardErrorLog(definition.name)));
   if (address === undefined || !process.argv.some((word) => /^--?debug$/.test(word))) return serve(provider);
   process.once("SIGINT", () => process.exit(0));
   return serveForDebugging(provider, address);

@@ -1,9 +1,13 @@
 import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
-import { type Provider, unavailableProvider } from "@landform/provider-protocol";
+import { type Provider, type ProviderDiagnostic, unavailableProvider } from "@landform/provider-protocol";
+import { watchHooks } from "@landform/provider-sdk/watch";
 import type { Loader, UserFiles } from "@landform/typescript";
 import type { StrayErrors } from "../stray-errors.js";
 import { catchStrayErrors, type StrayHandler } from "./catch-stray-errors.js";
+
+// The original, because the timers of the guard are not the work of a hook.
+const { setTimeout } = globalThis;
 
 export interface ProviderGuard {
   /** The provider's address. */
@@ -14,6 +18,8 @@ export interface ProviderGuard {
   readonly errors: StrayErrors;
   /** How long a call may go on after a stray error, which may have taken the callback that it waits for. */
   readonly graceMs: number;
+  /** How long the work that a hook does not await may go on. */
+  readonly workLimitMs: number;
 }
 
 /** Reports an error to the running operation or, without one, to `otherwise`. */
@@ -31,8 +37,19 @@ function strayErrorDiagnostic(error: unknown, { name, files }: ProviderGuard): D
   return { severity: "error", summary: "Unhandled error in provider", detail, ...(subject && { subject }) };
 }
 
-/** `provider`, with each call watched for stray errors. */
+/** `provider`, with each call watched for stray errors, and for what its hook leaves behind. */
 export function guardProvider(provider: Provider, guard: ProviderGuard): Provider {
+  const { errors, name, workLimitMs } = guard;
+  const report = ({ severity, summary, detail }: ProviderDiagnostic): void => {
+    const problem = { severity, summary, detail: `${name}: ${detail}` };
+    if (!errors.add(problem)) errors.addUnclaimed(problem);
+  };
+  // Outside of the isolation, which would take the observers of Node's functions for changes by the provider.
+  const engine = { report, finishLater: errors.finishLater };
+  return watchHooks(guardCalls(provider, guard), { limitMs: workLimitMs, engine });
+}
+
+function guardCalls(provider: Provider, guard: ProviderGuard): Provider {
   return guardMethods(provider, (method, name, args) => {
     const isStream = name === "listResources" || name === "invokeAction";
     return isStream
@@ -97,9 +114,12 @@ async function guardCall(call: Call, guard: ProviderGuard): Promise<unknown> {
   const own: Diagnostic[] = [];
   const timers: NodeJS.Timeout[] = [];
   let isRunning = true;
+  const [request] = call.args;
+  const isDelete = call.name === "applyResourceChange" && Object(request).plannedState.kind === "null";
   const response = new Promise<unknown>((resolve, reject) => {
     const onError = (error: unknown): void => {
-      strayErrorHandler(guard, isRunning ? (problem) => void own.push(problem) : undefined)(error);
+      if (isRunning && isDelete) own.push(strayErrorDiagnostic(error, guard));
+      else strayErrorHandler(guard, isRunning ? (problem) => void own.push(problem) : undefined)(error);
       if (!isRunning || timers.length > 0) return;
       timers.push(
         setTimeout(() => void call.provider.stop(), guard.graceMs),
@@ -113,8 +133,10 @@ async function guardCall(call: Call, guard: ProviderGuard): Promise<unknown> {
     for (const timer of timers) clearTimeout(timer);
   });
   if (own.length === 0) return result;
+  // The object of a delete that has failed in any way may still exist.
+  const kept = isDelete && { newState: Object(request).priorState };
   if (isRecord(result) && Array.isArray(result.diagnostics))
-    return { ...result, diagnostics: [...result.diagnostics, ...own] };
+    return { ...result, ...kept, diagnostics: [...result.diagnostics, ...own] };
   own.forEach(guard.errors.addUnclaimed);
   return result;
 }

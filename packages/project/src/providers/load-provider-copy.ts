@@ -56,7 +56,14 @@ export async function loadProviderCopy(
   });
   const { files, isolation } = loader;
   const timeoutMs = timeLimitMs(env);
-  const guard = { name: formatProvider(module.address), files, isolation, errors, graceMs: timeoutMs / 3 };
+  const guard = {
+    name: formatProvider(module.address),
+    files,
+    isolation,
+    errors,
+    graceMs: timeoutMs / 3,
+    workLimitMs: timeoutMs / 10,
+  };
   const imported = await catchStrayErrors(strayErrorHandler(guard), () => importModule(module, loader, timeoutMs));
   const diags = new DiagnosticList();
   diags.addAll(imported.diagnostics);

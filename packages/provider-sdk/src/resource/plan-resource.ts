@@ -22,7 +22,7 @@ export async function planResource<S extends SchemaDefinition, Client>(
   call: Call<Client>,
 ): Promise<PlanResourceResponse> {
   const report = new Report(request);
-  const store = new PrivateStore(request.priorPrivate);
+  const store = new PrivateStore(request.priorPrivate, report);
   const respond = ({ planned, requiresReplace }: DraftPlan): PlanResourceResponse => ({
     plannedState: planned,
     requiresReplace,
@@ -64,7 +64,7 @@ async function planByHook<S extends SchemaDefinition, Client>(
       prior: request.priorState.kind === "null" ? null : model.state(request.priorState),
       config,
       planned: view,
-      requireReplace: (place) => requiresReplace.push(pathOf(place)),
+      requireReplace: report.inTime("requireReplace", (place) => requiresReplace.push(pathOf(place))),
       private: store,
       plannedPrivate:
         request.capabilities?.storePlannedPrivate === true
