@@ -120,7 +120,7 @@ export class OwnMembers {
       if (!isSuspect || !mayBeLeak(object, key, original)) return;
       this.#scope.warn(
         "Change applies to the whole process",
-        `"${key}" of a built-in object or of one of Node's modules was changed too late to keep it from other provider configurations, policies and programs. Make the change while the file loads, or in a provider's configure.`,
+        `"${String(key)}" of a built-in object or of one of Node's modules was changed too late to keep it from other provider configurations, policies and programs. Make the change while the file loads, or in a provider's configure.`,
       );
     });
   }
