@@ -9,7 +9,7 @@ const server = createServer((request, response) => {
   else response.write("a", () => setTimeout(() => response.end("b"), 300));
 });
 beforeAll(() => new Promise<void>((done) => server.listen(0, "127.0.0.1", done)));
-afterAll(() => void server.close().closeAllConnections());
+afterAll(() => server.close().closeAllConnections());
 
 const main = `terraform {\n required_providers {\n demo = { source = "test/demo" }\n }\n}\nresource "demo_thing" "a" {}`;
 const source = ({ create = "", remove = "", plan = "" }) => `
