@@ -40,6 +40,7 @@ it.each([
   ['setTimeout(() => c.client.error("No", ""), 200)', "No"],
   ['c.client.error("No", "")', "No"],
   ["setTimeout(fail, 200)", "Unhandled error in provider"],
+  ['setTimeout(() => Promise.reject(new Error("No")), 1200)', "Unhandled error in provider"],
   ['const body = (await fetch(url + "/slow")).text().then(() => c.error("No", ""))', "No"],
   [
     'await new Promise((done) => http.get(url + "/slow", (body) => done(body.resume().on("end", () => c.error("No", "")))))',

@@ -8,6 +8,8 @@ export interface Timer {
 
 const givesUp = /\b(?:abort|cancel|destroy|rej|reject)\(|\(\s*new [\w.]*Error\b|Reject(?:ed)?\(/;
 const onlySettles = /\[native code\]|^\(\)\s*=>\s*\{?\s*(?:r|res|resolve|done)\(/;
+const failsByItself = /\b(?:await|throw)\b|\bPromise\.reject\(|\.(?:catch|then)\(/;
+/** Waiting for a shorter timer costs little. */
 const shortestLimitMs = 1000;
 
 /**
@@ -15,8 +17,9 @@ const shortestLimitMs = 1000;
  * settles a promise that has lost a race. `wasOutrun`: the hook has awaited something else since it set the timer.
  */
 export function isGuard({ callback, delayMs }: Timer, wasOutrun: boolean): boolean {
-  const mayHaveLost = wasOutrun && delayMs >= shortestLimitMs;
-  if (typeof callback !== "function") return mayHaveLost;
+  if (delayMs < shortestLimitMs) return false;
+  if (typeof callback !== "function") return wasOutrun;
   const source = Function.prototype.toString.call(callback);
-  return givesUp.test(source) || callback.name === "bound abort" || (mayHaveLost && onlySettles.test(source));
+  if (failsByItself.test(source)) return false;
+  return givesUp.test(source) || callback.name === "bound abort" || (wasOutrun && onlySettles.test(source));
 }
