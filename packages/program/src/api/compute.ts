@@ -1,8 +1,9 @@
 import { encodeExpression } from "./encode.js";
-import { assume, valueName } from "./facts.js";
+import { assume, factsOf, valueName } from "./facts.js";
 import { snapshotOf } from "./real-values.js";
 import { expressionOf, reference } from "./reference.js";
-import { checkArity, collector } from "./shared.js";
+import { acceptClaims, verifyClaims } from "./result-claims.js";
+import { type Claim, checkArity, collector } from "./shared.js";
 import type { Expr, RealValue, Ref } from "./value-types.js";
 
 /** A method, so that the function can declare a narrower type for its parameter. */
@@ -29,10 +30,20 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
   checkArity("compute", extra, form);
   const { inputs, functions: passedFunctions, withValues } = snapshotOf(input);
   const program = collector();
-  const run = (values: readonly unknown[]): unknown => program.call(Object(transform), [withValues(values)]);
+  const claims: Claim[] = [];
+  const run = (values: readonly unknown[]): unknown => {
+    const result = program.call(Object(transform), [withValues(values)]);
+    if (claims.length === 0) return result;
+    return result instanceof Promise
+      ? result.then((value) => verifyClaims(value, claims))
+      : verifyClaims(result, claims);
+  };
   const what = "The function of compute";
   const constants = (): unknown => withValues(inputs);
-  return reference(program.defer({ what, inputs, run, constants, callback: transform, passedFunctions }));
+  const code = program.defer({ what, inputs, run, constants, callback: transform, passedFunctions });
+  // The function of `map` runs twice, and the first call's computation is the one that stays.
+  if (factsOf(code).result === undefined) acceptClaims(code, claims);
+  return reference(code);
 }
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */

@@ -14,6 +14,16 @@ export interface Facts {
   readonly hasInstanceKeys?: boolean;
   /** For a deferred call of `JSON.stringify`: the result of `jsonText` that it stands for. */
   readonly jsonForm?: string;
+  /** Set for the result of the `compute` with this `code`, or the part of it at `path`. */
+  readonly result?: { readonly code: string; readonly claims: Claim[]; readonly path: readonly string[] };
+}
+
+/** What a program has assumed about the part at `path` of a result of `compute`. */
+export interface Claim {
+  readonly path: readonly string[];
+  readonly holds: (value: unknown) => boolean;
+  /** Follows "Its result". */
+  readonly problem: string;
 }
 
 /** A function that the engine calls when its inputs are known. */

@@ -3,6 +3,7 @@ import { encodeExpression } from "../api/encode.js";
 import { assume, assumePresent, factsOf, isBlock, valueName } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
+import { claim } from "../api/result-claims.js";
 import type { Kind } from "../api/shared.js";
 import { outlineOf } from "./symbolic.js";
 
@@ -14,6 +15,11 @@ export function assumeNonNull(code: string, remedy = 'Use "??" with a plain fall
 /** A reference is never `undefined`, but an attribute of an input that is not set is the nearest thing to it. */
 export function assumeDefined(code: string): void {
   assumePresent(code);
+  claim(
+    code,
+    (value) => value !== undefined,
+    "is undefined, but the program has tested for that and gone on as if it had a value",
+  );
   if (/^(?:var\.[\w-]+|local\.[\w-]+|each\.value|value\d+|item\d+\.value)[.[]/.test(code)) assumeNonNull(code);
   else if (/\]$|^(?:[^.]+\.){3}|\)\./.test(code) && !isBlock(code))
     assume(`can(${code})`, `${valueName(code)} does not exist, but the program went on as if it did.`);

@@ -275,7 +275,7 @@ function callOnReference(code: string, receiver: unknown, args: readonly unknown
   )
     return refuseValue(
       receiver,
-      `call its method ${method}`,
+      `call its method ${method}${deferredMethods.has(method) && method !== "slice" ? " with a function" : ""}`,
       "Use compute(value, (real) => ...), known(...) for a variable, or map for a list.",
     );
   function callee(this: unknown, ...given: unknown[]): unknown {

@@ -5,6 +5,7 @@ import { checkedForm, descriptorOf, withCheckedAccess } from "../api/outer-code.
 import { hasPlaceholder } from "../api/placeholder.js";
 import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown, reference, step } from "../api/reference.js";
+import { noteMemberRead } from "../api/result-claims.js";
 import { assumeDistinct, assumeNoMatch } from "./assumptions.js";
 import { certainlyEqual } from "./comparison.js";
 import { isKept } from "./escapes.js";
@@ -166,8 +167,10 @@ function memberOfReference(code: string, name: PropertyKey): unknown {
   if (name === "length" && kind === "array") return reference(`length(${code})`);
   if (kind === "string" && (name === "length" || /^\d+$/.test(String(name))))
     notKnown(code, name === "length" ? "measure it" : "take a character of it");
-  if (name === "length" && kind === undefined && !isBlock(code)) return reference(lengthOf(code));
-  return reference(code + step(code, String(name)));
+  const isLength = name === "length" && kind === undefined && !isBlock(code);
+  const member = isLength ? lengthOf(code) : code + step(code, String(name));
+  noteMemberRead(code, String(name), member);
+  return reference(member);
 }
 
 /** The number of a list's elements, or the attribute `length` of anything else, which an error names if it is missing. */

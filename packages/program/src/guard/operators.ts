@@ -2,6 +2,7 @@ import { operate } from "@landform/typescript";
 import { factsOf, isBlock } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
+import { claim } from "../api/result-claims.js";
 import {
   assumeDefined,
   assumeKind,
@@ -132,5 +133,11 @@ function isInstance(value: unknown, type: unknown): unknown {
   const code = expressionOf(value);
   if (code === undefined) return operate("instanceof", value, type);
   if (type === Array) return assumeWhetherArray(code);
+  if (type === Map || type === Set)
+    claim(
+      code,
+      (real) => operate("instanceof", real, type) === false,
+      "is a Map or a Set, but the program has tested for that and gone on as if it were none",
+    );
   return type === Object && hasType(value, "object");
 }
