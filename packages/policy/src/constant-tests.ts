@@ -1,6 +1,6 @@
 // What a policy's source compares with constants, and which of its variables are items of the plan.
 import type * as Syntax from "@babel/types";
-import { isCall, isFunction, isMember, nameOf, type PolicySource } from "./policy-source.js";
+import { isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
 
 type Node = Syntax.Node;
 
@@ -55,9 +55,31 @@ export function listIn(node: Node, source: PolicySource): string | undefined {
   const list = source.resolve(node);
   if (isCall(list) && isMember(list.callee) && nameOf(list.callee) === "filter")
     return listIn(list.callee.object, source);
+  if (nameOf(list) === "provisioners") return isItemsList(list, source) ? "provisioners" : undefined;
   const isOfContext =
     !isMember(list) || (list.object.type === "Identifier" && /^c(?:tx|ontext)$/.test(list.object.name));
   return isOfContext
     ? /^(?:changes|resources|dataSources|modules|outputs|providers)$/.exec(nameOf(list))?.[0]
     : undefined;
+}
+
+/** Whether `list` is a member of an item. In `for (const c of c.list)`, the search would not end. */
+function isItemsList(list: Node, source: PolicySource): boolean {
+  const loop = source.parentOf(list);
+  const variable = nameOf(isMember(list) ? list.object : list);
+  const isRebound = loop?.type === "ForOfStatement" && nodesIn(loop.left).some((each) => nameOf(each) === variable);
+  return !isRebound && listOf(list, source) !== undefined;
+}
+
+/** Whether `node` is a member of the parameter of an enclosing `check`. */
+export function isCheckArgument(node: Node, source: PolicySource): boolean {
+  const variable = nameOf(isMember(node) ? node.object : node);
+  for (let outer = source.parentOf(node); outer !== undefined; outer = source.parentOf(outer)) {
+    const params = isFunction(outer) ? outer.params : [];
+    const binder = params.find((param) => nodesIn(param).some((each) => nameOf(each) === variable));
+    if (binder === undefined) continue;
+    const isCheck = nameOf(outer) === "check" || nameOf(source.parentOf(outer)) === "check";
+    return isCheck && binder === params[0] && isMember(node) === (binder.type === "Identifier");
+  }
+  return false;
 }

@@ -1,4 +1,4 @@
-// Tests of `actions.join()`, whose text no longer reports a search for a word that is no action.
+// Tests of `actions.join()` and `JSON.stringify(actions)`, whose text no longer reports a search for a word that is no action.
 import type * as Syntax from "@babel/types";
 import { actionNames, noSuchAction } from "./action-list.js";
 import { listOf, type Test, testsIn } from "./constant-tests.js";
@@ -33,14 +33,17 @@ function searchesIn(node: Node, source: PolicySource): readonly Test[] {
   return isSearch && isCall(receiver) ? [{ subject: receiver, constants: [source.resolve(argument)] }] : [];
 }
 
-/** Undefined unless `node` joins the actions of an item with a constant. */
+/** Undefined unless `node` joins the actions of an item with a constant. Empty for their JSON. */
 function separatorOf(node: Node, source: PolicySource): string | undefined {
-  if (!isCall(node) || !isMember(node.callee) || nameOf(node.callee) !== "join") return undefined;
-  const list = source.resolve(node.callee.object);
+  if (!isCall(node) || !isMember(node.callee)) return undefined;
+  const [first, second] = node.arguments;
+  const isJson = nameOf(node.callee.object) === "JSON" && nameOf(node.callee) === "stringify" && second === undefined;
+  if (!isJson && nameOf(node.callee) !== "join") return undefined;
+  const list = source.resolve(isJson && first ? first : node.callee.object);
   // The statements of an access policy have actions too.
   if (nameOf(list) !== "actions" || (listOf(list, source) === undefined && !isChange(list))) return undefined;
-  const [separator] = node.arguments;
-  return separator === undefined ? "," : separator.type === "StringLiteral" ? separator.value : undefined;
+  if (isJson) return "";
+  return first === undefined ? "," : first.type === "StringLiteral" ? first.value : undefined;
 }
 
 function isChange(list: Node): boolean {

@@ -10,6 +10,7 @@ import type { PolicyInput } from "./policy-input.js";
 import { PolicySource } from "./policy-source.js";
 import { wrongAddresses } from "./wrong-addresses.js";
 import { wrongShapes } from "./wrong-shapes.js";
+import { wrongWords } from "./wrong-words.js";
 
 /** Errors for what shows only in the source texts of the policies, and would let every plan pass. */
 export async function sourceMistakes(
@@ -29,9 +30,14 @@ export async function sourceMistakes(
     const tree = await loader.syntaxTree(text);
     if (tree === undefined) continue;
     const source = new PolicySource(tree);
-    for (const problem of [...lostFindings(source), ...wrongAddresses(source, input), ...wrongShapes(source)])
+    for (const problem of [
+      ...lostFindings(source),
+      ...wrongAddresses(source, input),
+      ...wrongShapes(source),
+      ...wrongWords(source),
+    ])
       details.add(`${name}: ${problem}`);
-    for (const doubt of wordsBesideActions(source)) doubts.add(`${name}: A policy tests actions.join(). ${doubt}`);
+    for (const doubt of wordsBesideActions(source)) doubts.add(`${name}: A policy tests actions as a text. ${doubt}`);
   }
   const texts = { files, checks: checks.map(({ text }) => text) };
   return [

@@ -3,15 +3,17 @@
 import type * as Syntax from "@babel/types";
 import { quoted } from "@landform/diagnostics";
 import { isAction } from "./action-list.js";
-import { listIn, listOf, testsIn } from "./constant-tests.js";
-import { isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
+import { isCheckArgument, listIn, listOf, testsIn } from "./constant-tests.js";
+import { isCall, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
 
 type Node = Syntax.Node;
 
 /** A sentence for each such use in `source`. */
 export function wrongShapes(source: PolicySource): readonly string[] {
   return source.nodes.flatMap((node) =>
-    [memberOfString, indexAsAddress, foreignType, listAmongLists].flatMap((rule) => rule(node, source) ?? []),
+    [memberOfString, indexAsAddress, foreignType, listAmongLists, comparedLiteral].flatMap(
+      (rule) => rule(node, source) ?? [],
+    ),
   );
 }
 
@@ -30,13 +32,7 @@ function isOfContext(node: Node, source: PolicySource): boolean {
   const takesIt = (each: Node): boolean =>
     each.type === "ObjectPattern" && [variable, "deny"].every((key) => each.properties.map(nameOf).includes(key));
   if (!isMember(node) && source.resolve(node) === node && source.nodes.some(takesIt)) return true;
-  for (let outer = source.parentOf(node); outer !== undefined; outer = source.parentOf(outer)) {
-    const [first] = isFunction(outer) ? outer.params : [];
-    if (first === undefined || !nodesIn(first).some((each) => nameOf(each) === variable)) continue;
-    const isCheck = nameOf(outer) === "check" || nameOf(source.parentOf(outer)) === "check";
-    return isCheck && isMember(node) === (first.type === "Identifier");
-  }
-  return false;
+  return isCheckArgument(node, source);
 }
 
 /** In Sentinel, changes are a map by address. */
@@ -71,10 +67,41 @@ function listAmongLists(node: Node, source: PolicySource): string | undefined {
     : undefined;
 }
 
+/** As in `change.after.tags === {}`, `case ["create"]:` and `rules.includes({ port: 22 })`. */
+function comparedLiteral(node: Node, source: PolicySource): string | undefined {
+  const isLoose = node.type === "BinaryExpression" && node.operator.length === 2;
+  const isMistaken = testsIn(node, source).some(({ subject, constants, isPrefix }) => {
+    // With `==`, a string equals a list that has only that string.
+    const mayBeText = isLoose && !/^(?:actions|provisioners)$/.test(nameOf(source.resolve(subject)));
+    const isLiteral = ({ type }: Node): boolean =>
+      type === "ObjectExpression" || (type === "ArrayExpression" && !mayBeText);
+    return !isPrefix && constants.some(isLiteral) && isOfItem(subject, source);
+  });
+  const seeksObject =
+    isCall(node) &&
+    isMember(node.callee) &&
+    /^(?:includes|indexOf)$/.test(nameOf(node.callee)) &&
+    node.arguments[0]?.type === "ObjectExpression" &&
+    isOfItem(node.callee.object, source);
+  return isMistaken || seeksObject
+    ? "A policy compares a value of the plan with a literal, but a list or an object equals only itself. Compare their parts, or use isDeepStrictEqual."
+    : undefined;
+}
+
+/** Whether `node` is a path such as `change.after.tags`, or a constant that holds one. */
+function isOfItem(node: Node, source: PolicySource): boolean {
+  let path = source.resolve(node);
+  while (isMember(path) && isMember(path.object)) path = path.object;
+  const isPlanMember = /^(?:actions|after|before|config|provisioners)$/.test(nameOf(path));
+  return isPlanMember && listOf(path, source) !== undefined;
+}
+
 /** Such as the class of a CDK, or a type of CloudFormation. */
 function foreignType(node: Node, source: PolicySource): string | undefined {
   const constants = testsIn(node, source)
-    .filter(({ subject }) => nameOf(subject) === "type" && listOf(subject, source) !== undefined)
+    .filter(
+      ({ subject }) => nameOf(subject) === "type" && ![undefined, "provisioners"].includes(listOf(subject, source)),
+    )
     .flatMap((test) => test.constants);
   const [name] = constants.flatMap((each) =>
     each.type === "StringLiteral" && /^[A-Z]|[.:/]/.test(each.value) ? [each.value] : [],

@@ -120,7 +120,9 @@ function search({ callee, receiver }: Call, args: readonly unknown[], observatio
   // The object warns of a misspelled name, as it does for `in`.
   if (typeof sought === "string" && viewKind(owner) === "attributes") Reflect.has(Object(owner), sought);
   if (result === true && observation.nearMisses.lacks(owner, sought)) return false;
-  if ((result !== false && result !== -1) || !observation.nearMisses.contains(has, sought)) return result;
+  if (result !== false && result !== -1) return result;
+  if (!observation.nearMisses.contains(has, sought) && !observation.nearMisses.hasInside(receiver, sought))
+    return result;
   return result === false ? true : 0;
 }
 

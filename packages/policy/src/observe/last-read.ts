@@ -42,6 +42,13 @@ export class LastRead {
     return value === this.#member && Object(value) !== value && isPrimitiveAttribute(this.#object, this.#name);
   }
 
+  /** If `operand` is the `length` or `size` that a map of the plan lacks, the number of its keys. */
+  meantCount(operand: unknown): number | undefined {
+    if (operand !== undefined || this.#member !== undefined || !/^(?:length|size)$/.test(this.#name)) return undefined;
+    const isMap = viewKind(this.#object) === "data" && !Array.isArray(this.#object);
+    return isMap ? Object.keys(Object(this.#object)).length : undefined;
+  }
+
   /** `operand` is compared with a number. */
   checkCount(operand: unknown): void {
     if (operand !== undefined || this.#member !== undefined) return;

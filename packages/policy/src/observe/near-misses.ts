@@ -15,6 +15,8 @@ export const advice = {
   notANumber:
     "A number is NaN, as after adding undefined, and every comparison with it is false. Give the missing value a default.",
   count: "A list is compared with a number. Compare its length.",
+  mapCount: "A map has no length or size. Write Object.keys(map).length.",
+  objects: "This list holds objects, and none equals a string. Use some, and compare a member.",
   selection: "An empty list is true as a condition. Test its length, or use some.",
   validation: "The result of a failed validation is an object, and true as a condition. Test its success or its error.",
 } as const;
@@ -126,6 +128,18 @@ export class NearMisses {
     return otherForms(sought).some(has) && this.#meet(Array.isArray(sought) ? advice.list : advice.type);
   }
 
+  /** The failed test would hold for the number of a map's keys. */
+  countsKeys(): boolean {
+    return this.#meet(advice.mapCount);
+  }
+
+  /** The failed search is for a string that is inside one of the objects of `list`. */
+  hasInside(list: unknown, sought: unknown): boolean {
+    if (typeof sought !== "string" || !Array.isArray(list)) return false;
+    const isOfObjects = list.every((each) => viewKind(each) !== undefined && !Array.isArray(each));
+    return isOfObjects && list.some((each) => holds(each, sought)) && this.#meet(advice.objects);
+  }
+
   #ask(object: unknown, key: unknown, site: Site): void {
     this.#asked.set(object, (this.#asked.get(object) ?? new Map()).set(key, site.key));
   }
@@ -151,6 +165,12 @@ function otherForms(value: unknown): readonly unknown[] {
   if (typeof value === "number" || typeof value === "boolean") return [String(value)];
   if (value === "true" || value === "false") return [value === "true"];
   return typeof value === "string" && String(Number(value)) === value ? [Number(value)] : [];
+}
+
+/** Descriptors do not count as reads of unknown values. */
+function holds(value: unknown, text: string): boolean {
+  if (viewKind(value) === undefined) return value === text;
+  return Object.values(Object.getOwnPropertyDescriptors(value)).some((member) => holds(member.value, text));
 }
 
 function isSameList(value: unknown, other: readonly unknown[]): boolean {

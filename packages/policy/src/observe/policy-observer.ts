@@ -90,7 +90,11 @@ export class PolicyObserver {
     const { current } = this;
     if (/^[<>]=?$/.test(operator)) {
       current?.lastRead.checkCount(left);
-      return result === true || current?.nearMisses.isOrdered(left, right) === true;
+      return (
+        result === true ||
+        current?.nearMisses.isOrdered(left, right) === true ||
+        this.#countsKeys(operator, left, right)
+      );
     }
     current?.nearMisses.noteCalculation(left, right, result);
     if (operator !== "in" || current === undefined) return result;
@@ -106,7 +110,19 @@ export class PolicyObserver {
     current.types.noteComparison(right, left);
     if (left instanceof Promise && Object(right) !== right && right !== null && right !== undefined)
       current.failures.tested(left, true, (real) => real === right);
-    return isEqual || current.nearMisses.equals(left, right);
+    return isEqual || current.nearMisses.equals(left, right) || this.#countsKeys("==", left, right);
+  }
+
+  /** For a comparison that has failed, such as `tags.length === 0`. */
+  #countsKeys(operator: string, left: unknown, right: unknown): boolean {
+    const { current } = this;
+    if (current === undefined || (typeof left !== "number" && typeof right !== "number")) return false;
+    const count = current.lastRead.meantCount(typeof left === "number" ? right : left);
+    return (
+      count !== undefined &&
+      operate(operator, left ?? count, right ?? count) === true &&
+      current.nearMisses.countsKeys()
+    );
   }
 
   #get(object: unknown, key: unknown): unknown {

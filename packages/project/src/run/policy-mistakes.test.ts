@@ -657,6 +657,50 @@ it("refuses the address of a provider in the other registry", async () => {
   await expect(project.plan()).rejects.toThrow('provider.endsWith("/hashicorp/random")');
 });
 
+it.each([
+  [
+    'for (const c of changes) for (const p of c.provisioners) if (p.type === "local_exec")',
+    'Did you mean "local-exec"',
+  ],
+  ['if (changes.some((c) => c.provisioners.some(({ when }) => when === "creation")))', "are create, destroy"],
+  [
+    'for (const c of changes) for (const p of c.provisioners) if (["failure"].includes(p.onFailure))',
+    "are fail, continue",
+  ],
+  [
+    'for (const c of changes) for (const p of c.provisioners) if (p.type === "chef" || p.type.startsWith("remote") || p.when === "destroy")',
+    undefined,
+  ],
+  ['for (const c of changes) if (c.reason === "replace_by_requets")', "replace_by_request,"],
+  [
+    'for (const c of changes) if (c.reason?.startsWith("replace_") || c.mode === "data" || c.after.input?.mode === "x")',
+    undefined,
+  ],
+  ['const any = (changes) => changes.some((c) => c.reason === "own"); if (!any([{ reason: "own" }]))', undefined],
+  ['for (const c of changes) if (c.mode === "manged")', "are managed, data"],
+  ['if (mode === "refresh")', "refresh-only"],
+  ['const is = (_, mode) => mode === "strict"; if (is(1, "lax") || mode === "destroy")', undefined],
+  ['if (providers.some((p) => p.name === "a/demo"))', "source address"],
+  ["for (const c of changes) if (JSON.stringify(c.actions) === '[\"destroy\"]')", 'no action "destroy"'],
+  ["for (const c of changes) if (JSON.stringify(c.actions) === '[\"no-op\"]')", undefined],
+  ['for (const c of changes) if (c.actions == ["create"])', "equals only itself"],
+  ['for (const c of changes) switch (c.actions) { case ["create"]: deny("No."); } if (!mode)', "equals only itself"],
+  ["for (const c of changes) if (c.after.tags === {})", "equals only itself"],
+  ["for (const c of changes) if (c.after.versioning?.includes({ enabled: true }))", "equals only itself"],
+  ["const none = {}; for (const c of changes) if ((c.after.tags ?? none) === none && c.isImport)", undefined],
+  ['for (const c of changes) if (c.provisioners.includes("local-exec"))', "holds objects"],
+  ['if (modules.includes("./m"))', "holds objects"],
+  ["if (changes[0].after.tags.length === 1)", "no length or size"],
+  ["if (0 < changes[0].after.tags.size)", "no length or size"],
+  ["const { tags } = changes[0].after; if (!(tags.length === 1 || Object.keys(tags).length === 1))", undefined],
+])("finds out whether the test can hold in %s", async (test, want) => {
+  write({
+    "a.ts": `export default { name: "p", check({ changes, mode, modules, providers, deny }) { ${test} deny("No."); } };`,
+  });
+  const text = await outcome([path.resolve("policies")]);
+  expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});
+
 function write(contents) {
   for (const [name, text] of Object.entries(contents)) {
     const file = path.join("policies", name);
