@@ -36,3 +36,17 @@ it.each([
 ])("refuses %s", async (expression, reason) => {
   await expect(valueOfProgram(expression)).rejects.toThrow(reason);
 });
+
+it.each([
+  ["compute", "true", "false"],
+  ["compute", "1", "2"],
+  ["known", '["a"]', '["a","b"]'],
+  ["known", '{ a: "b" }', '{x="y"}'],
+])("refuses text for %s of a variable without a type whose default is %s", async (name, usual, text) => {
+  const code = `import { compute, known, output, variable } from "landform/config";
+    output("o", ${name}(variable("a", { default: ${usual} })${name === "compute" ? ", (real) => real" : ""}));`;
+  const planned = open({ files: { "main.tf.ts": code }, env: { TF_VAR_a: text } }).then((project) =>
+    project.plan().finally(() => project.close()),
+  );
+  await expect(planned).rejects.toThrow("has no type");
+});

@@ -44,6 +44,7 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     "((d) => (d.setIn(['a', 'b'], `${s}`), d.set('c', s), `${d}`))(YAML.parseDocument('a:\\n  b: !Sub x # keep'))",
     "((h) => [s ?? h.made, h.n])({ n: 0, get made() { return ++this.n; } })",
     "((h) => maybe ?? h.name)({ a: 'x', get name() { return `${this.a}!`; } })",
+    "((r) => ((r.lastIndex = 3), [s.replace(r, 'Z'), r.lastIndex]))(/o/g)",
     "((n) => [s ?? `${{ toString: () => ++n }}`, n])(0)",
   ])("gives the value of %s", async (code) => {
     expect(await resultOfReferences(code, values, source)).toEqual({ value: plainResult(code, values) });

@@ -394,6 +394,8 @@ it.each([
   ['export const handler = (name) => require("/" + name);', '"include"'],
   ['export const handler = () => load(path.join(__dirname, "**/*.html"));', '"include"'],
   ["export const handler = () => loadAll(module);", '"include"'],
+  ['export const handler = () => read("/var/task/page.html");', "a.ts (for page.html at"],
+  ["export const handler = (name) => read(`/var/task/${name}`);", '"include"'],
   ['export const handler = () => path.dirname(require.resolve("./other.js"));', '"include"'],
   ['export const handler = () => configure("words");', "a.ts (for words at"],
   ["export const handler = (name) => ({ loadPath: `words/{{lng}}/${name}.json` });", "a.ts (for words/ at"],

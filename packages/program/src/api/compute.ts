@@ -1,5 +1,5 @@
 import { encodeExpression } from "./encode.js";
-import { assume, factsOf, valueName } from "./facts.js";
+import { assume, assumeLikeDefault, factsOf, valueName } from "./facts.js";
 import { snapshotOf } from "./real-values.js";
 import { expressionOf, reference } from "./reference.js";
 import { acceptClaims, verifyClaims } from "./result-claims.js";
@@ -30,6 +30,7 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
   checkArity("compute", extra, form);
   const { inputs, functions: passedFunctions, withValues } = snapshotOf(input);
   const program = collector();
+  for (const code of inputs) assumeLikeDefault(code);
   const claims: Claim[] = [];
   const run = (values: readonly unknown[]): unknown => {
     const result = program.call(Object(transform), [withValues(values)]);

@@ -23,6 +23,7 @@ export function dynamic<Collection extends object, Content>(
  * forms, such as `ingress` of `aws_security_group`.
  */
 export function blocks<Content>(...contents: readonly NoInfer<Content>[]): DynamicBlocks<Content> {
+  if (contents.some(Array.isArray)) throw new Error("blocks takes each block as an argument. Write blocks(...list).");
   return dynamicBlocks(contents.map(once));
 }
 

@@ -40,6 +40,13 @@ export function assume(condition: string, problem: string, remedy = useRealValue
   collector().verify(`${condition} ? true : ${failFunction}("${quoteText(`${problem} ${remedy}`)}")`);
 }
 
+/** JavaScript gets the value of `code`. HCL converts the text "false" where it needs a boolean, and JavaScript takes it for true. */
+export function assumeLikeDefault(code: string): void {
+  if (factsOf(code).expectsNoText !== true) return;
+  const problem = `${code} has no type, so its value is a string, unlike its default.`;
+  assume(`substr(jsonencode(${code}), 0, 1) != "\\""`, problem, "Give it a type.");
+}
+
 /** For a use in which `undefined` and null differ: that `value ?? undefined` has a value. */
 export function assumePresent(code: string): void {
   if (factsOf(code).isOptional !== true) return;

@@ -33,8 +33,9 @@ export function variable<T = unknown, Given = T, Default = unknown>(
 export function variable(name: string, options: object = {}, ...extra: unknown[]): unknown {
   checkArity("variable", extra);
   const label = scopedName(name);
-  const { type, nullable, validation } = Object.fromEntries(entriesOf(options));
-  collector().facts.set(`var.${label}`, { kind: kindOf(type), isNonNull: nullable === false });
+  const { type, default: usual = null, nullable, validation } = Object.fromEntries(entriesOf(options));
+  const expectsNoText = type === undefined && usual !== null && typeof usual !== "string";
+  collector().facts.set(`var.${label}`, { kind: kindOf(type), isNonNull: nullable === false, expectsNoText });
   const value = reference(`var.${label}`);
   const block = {
     ...options,

@@ -10,6 +10,8 @@ export interface Facts {
   readonly isNonNull: boolean;
   /** Where the engine has null, JavaScript would have `undefined`, as in `value ?? undefined`. */
   readonly isOptional?: boolean;
+  /** A variable without a type whose default is no string. The command line and the environment would give it one. */
+  readonly expectsNoText?: boolean;
   /** A resource with `for_each`, whose instances the language selects only with an index. */
   readonly hasInstanceKeys?: boolean;
   /** For a deferred call of `JSON.stringify`: the result of `jsonText` that it stands for. */

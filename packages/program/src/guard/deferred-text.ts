@@ -18,6 +18,12 @@ export function deferText(call: Call, onPlaceholders: unknown, usesHiddenState =
     if (typeof result === "string") return result;
     throw new Error("For the real values its result is not a string. Call it inside of compute.");
   };
+  // A function such as `replace` leaves a global expression at its start, and a sticky one after its match.
+  for (const pattern of call.args.filter((value) => value instanceof RegExp)) {
+    if (pattern.sticky && !pattern.global)
+      refuseValue(findSymbolic([call.receiver, call.args]), "match a sticky expression with it");
+    if (pattern.global && /(?:^|\.)replace(?:All)?$/.test(call.name)) pattern.lastIndex = 0;
+  }
   const approximation = passesThrough(onPlaceholders, inputs) ? encodeExpression(onPlaceholders) : undefined;
   const what = `The call of ${call.name}`;
   const constants = (): unknown => {

@@ -53,9 +53,13 @@ export async function knownValues(
     const real = checked(value, [...inputs.diagnostics, ...diags.items]);
     // HCL converts the text "false" where it needs a boolean, and JavaScript takes it for true.
     const usual = variable.default?.type.kind;
-    if (real.kind === "known" && real.type.kind === "string" && (usual === "bool" || usual === "number"))
+    if (
+      real.kind === "known" &&
+      real.type.kind === "string" &&
+      (usual === "bool" || usual === "number" || usual === "tuple" || usual === "object")
+    )
       throw new Error(
-        `var.${name} has no type, so its value is a string, unlike its default. Give it the type ${usual}.`,
+        `var.${name} has no type, so its value is a string, unlike its default. Give it ${usual === "bool" || usual === "number" ? `the type ${usual}` : "a type"}.`,
       );
     return real;
   };

@@ -5,7 +5,7 @@ import { packageDirectory } from "./packages.js";
 
 /** The file that `importer` means by `specifier`, where jiti has `found` one of several. */
 export function meantFile(found: string, specifier: string, importer: string): string {
-  const file = beforeIndex(found, specifier, importer) ?? found;
+  const file = beforeIndex(found, specifier, importer) ?? indexBefore(found, specifier) ?? found;
   return (isOwnTypeScript(importer) ? sourceOf(file) : undefined) ?? file;
 }
 
@@ -13,14 +13,22 @@ export function isOwnTypeScript(file: string): boolean {
   return /\.[cm]?tsx?$/.test(file) && packageDirectory(file) === undefined;
 }
 
-/** Node prefers `name.json` and the `main` of a directory to its `index.js`. */
+/** Node prefers `name.json` and the `main` of a directory to its index. */
 function beforeIndex(found: string, specifier: string, importer: string): string | undefined {
-  if (!found.endsWith("/index.js") || !/^\.(?!.*\/index(?:\.js)?$)/.test(specifier)) return undefined;
+  if (!/\/index\.[jt]sx?$/.test(found) || !/^\.(?!.*\/index(?:\.[jt]sx?)?$)/.test(specifier)) return undefined;
   try {
     return withForwardSlashes(createRequire(importer).resolve(specifier));
   } catch {
     return undefined;
   }
+}
+
+/** Neither Node nor `tsc` adds an ending such as `.mjs`, so a directory of that name comes first. */
+function indexBefore(found: string, specifier: string): string | undefined {
+  const bare = found.replace(/\.[cm][jt]s$/, "");
+  if (bare === found || !specifier.endsWith(`/${path.basename(bare)}`)) return undefined;
+  const index = ["ts", "tsx", "js"].map((ending) => `${bare}/index.${ending}`).find((each) => existsSync(each));
+  return index && withForwardSlashes(realpathSync(index));
 }
 
 /** What `tsc` has written beside a file is outdated after each edit, and `tsc` itself reads the source. */

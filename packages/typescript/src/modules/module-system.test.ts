@@ -126,6 +126,14 @@ describe("an import after a top-level await", () => {
   });
 });
 
+it.each([
+  ["config.json", '"file"', "file"],
+  ["config.mjs", 'export default "file";', "directory"],
+])("chooses between %s and a directory of that name as tsc and Node do", async (name, text, want) => {
+  const files = { [name]: text, "config/index.ts": 'export default "directory";' };
+  expect(await run({ "main.ts": 'export { default } from "./config";', ...files })).toEqual([want]);
+});
+
 describe("tsconfig.json", () => {
   const main = 'import { b } from "./b.js"; import { type C } from "./c.js"; import type { D } from "./d.js";';
   const files = Object.fromEntries(

@@ -137,7 +137,8 @@ export function usesWorkingDirectory(source: Source): boolean {
   const opens =
     /^(?:(?:readFile|readdir|opendir|createReadStream)(?:Sync)?|(?:exists|l?stat|access|open)Sync|loadEnvFile|Worker|fork)$/;
   return [...source.parents.keys()].some((node) => {
-    if (nameOf(node) === "LAMBDA_TASK_ROOT") return true;
+    if (/^(?:LAMBDA_TASK_ROOT|\/var\/task\/?)$/.test(node.type === "TemplateElement" ? node.value.raw : nameOf(node)))
+      return true;
     if (node.type !== "CallExpression" && node.type !== "NewExpression") return false;
     const name = nameOf(node.callee);
     const [given] = node.arguments;
@@ -146,7 +147,7 @@ export function usesWorkingDirectory(source: Source): boolean {
     const value = source.constants.get(given) ?? given;
     const isJoined = value.type === "CallExpression" && /^(?:join|resolve)$/.test(nameOf(value.callee));
     const text = constantText((isJoined && value.arguments[0]) || value, source);
-    if (path.isAbsolute(text) || text.startsWith(unknownPart)) return false;
+    if ((path.isAbsolute(text) && !text.startsWith("/var/task/")) || text.startsWith(unknownPart)) return false;
     return opens.test(name) && name !== "Worker" ? true : /^[\w./-]*\.\w+$/.test(text);
   });
 }

@@ -51,7 +51,8 @@ export function missedFiles(entry: string, trace: Trace, places: readonly string
 function relativePaths(source: Source, skipped: ReadonlySet<t.Node>): readonly { name: string; isLikely: boolean }[] {
   return [...source.parents].flatMap(([node, parent]) => {
     if ((node.type !== "StringLiteral" && node.type !== "TemplateLiteral") || skipped.has(node)) return [];
-    const text = withoutPattern(constantText(node, source));
+    // That is the archive's top on AWS Lambda.
+    const text = withoutPattern(constantText(node, source)).replace(/^\/var\/task\//, "./");
     const name = text.includes(unknownPart) ? text.slice(0, text.indexOf(unknownPart)).replace(/[^/]*$/, "") : text;
     if (!/^(?:\.\/)?\.?\w[\w./-]*$/.test(name) || name === "package.json") return [];
     const label = "callee" in parent ? nameOf(parent.callee) : "key" in parent ? nameOf(parent.key) : "";

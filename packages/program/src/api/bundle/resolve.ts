@@ -176,7 +176,9 @@ function asFile(file: string, { importer, way, disk }: Request): Resolved | unde
   const isFile = (each: string): boolean => disk.kind(each) === "file";
   // What `tsc` has left beside a source is outdated after each edit.
   const prefersSource = isTypeScript(importer) && installedIn(file) === undefined && !isTypeScript(file);
-  const others = [".jsx", ".mjs", ".cjs", ".mts", ".cts"].map((ending) => file + ending);
+  // Neither Node nor `tsc` adds these, so a directory of that name comes first.
+  const hasIndex = [".ts", ".tsx", ".js"].some((ending) => isFile(path.join(file, `index${ending}`)));
+  const others = [".jsx", ...(hasIndex ? [] : [".mjs", ".cjs", ".mts", ".cts"])].map((ending) => file + ending);
   const found = [...(prefersSource ? sources : []), ...native, ...sources, ...others].find(isFile);
   if (found === undefined) return undefined;
   const real =
