@@ -2,10 +2,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { messageOf } from "@landform/diagnostics";
-import { replaceFile } from "@landform/system";
+import { ownProgram, replaceFile } from "@landform/system";
 import { archiveFiles } from "./archive-files.js";
 import { Disk, isCurrent, type Observations, stampOf } from "./disk.js";
 import { missedFiles } from "./missed-files.js";
@@ -116,7 +115,7 @@ function recorded(record: string, builder: string): Bundle | undefined {
 function builderStamp(): string {
   const directory = path.dirname(fileURLToPath(import.meta.url));
   const names = existsSync(directory) ? readdirSync(directory).filter((name) => isCode(name)) : [];
-  return digestOf([process.execPath, ...names.map((name) => path.join(directory, name))].map(stampOf).join());
+  return digestOf([ownProgram(), ...names.map((name) => path.join(directory, name))].map(stampOf).join());
 }
 
 function digestOf(content: string | Buffer): string {
