@@ -430,6 +430,25 @@ it("takes the files that a pattern from the code's place may match, and warns of
   expect(warnings).toEqual([expect.stringContaining("views/a.pug (for views/b.pug)")]);
 });
 
+it("keeps the package.json that a package reads, and warns of a computed path into a package with two places", async () => {
+  const manifest = '{ "config": { "port": 1 } }';
+  const box = sandbox({
+    "main.cjs": 'require("b"); require("x"); exports.handler = require("a");',
+    "package.json": manifest,
+    [`${store("a", 1)}/a/index.js`]:
+      'require("x"); module.exports = () => String(require(process.cwd() + "/package.json").config.port);',
+    [`${store("b", 1)}/b/index.js`]: 'require("x"); module.exports = (name) => require.resolve("x/" + name);',
+    [`${store("x", 1)}/x/index.js`]: "",
+    [`${store("x", 2)}/x/index.js`]: "",
+  });
+  link(box, {
+    ...Object.fromEntries(["a", "b", "x"].map((name) => [`node_modules/${name}`, `${store(name, 1)}/${name}`])),
+    ...Object.fromEntries(["a", "b"].map((name) => [`${store(name, 1)}/x`, `${store("x", 2)}/x`])),
+  });
+  const { result, warnings } = await bundled(box, "main.cjs");
+  expect([result, warnings]).toEqual(["1", [expect.stringContaining('selfContained: ["b"]')]]);
+});
+
 it("reads a workspace's script by require.resolve, and leaves out a .env that its package does not name", async () => {
   const box = sandbox({
     "a.cjs": 'require("x"); exports.handler = () => String(require("fs").readFileSync(require.resolve("lib")));',

@@ -1,11 +1,12 @@
 import { isBuiltin } from "node:module";
 import path from "node:path";
 import { type Content, isWithin } from "./disk.js";
+import { unknownPart } from "./find-paths.js";
 import { forwarder, specifierFor } from "./forwarders.js";
 import { linkModule, type Places } from "./link-module.js";
 import { type Placement, placePackages } from "./place-packages.js";
 import { installedIn, resolve, scopeOf, typeOf, upFrom } from "./resolve.js";
-import type { Trace } from "./trace.js";
+import type { OwnModule, Trace } from "./trace.js";
 
 /** The fields of a `package.json` that name files which the archive may lack, or may have the credentials of a build. */
 const forTools =
@@ -38,6 +39,7 @@ export async function archiveFiles(entry: string, trace: Trace): Promise<Readonl
   const repeated = new Set(
     placements.filter((each) => each.place !== homes.get(each.directory)).map((each) => each.directory),
   );
+  for (const { directory, place } of placements) if (place !== homes.get(directory)) doubtForwarded(directory, trace);
   const places: Places = {
     isForwarded: (file) => repeated.has(installedIn(file) ?? ""),
     isRenamed: (file) => names.has(file),
@@ -154,6 +156,19 @@ async function packageFiles(
       exports[subpath] = { ...exports[subpath], [way]: `./${name}` };
     }
   return files.set("package.json", generated(`${JSON.stringify({ exports })}\n`));
+}
+
+/** Code that finds a file of this package by a computed path may get a module that only forwards to it. */
+function doubtForwarded(directory: string, trace: Trace): void {
+  const name = trace.packages.get(directory)?.name;
+  const resolvesComputed = ({ links }: OwnModule): boolean =>
+    links.some(({ onlyResolves, specifier }) => onlyResolves && specifier.includes(unknownPart));
+  for (const [from, needs] of name === undefined ? [] : trace.needs) {
+    const user = trace.packages.get(from);
+    const own = [...trace.modules].find(([file, module]) => path.dirname(file) === from && resolvesComputed(module));
+    const seeker = user?.computesPaths === true ? user.name : own && trace.nameOf(own[0]);
+    if (seeker !== undefined && [...needs.values()].includes(directory)) trace.seekers.add(seeker);
+  }
 }
 
 /** A package's script, in which `require.resolve` leads past forwarding modules, because its caller may read the file. */

@@ -15,6 +15,10 @@ export interface InstalledPackage {
   readonly loadable: ReadonlySet<string>;
   /** Whether looking for the project's files is what it is for, as with dotenv. */
   readonly seeksFiles: boolean;
+  /** Whether it may read the project's `package.json`. */
+  readonly readsManifest: boolean;
+  /** Whether it may take the path of another package's file from a computed name. */
+  readonly computesPaths: boolean;
   /** What it may look for in the working directory. */
   readonly workingNames: readonly string[];
   readonly architectures: readonly Architecture[];
@@ -67,6 +71,8 @@ export function readPackage(directory: string, disk: Disk): InstalledPackage {
     needs: [...needs].sort(),
     loadable: new Set(loaders.length > 0 ? [name, ...found(quotedName, loaders), ...found(loadedName)] : []),
     seeksFiles: finders.test(name) || has(namesWorkingFile),
+    readsManifest: /^(?:read-)?(?:pkg|package)(?:-up)?$/.test(name) || has(/\bcwd\b.{0,40}["'`/]package\.json/),
+    computesPaths: has(/\b(?:require|import\.meta)\.resolve\((?!["'][^"']*["']\))|["'`/]node_modules\/\w/),
     workingNames: [...new Set(workingNames)].filter((each) => !commonName.test(each) && !all.includes(each)),
     architectures: architecturesOf(manifest, addOns),
   };

@@ -3,7 +3,7 @@ import type { InstalledPackage } from "./installed-package.js";
 import { findPackage, installedIn, scopeOf } from "./resolve.js";
 import type { Trace } from "./trace.js";
 
-/** Add the project's dependencies that a package may load by a computed name. */
+/** Add the project's dependencies that a package may load by a computed name, and its `package.json` if one may read that. */
 export async function addPlugins(entry: string, trace: Trace): Promise<void> {
   const { disk } = trace;
   const from = path.dirname(entry);
@@ -19,6 +19,8 @@ export async function addPlugins(entry: string, trace: Trace): Promise<void> {
       await trace.addPackage(name, from);
       await trace.addPackage(name, directory);
     }
+  if (scope !== undefined && [...trace.packages.values()].some(({ readsManifest }) => readsManifest))
+    trace.files.add(path.join(scope, "package.json"));
 }
 
 /** Whether the package names it, or its start, as in `"driver-" + name`. */
