@@ -9,11 +9,7 @@ import {
   realPathOf,
   withAnnouncedEffects,
 } from "@landform/typescript";
-import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { shared } from "../api/shared.js";
-import { isCallable } from "../guard/call.js";
-import { mayReachDeclaration } from "../guard/failed-calls.js";
-import { isOwnFunction } from "../guard/function-text.js";
 import { createGuard } from "../guard/guard.js";
 import { beginAttempt, noteFailedImport, warnOfSwallowedErrors } from "./attempts.js";
 import type { Replay, ReplayOptions } from "./confirmations.js";
@@ -25,6 +21,7 @@ import { MisplacedReads } from "./misplaced-reads.js";
 import type { DeferredCall, PackageCalls, Program, ProgramWarning } from "./program.js";
 import { withStrayErrors } from "./stray-errors.js";
 import { surroundingsOf } from "./surroundings.js";
+import { uncalledExports } from "./uncalled-exports.js";
 
 export interface RunRequest {
   readonly directory: string;
@@ -268,7 +265,8 @@ class Run {
         file: path.relative(directory, file).replaceAll(path.sep, "/"),
         ...doubt,
       });
-    if (problem === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
+    if (problem === undefined)
+      return uncalledExports(exported, { loader, used: this.#used, isEmpty: collector.size === 0 });
     const subject = loader.files.add(realPathOf(path.join(directory, problem.file))).rangeOfLine(problem.line);
     return [{ severity: "error", summary: "TypeScript code failed", detail: problem.detail, subject }];
   }
@@ -282,30 +280,4 @@ class Run {
     this.#inline = new InlineRun(program, await loader.functionCopies(file), loader, collector);
     return this.#inline.run(this.#request.env, this.#request.timeoutMs);
   }
-
-  /** Whoever exports a function that nothing uses expects it to be called, and would get an empty configuration. */
-  #uncalled(file: string, exports: Readonly<Record<string, unknown>>, loader: Loader): readonly Diagnostic[] {
-    const realPath = realPathOf(file);
-    return Object.entries(exports).flatMap(([name, value]): readonly Diagnostic[] => {
-      const direct = name === "default" ? membersOfDefault(value, this.#collector?.size === 0) : [value];
-      const listed = Array.isArray(value) ? value : isPlainObject(value) ? Object.values(value) : [];
-      const members = [...direct, ...listed.filter((member) => isOwnFunction(member) && mayReachDeclaration(member))];
-      const functions = members.filter(isCallable).filter((member) => !isSymbolic(member));
-      if (functions.length === 0 || functions.some((member) => this.#used.has(member))) return [];
-      if (loader.modules.names.isImported(realPath, name)) return [];
-      const source = loader.files.add(realPath);
-      const at = source.text.search(new RegExp(`\\bexports?\\b(?: =|.*\\b${name.replaceAll("$", "\\$")}\\b)`));
-      const detail = `landform runs ${path.basename(file)} from top to bottom, and calls none of its exports. Call the function, or move it to a file whose name does not end in .tf.ts.`;
-      const subject = source.rangeOfLine(source.lineAt(Math.max(at, 0)));
-      return [{ severity: "error", summary: "Exported function is never called", detail, subject }];
-    });
-  }
-}
-
-/** An instance has often done its work in its constructor, so its methods count only if the program `isEmpty`. */
-function membersOfDefault(value: unknown, isEmpty: boolean): readonly unknown[] {
-  if (isPlainObject(value)) return Object.values(value);
-  if (!isEmpty || typeof value !== "object" || value === null || !isOwnFunction(value.constructor)) return [value];
-  const { constructor: _, ...methods } = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(value));
-  return [...Object.values(value), ...Object.values(methods).map((member) => member.value)];
 }

@@ -19,6 +19,7 @@ async function outcome(code) {
     "root/c.ts": "export const region = 1;",
     "root/invalid.ts": "export const = 1;",
     "root/needs.ts": 'import "absent";',
+    "root/entry.ts": 'import { output } from "landform/config"; export default async () => output("o", 1);',
     "root/both": "",
     both: "",
     outer: "",
@@ -99,6 +100,10 @@ it.each([
   ],
   ['add("a"); await import("./absent.js").catch(() => {}); await import("absent").catch(() => {});', none],
   ['add("a"); export const stacks = [() => add("b")];', /^error 2 .*calls none of its exports/],
+  ['import "./entry.js"; add("a");', /^error 1 landform runs entry\.ts/],
+  ['add("a"); await import("./entry.js");', /^error 1 landform runs entry\.ts/],
+  ['import * as entry from "./entry.js"; add("a"); if (Date.now() < 0) entry.default();', none],
+  ['import "./c.js"; add("a");', none],
   ['add("a"); export const names = { of: (name) => name };', none],
 
   ['fs.existsSync(".env");', /^error 2 This reads .*import\.meta\.dirname/],

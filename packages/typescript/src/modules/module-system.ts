@@ -6,6 +6,7 @@ import { importPrefix, runtimeSpecifier, stepsSpecifier } from "../instrument/ba
 import type { ImportedName } from "../instrument/imports.js";
 import { withWatchedResolve } from "./adapted-built-ins.js";
 import { evaluationSteps, refuseLateExports, type StartedImport } from "./async-file.js";
+import { BareImports } from "./bare-imports.js";
 import { BuiltInModules } from "./built-in-modules.js";
 import { CommonJsImports } from "./commonjs-imports.js";
 import { compileScript, type Script } from "./compile-script.js";
@@ -31,6 +32,7 @@ export class ModuleSystem {
   readonly names = new ImportedNames();
   readonly packages = new PackageValues();
   readonly builtIns: BuiltInModules;
+  readonly bareImports = new BareImports();
   readonly doubts = new ImportDoubts();
   /** The texts of the files that have started. */
   readonly #sources = new Map<string, string>();
@@ -131,7 +133,7 @@ export class ModuleSystem {
     exports: unknown,
     names: readonly ImportedName[],
   ): object {
-    const namespace = namespaceOf(this.#exportsFor(id, importer, exports), id);
+    const namespace = namespaceOf(this.#exportsFor(id, importer, exports, specifier), id);
     const source = this.#sources.get(importer) ?? "";
     // Node has wrapped the CommonJS build of a package that also has an ES module, whose default the importer means.
     const wrapped: unknown = this.#shared.has(id) && !/\.default\b/.test(source) ? Object(exports).default : undefined;
@@ -165,8 +167,10 @@ export class ModuleSystem {
   }
 
   /** What `importer` gets for the exports of `id`. */
-  #exportsFor(id: string, importer: string, exports: unknown): unknown {
+  #exportsFor(id: string, importer: string, exports: unknown, specifier: string): unknown {
     const { fileChanges } = this.#options;
+    if (this.#sources.has(id) && packageDirectory(id) === undefined)
+      this.bareImports.note(id, exports, specifier, this.#sources.get(importer) ?? "");
     const isUnchecked = (file: string): boolean => this.#forLandform.get(packageDirectory(file) ?? "") === false;
     if (isUnchecked(id) && packageDirectory(importer) === undefined) this.packages.addExports(exports);
     if (id !== "node:path" || fileChanges === undefined || !isUnchecked(importer)) return exports;
@@ -353,7 +357,7 @@ export class ModuleSystem {
       this.requests++;
       const id = this.#identify(specifier, importer);
       try {
-        return this.#exportsFor(id, importer, asRequired(this.#load(id, false)));
+        return this.#exportsFor(id, importer, asRequired(this.#load(id, false)), specifier);
       } catch (error) {
         return this.#failImport(id, error);
       }
