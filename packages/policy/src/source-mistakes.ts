@@ -1,6 +1,7 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { impossibleComparisons, withoutComments } from "./impossible-comparisons.js";
 import { wordsBesideActions } from "./joined-actions.js";
+import { misspelledListedNames } from "./listed-names.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import { lostFindings } from "./lost-findings.js";
 import type { PlanToCheck } from "./plan-to-check.js";
@@ -27,6 +28,7 @@ export async function sourceMistakes(
   const details = new Set<string>();
   const doubts = new Set<string>();
   for (const { name, text } of [...own, ...checks.map((check) => ({ ...check, text: asModule(check.text) }))]) {
+    for (const doubt of misspelledListedNames(withoutComments(text), subject)) doubts.add(`${name}: ${doubt}`);
     const tree = await loader.syntaxTree(text);
     if (tree === undefined) continue;
     const source = new PolicySource(tree);
