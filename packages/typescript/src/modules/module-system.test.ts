@@ -134,6 +134,20 @@ it.each([
   expect(await run({ "main.ts": 'export { default } from "./config";', ...files })).toEqual([want]);
 });
 
+it("warns the second run that asks for a native add-on", async () => {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-modules-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(path.join(directory, "a.node"), "");
+  writeFileSync(path.join(directory, "main.ts"), 'try { require("./a.node"); } catch {}');
+  const warnings = [];
+  for (const name of ["first", "second"]) {
+    const warn = (summary) => warnings.push([name, summary]);
+    const loader = await createLoader({ awaitsBackgroundWork: true, env: {}, warn });
+    await loader.load(path.join(directory, "main.ts"), { what: "The file", timeoutMs: 60_000 });
+  }
+  expect(warnings).toEqual([["second", "Native add-on is not loaded afresh"]]);
+});
+
 describe("tsconfig.json", () => {
   const main = 'import { b } from "./b.js"; import { type C } from "./c.js"; import type { D } from "./d.js";';
   const files = Object.fromEntries(

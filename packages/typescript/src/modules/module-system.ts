@@ -17,6 +17,7 @@ import { ImportedNames, inCycle } from "./imported-names.js";
 import { LoadedFiles } from "./loaded-files.js";
 import type { ModuleSystemOptions } from "./module-options.js";
 import { asCompiled, asRequired, namespaceOf } from "./namespaces.js";
+import { loadAddOn } from "./native-add-ons.js";
 import { PackageValues } from "./package-values.js";
 import {
   type Condition,
@@ -217,10 +218,7 @@ export class ModuleSystem {
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
     this.#options.fileChanges?.note("readFile", [id]);
     if (id.endsWith(".json")) return this.#remember(key, parseJsonFile(id));
-    if (id.endsWith(".node")) {
-      this.#options.ownDirectory?.warnOfEscape(`The native add-on ${path.basename(id)}`);
-      return nativeRequire(id);
-    }
+    if (id.endsWith(".node")) return this.#remember(id, loadAddOn(id, this.#options));
     if (!/\.[cm]?[jt]sx?$/.test(id) && packageDirectory(id) === undefined)
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
