@@ -1,7 +1,6 @@
 // Finds what would keep a Node.js process alive, and whose it is. Idle connections and intervals are left out.
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { createRequire } from "node:module";
 import type { Socket } from "node:net";
 import process from "node:process";
 import type { Timer } from "./guard-timers.js";
@@ -32,16 +31,17 @@ export function observeWork(): () => void {
 }
 
 function install(): readonly (() => void)[] {
-  const require = createRequire(import.meta.url);
-  const sockets = require("node:net").Socket.prototype;
+  const sockets = process.getBuiltinModule("node:net").Socket.prototype;
   hook.enable();
   process.on("newListener", onListener);
   for (const [name, listener] of channels) subscribe(name, listener);
   const onTimeout: Observer = (_, [callback, delay]) => startTimer(callback, delay);
   return [
     observe(globalThis, "setTimeout", onTimeout),
-    observe(require("node:timers"), "setTimeout", onTimeout),
-    observe(require("node:timers/promises"), "setTimeout", (_, [delay]) => startTimer(undefined, delay)),
+    observe(process.getBuiltinModule("node:timers"), "setTimeout", onTimeout),
+    observe(process.getBuiltinModule("node:timers/promises"), "setTimeout", (_, [delay]) =>
+      startTimer(undefined, delay),
+    ),
     observe(sockets, "connect", (socket) => onConnect(Object(socket))),
     observe(sockets, "write", (socket) => onWrite(Object(socket))),
     observe(sockets, "unref", (socket) => unreferenced.add(Object(socket))),
