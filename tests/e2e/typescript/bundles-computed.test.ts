@@ -17,6 +17,9 @@ const ordinary = {
   "other/lib/a.ts": "",
 };
 
+/** The warning that knows of no name which is sought. */
+const general = expect.stringMatching(/^The archive lacks LICENSE, /);
+
 const withPlugin = (files = {}) =>
   sandbox({
     ...ordinary,
@@ -39,7 +42,7 @@ it.each([
   expect((await bundled(box, "a.cjs")).warnings).toEqual([
     expect.stringMatching(/^host \(for the package extra\) .*"include".*selfContained: \["host"\]/),
   ]);
-  expect(await bundled(box, "a.cjs", { include: ["extra"] })).toMatchObject({ result: "ok", warnings: [] });
+  expect(await bundled(box, "a.cjs", { include: ["extra"] })).toMatchObject({ result: "ok", warnings: [general] });
 });
 
 it.each([
@@ -54,7 +57,6 @@ it.each([
 it.each([
   [{ "other/b.ts": 'import { a } from "extra/a";' }, {}],
   [{}, { external: ["extra"] }],
-  [{}, { selfContained: ["host"] }],
   [
     { "node_modules/host/index.js": 'module.exports = (name) => require("./" + name) && require(__dirname + name);' },
     {},
@@ -78,7 +80,8 @@ it.each([
     {},
   ],
 ])("does not warn of a dependency with %j and %j", async (files, options) => {
-  expect((await bundled(withPlugin(files), "a.cjs", options)).warnings).toEqual([]);
+  const { warnings } = await bundled(withPlugin(files), "a.cjs", options);
+  expect(warnings.join()).not.toContain("the package");
 });
 
 it.each([
@@ -89,7 +92,7 @@ it.each([
     [name]: text,
     "a.cjs": `exports.handler = () => require("host")(/e\\w+a/.exec(require("fs").readFileSync(__dirname + "/${name}"))[0]);`,
   });
-  expect(await bundled(box, "a.cjs")).toMatchObject({ result: "ok", warnings: [] });
+  expect(await bundled(box, "a.cjs")).toMatchObject({ result: "ok", warnings: [general] });
 });
 
 it("keeps the archive while the rest of the project changes, until that changes the warning", async () => {
@@ -98,7 +101,8 @@ it("keeps the archive while the rest of the project changes, until that changes 
   box.write({ "other/b.ts": 'import "extra"; export const n = 1;' });
   expect(statSync((await bundled(box, "a.cjs")).archive).ino).toBe(ino);
   box.write({ "other/b.ts": "" });
-  expect((await bundled(box, "a.cjs")).warnings).toHaveLength(1);
+  expect((await bundled(box, "a.cjs")).warnings).toEqual([expect.stringContaining("the package extra")]);
+  expect((await bundled(box, "a.cjs", { selfContained: ["host"] })).warnings).toEqual([]);
 });
 
 const withReader = (code, files = {}) =>
@@ -113,21 +117,21 @@ const withReader = (code, files = {}) =>
 it("warns of data that a package may open and the archive lacks", async () => {
   const code = "module.exports = (name) => fs.readdirSync(name).join();";
   const box = withReader(code);
-  expect((await bundled(box, "a.cjs")).warnings).toEqual([]);
+  expect((await bundled(box, "a.cjs")).warnings).toEqual([general]);
   box.write({ "texts/de.txt": "" });
   expect((await bundled(box, "a.cjs")).warnings).toEqual([expect.stringContaining("lacks texts/de.txt")]);
   const { result, warnings } = await bundled(box, "a.cjs", { include: ["texts"] });
-  expect([await inNode(box, "a.cjs"), result, warnings]).toEqual(["de.txt", "de.txt", []]);
+  expect([await inNode(box, "a.cjs"), result, warnings]).toEqual(["de.txt", "de.txt", [general]]);
 });
 
 it.each([
   ["module.exports = (name) => require(path.join(process.cwd(), name));", "texts/index.js", "lacks texts/index.js"],
   ["module.exports = (name) => path.join(process.cwd(), name);", "other/lib/a/de.txt", "lacks other/lib/a/de.txt"],
   ['module.exports = () => fs.readdirSync("texts");', "texts/de.txt", "reader (for texts at"],
-  ["module.exports = (name) => fs.readdirSync(path.join(process.cwd(), name));", "texts/index.js", undefined],
+  ["module.exports = (name) => fs.readdirSync(path.join(process.cwd(), name));", "texts/index.js", "lacks LICENSE"],
 ])("checks %s against %s", async (code, file, want) => {
   const { warnings } = await bundled(withReader(code, { [file]: "" }), "a.cjs");
-  expect(warnings).toEqual(want === undefined ? [] : [expect.stringContaining(want)]);
+  expect(warnings).toEqual([expect.stringContaining(want)]);
 });
 
 const reading = "exports.handler = () => require('fs').readFileSync(process.env.CA_FILE, 'utf8');";

@@ -99,7 +99,7 @@ it.each([
       "node_modules/kit-a/index.js": 'module.exports = "k";',
       "node_modules/peer/package.json": '{ "peerDependencies": { "host": "1" } }',
       "node_modules/peer/index.js": 'module.exports = "p";',
-      "other.cjs": 'require("unused");',
+      "other.tf.cts": 'require("unused");',
       "node_modules/unused/a.node": "",
       "node_modules/.made/client/index.js": 'module.exports = "m";',
     },

@@ -1,4 +1,4 @@
-import type { Means } from "./reachable-files.js";
+import type { LackedFiles, Means } from "./reachable-files.js";
 import { isCode } from "./source.js";
 
 /** Why an archive may be incomplete. */
@@ -6,8 +6,8 @@ export interface Lacks {
   /** The packages and own files whose code visibly looks for something that the archive may lack, with that if it is known. */
   readonly seekers: readonly (readonly [name: string, sought?: string])[];
   readonly means: readonly Means[];
-  /** The files of the project that the means could reach. */
-  readonly files: readonly string[];
+  /** The files of the project that the archive lacks. */
+  readonly files: LackedFiles;
 }
 
 const maxNames = 3;
@@ -15,10 +15,11 @@ const maxNames = 3;
 /** The detail of the one warning about missing files. `undefined` if `settled` has all that could miss some. */
 export function lackWarning(lacks: Lacks, settled: readonly string[]): string | undefined {
   const seekers = lacks.seekers.filter(([name]) => !settled.includes(name));
-  const open = lacks.means.filter(({ name }) => !settled.includes(name));
-  const data = lacks.files.filter((file) => !isCode(file));
-  const means = open.filter(({ runsModules }) => (runsModules ? lacks.files : data).length > 0);
-  const files = means.some(({ runsModules }) => runsModules) ? [...data, ...lacks.files.filter(isCode)] : data;
+  const { all, loose } = lacks.files;
+  const means = lacks.means.filter(({ name, isOwn }) => !settled.includes(name) && (isOwn || all.length > 0));
+  const modules = means.some(({ runsModules }) => runsModules) ? loose.filter(isCode) : [];
+  const likely = [...loose.filter((file) => !isCode(file)), ...modules];
+  const files = [likely, all].find((each) => each.length > 0) ?? ["any file that no code names"];
   const names = [...new Set([...seekers.map(([name]) => name), ...means.map(({ name }) => name)])];
   if (names.length === 0) return undefined;
 
