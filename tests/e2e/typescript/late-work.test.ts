@@ -41,7 +41,16 @@ afterAll(() => {
 const portOf = (each) => each.address().port;
 
 const main = `terraform {\n required_providers {\n demo = { source = "test/demo" }\n }\n}\nresource "demo_thing" "a" {}`;
-const source = ({ create = "", remove = "", plan = "", configure = "", validate = "", read = "", data = "" }) => `
+const source = ({
+  create = "",
+  remove = "",
+  plan = "",
+  configure = "",
+  validate = "",
+  read = "",
+  data = "",
+  top = "",
+}) => `
 import http from "node:http"; import net from "node:net"; import http2 from "node:http2"; import dgram from "node:dgram";
 import { once } from "node:events";
 import { defineDataSource, defineProvider, defineResource } from "landform/provider-sdk";
@@ -52,6 +61,7 @@ let session, pooled, datagrams;
 const request = (path) => (session ??= http2.connect("http://127.0.0.1:${portOf(h2)}")).request({ ":path": path });
 const connect = () => net.connect(${portOf(tcp)}, "127.0.0.1");
 const send = (socket, text, sent) => (socket.send(text, ${portOf(udp)}, "127.0.0.1", sent), socket);
+${top};
 const demo = defineProvider({ name: "demo", version: "1.0.0",
   async configure(c) { ${configure}; return { error: c.error }; },
   dataSources: [defineDataSource({ type: "demo_fact", schema: {}, async read(c) { ${data}; return {}; } })],
@@ -65,6 +75,9 @@ const demo = defineProvider({ name: "demo", version: "1.0.0",
 })] });`;
 const project = (hooks) =>
   sandbox({
+    "node_modules/client/index.js": `exports.keepUp = () => {
+      setTimeout(() => {}, 50 * 60000); setInterval(() => setTimeout(() => {}, 100), 20); };
+      exports.beat = () => setTimeout(exports.beat, 50);`,
     "package.json": '{ "type": "module", "landform": { "providers": { "test/demo": "./provider.ts" } } }',
     "provider.ts": `${source(hooks)} export default demo;`,
     "main.tf": `${main}\ndata "demo_fact" "a" {}`,
@@ -120,6 +133,13 @@ it.each([
     [1, "Error: Unhandled error in provider"],
   ]),
   [{ data: 'request("/endless").on("data", failOnB)' }, [0, "Warning: Provider left work unfinished"]],
+  ...["top", "configure", "plan", "data"].flatMap((hook) =>
+    ["setInterval(fail, 60000)", "setTimeout(fail, 60000)"].map((code) => [
+      { [hook]: code },
+      [0, "Warning: Provider left work unfinished"],
+    ]),
+  ),
+  [{ configure: "const beat = () => setTimeout(beat, 50); beat()" }, [0, "Warning: Provider left work unfinished"]],
   [{ create: 'process.once("beforeExit", fail)' }, [0, "Warning: Provider left work unfinished"]],
   [{ create: 'process.on("exit", fail)' }, [1, "Error: Exit listener failed"]],
 ])("reports %j", async (hooks, want) => {
@@ -131,12 +151,14 @@ it("fails a plan for the timeout of a read", async () => {
   expect([await run(box, "apply"), await run(box, "apply")]).toEqual([[0], [1, "Error: Unhandled error in provider"]]);
 });
 
-it("is quiet about what the hooks that change nothing keep running", async () => {
-  const code = `setTimeout(fail, 50 * 60000); setInterval(() => setTimeout(() => {}, 100), 20);
+it("is quiet about the upkeep of packages, and unreferenced timers, in the hooks that change nothing", async () => {
+  const code = `client.keepUp(); setTimeout(fail, 50 * 60000).unref(); setInterval(() => setTimeout(() => {}, 100), 20).unref();
+    clearInterval(setInterval(fail, 50));
     const limit = new AbortController(); setTimeout(() => limit.abort(), 2000);
     const s = connect().on("data", () => {}); s.write("one"); await once(s, "data")`;
-  const configure = `${code}; const beat = () => setTimeout(beat, 50); beat(); request("/endless").resume()`;
-  expect(await run(project({ configure, data: code }), "apply")).toEqual([0]);
+  const configure = `${code}; client.beat(); const beat = () => setTimeout(beat, 50).unref(); beat(); request("/endless").resume()`;
+  const top = `import client from "client"; ${configure}`;
+  expect(await run(project({ top, configure, data: code }), "apply")).toEqual([0]);
 });
 
 it("is quiet about connections that are kept for later hooks", async () => {

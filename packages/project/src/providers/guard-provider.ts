@@ -2,7 +2,7 @@ import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
 import { type Provider, type ProviderDiagnostic, unavailableProvider } from "@landform/provider-protocol";
 import { watchHooks } from "@landform/provider-sdk/watch";
-import type { Loader, UserFiles } from "@landform/typescript";
+import { isOwnFile, type Loader, runningFiles, type UserFiles } from "@landform/typescript";
 import type { StrayErrors } from "../stray-errors.js";
 import { catchStrayErrors, type StrayHandler } from "./catch-stray-errors.js";
 
@@ -45,8 +45,14 @@ export function guardProvider(provider: Provider, guard: ProviderGuard): Provide
     if (!errors.add(problem)) errors.addUnclaimed(problem);
   };
   // Outside of the isolation, which would take the observers of Node's functions for changes by the provider.
-  const engine = { report, finishLater: errors.finishLater };
+  const engine = { report, finishLater: errors.finishLater, isOwnCaller };
   return watchHooks(guardCalls(provider, guard), { limitMs: workLimitMs, engine });
+}
+
+/** Whether the innermost code that is not landform's is neither Node's nor an installed package's. */
+export function isOwnCaller(): boolean {
+  const caller = runningFiles(20).find((file) => !isOwnFile(file));
+  return caller !== undefined && !/^node:|[/\\]node_modules[/\\]/.test(caller);
 }
 
 function guardCalls(provider: Provider, guard: ProviderGuard): Provider {

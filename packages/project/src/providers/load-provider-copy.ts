@@ -9,12 +9,13 @@ import {
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import type { ProviderDefinition } from "@landform/provider-sdk";
+import { watchLoading } from "@landform/provider-sdk/watch";
 import { type Environment, programEnvironment } from "@landform/system";
 import type { Loader, UnawaitedWork } from "@landform/typescript";
 import { type StrayErrors, warnOfStrayError } from "../stray-errors.js";
 import { openLoader, timeLimitMs } from "../typescript-loader.js";
 import { catchStrayErrors } from "./catch-stray-errors.js";
-import { guardProvider, strayErrorHandler } from "./guard-provider.js";
+import { guardProvider, isOwnCaller, strayErrorHandler } from "./guard-provider.js";
 
 export interface ProviderModule {
   readonly address: Provider;
@@ -64,9 +65,10 @@ export async function loadProviderCopy(
     graceMs: timeoutMs / 3,
     workLimitMs: timeoutMs / 10,
   };
-  const imported = await catchStrayErrors(strayErrorHandler(guard), () => importModule(module, loader, timeoutMs));
+  const load = () => catchStrayErrors(strayErrorHandler(guard), () => importModule(module, loader, timeoutMs));
+  const [imported, ...warnings] = await watchLoading(load, isOwnCaller);
   const diags = new DiagnosticList();
-  diags.addAll(imported.diagnostics);
+  diags.addAll([...imported.diagnostics, ...warnings]);
   const exported = imported.value && exportedProvider(module, imported.value, diags);
   isolation.warnOfLeftovers(files.sources.values());
   const value: ProviderCopy | undefined = exported && {

@@ -5,6 +5,10 @@ export interface Timer {
   /** When it first fires, on the clock of `performance.now`. */
   readonly dueAt: number;
   readonly isInterval: boolean;
+  /** It repeats for as long as the provider runs, so no call waits for it. */
+  readonly isUpkeep: boolean;
+  /** The provider's own code has set it, and so could have called `unref`. */
+  readonly isOwn: boolean;
 }
 
 const givesUp = /\b(?:abort|cancel|destroy|rej|reject)\(|\(\s*new [\w.]*Error\b|Reject(?:ed)?\(/;

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers";
 import timers from "node:timers/promises";
 import { isGuard } from "./guard-timers.js";
 import { observeWork } from "./observe-work.js";
-import { currentWork, type Scope, type Work, type WorkList } from "./work.js";
+import { currentWork, type OwnCallerTest, type Scope, type Work, type WorkList } from "./work.js";
 
 const pollingMs = 5;
 /** A shorter timer is awaited even if it seems to be a guard, because that costs little. */
@@ -32,8 +32,8 @@ export class HookWork {
   #outrun: ReadonlySet<Work> | undefined;
   #hasWaited = false;
 
-  constructor(scope: Scope, limitMs: number) {
-    this.#list = { scope, items: new Map(), dueTimes: new Map(), hasReturned: false };
+  constructor(scope: Scope, limitMs: number, isOwnCaller: OwnCallerTest = () => false) {
+    this.#list = { scope, isOwnCaller, items: new Map(), dueTimes: new Map(), hasReturned: false };
     this.#limitMs = limitMs;
   }
 
@@ -69,9 +69,15 @@ export class HookWork {
       await (isBusy ? sleep(pollingMs) : nextTask());
     }
     const isDistant = ({ timer }: Work): boolean =>
-      timer !== undefined && timer.delayMs > this.#limitMs && timer.dueAt >= start + this.#limitMs;
+      timer?.isOwn === false && timer.delayMs > this.#limitMs && timer.dueAt >= start + this.#limitMs;
     const isFree = (work: Work): boolean => scope !== "all" && (isDistant(work) || work.isPooled?.() === true);
     return this.#pending().every((work) => isFree(work) || this.#isGuard(work));
+  }
+
+  /** Whether the provider's own code has left a timer that would keep a process alive. This does not wait for it. */
+  async hasOwnTimer(): Promise<boolean> {
+    await this.finish(0);
+    return this.#pending().some((work) => work.timer?.isOwn === true && !this.#isGuard(work));
   }
 
   close(): void {
@@ -90,6 +96,7 @@ export class HookWork {
   #isSkipped(work: Work): boolean {
     const { timer } = work;
     if (timer === undefined) return false;
+    if (timer.isUpkeep) return true;
     // It may be the upkeep of the pool, which never ends. The warning remains.
     if (timer.isInterval) return [...this.#list.items.values()].some((each) => each.isPooled?.());
     if (timer.delayMs >= shortestGuardMs) return this.#isGuard(work);

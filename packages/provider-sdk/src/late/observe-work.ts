@@ -40,21 +40,21 @@ function install(): readonly (() => void)[] {
 }
 
 /** Async hooks give neither the delay of a timer, nor whether it repeats. */
-let startingTimer: Timer | undefined;
+let starting: { readonly timer: Timer; readonly list: WorkList } | undefined;
 
 function startTimer(start: () => unknown, callback: unknown, delay: unknown, isInterval: boolean): unknown {
   const list = currentWork.getStore();
   if (list === undefined) return start();
   const delayMs = Number(delay) || 0;
-  const timer = { callback, delayMs, dueAt: performance.now() + delayMs, isInterval };
-  const isFree = isInterval ? list.scope !== "all" : list.scope === "timeouts" && isRepeated(timer, list);
-  // What it starts is free too.
-  if (isFree) return currentWork.run(undefined, start);
-  startingTimer = timer;
+  const times = { callback, delayMs, dueAt: performance.now() + delayMs };
+  const isUpkeep = isInterval ? list.scope !== "all" : list.scope === "timeouts" && isRepeated(times, list);
+  const isOwn = list.scope !== "all" && list.isOwnCaller();
+  if (isOwn || !isUpkeep) starting = { timer: { ...times, isInterval, isUpkeep, isOwn }, list };
   try {
-    return start();
+    // What upkeep starts is free, apart from the next round of an own timeout.
+    return isUpkeep && (isInterval || !isOwn) ? currentWork.run(undefined, start) : start();
   } finally {
-    startingTimer = undefined;
+    starting = undefined;
   }
 }
 
@@ -62,7 +62,10 @@ function startTimer(start: () => unknown, callback: unknown, delay: unknown, isI
 const earlyMs = 5;
 
 /** Whether the timeout is set again after it has fired, as a heartbeat is. */
-function isRepeated({ callback, delayMs, dueAt }: Timer, { dueTimes, hasReturned }: WorkList): boolean {
+function isRepeated(
+  { callback, delayMs, dueAt }: Pick<Timer, "callback" | "delayMs" | "dueAt">,
+  { dueTimes, hasReturned }: WorkList,
+): boolean {
   const key = `${delayMs} ${String(callback)}`;
   const earlier = dueTimes.get(key);
   if (hasReturned && earlier !== undefined && earlier < performance.now() + earlyMs) return true;
@@ -74,8 +77,8 @@ const requestTypes = new Set(["FSREQCALLBACK", "FSREQPROMISE", "GETADDRINFOREQWR
 const owners = new Map<number, WorkList>();
 const starts = createHook({
   init(id, type, _, resource) {
-    const timer = type === "Timeout" ? startingTimer : undefined;
-    const list = timer !== undefined || requestTypes.has(type) ? currentWork.getStore() : undefined;
+    const timer = type === "Timeout" ? starting?.timer : undefined;
+    const list = timer !== undefined ? starting?.list : requestTypes.has(type) ? currentWork.getStore() : undefined;
     if (list === undefined) return;
     list.items.set(id, { timer, isBusy: () => Object(resource).hasRef?.() !== false });
     owners.set(id, list);

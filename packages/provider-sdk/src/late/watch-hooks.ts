@@ -3,7 +3,7 @@ import { isRecord } from "@landform/diagnostics";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { HookWork } from "./hook-work.js";
 import { currentCall, type WatchedCall } from "./watched-call.js";
-import type { Scope } from "./work.js";
+import type { OwnCallerTest, Scope } from "./work.js";
 
 export interface WatchOptions {
   /** How long a hook's work is awaited: 3 seconds by default. */
@@ -15,6 +15,8 @@ export interface WatchOptions {
     readonly report: (diagnostic: ProviderDiagnostic) => void;
     /** Call `finish` when the operation ends, and warn if it gives false. False if there is no operation. */
     readonly finishLater: (finish: () => Promise<boolean>) => boolean;
+    /** A packed provider has none, because its packages are in the same file. */
+    readonly isOwnCaller: OwnCallerTest;
   };
 }
 
@@ -51,6 +53,22 @@ export function watchHooks(provider: Provider, options: WatchOptions = {}): Prov
       };
     },
   });
+}
+
+/** The result of `load`, which evaluates a provider's files, and a warning if they have left a timer. */
+export async function watchLoading<T>(
+  load: () => Promise<T>,
+  isOwnCaller: OwnCallerTest,
+): Promise<readonly [T, ...(typeof unfinishedWork)[]]> {
+  const work = new HookWork("timeouts", 0, isOwnCaller);
+  try {
+    work.noteStart();
+    const result = await work.run(load);
+    work.noteReturn();
+    return (await work.hasOwnTimer()) ? [result, unfinishedWork] : [result];
+  } finally {
+    work.close();
+  }
 }
 
 type Kind = "change" | "configure" | "delete" | "invoke" | "other";
@@ -110,7 +128,7 @@ class Call implements WatchedCall {
   constructor(kind: Kind, watch: Watch) {
     this.#kind = kind;
     this.#watch = watch;
-    const work = new HookWork(scopes[kind], watch.limitMs);
+    const work = new HookWork(scopes[kind], watch.limitMs, watch.engine?.isOwnCaller);
     this.#work = work;
     // To wait before the response would hold up the dependents of each object for a debounced function.
     const mayRespond = kind !== "delete" && kind !== "invoke";

@@ -13,12 +13,17 @@ export interface Work {
 /**
  * What counts as the work of a call. `all`: of a hook that changes something. `finite`: all but intervals, distant
  * timeouts and connections that await no answer. `timeouts`: of those, only timeouts that do not repeat, and what they start.
+ * A timer of the provider's own code counts in each, but is not always awaited.
  */
 export type Scope = "all" | "finite" | "timeouts";
+
+/** Whether the running function of Node's was called by the provider's own code, and not by a package. */
+export type OwnCallerTest = () => boolean;
 
 /** The work of one call. */
 export interface WorkList {
   readonly scope: Scope;
+  readonly isOwnCaller: OwnCallerTest;
   /** By any key that is unique to the work. */
   readonly items: Map<unknown, Work>;
   /** When the timeouts so far were due, by their delay and code. */
