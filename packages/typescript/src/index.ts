@@ -24,11 +24,12 @@ export {
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { asWarning } from "./modules/import-doubts.js";
 export { LocatedError } from "./modules/imported-names.js";
+export { type Field, type FieldStyle, isField, isOmitted, loweredName } from "./modules/lowered-fields.js";
 export { ambiguityOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
 export { commonJsOutputOf } from "./modules/packages.js";
 export { stalenessOf } from "./modules/stale-builds.js";
-export { assignsClassFields, compilerOptionsIn, keepsUnusedImports, tsconfigCandidates } from "./modules/tsconfig.js";
+export { compilerOptionsIn, fieldStyleIn, keepsUnusedImports, tsconfigCandidates } from "./modules/tsconfig.js";
 export { operate } from "./native-operators.js";
 export {
   type Callable,

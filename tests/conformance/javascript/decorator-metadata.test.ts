@@ -59,8 +59,8 @@ function directoryFor(annotations, strict) {
     "main.ts": `import { Other, Stage } from "./other"; import * as all from "./other"; import type { Size } from "./other";
       type Port = number; type Mode = "a" | "b"; type List = Port[]; class Own {} type Alias = Own; interface Shape { a: 1 }
       enum Days { week = 7, month = 30 } enum Mixed { a = 1, b = "b" } type Key = keyof Shape;
-      const seen: string[] = [], d = (..._: any[]): any => {};
-      (Reflect as any).metadata = (key: string, value: any) => (_: any, name: string) =>
+      const seen: string[] = [], d = (..._: unknown[]): void => {};
+      Object(Reflect).metadata = (key: string, value: Function) => (_: unknown, name: string) =>
         void seen.push([name, key, [value].flat().map((each) => each?.name)].join(":"));
       @d class A<T> {
         constructor(private a: Port, @d b = 1) {}

@@ -51,6 +51,7 @@ const cases = [
       class Db extends Base { size = 20; #own = this.size; static kind = Db.name; unset: number; }`,
     "[Object.entries(new Db()), Db.kind]",
   ],
+  ['abstract class A { @mark("a") declare f: number; @mark("b") abstract g: number; }', "log"],
   ['class Site { kind = "bucket"; constructor(public name: string, private n = 2) {} }', 'new Site("x")'],
   ['import * as all from "./barrel";', "Object.entries(all)"],
 ];
@@ -79,6 +80,39 @@ describe.each(["es2020", "es2022"])("for %s", (target) => {
     ['const made = mark("a");\nimport "./settings";', '"./settings" is loaded before this one'],
   ])("reports %s in a program", async (code, want) => {
     expect((await ways.program(folderWith(filesFor(code, 1)), "main.ts")).report).toContain(want);
+  });
+});
+
+const fields = `import { log, mark } from "./marks";
+  const k = "c";
+  class Base { static table = "a"; static size = 1; static readonly = 2; static c = 3; }
+  class A extends Base {
+    static table: string; @mark("m") public static override readonly size?: number; static readonly; static [k]; declare static d;
+    static
+      bare
+    static u = function () {}; static #r = () => 1; static K = class {}; static own = function own() {};
+    h = () => 1; #q = async () => {}
+    [k] = () => 1; cast = (() => 1) as unknown; inner = () => class { static s; f = () => 1 }
+    names = [A.#r.name, this.#q.name]; v;
+  }
+  const a = new A(), Inner = a.inner(), described = (object) => Object.entries(object).map(([key, value]) => [key, value?.name ?? value]);
+  export const handler = () => JSON.stringify([[A, a, Inner, new Inner()].map(described), A.table, A.size, A.readonly, A.c, log]);`;
+
+describe.each(["es2020", "es2022"])("class fields for %s", (target) => {
+  it.each(
+    [true, false].flatMap((define) => [
+      [define, "decorated", fields],
+      [define, "plain", fields.replace('@mark("m")', "")],
+    ]),
+  )("are those of tsc with useDefineForClassFields %s, %s", async (useDefineForClassFields, _, code) => {
+    const compilerOptions = { module: "commonjs", experimentalDecorators: true, noCheck: true };
+    const settings = { compilerOptions: { ...compilerOptions, target, useDefineForClassFields } };
+    const files = { ...others, "tsconfig.json": JSON.stringify(settings), "main.ts": code };
+    const compiled = folderWith(files);
+    spawnSync(process.execPath, [tsc], { cwd: compiled });
+    const want = inNode(compiled, "main.js");
+    expect(want).toHaveProperty("value");
+    for (const run of Object.values(ways)) expect(await run(folderWith(files), "main.ts")).toEqual(want);
   });
 });
 

@@ -61,4 +61,4 @@ export const stepsSpecifier = "landform:steps";
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "47";
+export const instrumentationVersion = "48";

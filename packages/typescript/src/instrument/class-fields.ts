@@ -1,7 +1,6 @@
 import type * as t from "@babel/types";
+import { type Field, type FieldStyle, isField, isOmitted, loweredName } from "../modules/lowered-fields.js";
 import type { Babel, BabelFile, NodePath } from "./babel.js";
-
-type Field = t.ClassProperty | t.ClassPrivateProperty;
 
 /**
  * A Babel plugin for TypeScript's class fields without `useDefineForClassFields`: a field without a value is only a type,
@@ -75,8 +74,24 @@ export function defineParameterFields({ types }: Babel): object {
   };
 }
 
-function isField(node: t.Node): node is Field {
-  return node.type === "ClassProperty" || node.type === "ClassPrivateProperty";
+/** Makes a Babel plugin that gives fields the members and names which they have in the output of `tsc`. */
+export function lowerFields(style: FieldStyle): (babel: Babel) => object {
+  return ({ types }) => {
+    const rename = (field: Field): void => {
+      const name = loweredName(field, style);
+      // An assignment gives no name anyway.
+      if (name === undefined || !field.value || (name === "" && style.isAssigned)) return;
+      const holder = types.objectExpression([types.objectProperty(types.stringLiteral(name), field.value)]);
+      field.value = types.memberExpression(holder, types.stringLiteral(name), true);
+    };
+    const lower = (node: t.Node): void => {
+      if (node.type !== "ClassBody") return;
+      node.body = node.body.filter((member) => !(isField(member) && isOmitted(member, style)));
+      node.body.filter(isField).forEach(rename);
+    };
+    // After the decorators have been lowered.
+    return { visitor: { Program: ({ node }: NodePath<t.Program>): void => void types.traverseFast(node, lower) } };
+  };
 }
 
 function isConstructor(node: t.Node): node is t.ClassMethod {

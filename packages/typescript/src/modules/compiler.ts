@@ -5,7 +5,7 @@ import type { createJiti, Jiti, ModuleCache } from "jiti";
 import { instrumentAttempts } from "../instrument/attempts.js";
 import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
-import { assignFields, defineParameterFields } from "../instrument/class-fields.js";
+import { assignFields, defineParameterFields, lowerFields } from "../instrument/class-fields.js";
 import { instrumentConnections } from "../instrument/connections.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { lowerDecorators, refuseDecorators } from "../instrument/decorators.js";
@@ -25,8 +25,8 @@ import { stopClock } from "../time-limit.js";
 import { isOwnTypeScript, meantFile } from "./meant-file.js";
 import { type Condition, isDeclaredModule, packageDirectory } from "./packages.js";
 import {
-  assignsClassFields,
   compilerOptionsIn,
+  fieldStyleIn,
   hasExperimentalDecorators,
   hasStrictNullChecks,
   keepsUnusedImports,
@@ -85,7 +85,8 @@ export class Compiler {
   evaluate({ filename, source, treatment, async, cache, serve }: Compilation): unknown {
     const directory = this.#cacheDirectory;
     const isOwn = isOwnTypeScript(filename);
-    const fields = isOwn && assignsClassFields(path.dirname(filename)) ? "assigned" : "defined";
+    const style = isOwn ? fieldStyleIn(path.dirname(filename)) : { isAssigned: false, isLowered: false };
+    const fields = `${style.isAssigned ? "assigned" : "defined"}${style.isLowered ? "-lowered" : ""}`;
     const isStandard = isOwn && !hasExperimentalDecorators(path.dirname(filename));
     const mayBeScript = /\.c?js$/.test(filename) && !isDeclaredModule(filename);
     const isVerbatim = isOwn && keepsUnusedImports(compilerOptionsIn(path.dirname(filename)));
@@ -99,7 +100,7 @@ export class Compiler {
       : `${fields}${isStandard ? "-standard" : ""}${isVerbatim ? "-verbatim" : ""}${metadata ? `-metadata-${metadata.strictNullChecks}` : ""}`;
     const syntax = [
       ...(isTyped ? [lowerNamespaces, correctEnums, isStandard ? refuseDecorators : lowerDecorators(metadata)] : []),
-      ...(isTyped ? [fields === "assigned" ? assignFields : defineParameterFields] : []),
+      ...(isTyped ? [lowerFields(style), style.isAssigned ? assignFields : defineParameterFields] : []),
       ...(isVerbatim ? [keepImports] : []),
     ];
     const last = [...(mayBeScript ? [keepScript] : []), ...(async ? [instrumentEvaluation] : [])];

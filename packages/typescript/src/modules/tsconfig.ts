@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { isRecord } from "@landform/diagnostics";
+import type { FieldStyle } from "./lowered-fields.js";
 
 interface Settings {
   readonly all?: Readonly<Record<string, unknown>>;
@@ -38,10 +39,11 @@ export function tsconfigCandidates(specifier: string, directory: string): readon
   return baseUrl === undefined ? mapped : [...mapped, path.resolve(baseUrl, specifier)];
 }
 
-/** Whether the nearest `tsconfig.json` asks for the class fields that TypeScript had before ES2022. */
-export function assignsClassFields(directory: string): boolean {
+/** The class fields that the nearest `tsconfig.json` asks for. */
+export function fieldStyleIn(directory: string): FieldStyle {
   const { target = "esnext", useDefineForClassFields } = nearestSettings(directory);
-  return !(useDefineForClassFields ?? !/^es(?:[356]|201\d|202[01])$/i.test(target));
+  const isLowered = /^es(?:[356]|201\d|202[01])$/i.test(target);
+  return { isAssigned: !(useDefineForClassFields ?? !isLowered), isLowered };
 }
 
 export function hasExperimentalDecorators(directory: string): boolean {

@@ -41,7 +41,9 @@ function isOnlyType(node: t.Node, types: ReadonlySet<string>): boolean {
     )
   )
     return true;
-  const { declare, abstract, importKind, exportKind } = Object(node);
+  const { declare, abstract, decorators, importKind, exportKind } = Object(node);
+  // The decorators of a declared or abstract field run.
+  if (node.type === "ClassProperty" && decorators?.length > 0) return false;
   if (declare || importKind === "type" || exportKind === "type") return true;
   switch (node.type) {
     case "ClassProperty":

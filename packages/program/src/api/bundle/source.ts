@@ -3,11 +3,12 @@ import path from "node:path";
 import type * as t from "@babel/types";
 import { isRecord } from "@landform/diagnostics";
 import {
-  assignsClassFields,
   boundBy,
   type CommonJsOutput,
   childrenOf,
   commonJsOutput,
+  type FieldStyle,
+  fieldStyleIn,
   keepsUnusedImports,
 } from "@landform/typescript";
 import type { TransformOptions } from "esbuild-wasm";
@@ -15,6 +16,7 @@ import { asCommonJs } from "./as-commonjs.js";
 import type { Disk } from "./disk.js";
 import { eraseTypes } from "./erase-types.js";
 import { inlineEnums, type TypedModule } from "./inline-enums.js";
+import { lowerFields } from "./lower-fields.js";
 import { refuseForeignAssignments } from "./merged-namespaces.js";
 import { repairEnums } from "./repair-enums.js";
 import { installedIn, isTypeScript, resolve, typeOf } from "./resolve.js";
@@ -115,9 +117,7 @@ export class Sources {
     // Only the compiler can remove JSX.
     const typed = file.endsWith("ts") ? await this.#withTypes(file) : undefined;
     if (typed !== undefined) refuseForeignAssignments(file, typed);
-    // This records the settings that `assignsClassFields` reads.
-    this.#disk.options(path.dirname(file));
-    const erased = typed && eraseTypes(typed, assignsClassFields(path.dirname(file)));
+    const erased = typed && eraseTypes(typed, this.#fieldStyle(file).isAssigned);
     let syntax = plain ?? (erased === undefined ? undefined : await asJavaScript(erased));
     const revised = async (
       old: Syntax | undefined,
@@ -127,8 +127,9 @@ export class Sources {
       return code === undefined || code === old?.text ? old : asJavaScript(code);
     };
     const compiled = async (): Promise<Syntax | undefined> => {
-      const { code, map } = await this.#compile(file);
-      const output = await revised(await asJavaScript(code), (old) => restoreParameters(old, text, map));
+      const input = (await this.#withTypes(file))?.text ?? text;
+      const { code, map } = await this.#compile(file, input);
+      const output = await revised(await asJavaScript(code), (old) => restoreParameters(old, input, map));
       return isTypeScript(file) && /\benum\s/.test(text) ? revised(output, repairEnums) : output;
     };
     syntax ??= await compiled();
@@ -150,10 +151,22 @@ export class Sources {
 
   async #withTypes(file: string): Promise<Syntax | undefined> {
     if (!isTypeScript(file)) return undefined;
-    const typed =
-      this.#typed.get(file) ?? parse(this.#disk.text(file), file.endsWith("x") ? "tsx" : "ts", "unambiguous");
+    const typed = this.#typed.get(file) ?? this.#parseTypes(file);
     this.#typed.set(file, typed);
     return typed;
+  }
+
+  async #parseTypes(file: string): Promise<Syntax | undefined> {
+    const language = file.endsWith("x") ? "tsx" : "ts";
+    const written = await parse(this.#disk.text(file), language, "unambiguous");
+    const text = written && lowerFields(written, this.#fieldStyle(file));
+    return text === undefined || text === written?.text ? written : parse(text, language, "unambiguous");
+  }
+
+  #fieldStyle(file: string): FieldStyle {
+    // This records the settings that `fieldStyleIn` reads.
+    this.#disk.options(path.dirname(file));
+    return fieldStyleIn(path.dirname(file));
   }
 
   #typedModule(file: string, { program }: Syntax): TypedModule {
@@ -193,9 +206,8 @@ export class Sources {
   }
 
   /** For decorators, namespaces, JSX and older class fields, and for the message of a syntax error. */
-  async #compile(file: string): Promise<{ code: string; map: string }> {
+  async #compile(file: string, text: string): Promise<{ code: string; map: string }> {
     const compilerOptions = this.#disk.options(path.dirname(file));
-    const text = this.#disk.text(file);
     if (!this.#usesCompiler) Sources.#compilerUsers++;
     this.#usesCompiler = true;
     const { transform } = await import("esbuild-wasm");
