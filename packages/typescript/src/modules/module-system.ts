@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
-import { createRequire, isBuiltin } from "node:module";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import path from "node:path";
 import type { ModuleCache } from "jiti";
 import { importPrefix, runtimeSpecifier, stepsSpecifier } from "../instrument/babel.js";
@@ -9,11 +9,13 @@ import { withWatchedResolve } from "./adapted-built-ins.js";
 import { evaluationSteps, refuseLateExports, type StartedImport } from "./async-file.js";
 import { BareImports } from "./bare-imports.js";
 import { BuiltInModules } from "./built-in-modules.js";
+import { CodeOwners } from "./code-owners.js";
 import { compileScript, type Script } from "./compile-script.js";
 import type { Treatment } from "./compiler.js";
 import { designTypes } from "./design-types.js";
 import { ErasedImports } from "./erased-imports.js";
 import { type Evaluation, EvaluationOrder } from "./evaluation-order.js";
+import { identify, identifyImport } from "./identify.js";
 import type { ImportDoubts } from "./import-doubts.js";
 import { ImportResults } from "./import-results.js";
 import { ImportedNames, inCycle, removeTypes } from "./imported-names.js";
@@ -23,14 +25,7 @@ import { asCompiled, asRequired } from "./namespaces.js";
 import { loadAddOn } from "./native-add-ons.js";
 import { watchForIn } from "./old-targets.js";
 import { PackageValues } from "./package-values.js";
-import {
-  type Condition,
-  conditionOfDeclarations,
-  dependsOnLandform,
-  isEntry,
-  packageDirectory,
-  parseJsonFile,
-} from "./packages.js";
+import { conditionOfDeclarations, isEntry, packageDirectory, parseJsonFile } from "./packages.js";
 import { scriptReceiver } from "./script-receiver.js";
 
 /** Loads each file once, and shares nothing with Node's module cache or with another instance. */
@@ -55,7 +50,7 @@ export class ModuleSystem {
   readonly #order = new EvaluationOrder();
   /** The files that have not ended. The last is the latest to have started or gone on. */
   readonly #loading = new Map<string, Evaluation | undefined>();
-  readonly #forLandform = new Map<string, boolean>();
+  readonly #owners = new CodeOwners();
   #entry: string | undefined;
   #watchedPath: object | undefined;
 
@@ -91,7 +86,7 @@ export class ModuleSystem {
 
   /** The real path of what `importer` would load, or the name of a module of Node or of `landform`. */
   resolve(specifier: string, importer: string): string {
-    return this.#identify(specifier, importer, conditionOfDeclarations(importer));
+    return identify(this.#options, specifier, importer, conditionOfDeclarations(importer));
   }
 
   /** False in doubt: of several files that are past a top-level `await`, any may be running. */
@@ -111,7 +106,7 @@ export class ModuleSystem {
     // The file must not start before the importer's next statements.
     await Promise.resolve();
     while (this.#order.interrupted !== undefined) await this.#order.interrupted.passed.promise;
-    const { id, query } = this.#identifyImport(specifier, importer, true);
+    const { id, query } = identifyImport(this.#options, specifier, importer, true);
     try {
       const { evaluation, loading, exports } = this.#start(id, true, query);
       await (loading ?? evaluation?.result());
@@ -122,7 +117,7 @@ export class ModuleSystem {
   }
 
   #failImport(id: string, error: unknown): never {
-    if (/\.[cm]?[jt]sx?$/.test(id) && this.#isUsersCode(id, "")) this.#options.onFailedImport(error);
+    if (/\.[cm]?[jt]sx?$/.test(id) && this.#owners.isUsersCode(id, "")) this.#options.onFailedImport(error);
     throw error;
   }
 
@@ -179,39 +174,10 @@ export class ModuleSystem {
     this.erasedImports.note({ importer, target: id, names, exports });
     if (this.#sources.has(id) && packageDirectory(id) === undefined)
       this.bareImports.note(id, exports, specifier, this.#sources.get(importer) ?? "");
-    const isUnchecked = (file: string): boolean => this.#forLandform.get(packageDirectory(file) ?? "") === false;
-    if (isUnchecked(id) && packageDirectory(importer) === undefined) this.packages.addExports(exports);
-    if (id !== "node:path" || fileChanges === undefined || !isUnchecked(importer)) return exports;
+    if (this.#owners.isUnchecked(id) && packageDirectory(importer) === undefined) this.packages.addExports(exports);
+    if (id !== "node:path" || fileChanges === undefined || !this.#owners.isUnchecked(importer)) return exports;
     this.#watchedPath ??= withWatchedResolve(Object(exports), fileChanges);
     return this.#watchedPath;
-  }
-
-  #identify(specifier: string, importer: string, condition: Condition = "require"): string {
-    if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
-    // An optional file that is missing has been looked for all the same.
-    if (path.isAbsolute(specifier)) this.#options.fileChanges?.note("exists", [specifier]);
-    return isEntry(specifier) ? specifier : this.#options.compiler.resolve(specifier, importer, condition);
-  }
-
-  /** As in Node, each query in `./file.js?query` gives another instance of an ES module or a JSON file. */
-  #identifyImport(
-    specifier: string,
-    importer: string,
-    isDynamic: boolean,
-  ): { readonly id: string; readonly query: string } {
-    const [, name = specifier, query = ""] = /^((?:[./]|file:).*?)(\?.*)$/.exec(specifier) ?? [];
-    try {
-      const id = this.#identify(name, importer, isDynamic ? "import" : conditionOfDeclarations(importer));
-      const text = query === "" ? "" : readFileSync(id, "utf8");
-      if (/\bimport\.meta\.url\b/.test(text) && /\.search(?:Params)?\b/.test(text))
-        throw new Error(
-          `import.meta.url does not have the query of "${specifier}". Export a function, and pass it the value.`,
-        );
-      return { id, query: id.endsWith(".json") || /\b(?:export|import)\s/.test(text) ? query : "" };
-    } catch (error) {
-      if (Object(error).code === "MODULE_NOT_FOUND") Object(error).code = "ERR_MODULE_NOT_FOUND";
-      throw error;
-    }
   }
 
   /** With `async`, the result may be a promise. */
@@ -231,33 +197,23 @@ export class ModuleSystem {
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
     const { sharesPackages, compiler, treatment, global, replacedGlobals } = this.#options;
-    if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source)) {
+    if (
+      sharesPackages &&
+      packageDirectory(id) !== undefined &&
+      !isTypeScript &&
+      !this.#owners.needsOurEntries(id, source)
+    ) {
       if (!async) return nativeRequire(id);
       this.#shared.add(id);
       return compiler.importShared(id, import.meta.url).then(asCompiled);
     }
-    if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id), key);
+    if (this.#owners.isUsersCode(id, source))
+      return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id), key);
     const globals = { ...replacedGlobals, global, globalThis: global };
     const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
     return script === undefined
       ? this.#compile(id, source, "package", async, key)
       : this.#runScript(id, source, script);
-  }
-
-  #isUsersCode(file: string, source: string): boolean {
-    const directory = packageDirectory(file);
-    if (directory === undefined) return true;
-    const isOurs =
-      /["']landform\/\w/.test(source) || (this.#forLandform.get(directory) ?? dependsOnLandform(directory));
-    this.#forLandform.set(directory, isOurs);
-    return isOurs;
-  }
-
-  /** Whether a package's file imports `landform`, which Node would not find from there. */
-  #needsOurEntries(file: string, source: string): boolean {
-    if (!this.#isUsersCode(file, source)) return false;
-    const searched = createRequire(file).resolve.paths("landform") ?? [];
-    return !searched.some((directory) => existsSync(path.join(directory, "landform")));
   }
 
   /** With `async`, the file may not have ended. Its `Evaluation` has the outcome. */
@@ -280,7 +236,7 @@ export class ModuleSystem {
     };
     const startImport = (prefixed: string): StartedImport => {
       const specifier = prefixed.slice(importPrefix.length);
-      const { id, query } = this.#identifyImport(specifier, filename, false);
+      const { id, query } = identifyImport(this.#options, specifier, filename, false);
       const { exports, ...started } = this.#start(id, async, query);
       return { ...started, link: () => link(specifier, id, exports()) };
     };
@@ -365,7 +321,7 @@ export class ModuleSystem {
     const require = (specifier: string): unknown => {
       if (startImport !== undefined && specifier.startsWith(importPrefix)) return startImport(specifier).link();
       this.requests++;
-      const id = this.#identify(specifier, importer);
+      const id = identify(this.#options, specifier, importer);
       try {
         return this.#exportsFor(id, importer, asRequired(this.#load(id, false)), specifier, []);
       } catch (error) {
@@ -375,7 +331,7 @@ export class ModuleSystem {
     const native = createRequire(importer);
     const resolve = (specifier: string, options?: { paths?: string[] }): string =>
       options === undefined && specifier.startsWith(".")
-        ? path.normalize(this.#identify(specifier, importer))
+        ? path.normalize(identify(this.#options, specifier, importer))
         : native.resolve(specifier, options);
     return Object.assign(require, native, {
       cache: this.#loaded.requireCache,
@@ -385,7 +341,7 @@ export class ModuleSystem {
 
   /** What the code gets for one of Node's modules. */
   builtIn(specifier: string): unknown {
-    return this.#load(this.#identify(specifier, ""), false);
+    return this.#load(identify(this.#options, specifier, ""), false);
   }
 
   async #importEntry(specifier: string): Promise<unknown> {
