@@ -5,10 +5,11 @@ import { placeOf } from "./plan-reads.js";
 import type { Policy } from "./policy.js";
 import { type Items, variablesKey } from "./policy-input.js";
 import { isUnknown, valueAt } from "./policy-value.js";
-import { type ObservedResult, type PolicyResult, type PolicyRun, runPolicy } from "./run-policy.js";
+import { type ObservedResult, type PolicyResult, type PolicyRun, runPolicy, type Trial } from "./run-policy.js";
 import type { PolicyCopy } from "./spare-copies.js";
 import { viewKind } from "./strict-members.js";
 import { costlyNearMisses } from "./trials.js";
+import { unexaminedPresence } from "./unset-trials.js";
 
 /** What stays the same for all runs on one plan. */
 type Surroundings = Pick<PolicyRun, "input" | "onLate" | "read" | "readUnknown" | "runtime" | "subject">;
@@ -117,8 +118,8 @@ export class ObjectPolicy {
     original: ObservedResult,
     { items, timeoutMs, isPlan }: { readonly items: Items; readonly timeoutMs: number; readonly isPlan: boolean },
   ): Promise<readonly Diagnostic[]> {
-    const run = ({ policy, runtime }: PolicyCopy, trialSite?: string): Promise<ObservedResult> =>
-      this.#callAsItIs(policy, { items, runtime: { ...runtime, timeoutMs }, trialSite, onLate() {} });
+    const run = ({ policy, runtime }: PolicyCopy, trial?: Trial): Promise<ObservedResult> =>
+      this.#callAsItIs(policy, { items, runtime: { ...runtime, timeoutMs }, trial, onLate() {} });
     const result = await run(await this.#dryCopy());
     if (result.isMistaken) return result.findings.slice(-1);
     const { isCutShort, types } = result.observation;
@@ -149,7 +150,7 @@ export class ObjectPolicy {
   /** A warning if the policy's text has what would need a look. */
   #unexamined(kept: KeptState, original: ObservedResult): readonly Diagnostic[] {
     const found = doubtfulText(kept, original);
-    if (found === undefined) return [];
+    if (found === undefined) return unexaminedPresence(this.#policy, original, original.observation.unset.seen.keys());
     const { name } = this.#policy;
     const detail = `The policy ${quoted(name)} is an object that has effects or uses a package, so landform cannot tell whether its ${quoted(found)} loses a finding. Pass the path of its file instead.`;
     return [

@@ -14,10 +14,11 @@ import { knownTypes, type PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
-import { type ObservedResult, type PolicyResult, type PolicyRun, runPolicy } from "./run-policy.js";
+import { type ObservedResult, type PolicyResult, type PolicyRun, runPolicy, type Trial } from "./run-policy.js";
 import { sourceMistakes } from "./source-mistakes.js";
 import { type PolicyCopy, SpareCopies } from "./spare-copies.js";
 import { costlyNearMisses } from "./trials.js";
+import { costlyPresence, testsOutOfSight } from "./unset-trials.js";
 
 /** The check of one plan by some policies. It remembers what they have read, for the apply. */
 export class PlanCheck {
@@ -177,7 +178,7 @@ export class PlanCheck {
 
   /** `run.read` also gets the reads of unknown values. */
   #call(original: Policy, run: Call, policy = original): Promise<ObservedResult> {
-    const shared = this.#surroundings(original, run.trialSite !== undefined);
+    const shared = this.#surroundings(original, run.trial !== undefined);
     const also =
       (note: PolicyRun["read"]): PolicyRun["read"] =>
       (key, location) => {
@@ -187,10 +188,12 @@ export class PlanCheck {
     return runPolicy(policy, { ...shared, ...run, read: also(shared.read), readUnknown: also(shared.readUnknown) });
   }
 
-  #nearMisses(policy: Policy, result: ObservedResult, items: Items): Promise<readonly Diagnostic[]> {
-    const run = (copy: PolicyCopy, trialSite: string): Promise<ObservedResult> =>
-      this.#call(policy, { items, runtime: copy.runtime, trialSite, onLate() {} }, copy.policy);
-    return costlyNearMisses(policy, result, { copies: this.#dryCopies, run });
+  async #nearMisses(policy: Policy, result: ObservedResult, items: Items): Promise<readonly Diagnostic[]> {
+    const run = (copy: PolicyCopy, trial: Trial): Promise<ObservedResult> =>
+      this.#call(policy, { items, runtime: copy.runtime, trial, onLate() {} }, copy.policy);
+    const trials = { copies: this.#dryCopies, run };
+    const found = await costlyNearMisses(policy, result, trials);
+    return found.length > 0 || !testsOutOfSight(this.#runtime.loader) ? found : costlyPresence(policy, result, trials);
   }
 
   #object(policy: Policy): ObjectPolicy {

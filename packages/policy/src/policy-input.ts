@@ -19,6 +19,7 @@ const idleReader = (): Reader => ({
   read() {},
   readUnknown() {},
   listed() {},
+  sawUnset() {},
   readNoBlocks() {},
   soughtAttribute() {},
   doubt() {},

@@ -23,8 +23,14 @@ export interface PolicyRun {
   /** Receives a finding that is reported after the run has ended. */
   readonly onLate: (finding: Diagnostic) => void;
   readonly isAsPlanned?: boolean;
-  /** For a trial: the site of the near miss that counts as a match. */
-  readonly trialSite?: string | undefined;
+  readonly trial?: Trial | undefined;
+}
+
+/** How a run differs from the original. */
+export interface Trial {
+  /** The site of the near miss that counts as a match. */
+  readonly site?: string;
+  readonly unset?: Reader["unset"];
 }
 
 export interface PolicyResult {
@@ -44,7 +50,7 @@ export interface ObservedResult extends PolicyResult {
 
 /** Call a policy's `check` once, and wait for all that it starts. */
 export async function runPolicy(policy: Policy, run: PolicyRun): Promise<ObservedResult> {
-  const { input, items, subject, trialSite, isAsPlanned = false } = run;
+  const { input, items, subject, trial, isAsPlanned = false } = run;
   const { loader, timeoutMs, definitions, observer } = run.runtime;
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
@@ -59,7 +65,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     files: loader.files,
     types: input.types,
     fail,
-    trialSite,
+    trialSite: trial?.site,
     hasOpenConnection: loader.hasOpenConnection(),
     onFileRead(file, mayBeRelative) {
       const meant = path.resolve(subject.directory ?? ".", path.relative(".", file));
@@ -84,7 +90,9 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     (...args: readonly unknown[]) => {
       const finding = findingOf(args, input) ?? fail(wrongArguments);
       const remark = severity === "error" ? observation.unknowns.remark(finding.address) : "";
-      report({ severity, summary, extra, ...finding, detail: finding.detail + remark });
+      const verdict = { severity, summary, extra, ...finding, detail: finding.detail + remark };
+      if (trial?.unset !== undefined) observation.reportSites.set(verdict, currentSite(loader.files).key);
+      report(verdict);
     };
   const deny = reporter("error", `Denied by policy ${name}`);
   const warn = reporter("warning", `Warning from policy ${name}`);
@@ -123,8 +131,8 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   const doubts = new Map<string, Site>();
   const doubt = (message: string): void => void (doubts.has(message) || doubts.set(message, currentSite(loader.files)));
   const soughtAttribute: Reader["soughtAttribute"] = (type, names) => observation.types.noteAttribute(type, names);
-  const reports = { read, readUnknown, readNoBlocks, listed, soughtAttribute };
-  input.setReader({ ...reports, doubt, fail, isAsPlanned, typed: new Set() });
+  const reports = { read, readUnknown, readNoBlocks, listed, soughtAttribute, sawUnset: observation.unset.noteSeen };
+  input.setReader({ ...reports, doubt, fail, isAsPlanned, unset: trial?.unset, typed: new Set() });
   observer.current = observation;
   const { diagnostics } = await withCloneableProxies(() =>
     runUserCode(() => check().catch(noteThrown), { what: `The policy ${name}`, timeoutMs, files: loader.files }),

@@ -27,7 +27,8 @@ export class Slot {
   #planned: Value | undefined;
   #lasting: Value | undefined;
   #current: Value | undefined;
-  readonly #views = new WeakMap<Value, PolicyValue>();
+  /** Under the slot itself, or for a trial under its `unset`. */
+  readonly #views = new WeakMap<object, WeakMap<Value, PolicyValue>>();
   /** A policy has read an unknown part. */
   #wasAwaited = false;
   /** A policy may remember any value that it was shown. */
@@ -63,7 +64,10 @@ export class Slot {
     const reader = this.#reader();
     reader.read(this.key, "");
     const value = (reader.isAsPlanned ? undefined : this.#current) ?? this.planned;
-    const view = this.#views.get(value) ?? this.#show(value);
+    const owner = reader.unset ?? this;
+    const views = this.#views.get(owner) ?? new WeakMap<Value, PolicyValue>();
+    const view = views.get(value) ?? this.#show(value, reader.unset);
+    this.#views.set(owner, views.set(value, view));
     if (isUnsettled(view)) this.#readUnknown("");
     return view;
   }
@@ -79,11 +83,13 @@ export class Slot {
     return this.#lasting !== undefined && isUnknownAt(this.#lasting, location);
   }
 
-  #show(value: Value): PolicyValue {
+  #show(value: Value, unset: Reader["unset"]): PolicyValue {
     const { schema, owner = this.address, isExpected = () => false } = this.#options;
     const view = valueView(value, schema && impliedType(schema), {
       owner,
       isExpected,
+      unset,
+      onUnset: (name) => this.#reader().sawUnset(name),
       onUnknown: (location) => this.#readUnknown(location),
       onKnown: this.#wasAwaited || this.isEarly ? (location) => this.#reader().read(this.key, location) : undefined,
       onList: (...listing) => this.#reader().listed(...listing),
@@ -93,7 +99,6 @@ export class Slot {
       fail: (message) => this.#reader().fail(message),
     });
     this.#shown.add(value);
-    this.#views.set(value, view);
     return view;
   }
 

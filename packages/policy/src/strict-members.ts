@@ -2,7 +2,7 @@ import type { Type } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { callerOf, isAskedForDescriptor, outsideCaller } from "./caller-of.js";
-import { isUnknown, notFound } from "./policy-value.js";
+import { isUnknown, notFound, type PolicyValue } from "./policy-value.js";
 
 /** Receives what the running policy reads. */
 export interface Reader {
@@ -12,6 +12,10 @@ export interface Reader {
   readUnknown(key: string, location: string): void;
   /** It is to see the planned values, whatever the apply has learned. */
   readonly isAsPlanned: boolean;
+  /** In a trial: what it is to see for the attributes of these names that are not set. With `undefined`, they are absent. */
+  readonly unset?: { readonly names: ReadonlySet<string>; readonly value: PolicyValue | undefined } | undefined;
+  /** It has read, listed or asked for an attribute that is not set: a null, or an empty list of blocks. */
+  sawUnset(name: string): void;
   /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
   listed(view: object, names: readonly string[]): void;
   /** It has taken an empty list of blocks from the attribute `name`, or without a name, has read a member of that list. */
@@ -36,6 +40,8 @@ export interface MemberHooks {
   readonly onNotFound?: (name: string) => void;
   /** A member that does not exist is tested for with `in`. */
   readonly onTested?: (name: string) => void;
+  /** Any member is read, listed or tested for. */
+  readonly onUse?: (name: string) => void;
   readonly onList?: Reader["listed"];
 }
 
@@ -86,11 +92,12 @@ const probedByPackages = /^(?:equals|hashCode|clone|empty|map|filter|splice)$/;
 
 /** `target`, reporting the use of its members. */
 export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T {
-  const { onRead, onMissing, onAbsent, onNotFound, onTested, onList } = hooks;
+  const { onRead, onMissing, onAbsent, onNotFound, onTested, onUse, onList } = hooks;
   const lacks = (name: string): boolean => !(name in target) && !probed.test(name);
   const get = (_: T, name: string | symbol): unknown => {
     const member: unknown = Reflect.get(target, name);
     if (typeof name !== "string") return name === notFound ? onNotFound : member;
+    onUse?.(name);
     if (member !== undefined || !lacks(name)) onRead?.(name, member);
     else if (!isProbe(name, get)) onMissing?.(name);
     return member;
@@ -98,6 +105,7 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
   const getOwnPropertyDescriptor = (_: T, name: string | symbol): PropertyDescriptor | undefined => {
     if (typeof name === "string" && lacks(name)) onAbsent?.(name, () => isCalledByNode(getOwnPropertyDescriptor));
     const member = Reflect.getOwnPropertyDescriptor(target, name);
+    if (typeof name === "string") onUse?.(name);
     // Some packages copy an object by its descriptors, and the copy reports nothing.
     if (typeof name === "string" && isUnknown(member?.value) && isAskedForDescriptor(getOwnPropertyDescriptor))
       onRead?.(name, member?.value);
@@ -111,6 +119,7 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
     get,
     has(_, name) {
       if (typeof name === "string" && lacks(name)) onTested?.(name);
+      if (typeof name === "string") onUse?.(name);
       return name in target;
     },
     ownKeys() {

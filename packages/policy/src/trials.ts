@@ -1,14 +1,14 @@
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import type { NearMiss } from "./observe/near-misses.js";
 import type { Policy } from "./policy.js";
-import type { ObservedResult } from "./run-policy.js";
+import type { ObservedResult, Trial } from "./run-policy.js";
 import type { PolicyCopy, SpareCopies } from "./spare-copies.js";
 
 export interface Trials {
   /** Dry ones: a trial must not repeat what the policy does, or announce a finding that it has not made. */
   readonly copies: Pick<SpareCopies, "take">;
-  /** Runs a copy on the same input as the original, with the near miss at `site` as a match. */
-  readonly run: (copy: PolicyCopy, site: string) => Promise<ObservedResult>;
+  /** Runs a copy on the same input as the original. */
+  readonly run: (copy: PolicyCopy, trial: Trial) => Promise<ObservedResult>;
 }
 
 /** A diagnostic for each near miss of `result` that has cost the policy a finding. A lost warning is a warning. */
@@ -35,13 +35,10 @@ async function trial(
 ): Promise<readonly Diagnostic[]> {
   const { value: copy, diagnostics } = await trials.copies.take(policy, mustBeFresh);
   if (copy === undefined) return diagnostics.length > 0 ? diagnostics : [unexamined(policy, miss)];
-  const { verdicts, observation, hasFailed } = await trials.run(copy, miss.key);
+  const result = await trials.run(copy, { site: miss.key });
+  const { verdicts, observation, hasFailed } = result;
   if (hasFailed && verdicts.length === 1 && original.observation.nearMisses.shapeTests.has(miss.key)) return [];
-  const isNew = ({ address, detail }: Diagnostic): boolean =>
-    !original.verdicts.some((each) => each.address === address && each.detail === detail);
-  const lost =
-    verdicts.find(({ severity }) => severity === "error") ??
-    (verdicts.length > original.verdicts.length ? verdicts.find(isNew) : undefined);
+  const lost = lostVerdict(original, result);
   const isDoubtful = lost !== undefined || !(observation.isCutShort || observation.nearMisses.found.has(miss.key));
   if (isDoubtful && !copy.isFresh) return trial(policy, miss, original, trials, true);
   if (lost === undefined) return observation.isCutShort ? [unexamined(policy, miss)] : [];
@@ -57,6 +54,16 @@ async function trial(
       ...(miss.range && { subject: miss.range }),
     },
   ];
+}
+
+/** What a trial reports beyond the original. */
+export function lostVerdict(original: ObservedResult, { verdicts }: ObservedResult): Diagnostic | undefined {
+  const denial = verdicts.find(({ severity }) => severity === "error");
+  return denial ?? (verdicts.length > original.verdicts.length ? verdicts.find(isNewIn(original)) : undefined);
+}
+
+export function isNewIn({ verdicts }: ObservedResult): (verdict: Diagnostic) => boolean {
+  return ({ address, detail }) => !verdicts.some((each) => each.address === address && each.detail === detail);
 }
 
 function unexamined({ name }: Policy, { advice, range }: NearMiss): Diagnostic {

@@ -31,6 +31,8 @@ export interface ViewOptions {
   /** The same for any other part. Without it, most containers need no proxy. */
   readonly onKnown: ((location: string) => void) | undefined;
   readonly onList: Reader["listed"];
+  readonly onUnset: Reader["sawUnset"];
+  readonly unset: Reader["unset"];
   /** As `readNoBlocks` of a `Reader`. */
   readonly onNoBlocks: (location: string, name?: string) => void;
   /** As `soughtAttribute` of a `Reader`. */
@@ -106,12 +108,22 @@ function objectView(
   location: string,
 ): PolicyObject {
   const attributes = type?.kind === "object" ? type.attributes : undefined;
-  const entries = Array.from(members, ([name, member]): [string, PolicyValue] => [
-    name,
-    attributes === undefined
-      ? valueView(member, elementOf(type), options, path, inside(location, name))
-      : valueView(member, attributes.get(name), options, [...path, name], inside(location, name)),
-  ]);
+  const entries = Array.from(
+    members,
+    ([name, member]): Entry => [
+      name,
+      attributes === undefined
+        ? valueView(member, elementOf(type), options, path, inside(location, name))
+        : valueView(member, attributes.get(name), options, [...path, name], inside(location, name)),
+    ],
+  );
+  const isUnset = (name: string): boolean => isUnsetAttribute(members.get(name), attributes?.get(name));
+  const { unset } = options;
+  const shown = entries.flatMap(([name, member]): readonly Entry[] => {
+    if (unset === undefined || !unset.names.has(name) || !isUnset(name)) return [[name, member]];
+    return unset.value === undefined ? [] : [[name, unset.value]];
+  });
+  const onUse = (name: string): void => void (isUnset(name) && options.onUnset(name));
   const onRead = (name: string, member: unknown): void => {
     if (name === "0" && members.has("length"))
       options.doubt(
@@ -120,9 +132,18 @@ function objectView(
     const value = viewKind(member) === "blocks" ? members.get(name) : undefined;
     if (value !== undefined && asList(value).length === 0) options.onNoBlocks(inside(location, name), name);
   };
-  const hooks = attributes && { ...objectHooks(attributes, options, path), onRead };
-  const view = watched(Object.fromEntries(entries), location, options, hooks);
+  const hooks = attributes && { ...objectHooks(attributes, options, path), onRead, onUse };
+  const view = watched(Object.fromEntries(shown), location, options, hooks);
   return attributes ? withSchema(view, attributes) : asView(view, "data");
+}
+
+type Entry = readonly [name: string, value: PolicyValue];
+
+function isUnsetAttribute(value: Value | undefined, type: Type | undefined): boolean {
+  if (value === undefined || type === undefined || value.kind === "unknown") return false;
+  return (
+    value.kind === "null" || (type.kind !== "map" && elementOf(type)?.kind === "object" && asList(value).length === 0)
+  );
 }
 
 function inside(location: string, name: string): string {
@@ -160,7 +181,8 @@ function objectHooks(
   path: readonly string[],
 ): MemberHooks {
   const check = (name: string, report: (message: string) => void = fail): void => {
-    if (isExpected([...path, name])) return;
+    // A trial may have hidden it.
+    if (attributes.has(name) || isExpected([...path, name])) return;
     report(
       `${[owner, ...path].join(".")} has no attribute ${quoted(name)}.${didYouMean(name, attributes)} If only some types have it, test for it first: ${quoted(name)} in value.`,
     );

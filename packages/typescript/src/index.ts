@@ -2,7 +2,7 @@ export { claimException } from "./claim-exception.js";
 export { effectOfCall, withAnnouncedEffects } from "./effect-reports.js";
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";
-export { isOwnFile, runningFiles, runningFrames } from "./isolation/own-frames.js";
+export { callingFile, isOwnFile, runningFrames } from "./isolation/own-frames.js";
 export {
   type Attempt,
   type AttemptedCode,

@@ -58,7 +58,7 @@ export class Assertions {
         const other = this.#meantSubject(key, chain.subject, args);
         const result = other ? replay(other.subject) : Reflect.apply(callee, receiver, args);
         const next = { subject: chain.subject, replay };
-        return this.#link(result, testsMember.test(key) ? this.#ofMember(next, String(args[0])) : next);
+        return this.#link(result, isMemberTest(key, args) ? this.#ofMember(next, String(args[0])) : next);
       };
     // An import may have been renamed.
     const ownName: unknown = types.isProxy(callee) ? "" : Object.getOwnPropertyDescriptor(callee, "name")?.value;
@@ -76,7 +76,7 @@ export class Assertions {
 
   /** In the trial of this test: a subject for which it means what the policy has meant. */
   #meantSubject(test: string, subject: unknown, args: readonly unknown[]): { readonly subject: unknown } | undefined {
-    if (testsMember.test(test))
+    if (isMemberTest(test, args))
       return args.length === 1 && this.#nearMisses.lacks(subject, args[0]) ? { subject: {} } : undefined;
     const isForUndefined =
       testsDefinition.test(test) ||
@@ -101,6 +101,11 @@ export class Assertions {
     if (isObject(value) && viewKind(value) === undefined) this.#chains.set(value, chain);
     return value;
   }
+}
+
+/** A path, as for chai's `nested.property`, is left to the trials of unset attributes. */
+function isMemberTest(test: string, [name]: readonly unknown[]): boolean {
+  return testsMember.test(test) && !Array.isArray(name) && !/[.[]/.test(String(name));
 }
 
 function isAssertionName(word: unknown): word is string {

@@ -4,6 +4,7 @@ import { types } from "node:util";
 import type { UserFiles } from "@landform/typescript";
 import { viewKind } from "../strict-members.js";
 import { currentSite, type Site } from "./sites.js";
+import type { UnsetAttributes } from "./unset-attributes.js";
 
 export const advice = {
   unset: "A value that is not set is null, and never undefined or absent. Write value == null.",
@@ -53,12 +54,14 @@ export class NearMisses {
   readonly #asked = new Map<unknown, Map<unknown, string>>();
   readonly #files: UserFiles;
   readonly #trialSite: string | undefined;
+  readonly #unset: UnsetAttributes;
   /** The last null that the policy read was in its own data, where it may differ from `undefined` on purpose. */
   #isOwnNull = false;
   #isAfterAbsentKey = false;
   #hasCalculatedWithUndefined = false;
 
-  constructor(files: UserFiles, trialSite: string | undefined) {
+  constructor(files: UserFiles, trialSite: string | undefined, unset: UnsetAttributes) {
+    this.#unset = unset;
     this.#files = files;
     this.#trialSite = trialSite;
   }
@@ -68,6 +71,7 @@ export class NearMisses {
     const site = this.#asked.get(source)?.get(name);
     if (site !== undefined) this.shapeTests.add(site);
     if (member === null) this.#isOwnNull = ownNulls.get(Object(source))?.has(String(name)) === true;
+    if (member === null || viewKind(member) === "blocks") this.#unset.noteRead(String(name));
     this.#isAfterAbsentKey = member === undefined && viewKind(source) === "data";
   }
 
@@ -115,6 +119,7 @@ export class NearMisses {
     if (member !== null && !hasNoBlocks(member)) return false;
     const site = currentSite(this.#files);
     this.#ask(object, key, site);
+    this.#unset.handled.add(String(key));
     return this.#meet(member === null ? advice.unset : advice.blocks, site);
   }
 

@@ -9,6 +9,7 @@ import { advice, NearMisses } from "./near-misses.js";
 import { SoughtActions } from "./sought-actions.js";
 import { SoughtTypes } from "./sought-types.js";
 import { UnknownTests } from "./unknown-tests.js";
+import { UnsetAttributes } from "./unset-attributes.js";
 
 export interface ObservationOptions {
   readonly files: UserFiles;
@@ -30,6 +31,9 @@ export class Observation {
   readonly unknowns = new UnknownTests();
   readonly failures: LostFailures;
   readonly copies: Copies;
+  readonly unset: UnsetAttributes;
+  /** In a trial of unset attributes: the site of each finding that was not thrown. */
+  readonly reportSites = new Map<object, string>();
   readonly types: SoughtTypes;
   readonly actions: SoughtActions;
   readonly lastRead: LastRead;
@@ -53,7 +57,8 @@ export class Observation {
   constructor({ files, types, fail, trialSite, hasOpenConnection, onFileRead }: ObservationOptions) {
     this.onFileRead = (file, mayBeRelative) => onFileRead(file, mayBeRelative || this.usesCwd);
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
-    this.nearMisses = new NearMisses(files, trialSite);
+    this.unset = new UnsetAttributes(files);
+    this.nearMisses = new NearMisses(files, trialSite, this.unset);
     this.assertions = new Assertions(this.nearMisses, this.unknowns);
     this.failures = new LostFailures(files);
     this.copies = new Copies(files, fail);

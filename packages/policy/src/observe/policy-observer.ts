@@ -109,6 +109,7 @@ export class PolicyObserver {
     const isEqual = operator === "===" ? left === right : operate(operator, left, right) === true;
     const { current } = this;
     if (current === undefined) return isEqual;
+    if (left === null && right === null) current.unset.noteComparedWithNull();
     current.types.noteComparison(left, right);
     current.types.noteComparison(right, left);
     if (typeof left === "string" && typeof right === "string")

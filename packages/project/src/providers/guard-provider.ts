@@ -2,7 +2,7 @@ import process from "node:process";
 import { type Diagnostic, isRecord, messageOf } from "@landform/diagnostics";
 import { type Provider, type ProviderDiagnostic, unavailableProvider } from "@landform/provider-protocol";
 import { watchHooks } from "@landform/provider-sdk/watch";
-import { isOwnFile, type Loader, runningFiles, type UserFiles } from "@landform/typescript";
+import { callingFile, type Loader, type UserFiles } from "@landform/typescript";
 import type { StrayErrors } from "../stray-errors.js";
 import { catchStrayErrors, type StrayHandler } from "./catch-stray-errors.js";
 
@@ -51,8 +51,8 @@ export function guardProvider(provider: Provider, guard: ProviderGuard): Provide
 
 /** Whether the innermost code that is not landform's is neither Node's nor an installed package's. */
 export function isOwnCaller(): boolean {
-  const caller = runningFiles(20).find((file) => !isOwnFile(file));
-  return caller !== undefined && !/^node:|[/\\]node_modules[/\\]/.test(caller);
+  const caller = callingFile();
+  return caller !== undefined && !/^$|^node:|[/\\]node_modules[/\\]/.test(caller);
 }
 
 function guardCalls(provider: Provider, guard: ProviderGuard): Provider {

@@ -1,7 +1,7 @@
 // Policies that use assertion packages, and what is reported when they fail.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { attr, defineProvider, defineResource, types } from "@landform/provider-sdk";
+import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { open } from "landform";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
@@ -12,6 +12,7 @@ const schema = {
   key: attr.string({ optional: true }),
   days: attr.number({ optional: true }),
   tags: attr.map(types.string, { optional: true }),
+  logging: block.list({ target: attr.string({ required: true }) }),
 };
 const resources = [defineResource({ type: "demo_db", schema, create: ({ planned }) => planned })];
 const main = `terraform {\nrequired_providers {\ndemo = { source = "example.com/a/demo" }\n}\n}
@@ -21,6 +22,7 @@ resource "demo_db" "a" {\ndays = 2\ntags = terraform_data.b.id == "" ? {} : { ow
 /** Its matchers are closures, as jest's are. Its methods have no `length` to read, as those of chai 4. */
 const matchers = `const guarded = (method) => Object.defineProperty(method, "length", { get() { throw new Error("length"); } });
 exports.guarded = { isTwo: guarded((value) => value === 2) };
+exports.compile = (name) => new Function("data", "return data." + name + " !== undefined");
 exports.expect = (value) => {
   const all = (want) => {
     const check = (holds) => { if (holds !== want) throw new Error("No match."); };
@@ -37,7 +39,8 @@ async function outcome(...checks) {
       const db = changes.find(({ name }) => name === "a"), { after } = db; ${code}; } };`,
   );
   const head = `import { assert, expect } from ${JSON.stringify(createRequire(import.meta.url).resolve("chai"))};
-    import { expect as want, guarded } from "matchers";
+    import { compile, expect as want, guarded } from "matchers";
+    import { writeFileSync } from "node:fs";
     import { isUnknown } from "landform/policy";`;
   writeFileSync("p.ts", [head, ...policies].join("\n"));
   const providers = { "example.com/a/demo": defineProvider({ name: "demo", version: "1.0.0", resources }) };
@@ -79,6 +82,36 @@ it.each([
   "if (!guarded.isTwo(after.days)) deny('No.')",
 ])("accepts %s", async (code) => {
   expect(await outcome(code)).toEqual([]);
+});
+
+const zod = `const { z } = require(${JSON.stringify(createRequire(import.meta.url).resolve("zod"))})`;
+
+it.each([
+  ["if (!compile('key')(after)) deny('No.')", "error"],
+  ["if (!compile('logging')(after)) deny('No.')", "error"],
+  ["if (!compile('key')(JSON.parse(JSON.stringify(after)))) deny('No.')", "error"],
+  ["expect(after).to.include.keys('days', 'key')", "error"],
+  ["expect(db).to.have.nested.property('after.key')", "error"],
+  ["if (!compile('key')(after)) deny('No.'); if (after.key && after.key !== 'a') deny('Other.')", "warning"],
+  ["if (!compile('key')({ key: after.key })) deny('No.')", "warning"],
+])("reports that a package takes an unset attribute for being set in %s", async (code, severity) => {
+  expect(await outcome(code)).toEqual([expect.stringMatching(`^${severity} p0 .*would have denied.*were absent`)]);
+});
+
+it.each([
+  `${zod}; z.object({ key: z.string().nullable(), logging: z.array(z.unknown()) }).parse(after)`,
+  "expect(after).to.deep.include({ key: null, logging: [] })",
+  "if (!compile('key')(after)) deny('Another type.'); if (after.key !== null) deny('No.')",
+  "if (!compile('days')(after) || after.logging.length > 0) deny('No.')",
+  "writeFileSync('log', ''); if (!compile('days')(after) || after.key) deny('No.')",
+])("accepts the unset attributes in %s", async (code) => {
+  expect(await outcome(code)).toEqual([]);
+});
+
+it("warns of an unset attribute that a package reads if no trial is possible", async () => {
+  expect(await outcome("writeFileSync('log', ''); if (!compile('key')(after)) deny('No.')")).toEqual([
+    expect.stringMatching(/^warning p0 A package gets the unset attribute "key"/),
+  ]);
 });
 
 const later = "await new Promise((resolve) => setTimeout(resolve, 30 * each))";

@@ -72,6 +72,12 @@ export function runningFiles(limit: number): readonly string[] {
   return runningFrames(limit, runningFiles).flatMap((frame) => (frame.isAsync() ? [] : (fileOf(frame) ?? [])));
 }
 
+/** The file of the innermost running code that is not landform's. Empty for generated code, such as that of `new Function`. */
+export function callingFile(): string | undefined {
+  const files = runningFrames(20, callingFile).map((frame) => (frame.isEval() ? "" : fileOf(frame)));
+  return files.find((file) => file !== undefined && !isOwnFile(file));
+}
+
 let directory: string | undefined;
 
 /** landform runs from its packages, or from one directory of bundles. */

@@ -1,0 +1,40 @@
+import { callingFile, type UserFiles } from "@landform/typescript";
+import { currentSite, type Site } from "./sites.js";
+
+/** The attributes without a value that one call of a check has come across, by their names. */
+export class UnsetAttributes {
+  /** With the place where a package has first looked at each, if one has. */
+  readonly seen = new Map<string, Site | undefined>();
+  /** The policy's own code has read these. */
+  readonly read = new Set<string>();
+  /** It has compared these with null, or made a test that is examined as a near miss. */
+  readonly handled = new Set<string>();
+  readonly #files: UserFiles;
+  #lastRead = "";
+
+  constructor(files: UserFiles) {
+    this.#files = files;
+  }
+
+  /** Any code has read, listed or asked for the attribute. */
+  readonly noteSeen = (name: string): void => {
+    if (this.seen.get(name) === undefined)
+      this.seen.set(name, this.#isInPackage() ? currentSite(this.#files) : undefined);
+  };
+
+  noteRead(name: string): void {
+    this.#lastRead = name;
+    this.read.add(name);
+  }
+
+  noteComparedWithNull(): void {
+    this.handled.add(this.#lastRead);
+  }
+
+  /** Validators such as ajv generate their code. */
+  #isInPackage(): boolean {
+    const file = callingFile();
+    if (file === undefined) return false;
+    return file === "" || (/[\\/]node_modules[\\/]/.test(file) && this.#files.lineOf(file, 1) === undefined);
+  }
+}
