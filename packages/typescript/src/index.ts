@@ -27,6 +27,7 @@ export { LocatedError } from "./modules/imported-names.js";
 export { type Field, type FieldStyle, isField, isOmitted, loweredName } from "./modules/lowered-fields.js";
 export { ambiguityOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
+export { mappedTarget } from "./modules/package-maps.js";
 export { commonJsOutputOf } from "./modules/packages.js";
 export { stalenessOf } from "./modules/stale-builds.js";
 export { compilerOptionsIn, fieldStyleIn, keepsUnusedImports, tsconfigCandidates } from "./modules/tsconfig.js";

@@ -183,3 +183,12 @@ it.each([
   const want = Array(count).fill("main.tf.ts:2 The program may be incomplete");
   expect(await warningsOf({ "main.tf.ts": main, "db.ts": maker })).toEqual(want);
 });
+
+it("finds the source of what the imports of package.json name", async () => {
+  const files = {
+    "package.json": '{ "type": "module", "imports": { "#*": { "browser": "./web/*.js", "default": "./src/*.js" } } }',
+    "src/stage.ts": 'export const stage: string = "prod";',
+    "main.ts": 'import { stage } from "#stage"; export const handler = () => stage;',
+  };
+  for (const run of Object.values(ways)) expect(await run(folderWith(files), "main.ts")).toEqual({ value: "prod" });
+});

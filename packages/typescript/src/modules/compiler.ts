@@ -22,8 +22,8 @@ import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { keepScript } from "../instrument/scripts.js";
 import { keepImports } from "../instrument/verbatim-imports.js";
 import { stopClock } from "../time-limit.js";
-import { isOwnTypeScript, meantFile } from "./meant-file.js";
-import { type Condition, isDeclaredModule, packageDirectory } from "./packages.js";
+import { isOwnTypeScript, meantFile, sourceOf } from "./meant-file.js";
+import { type Condition, importTarget, isDeclaredModule, packageDirectory } from "./packages.js";
 import {
   compilerOptionsIn,
   fieldStyleIn,
@@ -139,6 +139,11 @@ export class Compiler {
       const found = jiti.esmResolve(candidate, { try: true });
       if (found !== undefined) return meantFile(fileURLToPath(found).replaceAll(path.sep, "/"), name, importer);
     }
+    const target = isOwnTypeScript(importer)
+      ? importTarget(name, importer, conditionsFor(condition).conditions)
+      : undefined;
+    const source = target && sourceOf(target);
+    if (source !== undefined) return source;
     const isPath = name.startsWith(".") || path.isAbsolute(name);
     const found = isPath ? jiti.resolve(name) : fileURLToPath(jiti.esmResolve(name, conditionsFor(condition)));
     return meantFile(found.replaceAll(path.sep, "/"), name, importer);

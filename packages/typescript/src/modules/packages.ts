@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isRecord } from "@landform/diagnostics";
 import { type CommonJsOutput, commonJsOutput } from "./commonjs-output.js";
+import { mappedTarget } from "./package-maps.js";
 import { compilerOptionsIn } from "./tsconfig.js";
 
 /** The directory of the installed package that a file belongs to. `undefined` for the user's own files. */
@@ -35,11 +36,23 @@ export function commonJsOutputOf(file: string): CommonJsOutput | undefined {
   return commonJsOutput(file, compilerOptionsIn(path.dirname(file)), hasTypeModule(path.dirname(file)));
 }
 
+/** The path that the `imports` of the nearest `package.json` give a `#name`. It need not exist. */
+export function importTarget(specifier: string, importer: string, conditions: readonly string[]): string | undefined {
+  const scope = specifier.startsWith("#") ? scopeOf(path.dirname(importer)) : undefined;
+  if (scope === undefined) return undefined;
+  const target = mappedTarget(manifestIn(scope).imports, specifier, [...conditions, "default"]);
+  return target?.startsWith("./") ? path.posix.join(scope, target) : undefined;
+}
+
+function scopeOf(directory: string): string | undefined {
+  if (existsSync(path.join(directory, "package.json"))) return directory;
+  return path.dirname(directory) === directory ? undefined : scopeOf(path.dirname(directory));
+}
+
 function hasTypeModule(directory: string): boolean {
-  if (!existsSync(path.join(directory, "package.json")))
-    return path.dirname(directory) !== directory && hasTypeModule(path.dirname(directory));
+  const scope = scopeOf(directory);
   try {
-    return manifestIn(directory).type === "module";
+    return scope !== undefined && manifestIn(scope).type === "module";
   } catch {
     return false;
   }

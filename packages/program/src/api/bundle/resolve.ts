@@ -2,6 +2,7 @@
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isRecord } from "@landform/diagnostics";
+import { mappedTarget } from "@landform/typescript";
 import type { Disk } from "./disk.js";
 
 export type Way = "import" | "require";
@@ -104,7 +105,7 @@ function byName(specifier: string, request: Request): Resolved | undefined {
   const subpath = `.${specifier.slice(name.length)}`;
   if (scope !== undefined && (specifier.startsWith("#") || (own.name === name && own.exports))) {
     const map = specifier.startsWith("#") ? own.imports : exportMap(own.exports);
-    const target = mapped(map, specifier.startsWith("#") ? specifier : subpath, request.conditions);
+    const target = mappedTarget(map, specifier.startsWith("#") ? specifier : subpath, request.conditions);
     if (target === undefined) return undefined;
     const found = target.startsWith("./")
       ? atPath(path.join(scope, target), { ...request, way: "import" })
@@ -120,7 +121,7 @@ function byName(specifier: string, request: Request): Resolved | undefined {
 /** What a `#name` of `importer` stands for, if that is a package or one of Node's modules. */
 export function importedPackage(specifier: string, importer: string, way: Way, disk: Disk): string | undefined {
   const scope = specifier.startsWith("#") ? scopeOf(importer, disk) : undefined;
-  const target = scope && mapped(disk.manifest(scope).imports, specifier, ["node", way, "default"]);
+  const target = scope && mappedTarget(disk.manifest(scope).imports, specifier, ["node", way, "default"]);
   return target?.startsWith("./") ? undefined : target;
 }
 
@@ -130,38 +131,12 @@ function inPackage(directory: string, subpath: string, request: Request): Resolv
     return subpath === "."
       ? inDirectory(directory, { ...request, way: "require" })
       : atPath(path.join(directory, subpath), request);
-  const target = mapped(exportMap(exports), subpath, request.conditions);
+  const target = mappedTarget(exportMap(exports), subpath, request.conditions);
   return target === undefined ? undefined : atPath(path.join(directory, target), { ...request, way: "import" });
 }
 
 export function exportMap(exports: unknown): Readonly<Record<string, unknown>> {
   return isRecord(exports) && Object.keys(exports).some((key) => key.startsWith(".")) ? exports : { ".": exports };
-}
-
-/** The target of `key` in the `exports` or `imports` of a package. */
-function mapped(map: unknown, key: string, conditions: readonly string[]): string | undefined {
-  if (!isRecord(map)) return undefined;
-  if (Object.hasOwn(map, key)) return targetOf(map[key], conditions) ?? undefined;
-  const patterns = Object.keys(map)
-    .filter((each) => each.includes("*") && key.length >= each.length)
-    .sort((a, b) => b.indexOf("*") - a.indexOf("*") || b.length - a.length);
-  for (const pattern of patterns) {
-    const [start = "", end = ""] = pattern.split("*");
-    if (key.startsWith(start) && key.endsWith(end))
-      return targetOf(map[pattern], conditions)?.replaceAll("*", () =>
-        key.slice(start.length, key.length - end.length),
-      );
-  }
-  return undefined;
-}
-
-/** `null` if the package hides it. */
-function targetOf(value: unknown, conditions: readonly string[]): string | null | undefined {
-  if (typeof value === "string" || value === null) return value;
-  const choices: readonly unknown[] = Array.isArray(value)
-    ? value
-    : Object.entries(Object(value)).flatMap(([key, inner]) => (conditions.includes(key) ? [inner] : []));
-  return first(choices, (each) => targetOf(each, conditions));
 }
 
 function atPath(file: string, request: Request): Resolved | undefined {
