@@ -90,6 +90,12 @@ export function observedCall(call: Call, observation: Observation): Callable | u
   if (assertions.has(callee) || name === "console.assert")
     return (value, ...message) =>
       invoke([observation.test(value), ...(message.length > 0 ? message : ["The value is falsy."])]);
+  if (is(JSON.parse))
+    return (...args) => {
+      if (isUnknown(args[0]))
+        throw new SyntaxError(`The text is not valid JSON${observation.unknowns.adviceFor(args[0])}`);
+      return invoke(args);
+    };
   if (is(isUnknown))
     return (value) => {
       if (isUnknown(value)) observation.unknowns.noteRecognized();

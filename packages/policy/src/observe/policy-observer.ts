@@ -221,9 +221,7 @@ export class PolicyObserver {
   }
 
   #fault(message: string, operand: unknown): TypeError {
-    const name = isUnknown(operand) ? this.current?.unknowns.lastName : undefined;
-    const advice = `. The policy has last read ${name}, which is not known until apply. Skip or deny the value if isUnknown(value): a policy that skips it runs again with the real one.`;
-    const error = new TypeError(name === undefined ? message : message + advice);
+    const error = new TypeError(message + (this.current?.unknowns.adviceFor(operand) ?? ""));
     this.current?.failures.noteFault(error, operand);
     return error;
   }

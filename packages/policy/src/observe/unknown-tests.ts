@@ -6,9 +6,10 @@ export class UnknownTests {
   /** By the address of an item, the name of such a value in it. */
   readonly #tested = new Map<string, string>();
 
-  /** Names the unknown value that the check has read last. */
-  get lastName(): string | undefined {
-    return this.#last?.name;
+  /** A sentence to append to the message of an operation that has failed for `operand`, or nothing. */
+  adviceFor(operand: unknown): string {
+    if (this.#last === undefined || !isUnknown(operand)) return "";
+    return `. The policy has last read ${this.#last.name}, which is not known until apply. Skip or deny the value if isUnknown(value): a policy that skips it runs again with the real one.`;
   }
 
   noteRead(owner: string, name: string): void {

@@ -145,6 +145,7 @@ function describe(value: unknown): string {
   if (value instanceof Promise) return "a promise. Await it first";
   if (expressionOf(value) !== undefined) return "a reference in place of a block's arguments";
   if (dynamicBodies(value) !== undefined) return "dynamic blocks outside of a block";
-  if (typeof value === "object" && value !== null) return `an instance of ${value.constructor?.name}`;
+  if (typeof value === "object" && value !== null)
+    return `an instance of ${value.constructor?.name}. Convert it first, as with toString, toISOString or a spread`;
   return typeof value === "number" || value === undefined || value === null ? String(value) : `a ${typeof value}`;
 }

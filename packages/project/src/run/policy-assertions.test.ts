@@ -164,3 +164,7 @@ it.each([
 ])("refuses a change's member of a list: %s", async (code) => {
   expect(await outcome(code)).toEqual([expect.stringMatching(/^error p0 .*This is a list/)]);
 });
+
+it("names the unknown value that a policy parses", async () => {
+  expect(await outcome("JSON.parse(after.tags)")).toEqual([expect.stringMatching(/last read "tags".*isUnknown/s)]);
+});
