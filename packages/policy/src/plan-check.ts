@@ -34,6 +34,7 @@ export class PlanCheck {
   #reread: Promise<ReadonlySet<string>> | undefined;
   #isPlanChecked = false;
   readonly #objects = new Map<Policy, ObjectPolicy>();
+  readonly #nullable = new Map<Policy, Set<string>>();
   readonly #late: Diagnostic[] = [];
   #findings: readonly Diagnostic[] = [];
 
@@ -193,7 +194,10 @@ export class PlanCheck {
       this.#call(policy, { items, runtime: copy.runtime, trial, onLate() {} }, copy.policy);
     const trials = { copies: this.#dryCopies, run };
     const found = await costlyNearMisses(policy, result, trials);
-    return found.length > 0 || !testsOutOfSight(this.#runtime.loader) ? found : costlyPresence(policy, result, trials);
+    if (found.length > 0 || !testsOutOfSight(this.#runtime.loader)) return found;
+    const nullable = this.#nullable.get(policy) ?? new Set();
+    this.#nullable.set(policy, nullable);
+    return costlyPresence(policy, result, trials, nullable);
   }
 
   #object(policy: Policy): ObjectPolicy {

@@ -123,7 +123,10 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
     hasThrownVerdict = mistake === undefined && !observation.isCutShort && !(error instanceof TypeError);
     throw error;
   };
-  const listed: Reader["listed"] = (view, names) => observation.copies.noteListing(view, names);
+  const listed: Reader["listed"] = (view, names) => {
+    observation.unset.noteListing(view);
+    observation.copies.noteListing(view, names);
+  };
   const readNoBlocks: Reader["readNoBlocks"] = (key, location, attribute) => {
     const place = `${key}\n${location}`;
     if (attribute === undefined || !observation.noBlocks.has(place)) observation.noBlocks.set(place, attribute);

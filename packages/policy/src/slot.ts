@@ -89,7 +89,7 @@ export class Slot {
       owner,
       isExpected,
       unset,
-      onUnset: (name) => this.#reader().sawUnset(name),
+      onUnset: (...attribute) => this.#reader().sawUnset(...attribute),
       onUnknown: (location) => this.#readUnknown(location),
       onKnown: this.#wasAwaited || this.isEarly ? (location) => this.#reader().read(this.key, location) : undefined,
       onList: (...listing) => this.#reader().listed(...listing),

@@ -15,7 +15,7 @@ export interface Reader {
   /** In a trial: what it is to see for the attributes of these names that are not set. With `undefined`, they are absent. */
   readonly unset?: { readonly names: ReadonlySet<string>; readonly value: PolicyValue | undefined } | undefined;
   /** It has read, listed or asked for an attribute that is not set: a null, or an empty list of blocks. */
-  sawUnset(name: string): void;
+  sawUnset(view: object, name: string): void;
   /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
   listed(view: object, names: readonly string[]): void;
   /** It has taken an empty list of blocks from the attribute `name`, or without a name, has read a member of that list. */

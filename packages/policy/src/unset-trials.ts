@@ -22,11 +22,15 @@ export function testsOutOfSight({ files, modules }: Loader): boolean {
   return hasPackage || files.texts.some((text) => /deep\w*equal/i.test(text));
 }
 
-/** A diagnostic for each unset attribute whose mere presence has cost the policy a finding. */
+/**
+ * A diagnostic for each unset attribute whose mere presence has cost the policy a finding. `nullable` collects those that it
+ * lets pass on purpose, which spares the runs during the apply their trials.
+ */
 export async function costlyPresence(
   policy: Policy,
   original: ObservedResult,
   trials: Trials,
+  nullable: Set<string>,
 ): Promise<readonly Diagnostic[]> {
   const { seen, read, handled } = original.observation.unset;
   const run = async (names: readonly string[], value: PolicyValue | undefined, mustBeFresh = false): Promise<Run> => {
@@ -45,7 +49,7 @@ export async function costlyPresence(
     for (const value of anyValues) {
       const other = await run([name], value, mustBeFresh);
       const verdicts = other?.verdicts.filter(isNewIn(original)) ?? [];
-      if (verdicts.some((each) => other?.observation.reportSites.get(each) === site)) return undefined;
+      if (verdicts.some((each) => other?.observation.reportSites.get(each) === site)) return void nullable.add(name);
     }
     return mustBeFresh ? lost : lostFor(name, true);
   };
@@ -64,7 +68,7 @@ export async function costlyPresence(
     return found;
   };
   // Hiding an attribute that the policy reads itself may lead it past the test of another.
-  const open = [...seen.keys()].filter((name) => !handled.has(name));
+  const open = [...seen.keys()].filter((name) => !handled.has(name) && !nullable.has(name));
   const found = await examine(open.filter((name) => !read.has(name)));
   return found.length > 0 ? found : examine(open.filter((name) => read.has(name)));
 }

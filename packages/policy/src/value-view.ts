@@ -123,7 +123,7 @@ function objectView(
     if (unset === undefined || !unset.names.has(name) || !isUnset(name)) return [[name, member]];
     return unset.value === undefined ? [] : [[name, unset.value]];
   });
-  const onUse = (name: string): void => void (isUnset(name) && options.onUnset(name));
+  const onUse = (name: string): void => void (isUnset(name) && options.onUnset(view, name));
   const onRead = (name: string, member: unknown): void => {
     if (name === "0" && members.has("length"))
       options.doubt(
@@ -133,7 +133,7 @@ function objectView(
     if (value !== undefined && asList(value).length === 0) options.onNoBlocks(inside(location, name), name);
   };
   const hooks = attributes && { ...objectHooks(attributes, options, path), onRead, onUse };
-  const view = watched(Object.fromEntries(shown), location, options, hooks);
+  const view: PolicyObject = watched(Object.fromEntries(shown), location, options, hooks);
   return attributes ? withSchema(view, attributes) : asView(view, "data");
 }
 

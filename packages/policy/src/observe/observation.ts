@@ -57,7 +57,7 @@ export class Observation {
   constructor({ files, types, fail, trialSite, hasOpenConnection, onFileRead }: ObservationOptions) {
     this.onFileRead = (file, mayBeRelative) => onFileRead(file, mayBeRelative || this.usesCwd);
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
-    this.unset = new UnsetAttributes(files);
+    this.unset = new UnsetAttributes(files, this.steps);
     this.nearMisses = new NearMisses(files, trialSite, this.unset);
     this.assertions = new Assertions(this.nearMisses, this.unknowns);
     this.failures = new LostFailures(files);

@@ -10,17 +10,29 @@ export class UnsetAttributes {
   /** It has compared these with null, or made a test that is examined as a near miss. */
   readonly handled = new Set<string>();
   readonly #files: UserFiles;
+  readonly #steps: { readonly calls: number };
   #lastRead = "";
+  /** Finding the caller is slow, and it is the same for all members of a listing, until the policy's next call. */
+  #listing: { readonly view: object; readonly calls: number; isInPackage?: boolean } | undefined;
 
-  constructor(files: UserFiles) {
+  constructor(files: UserFiles, steps: { readonly calls: number }) {
+    this.#steps = steps;
     this.#files = files;
   }
 
-  /** Any code has read, listed or asked for the attribute. */
-  readonly noteSeen = (name: string): void => {
-    if (this.seen.get(name) === undefined)
-      this.seen.set(name, this.#isInPackage() ? currentSite(this.#files) : undefined);
+  /** Any code has read, listed or asked for the attribute of `view`. */
+  readonly noteSeen = (view: object, name: string): void => {
+    if (this.seen.get(name) !== undefined) return;
+    const listing =
+      this.#listing?.view === view && this.#listing.calls === this.#steps.calls ? this.#listing : undefined;
+    const isInPackage = listing?.isInPackage ?? this.#isInPackage();
+    if (listing !== undefined) listing.isInPackage = isInPackage;
+    this.seen.set(name, isInPackage ? currentSite(this.#files) : undefined);
   };
+
+  noteListing(view: object): void {
+    this.#listing = { view, calls: this.#steps.calls };
+  }
 
   noteRead(name: string): void {
     this.#lastRead = name;
