@@ -18,7 +18,7 @@ const ordinary = {
 };
 
 /** The warning that knows of no name which is sought. */
-const general = expect.stringMatching(/^The archive lacks LICENSE, /);
+const general = expect.stringMatching(/^The archive lacks the files that no code names/);
 
 const withPlugin = (files = {}) =>
   sandbox({
@@ -128,7 +128,11 @@ it.each([
   ["module.exports = (name) => require(path.join(process.cwd(), name));", "texts/index.js", "lacks texts/index.js"],
   ["module.exports = (name) => path.join(process.cwd(), name);", "other/lib/a/de.txt", "lacks other/lib/a/de.txt"],
   ['module.exports = () => fs.readdirSync("texts");', "texts/de.txt", "reader (for texts at"],
-  ["module.exports = (name) => fs.readdirSync(path.join(process.cwd(), name));", "texts/index.js", "lacks LICENSE"],
+  [
+    "module.exports = (name) => fs.readdirSync(path.join(process.cwd(), name));",
+    "texts/index.js",
+    "lacks the files that",
+  ],
 ])("checks %s against %s", async (code, file, want) => {
   const { warnings } = await bundled(withReader(code, { [file]: "" }), "a.cjs");
   expect(warnings).toEqual([expect.stringContaining(want)]);

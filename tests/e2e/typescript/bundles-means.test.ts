@@ -46,32 +46,7 @@ it.each([
 ])("warns of the data that %s may read", async (code) => {
   const box = project(code);
   expect(await warningsOf(box)).toEqual([expect.stringContaining("The archive lacks data/seed.csv, which")]);
-  expect(await warningsOf(project(code, {}))).toEqual([expect.stringContaining("The archive lacks Makefile,")]);
-});
-
-const minimal = (code: string, files = {}) =>
-  sandbox({
-    "package.json": "{}",
-    "package-lock.json": "{}",
-    "network.tf": "",
-    "a.ts": code,
-    "node_modules/reader/index.js": 'module.exports = (name) => require("fs").readFileSync(name);',
-    ...files,
-  });
-
-it.each(["docs/a.txt", "test/a.json", "README.md", ".well-known/a.txt", ".env.prod", "a.config.js", "a.tftpl"])(
-  "warns of %s, which a package may get by a computed name",
-  async (name) => {
-    const box = minimal(`import read from "reader"; ${handler("read(event.file);")}`, { [name]: "" });
-    expect(await warningsOf(box)).toEqual([expect.stringContaining(`The archive lacks ${name}, which`)]);
-    expect(await warningsOf(box, { include: [name] })).toEqual([]);
-  },
-);
-
-it("warns of the user's own computed path in any project", async () => {
-  expect(await warningsOf(minimal(`${imports} ${handler("fs.readFileSync(event.file);")}`))).toEqual([
-    expect.stringContaining("a.ts can open files"),
-  ]);
+  expect(await warningsOf(project(code, {}))).toEqual([expect.stringContaining("lacks the files that no code names")]);
 });
 
 it("names the first files and the means in one warning, which selfContained settles", async () => {

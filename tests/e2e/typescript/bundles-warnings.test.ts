@@ -101,7 +101,7 @@ it("keeps the package.json that a package reads, and warns of a computed path in
     ...Object.fromEntries(["a", "b"].map((name) => [`${store(name, 1)}/x`, `${store("x", 2)}/x`])),
   });
   const { result, warnings } = await bundled(box, "main.cjs");
-  expect([result, warnings]).toEqual(["1", [expect.stringContaining('selfContained: ["b"]')]]);
+  expect([result, warnings]).toEqual(["1", [expect.stringMatching(/^b may look for files/)]]);
 });
 
 it("reads a workspace's script by require.resolve, and leaves out a .env that its package does not name", async () => {

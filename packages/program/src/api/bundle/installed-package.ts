@@ -2,7 +2,7 @@ import { isBuiltin } from "node:module";
 import path from "node:path";
 import type { Disk } from "./disk.js";
 import { type Architecture, architecturesOf } from "./native-code.js";
-import { isPrivate, isSettings } from "./private-files.js";
+import { isPrivate } from "./private-files.js";
 import { isPath, packageName } from "./resolve.js";
 
 export interface InstalledPackage {
@@ -65,6 +65,7 @@ const finders =
   /^(?:config|rc|c12|nconf|(?:cosmi|lil|un)config|dotenv(?:-.*)?|@dotenvx\/dotenvx|app-root-(?:path|dir)|find-(?:up(?:-simple)?|root|config)|(?:pkg|package)-dir(?:ectory)?)$/;
 
 export function readPackage(directory: string, disk: Disk): InstalledPackage {
+  const isSettings = (name: string): boolean => isPrivate(name) && /(?:^|\/)\.env\b|\.env$/.test(name);
   const all = disk.entriesBelow(directory, (name) => name !== "node_modules" && (!isPrivate(name) || isSettings(name)));
   const manifest = disk.manifest(directory);
   const name = directory.replace(/^.*[/\\]node_modules[/\\]/, "").replace("\\", "/");

@@ -31,7 +31,7 @@ export function missedFiles(entry: string, trace: Trace, places: readonly string
   return {
     seekers: Array.from(sought, ([seeker, names]) => (names.length > 0 ? [seeker, listOf(names)] : [seeker])),
     means,
-    files: means.length > 0 ? lackedFiles(entry, trace) : { all: [], loose: [] },
+    files: means.length > 0 ? lackedFiles(entry, trace) : [],
   };
 }
 

@@ -7,8 +7,3 @@ const privateName =
 export function isPrivate(file: string): boolean {
   return privateName.test(path.basename(file)) && !/\.[cm]?[jt]s$/.test(file);
 }
-
-/** Whether it is a private file that code may read, such as `.env`. */
-export function isSettings(file: string): boolean {
-  return isPrivate(file) && /(?:^|\/)\.env\b|\.env$/.test(file);
-}

@@ -4,7 +4,6 @@ import path from "node:path";
 import type { Ability } from "./own-means.js";
 import { packageName, scopeOf } from "./resolve.js";
 import { isCode } from "./source.js";
-import type { Survey } from "./survey.js";
 import type { Trace } from "./trace.js";
 
 export interface Means {
@@ -13,12 +12,7 @@ export interface Means {
   readonly ability: Ability;
   /** Whether it may also run a module that nothing imports. */
   readonly runsModules: boolean;
-  /** The user's own code is there to reach something, whereas most packages only could. */
-  readonly isOwn: boolean;
 }
-
-/** Relative to the project. */
-export type LackedFiles = Pick<Survey, "all" | "loose">;
 
 const script = /\.(?:(?:ba|z)?sh|py|rb|php|pl|lua|r|ps1|jar|node)$/i;
 const program = /^(?:#!|.ELF)/;
@@ -30,20 +24,12 @@ export function meansOf(trace: Trace): readonly Means[] {
     name: trace.nameOf(file),
     ability,
     runsModules: ability !== "can open files",
-    isOwn: true,
   }));
   const scripts = [...trace.files]
     .filter(
       (file) => !isCode(file) && (script.test(file) || program.test(disk.read(file).bytes.toString("latin1", 0, 4))),
     )
-    .map(
-      (file): Means => ({
-        name: trace.nameOf(file),
-        ability: "is a script or program",
-        runsModules: false,
-        isOwn: true,
-      }),
-    );
+    .map((file): Means => ({ name: trace.nameOf(file), ability: "is a script or program", runsModules: false }));
   const direct = new Set([...needs].flatMap(([from, each]) => (packages.has(from) ? [] : [...each.values()])));
   const openers = [...packages]
     .filter(([directory]) => direct.has(directory) && canOpenFiles(directory, trace))
@@ -56,16 +42,15 @@ export function meansOf(trace: Trace): readonly Means[] {
   return [
     ...own,
     ...scripts,
-    ...others.map(([name, runsModules]): Means => ({ name, ability: "can open files", runsModules, isOwn: false })),
+    ...others.map(([name, runsModules]): Means => ({ name, ability: "can open files", runsModules })),
   ];
 }
 
-export function lackedFiles(entry: string, trace: Trace): LackedFiles {
+/** The project's files that have no visible use and that the archive lacks, relative to the project. */
+export function lackedFiles(entry: string, trace: Trace): readonly string[] {
   const project = scopeOf(entry, trace.disk) ?? path.dirname(entry);
   const has = (file: string): boolean => trace.modules.has(file) || trace.files.has(file);
-  const isLacked = (name: string): boolean => !has(path.join(project, name));
-  const { all, loose } = trace.disk.survey(project);
-  return { all: all.filter(isLacked), loose: loose.filter(isLacked) };
+  return trace.disk.survey(project).loose.filter((name) => !has(path.join(project, name)));
 }
 
 /** Whether a package can, itself or through its dependencies. */

@@ -1,31 +1,26 @@
 // What a project has beyond one function. The result is one recorded answer, so that most edits there keep the cached archive.
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { isPrivate, isSettings } from "./private-files.js";
+import { isPrivate } from "./private-files.js";
 
 export interface Survey {
   /** The packages that code other than tests imports. */
   readonly imported: readonly string[];
-  /** Its files, apart from the infrastructure and what installs or compiles the code. Relative, with forward slashes. */
-  readonly all: readonly string[];
-  /** The most likely to be needed: the data, scripts, programs and modules that are no import or asset, and not for people or tools. */
+  /** The data, scripts, programs and modules that are no import or asset, and not for people or tools. Relative, with forward slashes. */
   readonly loose: readonly string[];
   /** The constants for environment variables that name one of its files or packages. Other values may be secrets. */
   readonly variables: readonly (readonly [name: string, value: string])[];
 }
 
 const skipped = /^(?:\.|(?:node_modules|coverage|_*(?:tests?|spec|mocks?|fixtures?)_*)$)|\.(?:test|spec|d)\.\w+$/;
-const forDeployment =
-  /\.(?:tf|tofu|tf\.\w+|lockb?|tsbuildinfo)$|(?:^|[/.])plan$|(?:^|\/)(?:(?:package(?:-lock)?|npm-shrinkwrap|[jt]sconfig)\.json|pnpm-lock\.yaml|\.gitignore)$/;
-/** Documentation, manifests, lock files, the settings of tools, and the infrastructure. */
+/** Documentation, manifests, lock files, the settings of tools, and the infrastructure. Any other file may be one that a function needs. */
 const forPeopleAndTools = [
-  forDeployment,
   /^(?:docs?|examples?)\/|^[^/]*\.md$|(?:^|\/)(?:README|LICEN[CS]E|CHANGELOG|(?:NOTICE|AUTHORS|CODEOWNERS|COPYING)$)/i,
   /^(?:[^/]*\.conf(?:ig)?|[Gg](?:ulp|runt)file)\.[cm]?[jt]s$/,
   /(?:^|\/)(?:(?:Make|Docker|Container|Jenkins|Proc|Vagrant|Brew|just)file(?:\.\w+)?|samconfig\.toml|netlify\.toml)$/,
   /(?:^|\/)(?:package|pnpm-|npm-shrinkwrap|[jt]sconfig|biome|renovate|turbo|(?:docker-)?compose|buildspec)[^/]*\.(?:jsonc?|ya?ml)$/,
   /(?:^|\/)(?:serverless|cdk|cdktf|nodemon|nest-cli|lerna|nx|vercel|tslint|typedoc|Taskfile|(?:jest|babel)\.config)\.(?:json|ya?ml)$/,
-  /\.(?:tftpl|hcl|log|[cm]?[jt]s\.map)$/,
+  /\.(?:tf|tofu|tf\.\w+|tftpl|hcl|lockb?|log|[cm]?[jt]s\.map|tsbuildinfo)$|(?:^|[/.])plan$/,
 ];
 const code = /\.(?:[cm]?[jt]s|[jt]sx)$/;
 const reference = /(?:\b(?:import|require|(bundle|assets?))\s*\(|\bimport|\bfrom)\s*["'`]([^"'`$\s]+)/g;
@@ -36,7 +31,7 @@ const withoutEffect = /^\s*(?:\/\/|(?:im|ex)port type\b[^;"']*\bfrom\b).*/gm;
 const maxEntries = 20_000;
 
 export function survey(project: string): Survey {
-  const files = filesIn(project, (name) => skipped.test(name) || isPrivate(name));
+  const files = filesIn(project, skipped);
   const [imported, modules, assets] = [new Set<string>(), new Set<string>(), new Set<string>()];
   const read = (file: string): string => attempt(() => readFileSync(path.join(project, file), "utf8")) ?? "";
   const [manifest, places] = [read("package.json"), `/${files.join("/\n/")}/`];
@@ -55,18 +50,12 @@ export function survey(project: string): Survey {
   const isAsset = (name: string): boolean => name !== "." && (assets.has(name) || isAsset(path.posix.dirname(name)));
   const isLoose = (file: string): boolean =>
     !forPeopleAndTools.some((each) => each.test(file)) && !isAsset(file) && !modules.has(moduleOf(file));
-  const all = filesIn(project, (name) => name === "node_modules" || (isPrivate(name) && !isSettings(name)));
-  return {
-    imported: [...imported].sort(),
-    all: all.filter((file) => !forDeployment.test(file)),
-    loose: files.filter(isLoose),
-    variables,
-  };
+  return { imported: [...imported].sort(), loose: files.filter(isLoose), variables };
 }
 
 /** All but the hidden and private files and the installed packages. Relative, with forward slashes. */
 export function projectFiles(project: string): readonly string[] {
-  return filesIn(project, (name) => /^(?:\.|node_modules$)/.test(name) || isPrivate(name));
+  return filesIn(project, /^(?:\.|node_modules$)/);
 }
 
 /** The files of the project that may declare a `const enum` for others without an export. */
@@ -85,12 +74,12 @@ function moduleOf(name: string): string {
   return name.replace(code, "").replace(/\/index$/, "");
 }
 
-function filesIn(project: string, isIgnored: (name: string) => boolean): readonly string[] {
+function filesIn(project: string, ignored: RegExp): readonly string[] {
   const [directories, files]: [string[], string[]] = [[""], []];
   for (const directory of directories) {
     if (directories.length + files.length > maxEntries) break;
     const entries = attempt(() => readdirSync(path.join(project, directory), { withFileTypes: true })) ?? [];
-    for (const entry of entries.filter(({ name }) => !isIgnored(name)))
+    for (const entry of entries.filter(({ name }) => !ignored.test(name) && !isPrivate(name)))
       if (entry.isDirectory()) directories.push(`${directory}${entry.name}/`);
       else if (entry.isFile() || entry.isSymbolicLink()) files.push(directory + entry.name);
   }
