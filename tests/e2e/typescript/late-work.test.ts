@@ -52,7 +52,7 @@ const source = ({
   top = "",
 }) => `
 import http from "node:http"; import net from "node:net"; import http2 from "node:http2"; import dgram from "node:dgram";
-import { once } from "node:events";
+import { once } from "node:events"; import client from "client";
 import { defineDataSource, defineProvider, defineResource } from "landform/provider-sdk";
 const port = ${Object(server.address()).port}, url = "http://127.0.0.1:" + port;
 const fail = () => { throw new Error("down"); };
@@ -77,6 +77,9 @@ const project = (hooks) =>
   sandbox({
     "node_modules/client/index.js": `exports.keepUp = () => {
       setTimeout(() => {}, 50 * 60000); setInterval(() => setTimeout(() => {}, 100), 20); };
+      exports.limit = (ms, limit = new AbortController()) => setTimeout(() => limit.abort(), ms);
+      exports.limits = () => [new Promise((_, no) => setTimeout(() => no(new Error("late")), 60000)), new Promise((done) => setTimeout(done, 60000))];
+      exports.idle = () => setTimeout(() => console.log("remove idle client"), 10000);
       exports.beat = () => setTimeout(exports.beat, 50);`,
     "package.json": '{ "type": "module", "landform": { "providers": { "test/demo": "./provider.ts" } } }',
     "provider.ts": `${source(hooks)} export default demo;`,
@@ -108,6 +111,8 @@ it.each([
     'const s = send(dgram.createSocket("udp4"), "two").on("message", (data) => data == "b" && fail(s.close()))',
     'const s = connect().on("close", () => {}).on("data", (data) => data == "b" && fail(s.end())); s.write("two")',
     'const s = connect().on("data", (data) => data == "b" && fail(s.end())); s.write("two"); await once(s, "data")',
+    "const vm = { destroy: fail }; setTimeout(() => vm.destroy(), 1100)",
+    "const end = Date.now() + 300, step = () => (Date.now() > end ? fail() : setImmediate(step)); step()",
     "let n = 0; const poll = setInterval(() => ++n === 3 && fail(clearInterval(poll)), 100)",
   ].map((code) => [code, "Unhandled error in provider"]),
 ])("fails a create, and keeps the object of a delete, for %s", async (code, summary) => {
@@ -154,11 +159,10 @@ it("fails a plan for the timeout of a read", async () => {
 it("is quiet about the upkeep of packages, and unreferenced timers, in the hooks that change nothing", async () => {
   const code = `client.keepUp(); setTimeout(fail, 50 * 60000).unref(); setInterval(() => setTimeout(() => {}, 100), 20).unref();
     clearInterval(setInterval(fail, 50));
-    const limit = new AbortController(); setTimeout(() => limit.abort(), 2000);
+    client.limit(2000);
     const s = connect().on("data", () => {}); s.write("one"); await once(s, "data")`;
   const configure = `${code}; client.beat(); const beat = () => setTimeout(beat, 50).unref(); beat(); request("/endless").resume()`;
-  const top = `import client from "client"; ${configure}`;
-  expect(await run(project({ top, configure, data: code }), "apply")).toEqual([0]);
+  expect(await run(project({ top: configure, configure, data: code }), "apply")).toEqual([0]);
 });
 
 it("is quiet about connections that are kept for later hooks", async () => {
@@ -166,23 +170,22 @@ it("is quiet about connections that are kept for later hooks", async () => {
     pooled ??= connect().on("data", () => {}).on("close", () => (pooled = undefined));
     pooled.write("one"); await once(pooled, "data");
     await once(send((datagrams ??= dgram.createSocket("udp4").on("message", () => {})), "one"), "message");
-    send(dgram.createSocket("udp4"), "one"); setTimeout(() => console.log("remove idle client"), 10000)`;
+    send(dgram.createSocket("udp4"), "one"); client.idle()`;
   const box = project({ create: code, remove: code });
   expect([await run(box, "apply"), await run(box, "destroy")]).toEqual([[0], [0]]);
 });
 
-it("is quiet about idle connections, unreferenced timers and time limits", async () => {
+it("is quiet about idle connections, unreferenced timers and the time limits of packages", async () => {
   const code = `setInterval(() => {}, 50).unref(); setTimeout(fail, 60000).unref(); clearTimeout(setTimeout(fail, 60000));
-    const controller = new AbortController(); setTimeout(() => controller.abort(), 60000);
-    const limits = [new Promise((_, no) => setTimeout(() => no(new Error("late")), 60000)), new Promise((done) => setTimeout(done, 60000))];
-    await Promise.race([fetch(url), ...limits]); await fetch(url + "/big");
+    client.limit(60000); await fetch(url, { signal: AbortSignal.timeout(60000) });
+    await Promise.race([fetch(url), ...client.limits()]); await fetch(url + "/big");
     await new Promise((done) => http.get(url, (body) => body.resume().on("end", done)))`;
   const box = project({ create: code, remove: code });
   expect([await run(box, "apply"), await run(box, "destroy")]).toEqual([[0], [0]]);
 });
 
 it("reports the late error of a provider object, and leaves the host's timers as they were", async () => {
-  const program = `${source({ create: 'setTimeout(() => c.error("No", ""), 200)' })}
+  const program = `${source({ create: 'setTimeout(() => c.error("No", ""), 200)' }).replace('import client from "client";', "")}
     import { open } from "landform";
     const before = setTimeout;
     const project = await open({ directory: ".", providers: { "test/demo": demo } });

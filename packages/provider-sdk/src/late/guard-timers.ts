@@ -19,10 +19,10 @@ const failsByItself = /\b(?:await|throw)\b|\bPromise\.reject\(|\.(?:catch|then)\
 /**
  * Whether the timer is only the time limit of something else. Nothing but its callback says so: it gives up, closes
  * idle connections, or settles a promise that has lost a race. `wasOutrun`: the hook has awaited something else since it
- * set the timer.
+ * set the timer. That is a guess, so it is made only for code that the provider's author cannot change.
  */
-export function isGuard({ callback, isInterval }: Timer, wasOutrun: boolean): boolean {
-  if (isInterval) return false;
+export function isGuard({ callback, isInterval, isOwn }: Timer, wasOutrun: boolean): boolean {
+  if (isInterval || isOwn) return false;
   if (typeof callback !== "function") return wasOutrun;
   const source = Function.prototype.toString.call(callback);
   if (failsByItself.test(source)) return false;

@@ -1,8 +1,7 @@
-import { setImmediate } from "node:timers";
 import timers from "node:timers/promises";
 import { isGuard } from "./guard-timers.js";
 import { observeWork } from "./observe-work.js";
-import { currentWork, type OwnCallerTest, type Scope, type Work, type WorkList } from "./work.js";
+import { currentWork, inNextTask, type OwnCallerTest, type Scope, type Work, type WorkList } from "./work.js";
 
 const pollingMs = 5;
 /** A shorter timer is awaited even if it seems to be a guard, because that costs little. */
@@ -15,7 +14,7 @@ let task: Promise<void> | undefined;
 /** Shared, because all calls of an operation wait at once. */
 function nextTask(): Promise<void> {
   task ??= new Promise((resolve) =>
-    setImmediate(() => {
+    inNextTask(() => {
       task = undefined;
       resolve();
     }),
@@ -44,7 +43,7 @@ export class HookWork {
   /** Call when the hook starts. */
   noteStart(): void {
     this.#list.hasReturned = false;
-    setImmediate(() => (this.#hasWaited = true));
+    inNextTask(() => (this.#hasWaited = true));
   }
 
   /** Call when the hook has returned. */
@@ -77,7 +76,7 @@ export class HookWork {
   /** Whether the provider's own code has left a timer that would keep a process alive. This does not wait for it. */
   async hasOwnTimer(): Promise<boolean> {
     await this.finish(0);
-    return this.#pending().some((work) => work.timer?.isOwn === true && !this.#isGuard(work));
+    return this.#pending().some(({ timer }) => timer?.isOwn === true);
   }
 
   close(): void {

@@ -5,9 +5,8 @@ import type { EventEmitter } from "node:events";
 import type { Socket } from "node:net";
 import process from "node:process";
 import type { Duplex } from "node:stream";
-import { setImmediate } from "node:timers";
 import { observe } from "./observe-method.js";
-import { currentWork, type WorkList } from "./work.js";
+import { currentWork, inNextTask, type WorkList } from "./work.js";
 
 /** Add connections to the current list, until the results are called. */
 export function observeConnections(): readonly (() => void)[] {
@@ -44,7 +43,7 @@ const unreferenced = new WeakSet<EventEmitter>();
 function open(socket: EventEmitter): void {
   const connection = { owner: currentWork.getStore(), isDropped: false };
   connections.set(socket, connection);
-  setImmediate(() => (connection.isDropped = connection.owner?.hasReturned === true));
+  inNextTask(() => (connection.isDropped = connection.owner?.hasReturned === true));
 }
 
 /** Note that the current call uses `socket`. The result tells whether more may come on it than one answer for each message. */

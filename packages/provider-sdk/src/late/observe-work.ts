@@ -48,7 +48,7 @@ function startTimer(start: () => unknown, callback: unknown, delay: unknown, isI
   const delayMs = Number(delay) || 0;
   const times = { callback, delayMs, dueAt: performance.now() + delayMs };
   const isUpkeep = isInterval ? list.scope !== "all" : list.scope === "timeouts" && isRepeated(times, list);
-  const isOwn = list.scope !== "all" && list.isOwnCaller();
+  const isOwn = list.isOwnCaller();
   if (isOwn || !isUpkeep) starting = { timer: { ...times, isInterval, isUpkeep, isOwn }, list };
   try {
     // What upkeep starts is free, apart from the next round of an own timeout.
@@ -73,7 +73,14 @@ function isRepeated(
   return false;
 }
 
-const requestTypes = new Set(["FSREQCALLBACK", "FSREQPROMISE", "GETADDRINFOREQWRAP", "PROCESSWRAP", "WORKER"]);
+const requestTypes = new Set([
+  "FSREQCALLBACK",
+  "FSREQPROMISE",
+  "GETADDRINFOREQWRAP",
+  "Immediate",
+  "PROCESSWRAP",
+  "WORKER",
+]);
 const owners = new Map<number, WorkList>();
 const starts = createHook({
   init(id, type, _, resource) {

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import { setImmediate } from "node:timers";
 import type { Timer } from "./guard-timers.js";
 
 export interface Work {
@@ -32,3 +33,8 @@ export interface WorkList {
 }
 
 export const currentWork = new AsyncLocalStorage<WorkList | undefined>();
+
+/** `setImmediate` for the observers themselves, whose tasks are no call's work. */
+export function inNextTask(task: () => void): void {
+  currentWork.run(undefined, () => setImmediate(task));
+}
