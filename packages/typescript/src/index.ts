@@ -24,7 +24,14 @@ export {
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { asWarning } from "./modules/import-doubts.js";
 export { LocatedError } from "./modules/imported-names.js";
-export { type Field, type FieldStyle, isField, isOmitted, loweredName } from "./modules/lowered-fields.js";
+export {
+  type Field,
+  type FieldStyle,
+  isField,
+  isOmitted,
+  loweredName,
+  usesProperties,
+} from "./modules/lowered-fields.js";
 export { ambiguityOf } from "./modules/meant-file.js";
 export type { ModuleSystem } from "./modules/module-system.js";
 export { mappedTarget } from "./modules/package-maps.js";

@@ -254,6 +254,8 @@ async function createModuleSystem(
       ? (task: () => void): void => void Promise.resolve().then(() => task())
       : queueMicrotask,
     structuredClone,
+    defineField: (object: object, key: PropertyKey, value: unknown): object =>
+      Object.defineProperty(object, key, { value, enumerable: true, configurable: true, writable: true }),
     work: work ?? unawaitedWork,
     /** Takes a global that makes connections. */
     connecting: (original: unknown): unknown =>

@@ -52,6 +52,10 @@ const cases = [
     "[Object.entries(new Db()), Db.kind]",
   ],
   ['abstract class A { @mark("a") declare f: number; @mark("b") abstract g: number; }', "log"],
+  [
+    "class A { accessor size = 1; static accessor kind: string; accessor #own = 2; own = this.#own; } const a = new A(); a.size++;",
+    "[a.size, Object.entries(a), A.kind]",
+  ],
   ['class Site { kind = "bucket"; constructor(public name: string, private n = 2) {} }', 'new Site("x")'],
   ['import * as all from "./barrel";', "Object.entries(all)"],
 ];
@@ -95,6 +99,14 @@ const fields = `import { log, mark } from "./marks";
     [k] = () => 1; cast = (() => 1) as unknown; inner = () => class { static s; f = () => 1 }
     names = [A.#r.name, this.#q.name]; v;
   }
+  class Root { size = 2; set zone(_) { log.push("setter"); } }
+  class Db extends Root { isKept = this.stage === "prod"; size = this.size * 2; zone = "a"; #own = this.stage; own = this.#own; unset; declare d;
+    @mark("n") protected readonly [k]: number = (1, 2); f = () => 1; #g = () => 1; names = [this.f.name, this.#g.name]
+    constructor(readonly stage: string) { super(); log.push(Object.entries(this)); } }
+  class Queue { #name = this.name; constructor(private name: string) { log.push(this.#name); } }
+  let next = 0; class Once { [\`a\${next++}\`]; [\`m\${next++}\`]() {} static [\`s\${next++}\`] = 1; [\`k\${next++}\`] = 1; }
+  const made = ["x", "y"].map((key) => class { [key] = 1; });
+  new Db("prod"); new Queue("q"); log.push([Once, Once, ...made].map((Each) => new Each()));
   const a = new A(), Inner = a.inner(), described = (object) => Object.entries(object).map(([key, value]) => [key, value?.name ?? value]);
   export const handler = () => JSON.stringify([[A, a, Inner, new Inner()].map(described), A.table, A.size, A.readonly, A.c, log]);`;
 
@@ -102,7 +114,7 @@ describe.each(["es2020", "es2022"])("class fields for %s", (target) => {
   it.each(
     [true, false].flatMap((define) => [
       [define, "decorated", fields],
-      [define, "plain", fields.replace('@mark("m")', "")],
+      [define, "plain", fields.replaceAll(/@mark\("."\)/g, "")],
     ]),
   )("are those of tsc with useDefineForClassFields %s, %s", async (useDefineForClassFields, _, code) => {
     const compilerOptions = { module: "commonjs", experimentalDecorators: true, noCheck: true };
@@ -114,6 +126,35 @@ describe.each(["es2020", "es2022"])("class fields for %s", (target) => {
     expect(want).toHaveProperty("value");
     for (const run of Object.values(ways)) expect(await run(folderWith(files), "main.ts")).toEqual(want);
   });
+});
+
+it("lets null undo a setting of a base tsconfig.json", async () => {
+  const files = {
+    "base.json": '{ "compilerOptions": { "target": "es2022", "useDefineForClassFields": false } }',
+    "tsconfig.json": '{ "extends": "./base.json", "compilerOptions": { "useDefineForClassFields": null } }',
+    "main.ts": "class A { stage?: string; } export const handler = () => Object.keys(new A()).join();",
+  };
+  for (const run of Object.values(ways)) expect(await run(folderWith(files), "main.ts")).toEqual({ value: "stage" });
+});
+
+it("evaluates the computed name of a field for each class of a loop, or refuses it", async () => {
+  const files = {
+    "tsconfig.json": '{ "compilerOptions": { "target": "es2020" } }',
+    "main.ts": `const made = []; for (const key of ["x", "y"]) made.push(class { [key] = 1; });
+      export const handler = () => made.flatMap((Each) => Object.keys(new Each())).join();`,
+  };
+  expect(await ways.program(folderWith(files), "main.ts")).toEqual({ value: "x,y" });
+  expect((await ways.bundle(folderWith(files), "main.ts")).report).toMatch(/line 1 of main\.ts has a computed/);
+});
+
+it("moves a reference into a field that is defined in the constructor", async () => {
+  const directory = folderWith({
+    "tsconfig.json": '{ "compilerOptions": { "target": "es2020", "useDefineForClassFields": true } }',
+    "main.ts": `import { resource } from "landform/config";
+      class A { data = resource("terraform_data", this.name, { input: "x" }); text = this.data.output + "y"; constructor(readonly name: string) {} }
+      export const handler = () => new A("a").text;`,
+  });
+  expect(await ways.program(directory, "main.ts")).toEqual({ value: "xy" });
 });
 
 it("gives the metadata of emitDecoratorMetadata to a program", async () => {

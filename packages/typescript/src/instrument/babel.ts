@@ -27,6 +27,9 @@ export interface NodePath<Node> {
 export interface Scope {
   /** Find the bindings and references anew, after nodes have been changed directly. */
   crawl(): void;
+  generateUidIdentifier(name: string): t.Identifier;
+  /** Declare a variable at the start of the nearest block. */
+  push(variable: { readonly id: t.Identifier; readonly kind: "let" }): void;
   hasOwnBinding(name: string): boolean;
   getBinding(name: string): Binding | undefined;
 }
@@ -61,4 +64,4 @@ export const stepsSpecifier = "landform:steps";
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "48";
+export const instrumentationVersion = "52";

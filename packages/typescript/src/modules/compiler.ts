@@ -3,9 +3,10 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { createJiti, Jiti, ModuleCache } from "jiti";
 import { instrumentAttempts } from "../instrument/attempts.js";
+import { lowerAccessors } from "../instrument/auto-accessors.js";
 import { instrumentationVersion } from "../instrument/babel.js";
 import { instrumentCaptures } from "../instrument/captures.js";
-import { assignFields, defineParameterFields, lowerFields } from "../instrument/class-fields.js";
+import { defineParameterFields, lowerFields, moveFields } from "../instrument/class-fields.js";
 import { instrumentConnections } from "../instrument/connections.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { lowerDecorators, refuseDecorators } from "../instrument/decorators.js";
@@ -99,8 +100,11 @@ export class Compiler {
       ? "script"
       : `${fields}${isStandard ? "-standard" : ""}${isVerbatim ? "-verbatim" : ""}${metadata ? `-metadata-${metadata.strictNullChecks}` : ""}`;
     const syntax = [
-      ...(isTyped ? [lowerNamespaces, correctEnums, isStandard ? refuseDecorators : lowerDecorators(metadata)] : []),
-      ...(isTyped ? [lowerFields(style), style.isAssigned ? assignFields : defineParameterFields] : []),
+      ...(isTyped
+        ? [lowerAccessors, lowerNamespaces, correctEnums, isStandard ? refuseDecorators : lowerDecorators(metadata)]
+        : []),
+      ...(isTyped ? [lowerFields(style), moveFields(style)] : []),
+      ...(isTyped && !style.isAssigned ? [defineParameterFields] : []),
       ...(isVerbatim ? [keepImports] : []),
     ];
     const last = [...(mayBeScript ? [keepScript] : []), ...(async ? [instrumentEvaluation] : [])];

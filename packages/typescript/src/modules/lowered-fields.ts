@@ -14,6 +14,13 @@ export function isField(node: t.Node): node is Field {
   return node.type === "ClassProperty" || node.type === "ClassPrivateProperty";
 }
 
+/** Whether the values of fields can use the constructor's parameter properties, because the target has no fields. */
+export function usesProperties({ body }: t.ClassBody, { isLowered }: FieldStyle): boolean {
+  const hasProperties = (member: t.Node): boolean =>
+    member.type === "ClassMethod" && member.params.some(({ type }) => type === "TSParameterProperty");
+  return isLowered && body.some(hasProperties);
+}
+
 /** Whether `tsc` leaves out a field that `useDefineForClassFields` would define. The class then inherits that member. */
 export function isOmitted(field: Field, { isAssigned, isLowered }: FieldStyle): boolean {
   return isLowered && !isAssigned && field.type === "ClassProperty" && field.static && !field.value;

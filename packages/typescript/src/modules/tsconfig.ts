@@ -139,10 +139,14 @@ function readSettings(file: string, extending: readonly string[]): Settings {
     if (base === undefined) return [{ lacksBase: true }];
     return extending.includes(base) ? [] : [readSettings(base, [...extending, file])];
   });
+  const resets = Object.fromEntries(
+    Object.entries(Object(compilerOptions)).flatMap(([name, value]) => (value === null ? [[name, undefined]] : [])),
+  );
   return Object.assign(
     {},
     ...inherited,
-    { all: Object.assign({}, ...inherited.map(({ all }) => all), compilerOptions) },
+    resets,
+    { all: Object.assign({}, ...inherited.map(({ all }) => all), compilerOptions, resets) },
     typeof target === "string" && { target },
     typeof useDefineForClassFields === "boolean" && { useDefineForClassFields },
     typeof experimentalDecorators === "boolean" && { experimentalDecorators },

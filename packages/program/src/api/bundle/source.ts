@@ -159,7 +159,7 @@ export class Sources {
   async #parseTypes(file: string): Promise<Syntax | undefined> {
     const language = file.endsWith("x") ? "tsx" : "ts";
     const written = await parse(this.#disk.text(file), language, "unambiguous");
-    const text = written && lowerFields(written, this.#fieldStyle(file));
+    const text = written && lowerFields(path.basename(file), written, this.#fieldStyle(file));
     return text === undefined || text === written?.text ? written : parse(text, language, "unambiguous");
   }
 
