@@ -18,7 +18,7 @@ import { type ObservedResult, type PolicyResult, type PolicyRun, runPolicy, type
 import { sourceMistakes } from "./source-mistakes.js";
 import { type PolicyCopy, SpareCopies } from "./spare-copies.js";
 import { costlyNearMisses } from "./trials.js";
-import { costlyPresence, testsOutOfSight } from "./unset-trials.js";
+import { PresenceTrials, testsOutOfSight } from "./unset-trials.js";
 
 /** The check of one plan by some policies. It remembers what they have read, for the apply. */
 export class PlanCheck {
@@ -34,7 +34,7 @@ export class PlanCheck {
   #reread: Promise<ReadonlySet<string>> | undefined;
   #isPlanChecked = false;
   readonly #objects = new Map<Policy, ObjectPolicy>();
-  readonly #nullable = new Map<Policy, Set<string>>();
+  readonly #presenceTrials = new Map<Policy, PresenceTrials>();
   readonly #late: Diagnostic[] = [];
   #findings: readonly Diagnostic[] = [];
 
@@ -195,9 +195,9 @@ export class PlanCheck {
     const trials = { copies: this.#dryCopies, run };
     const found = await costlyNearMisses(policy, result, trials);
     if (found.length > 0 || !testsOutOfSight(this.#runtime.loader)) return found;
-    const nullable = this.#nullable.get(policy) ?? new Set();
-    this.#nullable.set(policy, nullable);
-    return costlyPresence(policy, result, trials, nullable);
+    const presence = this.#presenceTrials.get(policy) ?? new PresenceTrials(policy);
+    this.#presenceTrials.set(policy, presence);
+    return presence.examine(result, trials);
   }
 
   #object(policy: Policy): ObjectPolicy {

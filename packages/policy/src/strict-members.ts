@@ -4,6 +4,12 @@ import { didYouMean } from "@landform/hcl";
 import { callerOf, isAskedForDescriptor, outsideCaller } from "./caller-of.js";
 import { isUnknown, notFound, type PolicyValue } from "./policy-value.js";
 
+/** What stands for a null, and for an empty list of blocks. Without that member, the attribute is absent. */
+export interface StandIns {
+  readonly forNull?: PolicyValue | undefined;
+  readonly forBlocks?: PolicyValue | undefined;
+}
+
 /** Receives what the running policy reads. */
 export interface Reader {
   /** It has read from the value with this key. `location` is such as `/tags/0`, and empty for the value itself. */
@@ -12,10 +18,10 @@ export interface Reader {
   readUnknown(key: string, location: string): void;
   /** It is to see the planned values, whatever the apply has learned. */
   readonly isAsPlanned: boolean;
-  /** In a trial: what it is to see for the attributes of these names that are not set. With `undefined`, they are absent. */
-  readonly unset?: { readonly names: ReadonlySet<string>; readonly value: PolicyValue | undefined } | undefined;
+  /** In a trial: what it is to see for the attributes of these names that are not set. */
+  readonly unset?: (StandIns & { readonly names: ReadonlySet<string> }) | undefined;
   /** It has read, listed or asked for an attribute that is not set: a null, or an empty list of blocks. */
-  sawUnset(view: object, name: string): void;
+  sawUnset(view: object, name: string, isBlocks: boolean): void;
   /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
   listed(view: object, names: readonly string[]): void;
   /** It has taken an empty list of blocks from the attribute `name`, or without a name, has read a member of that list. */
@@ -87,8 +93,9 @@ const probedByNode = /^(?:size|href)$/;
 /**
  * Methods to which a package hands over if a value has them. Those that suit only lists, such as `any`, are left out:
  * on an object they are a mistake. lodash's `isEmpty` looks for `splice` in an object that has a `length`.
+ * Validators look for those of a DOM node, and for "undefined" where a symbol such as `Symbol.observable` does not exist.
  */
-const probedByPackages = /^(?:equals|hashCode|clone|empty|map|filter|splice)$/;
+const probedByPackages = /^(?:equals|hashCode|clone|empty|map|filter|splice|querySelectorAll|jquery|undefined)$/;
 
 /** `target`, reporting the use of its members. */
 export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T {

@@ -121,9 +121,11 @@ function objectView(
   const { unset } = options;
   const shown = entries.flatMap(([name, member]): readonly Entry[] => {
     if (unset === undefined || !unset.names.has(name) || !isUnset(name)) return [[name, member]];
-    return unset.value === undefined ? [] : [[name, unset.value]];
+    const kind = member === null ? "forNull" : "forBlocks";
+    return kind in unset ? [[name, unset[kind]]] : [];
   });
-  const onUse = (name: string): void => void (isUnset(name) && options.onUnset(view, name));
+  const onUse = (name: string): void =>
+    void (isUnset(name) && options.onUnset(view, name, members.get(name)?.kind !== "null"));
   const onRead = (name: string, member: unknown): void => {
     if (name === "0" && members.has("length"))
       options.doubt(
@@ -133,11 +135,11 @@ function objectView(
     if (value !== undefined && asList(value).length === 0) options.onNoBlocks(inside(location, name), name);
   };
   const hooks = attributes && { ...objectHooks(attributes, options, path), onRead, onUse };
-  const view: PolicyObject = watched(Object.fromEntries(shown), location, options, hooks);
+  const view: PolicyObject = watched(Object(Object.fromEntries(shown)), location, options, hooks);
   return attributes ? withSchema(view, attributes) : asView(view, "data");
 }
 
-type Entry = readonly [name: string, value: PolicyValue];
+type Entry = readonly [name: string, value: PolicyValue | undefined];
 
 function isUnsetAttribute(value: Value | undefined, type: Type | undefined): boolean {
   if (value === undefined || type === undefined || value.kind === "unknown") return false;

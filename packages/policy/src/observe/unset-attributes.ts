@@ -5,6 +5,8 @@ import { currentSite, type Site } from "./sites.js";
 export class UnsetAttributes {
   /** With the place where a package has first looked at each, if one has. */
   readonly seen = new Map<string, Site | undefined>();
+  /** Those that are empty lists of blocks. */
+  readonly blocks = new Set<string>();
   /** The policy's own code has read these. */
   readonly read = new Set<string>();
   /** It has compared these with null, or made a test that is examined as a near miss. */
@@ -21,7 +23,8 @@ export class UnsetAttributes {
   }
 
   /** Any code has read, listed or asked for the attribute of `view`. */
-  readonly noteSeen = (view: object, name: string): void => {
+  readonly noteSeen = (view: object, name: string, isBlocks: boolean): void => {
+    if (isBlocks) this.blocks.add(name);
     if (this.seen.get(name) !== undefined) return;
     const listing =
       this.#listing?.view === view && this.#listing.calls === this.#steps.calls ? this.#listing : undefined;

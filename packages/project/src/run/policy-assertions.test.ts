@@ -22,6 +22,7 @@ resource "demo_db" "a" {\ndays = 2\ntags = terraform_data.b.id == "" ? {} : { ow
 /** Its matchers are closures, as jest's are. Its methods have no `length` to read, as those of chai 4. */
 const matchers = `const guarded = (method) => Object.defineProperty(method, "length", { get() { throw new Error("length"); } });
 exports.guarded = { isTwo: guarded((value) => value === 2) };
+exports.isOwned = (data, name) => name in data && (data[name]?.constructor !== Object || "owner" in data[name]);
 exports.compile = (name) => new Function("data", "return data." + name + " !== undefined");
 exports.expect = (value) => {
   const all = (want) => {
@@ -39,7 +40,7 @@ async function outcome(...checks) {
       const db = changes.find(({ name }) => name === "a"), { after } = db; ${code}; } };`,
   );
   const head = `import { assert, expect } from ${JSON.stringify(createRequire(import.meta.url).resolve("chai"))};
-    import { compile, expect as want, guarded } from "matchers";
+    import { compile, expect as want, guarded, isOwned } from "matchers";
     import { writeFileSync } from "node:fs";
     import { isUnknown } from "landform/policy";`;
   writeFileSync("p.ts", [head, ...policies].join("\n"));
@@ -90,6 +91,11 @@ it.each([
   ["if (!compile('key')(after)) deny('No.')", "error"],
   ["if (!compile('logging')(after)) deny('No.')", "error"],
   ["if (!compile('key')(JSON.parse(JSON.stringify(after)))) deny('No.')", "error"],
+  ["expect(after).to.have.any.keys('key', 'logging')", "error"],
+  ["expect(after).to.not.deep.include({ key: undefined })", "error"],
+  ["assert.isOk(after.logging)", "warning"],
+  ["want(after.logging).not.toBe(null)", "warning"],
+  ["if (!isOwned(after, 'key')) deny('No.')", "error"],
   ["expect(after).to.include.keys('days', 'key')", "error"],
   ["expect(db).to.have.nested.property('after.key')", "error"],
   ["if (!compile('key')(after)) deny('No.'); if (after.key && after.key !== 'a') deny('Other.')", "warning"],
@@ -100,6 +106,7 @@ it.each([
 
 it.each([
   `${zod}; z.object({ key: z.string().nullable(), logging: z.array(z.unknown()) }).parse(after)`,
+  `${zod}; z.object({ key: z.union([z.string(), z.number(), z.boolean()]).nullable() }).parse(after)`,
   "expect(after).to.deep.include({ key: null, logging: [] })",
   "if (!compile('key')(after)) deny('Another type.'); if (after.key !== null) deny('No.')",
   "if (!compile('days')(after) || after.logging.length > 0) deny('No.')",
