@@ -1,6 +1,7 @@
-import { symlinkSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, it } from "vitest";
+import { open } from "landform";
+import { expect, it, onTestFinished } from "vitest";
 import { folderWith, inLandform } from "./run-modules.js";
 
 it("follows the links below a directory of assets, and refuses a cycle", async () => {
@@ -11,4 +12,23 @@ it("follows the links below a directory of assets, and refuses a cycle", async (
   expect(await names()).toEqual({ value: ["link/a.txt", "real/a.txt"] });
   symlinkSync("..", path.join(directory, "site/real/loop"));
   expect((await names()).report).toContain("Remove the link");
+});
+
+const page = `import { asset, resource } from "landform/config"; const page = asset("a \${b}.txt");
+  resource("terraform_data", "page", { input: page.path, triggers_replace: page.md5 });`;
+
+it.each([
+  ["changes", (file) => writeFileSync(file, "other")],
+  ["goes", (file) => rmSync(file)],
+])("refuses an asset that %s between the plan and the apply", async (_, change) => {
+  const name = "a ${" + "b}.txt";
+  const directory = folderWith({ "main.tf.ts": page, [name]: "reviewed" });
+  const project = await open({ directory });
+  onTestFinished(() => project.close());
+  const plan = await project.plan();
+  change(path.join(directory, name));
+  await expect(project.apply(plan)).rejects.toThrow(/The asset a .{4}\.txt has changed or is gone/);
+  writeFileSync(path.join(directory, name), "reviewed");
+  await project.apply();
+  expect(readFileSync(path.join(directory, "terraform.tfstate"), "utf8")).toContain(`"./${name}"`);
 });

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
-import { encodeConstant } from "./encode.js";
+import { encodeConstant, encodeExpression } from "./encode.js";
+import { failFunction } from "./function-names.js";
 import { placeholderFor } from "./placeholder.js";
 import { checkArity, collector } from "./shared.js";
 
@@ -117,11 +118,21 @@ function assetOf(file: string, name: string): Asset {
   collector().holdFile(file, relative, isUnchanged);
   return {
     name,
-    path: `${placeholderFor("path.module")}/${relative}`,
+    path: checkedPath(relative, sha256.toString("hex")),
     md5: createHash("md5").update(content).digest("hex"),
     sha256: sha256.toString("hex"),
     base64sha256: sha256.toString("base64"),
   };
+}
+
+/** The engine evaluates it again just before a provider or a provisioner gets it, and stops if the file has changed. */
+function checkedPath(relative: string, sha256: string): string {
+  const directory = placeholderFor("path.module");
+  const problem = `The asset ${relative} has changed or is gone since the program has hashed it. Plan again. If a step of the apply makes the file, give its path as a string.`;
+  const current = `try(filesha256(${encodeExpression(`${directory}/${relative}`)}), "")`;
+  const check = `(${current} == "${sha256}" ? "" : ${failFunction}(${encodeExpression(problem)}))`;
+  collector().facts.set(check, { kind: "string", isNonNull: true });
+  return `${directory}${placeholderFor(check)}/${relative}`;
 }
 
 function isSameFile(file: string, other: string): boolean {
