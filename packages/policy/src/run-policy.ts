@@ -150,6 +150,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   }));
   const [listener] = observation.listeners?.waiting ?? [];
   if (listener !== undefined) doubts.set(stillListening, listener);
+  for (const [message, site] of observation.unknowns.doubts) doubts.set(message, site);
   if (findings.length + failures.length === 0)
     for (const [message, site] of [...observation.failures.doubts(), ...observation.actions.doubts()])
       doubts.set(message, site);

@@ -28,7 +28,7 @@ export interface ObservationOptions {
 export class Observation {
   readonly nearMisses: NearMisses;
   readonly assertions: Assertions;
-  readonly unknowns = new UnknownTests();
+  readonly unknowns: UnknownTests;
   readonly failures: LostFailures;
   readonly copies: Copies;
   readonly unset: UnsetAttributes;
@@ -57,6 +57,7 @@ export class Observation {
   constructor({ files, types, fail, trialSite, hasOpenConnection, onFileRead }: ObservationOptions) {
     this.onFileRead = (file, mayBeRelative) => onFileRead(file, mayBeRelative || this.usesCwd);
     this.listeners = hasOpenConnection ? new Listeners(files) : undefined;
+    this.unknowns = new UnknownTests(files);
     this.unset = new UnsetAttributes(files, this.steps);
     this.nearMisses = new NearMisses(files, trialSite, this.unset);
     this.assertions = new Assertions(this.nearMisses, this.unknowns);

@@ -110,6 +110,7 @@ export class PolicyObserver {
     const { current } = this;
     if (current === undefined) return isEqual;
     if (left === null && right === null) current.unset.noteComparedWithNull();
+    current.unknowns.noteComparison(left, right);
     current.types.noteComparison(left, right);
     current.types.noteComparison(right, left);
     if (typeof left === "string" && typeof right === "string")

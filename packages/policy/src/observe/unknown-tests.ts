@@ -1,10 +1,28 @@
+import type { UserFiles } from "@landform/typescript";
 import { isUnknown } from "../policy-value.js";
+import { currentSite, type Site } from "./sites.js";
+
+const equalUnknowns =
+  "It compares two unknown values, which are always equal. During the apply, one may be known before the other, and a denial then stops it halfway. Test both with isUnknown first.";
 
 /** The unknown values that one call of a check has tested as if they were known, as in `"owner" in tags`. */
 export class UnknownTests {
   #last: { readonly owner: string; readonly name: string } | undefined;
   /** By the address of an item, the name of such a value in it. */
   readonly #tested = new Map<string, string>();
+
+  /** By their messages. */
+  readonly doubts = new Map<string, Site>();
+  readonly #files: UserFiles;
+
+  constructor(files: UserFiles) {
+    this.#files = files;
+  }
+
+  noteComparison(left: unknown, right: unknown): void {
+    if (this.doubts.size === 0 && isUnknown(left) && isUnknown(right))
+      this.doubts.set(equalUnknowns, currentSite(this.#files));
+  }
 
   /** A sentence to append to the message of an operation that has failed for `operand`, or nothing. */
   adviceFor(operand: unknown): string {

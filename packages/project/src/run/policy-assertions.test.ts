@@ -175,3 +175,11 @@ it.each([
 it("names the unknown value that a policy parses", async () => {
   expect(await outcome("JSON.parse(after.tags)")).toEqual([expect.stringMatching(/last read "tags".*isUnknown/s)]);
 });
+
+it("warns of a comparison of two unknown values", async () => {
+  const id = 'changes.find(({ name }) => name === "b").after.id';
+  expect(await outcome(`if (${id} !== after.tags) deny("No.")`)).toEqual([
+    expect.stringMatching(/^warning p0 .*compares two unknown values/),
+  ]);
+  expect(await outcome(`if (!isUnknown(${id}) && ${id} !== after.tags) deny("No.")`)).toEqual([]);
+});
