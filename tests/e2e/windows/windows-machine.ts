@@ -122,7 +122,12 @@ function createPrefix(top, env) {
   mkdirSync(env.WINEPREFIX);
   // The server stays between commands, and ends by itself if the tests are killed.
   call("wineserver", "-p120");
-  call("wine", "wineboot", "-i");
+  try {
+    call("wine", "wineboot", "-i");
+  } catch {
+    // The first start of a prefix fails now and then on a busy machine.
+    call("wine", "wineboot", "-u");
+  }
   call("wine", "winecfg", "-v", "win10");
   // Go programs need a function that wine 8 has only under an older name.
   const library = path.join(env.WINEPREFIX, "drive_c", "windows", "system32", "bcryptprimitives.dll");
