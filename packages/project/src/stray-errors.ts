@@ -6,7 +6,7 @@ const unfinishedWork: Diagnostic = {
   severity: "warning",
   summary: "Provider left work unfinished",
   detail:
-    'A provider has started a promise, a timer, a process, a Worker, a connection or a request that no hook awaits, and that is still pending, or listens for "beforeExit". That ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a timer, a connection, a process or a Worker that is meant to live on.',
+    'A provider has started a promise, a timer, a process, a Worker, a connection or a request that no hook awaits, and that is still pending, or listens for "beforeExit". That ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a timer, a connection, a process or a Worker that is meant to live on. If a package keeps it, open and close that package in the hook that uses it.',
 };
 
 /** The errors that a project's source providers throw outside of their hooks. They fail the operation that is running. */

@@ -144,6 +144,12 @@ it.each([
       [0, "Warning: Provider left work unfinished"],
     ]),
   ),
+  ...["top", "configure"].flatMap((hook) =>
+    ["client.keepUp()", "client.beat()"].map((code) => [
+      { [hook]: code },
+      [0, "Warning: Provider left work unfinished"],
+    ]),
+  ),
   [{ configure: "const beat = () => setTimeout(beat, 50); beat()" }, [0, "Warning: Provider left work unfinished"]],
   [{ create: 'process.once("beforeExit", fail)' }, [0, "Warning: Provider left work unfinished"]],
   [{ create: 'process.on("exit", fail)' }, [1, "Error: Exit listener failed"]],
@@ -156,12 +162,12 @@ it("fails a plan for the timeout of a read", async () => {
   expect([await run(box, "apply"), await run(box, "apply")]).toEqual([[0], [1, "Error: Unhandled error in provider"]]);
 });
 
-it("is quiet about the upkeep of packages, and unreferenced timers, in the hooks that change nothing", async () => {
-  const code = `client.keepUp(); setTimeout(fail, 50 * 60000).unref(); setInterval(() => setTimeout(() => {}, 100), 20).unref();
+it("is quiet about the time limits of packages, and unreferenced timers, in the hooks that change nothing", async () => {
+  const code = `setTimeout(fail, 50 * 60000).unref(); setInterval(() => setTimeout(() => {}, 100), 20).unref();
     clearInterval(setInterval(fail, 50));
     client.limit(2000);
     const s = connect().on("data", () => {}); s.write("one"); await once(s, "data")`;
-  const configure = `${code}; client.beat(); const beat = () => setTimeout(beat, 50).unref(); beat(); request("/endless").resume()`;
+  const configure = `${code}; const beat = () => setTimeout(beat, 50).unref(); beat(); request("/endless").resume()`;
   expect(await run(project({ top: configure, configure, data: code }), "apply")).toEqual([0]);
 });
 

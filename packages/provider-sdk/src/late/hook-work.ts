@@ -31,7 +31,7 @@ export class HookWork {
   #outrun: ReadonlySet<Work> | undefined;
   #hasWaited = false;
 
-  constructor(scope: Scope, limitMs: number, isOwnCaller: OwnCallerTest = () => false) {
+  constructor(scope: Scope, limitMs: number, isOwnCaller?: OwnCallerTest) {
     this.#list = { scope, isOwnCaller, items: new Map(), dueTimes: new Map(), hasReturned: false };
     this.#limitMs = limitMs;
   }
@@ -54,7 +54,7 @@ export class HookWork {
 
   /** Whether the work has ended within `waitMs`. What cannot end by then is not awaited. */
   async finish(waitMs = this.#limitMs): Promise<boolean> {
-    const { scope, items } = this.#list;
+    const { scope, items, isOwnCaller } = this.#list;
     if (scope === "timeouts") for (const [key, { timer }] of items) if (timer === undefined) items.delete(key);
     const start = performance.now();
     const deadline = start + waitMs;
@@ -68,15 +68,18 @@ export class HookWork {
       await (isBusy ? sleep(pollingMs) : nextTask());
     }
     const isDistant = ({ timer }: Work): boolean =>
-      timer?.isOwn === false && timer.delayMs > this.#limitMs && timer.dueAt >= start + this.#limitMs;
+      isOwnCaller === undefined &&
+      timer !== undefined &&
+      timer.delayMs > this.#limitMs &&
+      timer.dueAt >= start + this.#limitMs;
     const isFree = (work: Work): boolean => scope !== "all" && (isDistant(work) || work.isPooled?.() === true);
     return this.#pending().every((work) => isFree(work) || this.#isGuard(work));
   }
 
-  /** Whether the provider's own code has left a timer that would keep a process alive. This does not wait for it. */
-  async hasOwnTimer(): Promise<boolean> {
+  /** Whether a timer is left that would keep a process alive, and is no time limit. This does not wait for it. */
+  async hasTimer(): Promise<boolean> {
     await this.finish(0);
-    return this.#pending().some(({ timer }) => timer?.isOwn === true);
+    return this.#pending().some((work) => work.timer !== undefined && !this.#isGuard(work));
   }
 
   close(): void {

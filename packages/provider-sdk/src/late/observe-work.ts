@@ -48,11 +48,12 @@ function startTimer(start: () => unknown, callback: unknown, delay: unknown, isI
   const delayMs = Number(delay) || 0;
   const times = { callback, delayMs, dueAt: performance.now() + delayMs };
   const isUpkeep = isInterval ? list.scope !== "all" : list.scope === "timeouts" && isRepeated(times, list);
-  const isOwn = list.isOwnCaller();
-  if (isOwn || !isUpkeep) starting = { timer: { ...times, isInterval, isUpkeep, isOwn }, list };
+  const isOwn = list.isOwnCaller?.() === true;
+  const isFree = isUpkeep && list.isOwnCaller === undefined;
+  if (!isFree) starting = { timer: { ...times, isInterval, isUpkeep, isOwn }, list };
   try {
-    // What upkeep starts is free, apart from the next round of an own timeout.
-    return isUpkeep && (isInterval || !isOwn) ? currentWork.run(undefined, start) : start();
+    // What upkeep starts is free, apart from the next round of a timeout that counts.
+    return isFree || (isUpkeep && isInterval) ? currentWork.run(undefined, start) : start();
   } finally {
     starting = undefined;
   }

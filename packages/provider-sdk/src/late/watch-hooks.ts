@@ -24,7 +24,7 @@ export const unfinishedWork = {
   severity: "warning",
   summary: "Provider left work unfinished",
   detail:
-    'A provider has started a promise, a timer, a process, a Worker, a connection or a request that no hook awaits, and that is still pending, or listens for "beforeExit". That ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a timer, a connection, a process or a Worker that is meant to live on.',
+    'A provider has started a promise, a timer, a process, a Worker, a connection or a request that no hook awaits, and that is still pending, or listens for "beforeExit". That ends with this process, and its failure cannot be reported. Await it, or cancel it before the hook returns. Call unref() on a timer, a connection, a process or a Worker that is meant to live on. If a package keeps it, open and close that package in the hook that uses it.',
 } as const;
 
 /** What the calls of one provider instance share. */
@@ -65,7 +65,7 @@ export async function watchLoading<T>(
     work.noteStart();
     const result = await work.run(load);
     work.noteReturn();
-    return (await work.hasOwnTimer()) ? [result, unfinishedWork] : [result];
+    return (await work.hasTimer()) ? [result, unfinishedWork] : [result];
   } finally {
     work.close();
   }

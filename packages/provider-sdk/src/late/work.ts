@@ -14,7 +14,7 @@ export interface Work {
 /**
  * What counts as the work of a call. `all`: of a hook that changes something. `finite`: all but intervals, distant
  * timeouts and connections that await no answer. `timeouts`: of those, only timeouts that do not repeat, and what they start.
- * A timer of the provider's own code counts in each, but is not always awaited.
+ * Outside of a plugin, every timer counts in each, but is not always awaited.
  */
 export type Scope = "all" | "finite" | "timeouts";
 
@@ -24,7 +24,8 @@ export type OwnCallerTest = () => boolean;
 /** The work of one call. */
 export interface WorkList {
   readonly scope: Scope;
-  readonly isOwnCaller: OwnCallerTest;
+  /** Absent in a plugin, which does not learn when the operation ends. */
+  readonly isOwnCaller: OwnCallerTest | undefined;
   /** By any key that is unique to the work. */
   readonly items: Map<unknown, Work>;
   /** When the timeouts so far were due, by their delay and code. */
