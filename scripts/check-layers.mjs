@@ -28,11 +28,11 @@ const layers = [
     "provider-local",
     "provider-time",
   ],
-  ["program", "plan-view", "policy", "terragrunt"],
+  ["program", "plan-view", "policy", "terragrunt", "lint"],
   ["project"],
   ["stacks", "authoring"],
   ["landform"],
-  ["forge"],
+  ["forge", "language-server"],
   ["server"],
   ["cli"],
 ];

@@ -1,6 +1,8 @@
 // What is known about a configuration without a plan. Nothing here imports from Node.
 
+export { type AnalyzedModule, analyzeModule } from "./analyze-module.js";
 export { isConfigurationFile } from "./configuration-files.js";
+export { KeptFiles } from "./kept-files.js";
 export { declaresBackend, moduleSourcesIn } from "./outline.js";
 export { callsFileFunction, readsOfModule } from "./reads/module-reads.js";
 export { quotedPaths, readsOfScript } from "./reads/script-reads.js";
@@ -15,5 +17,6 @@ export {
   receivedOrigin,
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
+export { readSourceFiles, type SourceFile, sourceFile } from "./source-file.js";
 export type { Instance, Names } from "./values/instances.js";
 export { ModuleValues } from "./values/module-values.js";

@@ -28,8 +28,28 @@ export interface Diagnostic {
   readonly operands?: Operands;
   /** The call during which an expression failed, such as `upper(str)`. */
   readonly functionCall?: FunctionCallContext;
+  /** The stable name of the lint rule that found it. */
+  readonly code?: string;
+  readonly fix?: Fix;
   /** Structured details for other code, discriminated by `kind`. */
   readonly extra?: DiagnosticExtra;
+}
+
+/** Edits that solve a problem. */
+export interface Fix {
+  /** An order, such as `Remove the variable`. */
+  readonly title: string;
+  readonly edits: readonly TextEdit[];
+  /** The edits cannot change a plan, so they may be made without asking. */
+  readonly isSafe: boolean;
+}
+
+/** Replaces the bytes from `start` up to `end` of a source file. */
+export interface TextEdit {
+  readonly filename: string;
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
 }
 
 /** `traversal` as written in the source, `statement` as in "is a string, known only after apply". */

@@ -11,8 +11,10 @@ export type {
   Diagnostic,
   DiagnosticExtra,
   ExpressionValue,
+  Fix,
   FunctionCallContext,
   Severity,
+  TextEdit,
   UnknownOutcome,
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";

@@ -1,6 +1,7 @@
 // The steps of a run on one root module. Start with run/run-plan.ts and project.ts.
 
 export { addressProblems } from "./address-problems.js";
+export { type AnalyzeOptions, analyzeDirectory } from "./analyze-directory.js";
 export { hasRemoteWorkspaces, stateStoreProvider } from "./backend/backend-block.js";
 export { checkLocalRun } from "./backend/check-local-run.js";
 export { cloudNames } from "./backend/cloud-messages.js";

@@ -36,6 +36,8 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forInstalling?: boolean;
   /** OpenTofu: for planning and the like. Called modules are looked at although the source of one can't be evaluated. */
   readonly forOperation?: boolean;
+  /** For lint and editors. Called modules are looked at whatever errors there are. */
+  readonly forAnalysis?: boolean;
   /** Read the query files of the root module too, in a dialect that has them. */
   readonly queryFiles?: boolean;
   /** Accept the experimental `state_store` block. */
@@ -105,7 +107,7 @@ export async function loadConfig(given: string, options: LoadOptions): Promise<W
     // The state can be read without the variables that module sources need.
     if (!hasFeature(options.dialect, "moduleSourceVariables")) rootErrors = errorsSoFar();
     rootIsFine = !diags.hasErrors;
-    return rootIsFine || isInstalling || goesOn;
+    return rootIsFine || isInstalling || goesOn || options.forAnalysis === true;
   };
   const enclosing = new Set([await loader.identify(directory)]);
   const root = await loader.buildNode(
@@ -201,7 +203,7 @@ class TreeLoader {
     const { calls, evaluator, callEvaluator } = value;
     const module = buildModule(draft, calls, directory, this.context);
     // Nothing is installed on the basis of a constant that is missing or invalid.
-    const isBlocked = hasConstants && diags.hasErrors;
+    const isBlocked = hasConstants && diags.hasErrors && this.#options.forAnalysis !== true;
     const children =
       mayLoadCalls() && !isBlocked ? await this.#loadChildren(module, pending, callEvaluator, diags) : noChildren;
     const node: ModuleNode = {

@@ -21,6 +21,17 @@ export interface ParsedFile extends WithDiagnostics<Body> {
  * ends, which they reject, are read as a clean file. Any other such cause gets one error.
  */
 export function parseFile(bytes: Uint8Array, filename: string, isJson = filename.endsWith(".json")): ParsedFile {
+  const known = lastParsed.get(bytes);
+  if (known?.filename === filename && known.isJson === isJson) return known.parsed;
+  const parsed = parseBytes(bytes, filename, isJson);
+  lastParsed.set(bytes, { filename, isJson, parsed });
+  return parsed;
+}
+
+/** A caller that keeps the bytes of unchanged files, such as an editor, has each parsed once. */
+const lastParsed = new WeakMap<Uint8Array, { filename: string; isJson: boolean; parsed: ParsedFile }>();
+
+function parseBytes(bytes: Uint8Array, filename: string, isJson: boolean): ParsedFile {
   if (bytes.length > limits.sourceFileBytes) {
     const detail = `${filename} is larger than the limit of ${formatMebibytes(limits.sourceFileBytes)}. Split it into several files.`;
     return refused(noBytes, filename, { severity: "error", summary: "File too large", detail });

@@ -1,0 +1,69 @@
+import { cleanPath } from "@landform/addrs";
+import {
+  type ConfigFiles,
+  type InstalledModule,
+  type LoadedConfig,
+  type LoadProgram,
+  loadConfig,
+  type ResolveModule,
+  resolveInstalledModules,
+  type StaticSurroundings,
+  selectFiles,
+} from "@landform/config";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { readSourceFiles, type SourceFile } from "./source-file.js";
+
+/** A directory that was read as a root module, without `init`, and without running a provider or a program. */
+export interface AnalyzedModule extends Pick<LoadedConfig, "root" | "sources"> {
+  readonly directory: string;
+  /** For `ModuleValues`. It has the dialect. */
+  readonly surroundings: StaticSurroundings;
+  /** The directory's own configuration files, and then its override files. */
+  readonly files: readonly SourceFile[];
+  /** Every `*.tfvars` and `*.tfvars.json` file in the directory. */
+  readonly variableFiles: readonly SourceFile[];
+  /** The directory has `*.tf.ts` files. What they declare and refer to is missing. */
+  readonly hasPrograms: boolean;
+  /** The problems of loading. A remote module that is not installed has no node, and is no problem. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface AnalysisOptions {
+  /** Each file is parsed once, as long as these return the same bytes for it. */
+  readonly files: ConfigFiles;
+  readonly surroundings: StaticSurroundings;
+  readonly installed?: Iterable<InstalledModule>;
+}
+
+export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedModule> {
+  const { files, surroundings, installed = [] } = options;
+  const { rootDirectory: directory, dialect } = surroundings;
+  const findInstalled = resolveInstalledModules(installed, { dialect });
+  const resolveModule: ResolveModule = (request) => {
+    const source = request.call.sourceAddress;
+    return source?.kind === "local"
+      ? { directory: cleanPath(`${request.parentDirectory}/${source.path}`) }
+      : findInstalled(request, new DiagnosticList());
+  };
+  const loading = { ...surroundings, files, resolveModule, loadProgram: skipPrograms, forAnalysis: true };
+  const { value, diagnostics } = await loadConfig(directory, loading);
+  const names = (await files.list(directory)) ?? [];
+  const { primary, overrides, programs } = selectFiles(names, dialect);
+  const read = (chosen: readonly string[]): Promise<readonly SourceFile[]> =>
+    readSourceFiles(
+      chosen.map((name) => cleanPath(`${directory}/${name}`)),
+      files,
+    );
+  return {
+    directory,
+    surroundings,
+    root: value.root,
+    sources: value.sources,
+    files: await read([...primary, ...overrides]),
+    variableFiles: await read(names.filter((name) => /\.tfvars(?:\.json)?$/.test(name)).sort()),
+    hasPrograms: programs.length > 0,
+    diagnostics,
+  };
+}
+
+const skipPrograms: LoadProgram = async () => ({ diagnostics: [], sources: new Map() });

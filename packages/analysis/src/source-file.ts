@@ -1,0 +1,24 @@
+import { type ConfigFiles, parseFile } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Body } from "@landform/hcl";
+
+/** A parsed file. After syntax errors, `body` has what the parser recovered. */
+export interface SourceFile {
+  /** As in source ranges. */
+  readonly path: string;
+  /** The UTF-8 text that ranges refer to. */
+  readonly source: Uint8Array;
+  readonly body: Body;
+  readonly syntaxProblems: readonly Diagnostic[];
+}
+
+export function sourceFile(path: string, bytes: Uint8Array): SourceFile {
+  const { value: body, source, diagnostics } = parseFile(bytes, path);
+  return { path, source, body, syntaxProblems: diagnostics };
+}
+
+/** Those of `paths` that can be read. */
+export async function readSourceFiles(paths: readonly string[], files: ConfigFiles): Promise<readonly SourceFile[]> {
+  const contents = await Promise.all(paths.map((path) => files.read(path)));
+  return paths.flatMap((path, index) => (contents[index] ? [sourceFile(path, contents[index])] : []));
+}

@@ -1,0 +1,75 @@
+import path from "node:path";
+import type { SourceFile } from "@landform/analysis";
+import { withSlashes } from "@landform/system";
+import type { Position, Range } from "vscode-languageserver";
+import { URI } from "vscode-uri";
+
+export type DocumentKind =
+  | "configuration"
+  | "variables"
+  | "test"
+  | "query"
+  | "landform"
+  | "roots"
+  | "terragrunt"
+  | "other";
+
+const kinds: readonly (readonly [RegExp, DocumentKind])[] = [
+  [/\.(?:tf|tofu)(?:\.json)?$/, "configuration"],
+  [/\.tfvars(?:\.json)?$/, "variables"],
+  [/\.(?:tf|tofu)(?:test|mock)\.(?:hcl|json)$/, "test"],
+  [/\.tfquery\.(?:hcl|json)$/, "query"],
+  [/^landform\.hcl$/, "landform"],
+  [/^landform\.roots\.hcl$/, "roots"],
+  [/^(?:terragrunt(?:\.stack)?|root)\.hcl$/, "terragrunt"],
+];
+
+export const pathOf = (uri: string): string => withSlashes(URI.parse(uri).fsPath);
+export const uriOf = (file: string): string => URI.file(file).toString();
+
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+const encoder = new TextEncoder();
+
+/** One version of a file. The parser counts UTF-8 bytes, and editors count lines and UTF-16 units. */
+export class Document {
+  readonly file: SourceFile;
+  readonly uri: string;
+  readonly directory: string;
+  readonly kind: DocumentKind;
+  /** The offset of each line's first byte. */
+  readonly #lines = [0];
+
+  constructor(file: SourceFile) {
+    const name = path.posix.basename(file.path);
+    this.file = file;
+    this.uri = uriOf(file.path);
+    this.directory = path.posix.dirname(file.path);
+    this.kind = kinds.find(([pattern]) => pattern.test(name))?.[1] ?? "other";
+    for (let at = file.source.indexOf(0x0a); at >= 0; at = file.source.indexOf(0x0a, at + 1)) this.#lines.push(at + 1);
+  }
+
+  text(start?: number, end?: number): string {
+    return decoder.decode(this.file.source.subarray(start, end));
+  }
+
+  byteAt({ line, character }: Position): number {
+    const start = this.#lines[line];
+    if (start === undefined) return this.file.source.length;
+    const text = this.text(start, this.#lines[line + 1]).replace(/\r?\n$/, "");
+    return start + encoder.encode(text.slice(0, character)).length;
+  }
+
+  positionAt(byte: number): Position {
+    let [line, after] = [0, this.#lines.length];
+    while (after - line > 1) {
+      const middle = (line + after) >>> 1;
+      if ((this.#lines[middle] ?? 0) <= byte) line = middle;
+      else after = middle;
+    }
+    return { line, character: this.text(this.#lines[line], byte).length };
+  }
+
+  rangeOf({ start, end }: { readonly start: { byte: number }; readonly end: { byte: number } }): Range {
+    return { start: this.positionAt(start.byte), end: this.positionAt(end.byte) };
+  }
+}

@@ -1,0 +1,64 @@
+import { type AnalyzedModule, KeptFiles, sourceFile } from "@landform/analysis";
+import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
+import { analyzeDirectory, chooseDialect } from "@landform/project";
+import type { Environment } from "@landform/system";
+import { Document } from "./document.js";
+import type { Caller, Settings, Workspace } from "./workspace.js";
+
+/** The files on disk, with the editor's open documents over them. */
+export class EditorWorkspace implements Workspace {
+  folders: readonly string[] = [];
+  settings: Settings = { trusted: true, variableFiles: [] };
+  readonly env: Environment;
+  readonly #disk = new KeptFiles(nodeConfigFiles);
+  readonly #open = new Map<string, Uint8Array>();
+  readonly #modules = new Map<string, Promise<AnalyzedModule>>();
+  readonly #listeners: (() => void)[] = [];
+
+  readonly files: ConfigFiles = {
+    list: (directory) => this.#disk.list(directory),
+    read: async (path) => this.#open.get(path) ?? this.#disk.read(path),
+    realPath: (directory) => this.#disk.realPath(directory),
+  };
+
+  constructor(env: Environment) {
+    this.env = env;
+  }
+
+  /** `text` is undefined when the editor closes the file. */
+  edit(path: string, text: string | undefined): void {
+    if (text === undefined) this.#open.delete(path);
+    else this.#open.set(path, new TextEncoder().encode(text));
+    this.#disk.forget(path);
+    this.#modules.clear();
+    for (const listener of this.#listeners) listener();
+  }
+
+  async document(path: string): Promise<Document | undefined> {
+    const bytes = await this.files.read(path);
+    return bytes && new Document(sourceFile(path, bytes));
+  }
+
+  module(directory: string): Promise<AnalyzedModule> {
+    const { files, env } = this;
+    const module =
+      this.#modules.get(directory) ??
+      chooseDialect({ directory, env, program: "landform" }).then(({ dialect }) =>
+        analyzeDirectory(directory, { dialect, files, env }),
+      );
+    this.#modules.set(directory, module);
+    return module;
+  }
+
+  async callers(): Promise<readonly Caller[]> {
+    return [];
+  }
+
+  async schemas(): Promise<undefined> {
+    return undefined;
+  }
+
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+}

@@ -1,0 +1,37 @@
+import type { Provider } from "@landform/addrs";
+import type { AnalyzedModule } from "@landform/analysis";
+import type { ConfigFiles, ModuleNode } from "@landform/config";
+import type { ProviderSchemas } from "@landform/provider-protocol";
+import type { Environment } from "@landform/system";
+import type { Document } from "./document.js";
+
+/** What every feature reads. Paths are absolute and have slashes. An open file is read from the editor, not the disk. */
+export interface Workspace {
+  readonly folders: readonly string[];
+  readonly files: ConfigFiles;
+  readonly env: Environment;
+  readonly settings: Settings;
+  document(path: string): Promise<Document | undefined>;
+  /** The directory as a root module. The same object is returned until a file that it read changes. */
+  module(directory: string): Promise<AnalyzedModule>;
+  /** Every call of the directory, direct or not, from the modules in the folders that no other one calls. */
+  callers(directory: string): Promise<readonly Caller[]>;
+  /** The schemas of a provider that `module` uses, if they are cached, embedded or installed. */
+  schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined>;
+  /** `listener` is called after a file or a setting has changed. */
+  onChange(listener: () => void): void;
+}
+
+export interface Caller {
+  readonly module: AnalyzedModule;
+  /** The called module in the tree of `module`. */
+  readonly node: ModuleNode;
+}
+
+/** From `initializationOptions`, and then from the section `landform` of the editor's configuration. */
+export interface Settings {
+  /** Providers may be started. Only `initializationOptions` can set it to false. */
+  readonly trusted: boolean;
+  /** Read after the automatic ones. A relative path counts in each root module that has such a file. */
+  readonly variableFiles: readonly string[];
+}

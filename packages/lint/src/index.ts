@@ -1,0 +1,1 @@
+export type { Finding, Rule } from "./rule.js";

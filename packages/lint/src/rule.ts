@@ -1,0 +1,24 @@
+import type { AnalyzedModule } from "@landform/analysis";
+import type { Fix, SourceRange } from "@landform/diagnostics";
+
+/** One check of a module. Its entry in the manual is generated from it, and its example is a test. */
+export interface Rule {
+  /** Stable. It is the `code` of the rule's diagnostics. */
+  readonly id: string;
+  /** The summary of the rule's diagnostics. */
+  readonly summary: string;
+  /** What the rule finds and why that matters, for the manual. */
+  readonly description: string;
+  /** Only for a rule that is nearly always right. */
+  readonly isDefault: boolean;
+  /** A `main.tf` with a finding, or several files by their paths. */
+  readonly example: string | Readonly<Record<string, string>>;
+  check(module: AnalyzedModule): Iterable<Finding>;
+}
+
+export interface Finding {
+  readonly range: SourceRange;
+  /** What is wrong here, and what to do. */
+  readonly detail: string;
+  readonly fix?: Fix | undefined;
+}

@@ -1,0 +1,26 @@
+import path from "node:path";
+import { type AnalyzedModule, analyzeModule } from "@landform/analysis";
+import type { ConfigFiles } from "@landform/config";
+import { type Dialect, languageOf } from "@landform/dialect";
+import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
+import { functionTable } from "@landform/lang";
+import { type Environment, withSlashes } from "@landform/system";
+import { functionAccess } from "./function-access.js";
+
+export interface AnalyzeOptions {
+  readonly dialect: Dialect;
+  readonly files: ConfigFiles;
+  readonly env: Environment;
+  readonly workspace?: string;
+}
+
+/** Read a directory on this machine for lint or an editor, with the modules that `init` has installed there, if any. */
+export async function analyzeDirectory(directory: string, options: AnalyzeOptions): Promise<AnalyzedModule> {
+  const { dialect, files, env, workspace = "default" } = options;
+  const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
+  const language = languageOf(dialect);
+  const functions = functionTable({ dialect: language, baseDirectory: directory, pureOnly: true, ...functionAccess });
+  const workingDirectory = withSlashes(path.resolve(directory));
+  const surroundings = { dialect, workspace, rootDirectory: directory, workingDirectory, functions };
+  return analyzeModule({ files, surroundings, installed: manifest.value.values() });
+}
