@@ -1,3 +1,4 @@
+export { blockRange, type Place, placeAt, touches } from "./analyze/place-at.js";
 export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticCall,
@@ -15,7 +16,7 @@ export {
 export { functionCallsIn, traversalsIn } from "./analyze/traversals.js";
 export { applyTypeDefaults, type TypeDefaults } from "./analyze/type-defaults.js";
 export { parseTypeConstraint, type TypeConstraint } from "./analyze/type-expression.js";
-export { walkExpressions } from "./analyze/walk-expression.js";
+export { type LocalNames, walkExpressions } from "./analyze/walk-expression.js";
 export {
   contentOf,
   justAttributes,
@@ -74,6 +75,7 @@ export {
 } from "./parse/parse.js";
 export { savedTextError } from "./parse/saved-text-error.js";
 export { isValidIdentifier } from "./scan/characters.js";
+export { type Token, tokensIn } from "./scan/tokens-in.js";
 export { didYouMean, nearbyName, nearestName } from "./suggestions.js";
 export type {
   Attribute,
