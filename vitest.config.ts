@@ -55,16 +55,20 @@ const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: {
 /** No test mocks a module, so files can share the modules that their worker has loaded. */
 const sharedWorkers = { isolate: false, setupFiles: ["tests/reset-process.ts"] };
 
+/** `npm test` ends within ten minutes, so a test file that takes longer than about ten seconds gets this tag. */
+const long = { name: "long", description: "Runs only where CI is set.", skip: !process.env.CI };
+
 const project = (name: string, options: object) => ({
   plugins: [directExports, uncachedBrowserScripts],
   ssr: { resolve: { conditions } },
-  test: { name, ...patience, ...sharedWorkers, ...options },
+  test: { name, ...patience, ...sharedWorkers, tags: [long], ...options },
 });
 
 export default defineConfig({
   test: {
     // Many tests wait for servers and timers, so one more worker than cores keeps the cores busy.
     maxWorkers: availableParallelism() + 1,
+    globalSetup: ["tests/announce-skips.ts"],
     experimental: { fsModuleCache: true },
     projects: [
       project("units", units),

@@ -1,3 +1,4 @@
+// @module-tag long
 import { rangeBetween, type SourceRange } from "@landform/diagnostics";
 import { type BlockPath, type Edit, editConfig, type NativeBody, parseConfig } from "@landform/hcl";
 import { describe, expect, it } from "vitest";

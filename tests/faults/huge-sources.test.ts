@@ -1,5 +1,5 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
-import { skipsSlowTests } from "../support/slow.js";
 import { problemsWith } from "./check-language.js";
 import type { SourceKind } from "./language-corpus.js";
 
@@ -55,7 +55,7 @@ const sources: readonly (readonly [what: string, text: string, kind?: SourceKind
   ["a pattern that explodes when tried by backtracking", `regex("(a+)+$", "${"a".repeat(many)}b")`, "expression"],
 ];
 
-describe.skipIf(skipsSlowTests)("the language, given very much of something (slow: needs CI to be set)", () => {
+describe("the language, given very much of something", () => {
   for (const [what, text, kind = "config"] of sources) {
     it(`answers to ${what}`, () => {
       expect(problemsWith(kind, new TextEncoder().encode(text))).toEqual([]);

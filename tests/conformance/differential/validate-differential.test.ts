@@ -1,3 +1,4 @@
+// @module-tag long
 import { type DiagnosticDocument, diagnosticDocument } from "@landform/json-output";
 import { describe, expect, it } from "vitest";
 import { dialects } from "../dialects.js";

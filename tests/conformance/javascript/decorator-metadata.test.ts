@@ -1,3 +1,4 @@
+// @module-tag long
 // tsc is the oracle for what emitDecoratorMetadata stores.
 import { execFileSync } from "node:child_process";
 import process from "node:process";

@@ -1,3 +1,4 @@
+// @module-tag long
 // An inline program shares the variables around it with its caller, and with its own later runs.
 import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Node is the oracle: a module graph gives the same as a program and as a bundle, or landform reports an error or a warning.
 import process from "node:process";
 import _ from "lodash";

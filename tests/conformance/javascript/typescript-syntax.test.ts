@@ -1,3 +1,4 @@
+// @module-tag long
 // tsc is the oracle for the syntax of TypeScript that has an effect.
 import { spawnSync } from "node:child_process";
 import process from "node:process";

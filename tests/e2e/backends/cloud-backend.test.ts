@@ -1,3 +1,4 @@
+// @module-tag long
 import process from "node:process";
 import { dialects, initProject, planProject, StateSession } from "landform";
 import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest";

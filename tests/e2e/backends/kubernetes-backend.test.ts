@@ -1,3 +1,4 @@
+// @module-tag long
 import { randomBytes } from "node:crypto";
 import { chmodSync } from "node:fs";
 import path from "node:path";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer } from "node:https";

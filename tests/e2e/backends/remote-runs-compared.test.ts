@@ -1,3 +1,4 @@
+// @module-tag long
 import { symlinkSync } from "node:fs";
 import { open } from "landform";
 import { describe, it } from "vitest";

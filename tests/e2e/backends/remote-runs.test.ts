@@ -1,3 +1,4 @@
+// @module-tag long
 import type { ChildProcess } from "node:child_process";
 import { existsSync, symlinkSync } from "node:fs";
 import process from "node:process";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
 import { haveTerraform, type RunOptions, type Sandbox, sandbox } from "../../support/sandbox.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { backendBlock } from "../../support/loopback-service.js";
 import { lossyProxy } from "../../support/lossy-proxy.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { newLockInfo } from "@landform/backends";
 import { dialects } from "landform";
 import { afterAll, assert, beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
 import { configurations } from "../../conformance/differential/configurations.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { execFile, spawnSync } from "node:child_process";
 import { promisify } from "node:util";
 import { describe, expect, it, type TestContext } from "vitest";

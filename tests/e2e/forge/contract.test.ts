@@ -1,3 +1,4 @@
+// @module-tag long
 // What every forge must do: a real Gitea, and stand-ins for GitHub and GitLab.
 import { gunzipSync } from "node:zlib";
 import { connectForge, type Forge } from "@landform/forge";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { open } from "landform";

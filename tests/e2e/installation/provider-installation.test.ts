@@ -1,3 +1,4 @@
+// @module-tag long
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { play, required, type Step } from "../../support/installation-play.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { chmodSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { discardSavedPlan, optionDeclarations } from "@landform/project";

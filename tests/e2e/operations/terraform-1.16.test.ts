@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync, writeFileSync } from "node:fs";
 import { attr, defineAction, defineEphemeral, defineProvider } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -21,10 +22,12 @@ import { haveMoto } from "../../support/moto-server.js";
 import { npm } from "../../support/npm.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
-import { skipsSlowTests } from "../../support/slow.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-const scratch = mkdtempSync(path.join(tmpdir(), "landform-install-"));
+let scratch = "";
+beforeAll(() => {
+  scratch = mkdtempSync(path.join(tmpdir(), "landform-install-"));
+});
 afterAll(() => removeDirectory(scratch));
 
 const configuration = `
@@ -111,7 +114,7 @@ const hasGo = isOnPath("go");
 const goEnv = (name: string) => execFileSync("go", ["env", name], { encoding: "utf8" }).trim();
 const git = (cwd: string, ...argv: string[]) => execFileSync("git", argv, { cwd, encoding: "utf8" }).trim();
 
-const withoutGit = skipsSlowTests || !existsSync(path.join(root, ".git"));
+const withoutGit = !existsSync(path.join(root, ".git"));
 
 /** The last commit, for npm to clone. Its build only copies ours, since these tests are about what npm does around it. */
 function gitUrl(): string {
@@ -141,7 +144,7 @@ function install(source: string, isGlobal: boolean) {
 /** The tarball in a project. The other ways to install must give the same files, so they need few tests of their own. */
 let installed: ReturnType<typeof install>;
 beforeAll(() => {
-  if (!skipsSlowTests) installed = install(tarball(), false);
+  installed = install(tarball(), false);
 });
 
 /** A new directory below `project`, from which Node finds the package. */
@@ -168,9 +171,9 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
   expect(run(command, "-chdir=infra", "state", "list")).toEqual(listed);
 }
 
-for (const { name, source, skip } of [
-  { name: "a tarball, with -g (slow: needs CI to be set)", source: tarball, skip: skipsSlowTests },
-  { name: "a Git URL, with -g (slow: needs CI to be set)", source: gitUrl, skip: withoutGit },
+for (const { name, source, skip = false } of [
+  { name: "a tarball, with -g", source: tarball },
+  { name: "a Git URL, with -g (needs a Git checkout)", source: gitUrl, skip: withoutGit },
 ]) {
   it.skipIf(skip)(`installs from ${name}`, { timeout: 900_000 }, () => {
     const other = install(source(), true);
@@ -181,7 +184,7 @@ for (const { name, source, skip } of [
   });
 }
 
-describe.skipIf(skipsSlowTests)("the installed package (slow: needs CI to be set)", () => {
+describe("the installed package", () => {
   const read = (file: string) => readFileSync(path.join(installed.directory, file), "utf8");
 
   it("takes at most 60 MB of a disk, and brings no other package", () => {
@@ -233,7 +236,7 @@ for (const [name, node] of [
   ["this Node", process.execPath],
   ["Node 24 (needs LANDFORM_NEWER_NODE)", process.env.LANDFORM_NEWER_NODE ?? ""],
 ]) {
-  describe.skipIf(skipsSlowTests || node === "")(`the installed package on ${name} (slow: needs CI to be set)`, () => {
+  describe.skipIf(node === "")(`the installed package on ${name}`, () => {
     const runProgram = (source: string) =>
       runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
 

@@ -1,3 +1,4 @@
+// @module-tag long
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,13 +8,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { npm } from "../../support/npm.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
-import { skipsSlowTests } from "../../support/slow.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
 const tsc = path.join(root, "node_modules", "typescript", "bin", "tsc");
 
 /** A project that is not part of ours, and finds what our packages hold for such. */
-describe.skipIf(skipsSlowTests)("packages in a project elsewhere (slow: needs CI to be set)", () => {
+describe("packages in a project elsewhere", () => {
   let project = "";
   const node = (...argv: string[]) => {
     const { status, stdout, stderr } = spawnSync(process.execPath, argv, {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
@@ -12,7 +13,6 @@ import { isOnPath } from "../../support/loopback-service.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { RunServer } from "../../support/run-server.js";
-import { skipsSlowTests } from "../../support/slow.js";
 
 const version = releaseVersion(repository);
 const release = (...argv: string[]) =>
@@ -33,9 +33,9 @@ it.skipIf(!isOnPath("actionlint"))("has valid workflows (needs actionlint)", () 
   });
 });
 
-const canRelease = !skipsSlowTests && isOnPath("unzip") && describeNode(process.execPath).problem === undefined;
+const canRelease = isOnPath("unzip") && describeNode(process.execPath).problem === undefined;
 
-describe.skipIf(!canRelease)("a release (slow: needs CI to be set, unzip, and a Node that is one file)", () => {
+describe.skipIf(!canRelease)("a release (needs unzip and a Node that is one file)", () => {
   const archive = `landform_${version}_${process.platform}_${process.arch.replace("x64", "amd64")}.zip`;
   let scratch = "";
   const read = (name: string) => readFileSync(path.join(scratch, "release", name));

@@ -61,7 +61,7 @@ it("applies a released plan of many states", async () => {
   expect(await run("-chdir=app output -raw id")).toBe(id);
 });
 
-it("applies a released plan of a TypeScript program, under a released policy", async () => {
+it("applies a released plan of a TypeScript program, under a released policy", { tags: ["long"] }, async () => {
   const { run } = copyOf("typescript");
   await run("apply -policy=keep.ts tfplan");
   expect(await run("output -raw names")).toBe("A,B");
@@ -69,13 +69,13 @@ it("applies a released plan of a TypeScript program, under a released policy", a
   expect(await run("destroy -auto-approve -policy=keep.ts", 1)).toContain("it stays");
 });
 
-it("runs a TypeScript configuration that was written against a release", () => {
+it("runs a TypeScript configuration that was written against a release", { tags: ["long"] }, () => {
   const script = path.join(stored, "..", "programs.sh");
   const { stdout, stderr } = spawnSync("bash", [script, landform], { env: cleanEnvironment(), encoding: "utf8" });
   expect(stdout, stderr).toBe("ok programs\n");
 });
 
-it("applies a released plan with computed values, a policy and a lifecycle rule", async () => {
+it("applies a released plan with computed values, a policy and a lifecycle rule", { tags: ["long"] }, async () => {
   const { run } = copyOf("computed-plan");
   await run("apply -policy=short.ts tfplan");
   expect(await run("output -raw length")).toBe("8");
@@ -83,7 +83,9 @@ it("applies a released plan with computed values, a policy and a lifecycle rule"
   expect(await run("plan -var stage=prod -destroy -no-color", 1)).toContain("instance cannot be destroyed");
 });
 
-it("applies a released plan of Terragrunt units, and hides what their released marks call secret", async () => {
+it("applies a released plan of Terragrunt units, and hides what their released marks call secret", {
+  tags: ["long"],
+}, async () => {
   const { run, write, directory } = copyOf("units");
   write({ ".git/HEAD": "" });
   await run("apply -all all.plan");
@@ -103,6 +105,7 @@ it("applies a released plan of Terragrunt units, and hides what their released m
 
 it.skipIf(!haveGitHubDescriptions || !haveMoto)(
   "applies what a released comment records (needs GitHub's descriptions and moto_server)",
+  { tags: ["long"] },
   async () => {
     const { model, service, botName, close } = await startGitHubStandIn();
     onTestFinished(close);
@@ -131,7 +134,7 @@ it.skipIf(!haveGitHubDescriptions || !haveMoto)(
   },
 );
 
-it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", async () => {
+it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", { tags: ["long"] }, async () => {
   const { moto, env } = await startBucket();
   const bucket = path.join(stored, "remote-journal", "bucket");
   for (const key of readdirSync(bucket))
@@ -144,35 +147,39 @@ it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", a
   expect(plan).toContain("ba7dad83-da18-4238-b8f0-1ca8e1c72f4c");
 });
 
-it.skipIf(!havePostgres)("continues with a released server's database (needs PostgreSQL)", async () => {
-  const server = new RunServer();
-  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
-  const file = (name: string) => path.join(server.directory, name);
-  for (const name of ["server-key", "token"]) cpSync(path.join(stored, "server", name), file(name));
-  writeFileSync(file("database-password"), "password");
-  const postgres = await startPostgres(file("postgres"), "password", process.env);
-  try {
-    const dump = gunzipSync(readFileSync(path.join(stored, "server", "database.sql.gz")));
-    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
-    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
-  } finally {
-    await postgres.stop();
-  }
-  onTestFinished(() => server.remove());
-  await server.start();
-  expect(server.token).toBe(readFileSync(path.join(stored, "server", "token"), "utf8").trim());
+it.skipIf(!havePostgres)(
+  "continues with a released server's database (needs PostgreSQL)",
+  { tags: ["long"] },
+  async () => {
+    const server = new RunServer();
+    server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
+    const file = (name: string) => path.join(server.directory, name);
+    for (const name of ["server-key", "token"]) cpSync(path.join(stored, "server", name), file(name));
+    writeFileSync(file("database-password"), "password");
+    const postgres = await startPostgres(file("postgres"), "password", process.env);
+    try {
+      const dump = gunzipSync(readFileSync(path.join(stored, "server", "database.sql.gz")));
+      const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
+      execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
+    } finally {
+      await postgres.stop();
+    }
+    onTestFinished(() => server.remove());
+    await server.start();
+    expect(server.token).toBe(readFileSync(path.join(stored, "server", "token"), "utf8").trim());
 
-  const { run, read, write } = copyOf("server", server.env);
-  write({ saved: read("saved").replace("127.0.0.1:18443", server.env.TF_CLOUD_HOSTNAME) });
-  await run("init");
-  expect(await run("output -raw length")).toBe("5");
-  await run("apply saved");
-  expect(await run("output -raw length")).toBe("12");
-  // Without the encrypted variable, the length would go back to that of the default.
-  await run("plan -detailed-exitcode");
+    const { run, read, write } = copyOf("server", server.env);
+    write({ saved: read("saved").replace("127.0.0.1:18443", server.env.TF_CLOUD_HOSTNAME) });
+    await run("init");
+    expect(await run("output -raw length")).toBe("5");
+    await run("apply saved");
+    expect(await run("output -raw length")).toBe("12");
+    // Without the encrypted variable, the length would go back to that of the default.
+    await run("plan -detailed-exitcode");
 
-  const waiting = "run-1e4jbRgaaKBmtMgc";
-  expect(await server.run(waiting)).toMatchObject({ status: "planned" });
-  await server.api("POST", `/runs/${waiting}/actions/apply`, {});
-  await until(async () => (await server.run(waiting)).status === "applied");
-});
+    const waiting = "run-1e4jbRgaaKBmtMgc";
+    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
+    await until(async () => (await server.run(waiting)).status === "applied");
+  },
+);

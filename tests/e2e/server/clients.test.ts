@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
 import { havePostgres } from "../../support/postgres-server.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { havePostgres } from "../../support/postgres-server.js";

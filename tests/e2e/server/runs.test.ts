@@ -1,3 +1,4 @@
+// @module-tag long
 import { execSync } from "node:child_process";
 import { createHash, createHmac } from "node:crypto";
 import { copyFileSync, existsSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";

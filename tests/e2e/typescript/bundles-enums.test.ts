@@ -1,3 +1,4 @@
+// @module-tag long
 // tsc is the oracle: an archive gives what its output gives in Node.
 import path from "node:path";
 import process from "node:process";

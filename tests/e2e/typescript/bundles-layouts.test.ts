@@ -1,3 +1,4 @@
+// @module-tag long
 // Modules and packages find each other in an archive as they do on the disk.
 import { expect, it } from "vitest";
 import { bundled, inNode, link, store } from "../../support/bundles.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The user's JavaScript and TypeScript run from an archive.
 import { expect, it } from "vitest";
 import { bundled, fs, withHandler } from "../../support/bundles.js";

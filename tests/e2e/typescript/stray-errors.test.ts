@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from "vitest";
 import { librarySandbox, runProgram } from "../../support/library-program.js";
 import { sandbox } from "../../support/sandbox.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { writeFileSync } from "node:fs";
 import process from "node:process";
 import type { PlanDocument } from "@landform/json-output";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync, writeFileSync } from "node:fs";
 import { dialectNamed } from "@landform/dialect";
 import { serveForReattach } from "@landform/provider-protocol/serve";

@@ -1,3 +1,4 @@
+// @module-tag long
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { haveGitea, startGitea } from "../../../../tests/support/gitea.js";

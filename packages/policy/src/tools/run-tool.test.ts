@@ -1,3 +1,4 @@
+// @module-tag long
 // conftest is the real program. Scripts stand in for the slow Checkov 3.2 and Trivy 0.70, and print the shapes of their output.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

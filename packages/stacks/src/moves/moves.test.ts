@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { attr, defineProvider, defineResource } from "@landform/provider-sdk";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
 import { quietEnv, rootsDirectory } from "../testdata/roots-directory.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { execFileSync } from "node:child_process";
 import { setMaxListeners } from "node:events";
 import { mkdirSync, readFileSync, rmSync, symlinkSync, unlinkSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag long
 // Generated inputs, compared with Terraform. LANDFORM_PROPERTY_CASES and LANDFORM_PROPERTY_SEED choose the cases.
 import { chmodSync } from "node:fs";
 import type { RequestListener } from "node:http";

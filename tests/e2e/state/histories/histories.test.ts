@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { haveFakeGcs } from "../../../support/gcs-server.js";
 import { haveTerraform, haveTofu } from "../../../support/sandbox.js";

@@ -1,2 +1,0 @@
-/** Tests that take minutes run only where `CI` is set. */
-export const skipsSlowTests = !process.env.CI;
