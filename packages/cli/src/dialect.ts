@@ -33,6 +33,7 @@ const withoutRootModule: ReadonlySet<string> = new Set([
   "fmt",
   "login",
   "logout",
+  "lsp",
   "migrate",
   "server",
   "worker",

@@ -123,6 +123,7 @@ const withoutState: ReadonlySet<string> = new Set([
   "fmt",
   "login",
   "logout",
+  "lsp",
   "version",
   "metadata_functions",
   "migrate",

@@ -1,4 +1,4 @@
-export { createDiskSchemaStore } from "./client/disk-schema-store.js";
+export { createDiskSchemaStore, readCachedSchemas } from "./client/disk-schema-store.js";
 export { errorText, isLostAnswer, joinSchemaProblems } from "./client/rpc-failure.js";
 export { createMemorySchemaStore, type SchemaStore } from "./client/schema-store.js";
 export type { PluginLog } from "./plugin/plugin-log.js";

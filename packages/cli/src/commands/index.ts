@@ -91,6 +91,7 @@ export const commands: CommandTable = {
   ),
   login: entry("Get and store an API token for a host", async () => (await account()).login),
   logout: entry("Delete the stored API token for a host", async () => (await account()).logout),
+  lsp: entry("Start the language server for an editor", async () => (await import("../groups/lsp.js")).lsp),
   metadata: {
     summary: "Metadata related commands",
     description: "Commands that tell about this program itself.",

@@ -23,7 +23,7 @@ export async function openEditor(files: Readonly<Record<string, string>> = {}, o
     await writeFile(path.join(folder, name), text);
   }
   const [input, output] = [new PassThrough(), new PassThrough()];
-  serveLanguage({ input, output, env: { HOME: folder } });
+  void serveLanguage({ input, output, env: { HOME: folder } });
   const connection = createProtocolConnection(output, input);
   connection.listen();
   onTestFinished(async () => {

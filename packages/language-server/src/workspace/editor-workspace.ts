@@ -1,14 +1,19 @@
+import { readdir } from "node:fs/promises";
+import type { Provider } from "@landform/addrs";
 import { type AnalyzedModule, KeptFiles, sourceFile } from "@landform/analysis";
-import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
+import { type ConfigFiles, type ModuleNode, nodeConfigFiles } from "@landform/config";
 import { analyzeDirectory, chooseDialect } from "@landform/project";
+import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { Environment } from "@landform/system";
 import { Document } from "./document.js";
+import { findSchemas } from "./schemas.js";
+import { defaultSettings } from "./settings.js";
 import type { Caller, Settings, Workspace } from "./workspace.js";
 
 /** The files on disk, with the editor's open documents over them. */
 export class EditorWorkspace implements Workspace {
   folders: readonly string[] = [];
-  settings: Settings = { trusted: true, variableFiles: [] };
+  settings: Settings = defaultSettings;
   readonly env: Environment;
   readonly #disk = new KeptFiles(nodeConfigFiles);
   readonly #open = new Map<string, Uint8Array>();
@@ -50,15 +55,29 @@ export class EditorWorkspace implements Workspace {
     return module;
   }
 
-  async callers(): Promise<readonly Caller[]> {
-    return [];
+  async callers(directory: string): Promise<readonly Caller[]> {
+    const directories = (await Promise.all(this.folders.map(directoriesIn))).flat();
+    const modules = await Promise.all(directories.map((each) => this.module(each)));
+    const calls = modules.flatMap((module) => descendants(module.root).map((node) => ({ module, node })));
+    const called = new Set(calls.map(({ node }) => node.module.directory));
+    return calls.filter(({ module, node }) => node.module.directory === directory && !called.has(module.directory));
   }
 
-  async schemas(): Promise<undefined> {
-    return undefined;
+  schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
+    return findSchemas(module, provider, this.env);
   }
 
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
+}
+
+function descendants(node: ModuleNode): readonly ModuleNode[] {
+  return [...node.children.values()].flatMap((child) => [child, ...descendants(child)]);
+}
+
+async function directoriesIn(directory: string): Promise<readonly string[]> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
+  const below = entries.filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name));
+  return [directory, ...(await Promise.all(below.map(({ name }) => directoriesIn(`${directory}/${name}`)))).flat()];
 }

@@ -34,4 +34,5 @@ export interface Settings {
   readonly trusted: boolean;
   /** Read after the automatic ones. A relative path counts in each root module that has such a file. */
   readonly variableFiles: readonly string[];
+  readonly inlayHints: boolean;
 }

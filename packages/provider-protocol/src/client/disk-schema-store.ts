@@ -3,7 +3,10 @@ import { open, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { makeDirectory } from "@landform/diagnostics/node";
 import { writeInPlace } from "@landform/system";
-import type { EncodedSchemas } from "../wire/provider-schemas.js";
+import type { ProviderSchemas } from "../provider.js";
+import { protocol6 } from "../v6/protocol.js";
+import { createSchemaDecoder } from "../wire/decode-schema.js";
+import { decodeProviderSchemas, decodeResponses, type EncodedSchemas } from "../wire/provider-schemas.js";
 import type { SchemaStore } from "./schema-store.js";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -14,7 +17,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * while the variable with its default is set. Errors count as cache misses.
  */
 export function createDiskSchemaStore(directory: string, key: string, env: Environment = process.env): SchemaStore {
-  const file = path.join(directory, `${encodeURIComponent(key)}.schemas`);
+  const file = fileOf(directory, key);
   const prefix = Buffer.concat([magic, environmentDigest(env)]);
   return {
     async load() {
@@ -34,6 +37,22 @@ export function createDiskSchemaStore(directory: string, key: string, env: Envir
       }
     },
   };
+}
+
+/** The entry for `key`, whatever environment it was saved in. That is good enough for an editor, but not for a plan. */
+export async function readCachedSchemas(directory: string, key: string): Promise<ProviderSchemas | undefined> {
+  try {
+    const content = await readFile(fileOf(directory, key));
+    if (!content.subarray(0, magic.length).equals(magic)) return undefined;
+    const encoded = parseSchemas(content.subarray(magic.length + digestLength));
+    return encoded && decodeProviderSchemas(decodeResponses(encoded), createSchemaDecoder(protocol6.attributeFields));
+  } catch {
+    return undefined;
+  }
+}
+
+function fileOf(directory: string, key: string): string {
+  return path.join(directory, `${encodeURIComponent(key)}.schemas`);
 }
 
 /** Identifies the file format and its version. */

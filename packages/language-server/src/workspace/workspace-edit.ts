@@ -1,0 +1,27 @@
+import { groupBy, type TextEdit } from "@landform/diagnostics";
+import { CreateFile, Range, TextDocumentEdit, type WorkspaceEdit } from "vscode-languageserver";
+import { uriOf } from "./document.js";
+import type { Workspace } from "./workspace.js";
+
+/** Convert edits of bytes for the editor. A file that does not exist is created, with the texts of its edits. */
+export async function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {
+  const files = await Promise.all(
+    [...groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
+      const document = await workspace.document(filename);
+      const changes = own.map(({ start, end, text }) => ({
+        range: document?.rangeOf({ start: { byte: start }, end: { byte: end } }) ?? Range.create(0, 0, 0, 0),
+        newText: text,
+      }));
+      return { uri: uriOf(filename), isNew: document === undefined, changes };
+    }),
+  );
+  // Every editor understands `changes`, but only `documentChanges` can create a file.
+  if (!files.some(({ isNew }) => isNew))
+    return { changes: Object.fromEntries(files.map(({ uri, changes }) => [uri, changes])) };
+  return {
+    documentChanges: files.flatMap(({ uri, isNew, changes }) => [
+      ...(isNew ? [CreateFile.create(uri, { ignoreIfExists: true })] : []),
+      TextDocumentEdit.create({ uri, version: null }, changes),
+    ]),
+  };
+}
