@@ -25,11 +25,12 @@ export function serveLanguage({ input, output, env }: ServeOptions): Promise<num
     const documents = new TextDocuments(TextDocument);
     documents.onDidChangeContent(({ document }) => workspace.edit(pathOf(document.uri), document.getText()));
     documents.onDidClose(({ document }) => workspace.edit(pathOf(document.uri), undefined));
-    connection.onInitialize(({ workspaceFolders, initializationOptions }) => {
+    connection.onInitialize(({ workspaceFolders, initializationOptions, capabilities }) => {
+      workspace.client = capabilities;
       workspace.folders = (workspaceFolders ?? []).map(({ uri }) => pathOf(uri));
       workspace.settings = readSettings(initializationOptions);
       const sync = { textDocumentSync: TextDocumentSyncKind.Incremental };
-      return { capabilities: Object.assign(sync, ...all.map(({ capabilities }) => capabilities)) };
+      return { capabilities: Object.assign(sync, ...all.map((feature) => feature.capabilities)) };
     });
     for (const feature of all) feature.register?.(connection, workspace);
     documents.listen(connection);

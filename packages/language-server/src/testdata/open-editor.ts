@@ -16,7 +16,7 @@ export interface TestEditor {
 }
 
 /** A server in this process, for a temporary folder that has `files`. */
-export async function openEditor(files: Readonly<Record<string, string>> = {}, options = {}): Promise<TestEditor> {
+export async function openEditor(files: Readonly<Record<string, string>> = {}, options = {}, capabilities = {}): Promise<TestEditor> {
   const folder = await realpath(await mkdtemp(path.join(tmpdir(), "landform-editor-")));
   for (const [name, text] of Object.entries(files)) {
     await mkdir(path.dirname(path.join(folder, name)), { recursive: true });
@@ -32,7 +32,7 @@ export async function openEditor(files: Readonly<Record<string, string>> = {}, o
     await rm(folder, { recursive: true, force: true });
   });
   const workspaceFolders = [{ uri: uriOf(folder), name: "test" }];
-  const start = { processId: null, rootUri: null, capabilities: {}, workspaceFolders, initializationOptions: options };
+  const start = { processId: null, rootUri: null, capabilities, workspaceFolders, initializationOptions: options };
   await connection.sendRequest("initialize", start);
   await connection.sendNotification("initialized", {});
   const uri = (name: string): string => uriOf(path.join(folder, name));

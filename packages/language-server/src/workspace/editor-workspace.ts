@@ -5,6 +5,7 @@ import { type ConfigFiles, type ModuleNode, nodeConfigFiles } from "@landform/co
 import { analyzeDirectory, chooseDialect } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { Environment } from "@landform/system";
+import type { ClientCapabilities } from "vscode-languageserver";
 import { Document } from "./document.js";
 import { findSchemas } from "./schemas.js";
 import { defaultSettings } from "./settings.js";
@@ -14,6 +15,7 @@ import type { Caller, Settings, Workspace } from "./workspace.js";
 export class EditorWorkspace implements Workspace {
   folders: readonly string[] = [];
   settings: Settings = defaultSettings;
+  client: ClientCapabilities = {};
   readonly env: Environment;
   readonly #disk = new KeptFiles(nodeConfigFiles);
   readonly #open = new Map<string, Uint8Array>();

@@ -3,6 +3,7 @@ import type { AnalyzedModule } from "@landform/analysis";
 import type { ConfigFiles, ModuleNode } from "@landform/config";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { Environment } from "@landform/system";
+import type { ClientCapabilities } from "vscode-languageserver";
 import type { Document } from "./document.js";
 
 /** What every feature reads. Paths are absolute and have slashes. An open file is read from the editor, not the disk. */
@@ -11,6 +12,8 @@ export interface Workspace {
   readonly files: ConfigFiles;
   readonly env: Environment;
   readonly settings: Settings;
+  /** What the editor supports. */
+  readonly client: ClientCapabilities;
   document(path: string): Promise<Document | undefined>;
   /** The directory as a root module. The same object is returned until a file that it read changes. */
   module(directory: string): Promise<AnalyzedModule>;
