@@ -1,4 +1,5 @@
 export { blockRange, type Place, placeAt, touches } from "./analyze/place-at.js";
+export { type Comment, commentsIn } from "./analyze/comments.js";
 export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticCall,
@@ -40,6 +41,7 @@ export type {
   SetAttribute,
   SetLabels,
 } from "./edit/edit-request.js";
+export { appendBlockTo, appendLineTo, applyEdits, removeItem, replaceRange } from "./edit/text-edits.js";
 export { conversionMessage } from "./evaluate/conversion-message.js";
 export { describeValue } from "./evaluate/describe-value.js";
 export { evaluate, nestedTooDeeply } from "./evaluate/evaluate.js";

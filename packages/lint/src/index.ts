@@ -1,1 +1,5 @@
+export { lintModule } from "./lint-module.js";
 export type { Finding, Rule } from "./rule.js";
+export { rules } from "./rules/index.js";
+export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";
+export { readLintSettings } from "./settings/read-lint-settings.js";

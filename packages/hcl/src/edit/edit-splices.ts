@@ -6,7 +6,7 @@ import { span } from "../syntax/span.js";
 import { appendItem, indentedBlock } from "./edit-append.js";
 import { removeLines } from "./edit-remove.js";
 import { renameReferences } from "./edit-rename.js";
-import type { AppendBlock, Edit, SetAttribute } from "./edit-request.js";
+import type { Edit, SetAttribute } from "./edit-request.js";
 import { insideBraces, isOneLine } from "./edit-text.js";
 import type { EditTarget, Splice } from "./splice.js";
 import { tokensWithin } from "./token-finder.js";
@@ -17,10 +17,10 @@ export function splicesOf(tokens: TokenList, target: EditTarget, edit: Edit): re
       return [setAttribute(tokens, target, edit)];
     case "removeAttribute": {
       const attribute = target.body.attributes.get(edit.name);
-      return attribute === undefined ? [] : [removeAttribute(tokens, target, attribute)];
+      return attribute === undefined ? [] : [removeAttribute(tokens, target.block, attribute)];
     }
     case "appendBlock":
-      return [appendBlock(tokens, target, edit)];
+      return [appendBlock(tokens, target, edit.source)];
     case "removeBlock":
       return target.block === undefined
         ? []
@@ -41,7 +41,7 @@ function setAttribute(tokens: TokenList, target: EditTarget, { name, expression 
   return { start: tokens.start(first), end: tokens.end(end - 1), replacement: expression };
 }
 
-function appendBlock(tokens: TokenList, target: EditTarget, { source }: AppendBlock): Splice {
+export function appendBlock(tokens: TokenList, target: EditTarget, source: string): Splice {
   const { text } = tokens.input;
   const place = target.block === undefined ? undefined : insideBraces(tokens, target.block);
   const isFirst = text.slice(place?.start, place?.end).trim() === "";
@@ -49,7 +49,7 @@ function appendBlock(tokens: TokenList, target: EditTarget, { source }: AppendBl
   return appendItem(tokens, target, block, { blankLineBefore: !isFirst });
 }
 
-function removeAttribute(tokens: TokenList, { block }: EditTarget, attribute: Attribute): Splice {
+export function removeAttribute(tokens: TokenList, block: Block | undefined, attribute: Attribute): Splice {
   if (block === undefined || !isOneLine(tokens, block)) return removeLines(tokens, attribute.range);
   return { ...insideBraces(tokens, block), replacement: "" };
 }

@@ -1,0 +1,73 @@
+import { invariant, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import { byteLength } from "../scan/source-input.js";
+import type { TokenList } from "../scan/token-list.js";
+import { TokenRange } from "../scan/token-range.js";
+import type { Attribute, Block, NativeBody } from "../syntax/body.js";
+import { span } from "../syntax/span.js";
+import { appendItem } from "./edit-append.js";
+import { removeLines } from "./edit-remove.js";
+import { appendBlock, removeAttribute } from "./edit-splices.js";
+import type { EditTarget, Splice } from "./splice.js";
+
+// Edits of parsed nodes as ranges of bytes. Only `replaceRange` and `applyEdits` accept nodes of JSON syntax.
+
+export function replaceRange({ filename, start, end }: SourceRange, text: string): TextEdit {
+  return { filename, start: start.byte, end: end.byte, text };
+}
+
+/** Remove a block or an attribute with its lines and their comments. `parent` is the block around an attribute. */
+export function removeItem(item: Block | Attribute, parent?: Block): TextEdit {
+  const range = "expression" in item ? item.range : span(item.typeRange, item.closeBraceRange);
+  const tokens = tokensOf(range);
+  return asTextEdit(tokens, "expression" in item ? removeAttribute(tokens, parent, item) : removeLines(tokens, range));
+}
+
+/** Format the block in `source`, and add it at the end of a file's body or of a block that is `depth` blocks deep. */
+export function appendBlockTo(place: NativeBody | Block, source: string, depth = "kind" in place ? 0 : 1): TextEdit {
+  const target = targetOf(place, depth);
+  const tokens = tokensOf(target.block?.typeRange ?? target.body.range);
+  return asTextEdit(tokens, appendBlock(tokens, target, source));
+}
+
+/** Add a line such as `a = 1` at the end of a file's body or of a block. Further lines must be indented already. */
+export function appendLineTo(place: NativeBody | Block, line: string): TextEdit {
+  const target = targetOf(place, 0);
+  const tokens = tokensOf(target.block?.typeRange ?? target.body.range);
+  return asTextEdit(tokens, appendItem(tokens, target, line, { blankLineBefore: false }));
+}
+
+/** `edits` all refer to `source`. Undefined if two of them overlap. */
+export function applyEdits(source: Uint8Array, edits: readonly TextEdit[]): Uint8Array | undefined {
+  const parts: Uint8Array[] = [];
+  let done = 0;
+  for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
+    if (start < done) return undefined;
+    parts.push(source.subarray(done, start), new TextEncoder().encode(text));
+    done = end;
+  }
+  parts.push(source.subarray(done));
+  const result = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+  let offset = 0;
+  for (const part of parts) {
+    result.set(part, offset);
+    offset += part.length;
+  }
+  return result;
+}
+
+function targetOf(place: NativeBody | Block, depth: number): EditTarget {
+  const [body, block] = "kind" in place ? [place, undefined] : [place.body, place];
+  invariant(body.kind === "native", "only native syntax can be edited");
+  return { body, block, depth };
+}
+
+function tokensOf(range: SourceRange): TokenList {
+  invariant(range instanceof TokenRange, "only native syntax can be edited");
+  return range.tokens;
+}
+
+function asTextEdit({ input }: TokenList, { start, end, replacement }: Splice): TextEdit {
+  const byteAt = (offset: number): number =>
+    input.start.byte + (input.ascii ? offset : byteLength(input.text, 0, offset));
+  return { filename: input.filename, start: byteAt(start), end: byteAt(end), text: replacement };
+}

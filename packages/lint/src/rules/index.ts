@@ -1,0 +1,5 @@
+import type { Rule } from "../rule.js";
+import { typedVariables } from "./declarations/typed-variables.js";
+
+/** Every rule, in the order of the manual. Of two rules with the same finding, the first reports it. */
+export const rules: readonly Rule[] = [typedVariables];

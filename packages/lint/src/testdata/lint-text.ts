@@ -1,0 +1,38 @@
+import { type AnalyzedModule, analyzeModule } from "@landform/analysis";
+import type { ConfigFiles } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import { type Dialect, dialects, languageOf } from "@landform/dialect";
+import { functionTable } from "@landform/lang";
+import { lintModule } from "../lint-module.js";
+import type { Rule } from "../rule.js";
+import { rules } from "../rules/index.js";
+import { readLintSettings } from "../settings/read-lint-settings.js";
+
+/** The text of `main.tf`, or of several files by their paths. */
+export type Texts = Rule["example"];
+
+export function filesOf(texts: Texts): ConfigFiles {
+  const entries = Object.entries(typeof texts === "string" ? { "main.tf": texts } : texts);
+  const contents = new Map(entries.map(([path, text]) => [path, new TextEncoder().encode(text)]));
+  return {
+    read: async (path) => contents.get(path),
+    async list(directory) {
+      const prefix = directory === "." ? "" : `${directory}/`;
+      const below = [...contents.keys()].flatMap((path) => (path.startsWith(prefix) ? [path.slice(prefix.length)] : []));
+      return below.length > 0 ? below.filter((name) => !name.includes("/")) : undefined;
+    },
+  };
+}
+
+export function analyzeText(texts: Texts, dialect: Dialect = dialects.terraform): Promise<AnalyzedModule> {
+  const functions = functionTable({ dialect: languageOf(dialect), baseDirectory: ".", pureOnly: true });
+  const surroundings = { dialect, workspace: "default", rootDirectory: ".", workingDirectory: "/work", functions };
+  return analyzeModule({ files: filesOf(texts), surroundings });
+}
+
+/** The findings of one rule, whether or not it is on by default. */
+export async function findingsOf(rule: Rule, texts: Texts, dialect?: Dialect): Promise<readonly Diagnostic[]> {
+  const settings = await readLintSettings(".", filesOf(texts));
+  const enabled = new Map(rules.map(({ id }) => [id, id === rule.id]));
+  return lintModule(await analyzeText(texts, dialect), { ...settings.value, enabled });
+}
