@@ -1,5 +1,5 @@
-// Writes the files of a release for this machine's system: the executable's archive, the npm tarball, a bill of materials
-// and their checksums.
+// Writes the files of a release for this machine's system: the executable's archive, the npm tarball, the VS Code
+// extension, a bill of materials and their checksums.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import fs from "node:fs";
@@ -11,6 +11,7 @@ import { parseArgs } from "node:util";
 import yazl from "yazl";
 import { billOfMaterials } from "./bill-of-materials.mjs";
 import { buildExecutable, describeNode, nodeLicense } from "./build-executable.mjs";
+import { buildExtension } from "./build-extension.mjs";
 import { runNpm } from "./run-npm.mjs";
 import { licenseSeparator } from "./third-party-licenses.mjs";
 import { releaseVersion } from "./workspace.mjs";
@@ -39,8 +40,10 @@ try {
   const program = path.join(scratch, node.platform === "win32" ? "landform.exe" : "landform");
   await buildExecutable({ installation, node, scratch, output: program });
   await writeArchive(program, path.join(release, `landform_${version}_${platform}.zip`));
-  const packages = JSON.parse(fs.readFileSync(path.join(root, "dist", "third-party.json"), "utf8"));
-  const bill = billOfMaterials({ version, nodeVersion: node.version, packages });
+  const inClient = await buildExtension({ root, scratch, output: path.join(release, `landform-${version}.vsix`) });
+  const inBundles = JSON.parse(fs.readFileSync(path.join(root, "dist", "third-party.json"), "utf8"));
+  const packages = new Map([...inBundles, ...inClient].map((found) => [`${found.name}@${found.version}`, found]));
+  const bill = billOfMaterials({ version, nodeVersion: node.version, packages: [...packages.values()] });
   fs.writeFileSync(path.join(release, `landform_${version}_sbom.cdx.json`), `${JSON.stringify(bill, null, 2)}\n`);
   writeChecksums(release);
   const out = path.resolve(options.out ?? path.join(root, "dist", "release"));

@@ -35,9 +35,9 @@ jobs:
         run: |
           unzip -q dist/release/*.zip -d dist/unzipped
           node scripts/quickstart.mjs dist/unzipped/landform*
-      - name: Keep the tarball and the bill of materials of one system
+      - name: Keep the tarball, the extension and the bill of materials of one system
         if: matrix.os != 'ubuntu-24.04'
-        run: rm dist/release/*.tgz dist/release/*.cdx.json
+        run: rm dist/release/*.tgz dist/release/*.vsix dist/release/*.cdx.json
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}

@@ -15,17 +15,21 @@ export const haveBrowser = executablePath !== undefined;
 
 export type Tab = Awaited<ReturnType<ReturnType<typeof useBrowser>>>;
 
+export function launchBrowser(): Promise<Browser> {
+  // Playwright's own flags turn off background networking. The full browser still looks up its vendor's hosts.
+  const args = [
+    "--disable-gpu",
+    "--disable-quic",
+    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+  ];
+  return chromium.launch({ executablePath: executablePath ?? "", args });
+}
+
 /** Run a headless Chromium for the enclosing `describe`. The result opens a page, and records its requests and errors. */
 export function useBrowser() {
   let browser: Browser;
   beforeAll(async () => {
-    // Playwright's own flags turn off background networking. The full browser still looks up its vendor's hosts.
-    const args = [
-      "--disable-gpu",
-      "--disable-quic",
-      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
-    ];
-    browser = await chromium.launch({ executablePath: executablePath ?? "", args });
+    browser = await launchBrowser();
   });
   afterAll(() => browser?.close());
 

@@ -50,13 +50,20 @@ describe.skipIf(!canRelease)("a release (needs unzip and a Node that is one file
   });
   afterAll(() => removeDirectory(scratch));
 
-  it("has the archive, the tarball and a bill of materials, with their checksums", () => {
-    const names = [`landform-${version}.tgz`, archive, `landform_${version}_sbom.cdx.json`];
+  it("has the archive, the tarball, the extension and a bill of materials, with their checksums", () => {
+    const names = [`landform-${version}.tgz`, `landform-${version}.vsix`, archive, `landform_${version}_sbom.cdx.json`];
     const sums = names.map((name) => `${createHash("sha256").update(read(name)).digest("hex")}  ${name}\n`);
     expect(read(`landform_${version}_SHA256SUMS`).toString()).toBe(sums.join(""));
-    const { components } = JSON.parse(read(names[2]).toString());
+    const { components } = JSON.parse(read(names[3]).toString());
     expect(components.map(({ name }) => name)).toEqual(
-      expect.arrayContaining(["node", "@aws-sdk/client-s3", "esbuild-wasm", "jiti", "openpgp"]),
+      expect.arrayContaining([
+        "node",
+        "@aws-sdk/client-s3",
+        "esbuild-wasm",
+        "jiti",
+        "openpgp",
+        "vscode-languageclient",
+      ]),
     );
     expect(readFileSync(path.join(scratch, "LICENSE.txt"), "utf8")).toContain(`Node.js ${process.versions.node}`);
   });

@@ -1,0 +1,54 @@
+import { commands, type Disposable, languages, StatusBarAlignment, ThemeColor, window, workspace } from "vscode";
+import { type LanguageServer, ourFiles, type PlanStatus } from "./language-server.js";
+
+const icons = { planning: "sync~spin", planned: "diff", failed: "error" };
+
+/** The commands of the plan in the editor, and its totals in the status bar. */
+export function registerPlan(server: LanguageServer): Disposable[] {
+  const item = window.createStatusBarItem("plan", StatusBarAlignment.Left);
+  item.name = "Landform Plan";
+  item.command = "landform.choosePlanAction";
+
+  function show(status: PlanStatus | undefined): void {
+    void commands.executeCommand("setContext", "landform.hasPlan", status !== undefined && status.state !== "stopped");
+    if (status === undefined || status.state === "stopped") {
+      item.hide();
+      return;
+    }
+    item.text = `$(${icons[status.state]}) ${status.text}`;
+    item.tooltip = status.detail;
+    item.backgroundColor = status.state === "failed" ? new ThemeColor("statusBarItem.errorBackground") : undefined;
+    item.show();
+  }
+
+  return [
+    item,
+    server.onPlan(show),
+    commands.registerCommand("landform.startPlan", () => startPlan(server)),
+    commands.registerCommand("landform.refreshPlan", () => server.execute("landform.plan.refresh")),
+    commands.registerCommand("landform.stopPlan", () => server.execute("landform.plan.stop")),
+    commands.registerCommand(item.command, choosePlanAction),
+  ];
+}
+
+async function startPlan(server: LanguageServer): Promise<void> {
+  const document = window.activeTextEditor?.document;
+  if (!workspace.isTrusted) {
+    const message = "A plan runs providers and programs with your credentials. Trust this folder first.";
+    if (await window.showWarningMessage(message, "Manage Trust"))
+      await commands.executeCommand("workbench.trust.manage");
+  } else if (document === undefined || languages.match(ourFiles, document) === 0) {
+    await window.showInformationMessage("Open a file of the root module that you want to plan.");
+  } else {
+    await server.execute("landform.plan.start", document.uri.toString());
+  }
+}
+
+async function choosePlanAction(): Promise<void> {
+  const chosen = await window.showQuickPick([
+    { label: "Refresh Plan", description: "Read objects and data sources again", command: "landform.refreshPlan" },
+    { label: "Choose Variable Files", command: "landform.chooseVariableFiles" },
+    { label: "Stop Plan", command: "landform.stopPlan" },
+  ]);
+  if (chosen !== undefined) await commands.executeCommand(chosen.command);
+}

@@ -1,0 +1,171 @@
+// Drives VS Code as a user would: code-server in a headless Chromium, with the packed extension installed.
+import { execFileSync, spawn } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { setTimeout } from "node:timers/promises";
+import type { Locator, Page } from "playwright-core";
+import { buildExtension } from "../../scripts/build-extension.mjs";
+import { repository } from "../manual/repository.js";
+import { launchBrowser } from "./browser.js";
+import { freePort } from "./free-ports.js";
+
+export const codeServer = process.env.LANDFORM_CODE_SERVER;
+
+const quietSettings = {
+  "telemetry.telemetryLevel": "off",
+  "extensions.autoCheckUpdates": false,
+  "extensions.ignoreRecommendations": true,
+  "chat.disableAIFeatures": true,
+  "git.enabled": false,
+  "files.autoSave": "off",
+  "editor.minimap.enabled": false,
+  "security.workspace.trust.startupPrompt": "never",
+  "workbench.startupEditor": "none",
+  "workbench.secondarySideBar.defaultVisibility": "hidden",
+};
+
+export interface EditorOptions {
+  /** The user's settings. */
+  readonly settings?: Readonly<Record<string, unknown>>;
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  readonly viewport?: { readonly width: number; readonly height: number };
+}
+
+/** Open `folder` in Restricted Mode, as a new user with an empty home directory. The extension is packed from `dist`. */
+export async function openVsCode(folder: string, options: EditorOptions = {}): Promise<VsCode> {
+  const home = mkdtempSync(path.join(tmpdir(), "landform-vscode-"));
+  mkdirSync(path.join(home, "data", "User"), { recursive: true });
+  writeFileSync(path.join(home, "data/User/settings.json"), JSON.stringify({ ...quietSettings, ...options.settings }));
+  await buildExtension({ root: repository, scratch: home, output: path.join(home, "landform.vsix") });
+
+  // conda's code-server starts the `node` in the PATH.
+  const program = codeServer ?? "";
+  const PATH = `${path.dirname(program)}${path.delimiter}${process.env.PATH}`;
+  const env = { PATH, HOME: home, EXTENSIONS_GALLERY: "{}", ...options.env };
+  const flags = [
+    "--disable-telemetry",
+    "--disable-update-check",
+    "--user-data-dir",
+    `${home}/data`,
+    "--extensions-dir",
+    `${home}/extensions`,
+  ];
+  execFileSync(program, [...flags, "--install-extension", `${home}/landform.vsix`], { env });
+  const address = `127.0.0.1:${await freePort()}`;
+  const server = spawn(program, [...flags, "--auth", "none", "--disable-proxy", "--bind-addr", address], {
+    env,
+    stdio: "ignore",
+    detached: true,
+  });
+  const stop = (): void => {
+    process.off("exit", stop);
+    if (server.pid !== undefined && server.exitCode === null) process.kill(-server.pid, "SIGKILL");
+    rmSync(home, { recursive: true, force: true, maxRetries: 5 });
+  };
+  process.once("exit", stop);
+
+  const browser = await launchBrowser();
+  const page = await browser.newPage({ viewport: options.viewport ?? { width: 1280, height: 800 } });
+  page.setDefaultTimeout(120_000);
+  while (!(await fetch(`http://${address}/healthz`).catch(() => undefined))?.ok) {
+    if (server.exitCode !== null) throw new Error(`code-server exited with ${server.exitCode}`);
+    await setTimeout(200);
+  }
+  await page.goto(`http://${address}/?folder=${encodeURIComponent(folder)}`);
+  await page.locator(".explorer-folders-view .monaco-list-row").first().waitFor();
+  return new VsCode(page, home, () => browser.close().finally(stop));
+}
+
+/** One window. `page` is there for whatever has no method. */
+export class VsCode {
+  readonly page: Page;
+  /** The logs are in `data/logs`. */
+  readonly home: string;
+  readonly close: () => Promise<void>;
+
+  constructor(page: Page, home: string, close: () => Promise<void>) {
+    this.page = page;
+    this.home = home;
+    this.close = close;
+  }
+
+  /** Run a command of the palette. */
+  command(title: string): Promise<void> {
+    return this.#pick(`>${title}`, title);
+  }
+
+  async open(file: string): Promise<void> {
+    await this.#pick(file, path.basename(file));
+    await this.page.locator(`.monaco-editor[data-uri$="/${file}"] .view-line`).first().waitFor();
+  }
+
+  /** Both count from 1. */
+  goTo(line: number, column: number): Promise<void> {
+    return this.#pick(`:${line}:${column}`, `line ${line}`);
+  }
+
+  async trust(): Promise<void> {
+    await this.command("Workspaces: Manage Workspace Trust");
+    await this.page
+      .locator(".workspace-trust-editor")
+      .getByRole("button", { name: /^Trust\b/ })
+      .first()
+      .click();
+    await this.page.locator("#status\\.workspaceTrust").waitFor({ state: "detached" });
+    await this.command("View: Close Editor");
+  }
+
+  /** Show the hover at a position, and return its text. */
+  async hover(line: number, column: number): Promise<string> {
+    await this.page.keyboard.press("Escape");
+    await this.goTo(line, column);
+    await this.command("Show or Focus Hover");
+    const rows = this.page.locator(".monaco-hover:visible .hover-row").filter({ hasNotText: "Loading..." });
+    await rows.first().waitFor();
+    return (await textsOf(rows)).join("\n");
+  }
+
+  async rename(line: number, column: number, name: string): Promise<void> {
+    await this.goTo(line, column);
+    await this.page.keyboard.press("F2");
+    await this.page.locator(".rename-input:focus").fill(name);
+    await this.page.keyboard.press("Enter");
+  }
+
+  /** The visible lines with their inlay hints, in no fixed order. */
+  lines(): Promise<string[]> {
+    return this.texts(".editor-instance .view-line");
+  }
+
+  /** The rows of the Problems view, once it is open. */
+  problems(): Promise<string[]> {
+    return this.texts(".markers-panel .marker-message");
+  }
+
+  lenses(): Promise<string[]> {
+    return this.texts(".codelens-decoration");
+  }
+
+  statusBar(): Promise<string[]> {
+    return this.texts(".statusbar-item");
+  }
+
+  notifications(): Promise<string[]> {
+    return this.texts(".notification-list-item-message");
+  }
+
+  texts(selector: string): Promise<string[]> {
+    return textsOf(this.page.locator(selector));
+  }
+
+  async #pick(input: string, label: string): Promise<void> {
+    await this.page.keyboard.press("F1");
+    await this.page.locator(".quick-input-box input:focus").fill(input);
+    await this.page.locator(".quick-input-list .monaco-list-row", { hasText: label }).first().click();
+  }
+}
+
+async function textsOf(locator: Locator): Promise<string[]> {
+  return (await locator.allTextContents()).map((text) => text.replaceAll(/\s+/g, " ").trim());
+}
