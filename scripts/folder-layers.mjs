@@ -53,7 +53,7 @@ export const folderLayers = {
       ["plan"],
       ["run-operation.ts", "remote"],
       ["moves", "run", "test-runner"],
-      ["init", "views"],
+      ["init", "views", "watch"],
       ["index.ts"],
     ],
   },

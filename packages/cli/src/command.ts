@@ -18,7 +18,16 @@ export interface CommandContext extends ViewContext {
   /** What `projectOptions` passes on to each project. The prompts are set only where the user may be asked. */
   readonly forProjects: Pick<
     ProjectOptions,
-    "providers" | "pluginLog" | "askVariable" | "askProviderArgument" | "otherStates" | "stateReads" | "secretVariables"
+    | "providers"
+    | "pluginLog"
+    | "askVariable"
+    | "askProviderArgument"
+    | "otherStates"
+    | "stateReads"
+    | "secretVariables"
+    | "disk"
+    | "fileAccess"
+    | "onProgramRead"
   >;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;

@@ -40,6 +40,10 @@ export interface ProjectOptions {
   readonly installer?: ModuleInstaller;
   /** The file system to read the configuration from. Defaults to the local disk. Its local modules need no `init`. */
   readonly files?: ConfigFiles;
+  /** Reads the local disk for a caller that observes it. Unlike `files`, it changes nothing else. */
+  readonly disk?: ConfigFiles;
+  /** Receives the paths that programs import, read or pass to a process. */
+  readonly onProgramRead?: (file: string) => void;
   /** The file system of functions such as `file`. Defaults to the local disk. */
   readonly fileAccess?: FileAccess;
   /** Stores the states instead of the backend that the configuration names. */

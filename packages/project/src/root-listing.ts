@@ -11,7 +11,8 @@ export interface RootListing {
 }
 
 /** Nothing is listed if the configuration comes from elsewhere. */
-export async function listRoot({ directory = ".", configDirectory, files }: ProjectOptions): Promise<RootListing> {
+export async function listRoot(options: ProjectOptions): Promise<RootListing> {
+  const { directory = ".", configDirectory, files = options.disk } = options;
   if (files !== undefined || configDirectory !== undefined) return { files: files ?? nodeConfigFiles };
   let entries = await readdir(directory, { withFileTypes: true }).catch(() => undefined);
   if (entries === undefined) return { files: nodeConfigFiles };

@@ -5,6 +5,7 @@ export { linkDirectory } from "./files/link-directory.js";
 export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-output.js";
 export { readWhole } from "./files/read-whole.js";
 export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";
+export { WatchedFiles } from "./files/watched-files.js";
 export { writeInPlace } from "./files/write-in-place.js";
 export { homeDirectory, profileDirectory } from "./home-directory.js";
 export {

@@ -21,6 +21,8 @@ export interface LocalBackendOptions {
   /** Added to the name of the state file, where nothing else is said, for the name of its backup; `.backup` by default. */
   readonly backupSuffix?: string;
   readonly log?: Log;
+  /** Opening a workspace does not create it. */
+  readonly readOnly?: boolean;
   /** Where all these paths start when they are relative; the process's working directory when not given. */
   readonly directory?: string;
 }
@@ -64,8 +66,9 @@ export class LocalBackend implements Backend {
     if (normalizeNames(workspace) !== workspace) return { value: undefined, diagnostics: [unusualName(workspace)] };
     const stored = workspace === defaultWorkspace ? workspace : storedName(this.#workspaceDirectory, workspace);
     if (stored !== workspace) return { value: undefined, diagnostics: [sharedDirectory(workspace, stored)] };
+    const creates = workspace !== defaultWorkspace && this.#options.readOnly !== true;
     try {
-      if (workspace !== defaultWorkspace) await makeDirectory(join(this.#workspaceDirectory, workspace));
+      if (creates) await makeDirectory(join(this.#workspaceDirectory, workspace));
     } catch (error) {
       return { value: undefined, diagnostics: [problem("Error loading state", error)] };
     }
@@ -134,13 +137,14 @@ export const localBackendType: BackendType = {
     const detail = `The "${empty}" attribute value must not be empty.`;
     return [{ severity: "error", summary: "Invalid local state file path", detail, argument: empty }];
   },
-  async create(config, { directory }) {
+  async create(config, { directory, readOnly }) {
     const path = textOf(config, "path");
     const workspaceDirectory = textOf(config, "workspace_dir");
     const options = {
       ...(path !== undefined && { path }),
       ...(workspaceDirectory !== undefined && { workspaceDirectory }),
       ...(directory !== undefined && { directory }),
+      ...(readOnly === true && { readOnly }),
     };
     return { value: new LocalBackend(options), diagnostics: [] };
   },

@@ -25,6 +25,7 @@ export const flags = {
   "generate-config-out": flag.optionalString(),
   explain: flag.bool(),
   summary: flag.bool(),
+  watch: flag.bool(),
 };
 
 export const plan: Command = withDifferences({
@@ -47,6 +48,10 @@ export const plan: Command = withDifferences({
       },
       { flag: "-explain", text: "After the plan, explain the cause of each change." },
       summaryOption,
+      {
+        flag: "-watch",
+        text: "Plan again whenever a file changes, reusing what has been read. Takes no lock, and the plan cannot be saved.",
+      },
       policyOption,
       jsonLogOption,
       ...runHelp("plan"),
@@ -68,9 +73,13 @@ export const plan: Command = withDifferences({
     const args = await planArguments(parsed, ordered, context);
     if (args.misuse.length > 0) return usageDiagnostic(context, plan.usage, ...args.misuse);
     if (report(context, args.diagnostics, { sources: args.sources })) return 1;
+    const { out, summary, explain, policy, watch } = parsed.flags;
+    if (watch) {
+      const { watchPlan } = await import("../operations/watch-plan.js");
+      return watchPlan({ context, args, policyPaths: policy, explains: explain });
+    }
     const interrupts = watchInterrupts(context);
     try {
-      const { out, summary, explain, policy } = parsed.flags;
       return await runWithNewPlan({
         context,
         args,

@@ -26,6 +26,7 @@ const flags = {
   "var-file": flag.list(),
   "run-parallelism": flag.integer(0),
   verbose: flag.bool(),
+  watch: flag.bool(),
   parallelism: flag.integer(10),
 };
 
@@ -50,6 +51,7 @@ export const test: Command = withDifferences({
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       { flag: "-verbose", text: "Show the plan or the state of each run." },
+      { flag: "-watch", text: "Run the tests again whenever a file that they read changes." },
     ],
   },
   async run(given, argv) {
@@ -62,7 +64,15 @@ export const test: Command = withDifferences({
     }
     const variables = variableOptions(ordered);
     if (report(context, variables.diagnostics)) return 1;
-    return runTests(context, parsed.flags, variables.options);
+    if (!parsed.flags.watch) return runTests(context, parsed.flags, variables.options);
+    const { refusesWatch, watchCommand } = await import("../operations/watch-command.js");
+    if (refusesWatch(context, parsed.used)) return 1;
+    return watchCommand(context, async (disk) => {
+      await disk.watchRoot(".", context.env, variables.options);
+      await disk.watchVariables(parsed.flags["test-directory"]);
+      const forProjects = { ...context.forProjects, ...disk.projectOptions({ mayWrite: true }) };
+      return runTests({ ...context, forProjects }, parsed.flags, variables.options);
+    });
   },
 });
 

@@ -92,7 +92,7 @@ export async function runJob(
     state: stateAccess(context, args.flags),
     signal: interrupts.graceful,
     abandon: interrupts.forced,
-    checkMoves: pendingMovesCheck(job, loaded.project),
+    checkMoves: pendingMovesCheck(context, loaded.project, interrupts.graceful),
   };
   const { hooks, flush } = runHooks(job, request, warnings);
   let code = 1;
@@ -110,12 +110,16 @@ export async function runJob(
   return kind === "failed" ? 1 : code;
 }
 
-function pendingMovesCheck({ context, interrupts }: RunJob, project: Project): PlanRequest["checkMoves"] {
+export function pendingMovesCheck(
+  context: CommandContext,
+  project: Project,
+  signal: AbortSignal,
+): PlanRequest["checkMoves"] {
   return guardPendingMoves(context.unitDirectory ?? project.directory, async (place) => {
     const { guardOneRoot } = await import("../groups/all-roots.js");
     const { providers = [], log = context.log } = await projectOptions(context);
     return guardOneRoot(
-      { ...place, project, signal: interrupts.graceful },
+      { ...place, project, signal },
       { dialect: context.dialectChooser.asked, program: context.program, project: () => ({ providers, log }) },
     );
   });

@@ -97,7 +97,7 @@ function groupAlike(
 }
 
 /** Computed attributes that merely become unknown follow from the others, so they count only if there are no others. */
-function changedAttributes(item: ReviewItem, { schemaOf }: PlanDetails): readonly string[] {
+export function changedAttributes(item: ReviewItem, { schemaOf }: PlanDetails): readonly string[] {
   const diff = item.diff();
   if (diff.kind !== "block") return [];
   const schema = item.change && schemaOf(item.change);

@@ -4,7 +4,7 @@ import type { ConfigFiles, ProgramRequest } from "@landform/config";
 import { type Diagnostic, noBytes } from "@landform/diagnostics";
 import type { Body } from "@landform/hcl";
 import { type Declaration, type ProgramRun, programBody, runProgram } from "@landform/program";
-import { UserFile } from "@landform/typescript";
+import { type LoaderOptions, UserFile } from "@landform/typescript";
 import type { ProjectOptions } from "../project-options.js";
 import { openLoader, timeLimitMs } from "../typescript-loader.js";
 import { knownValues } from "./known-values.js";
@@ -44,13 +44,22 @@ export async function runFiles(request: ProgramRequest, options: ProjectOptions)
     entries,
     inline,
     env: options.env ?? process.env,
-    openLoader: (settings) => openLoader(env, settings),
+    openLoader: (settings) => openLoader(env, withListener(settings, options.onProgramRead)),
     findKnown: known.find,
     timeoutMs: timeLimitMs(env),
   });
   options.onProgramEnvironment?.(run.environment);
   const sources = new Map([...run.loader.files.sources, ...entries]);
   return { run, diagnostics: run.diagnostics, sources, lacksValue: known.lacksValue(), knownVariables: known.names };
+}
+
+function withListener(settings: LoaderOptions, listener: LoaderOptions["onRead"]): LoaderOptions {
+  if (listener === undefined) return settings;
+  const onRead = (file: string): void => {
+    listener(file);
+    settings.onRead?.(file);
+  };
+  return { ...settings, onRead };
 }
 
 export function bodyOf(declarations: readonly Declaration[], directory: string, sources: Sources): Body {

@@ -1,0 +1,118 @@
+import process from "node:process";
+import { type Diagnostic, hasErrors, withoutRepeats } from "@landform/diagnostics";
+import { type PlanLines, planLines, renderPlanComparison, totalsOf } from "@landform/plan-view/watch";
+import { loadReviewViews, type PlanRequest, type Project } from "@landform/project";
+import { PlanWatch, type WatchCause, type WatchedPlan } from "@landform/project/watch";
+import type { PlanArguments } from "../arguments/plan-arguments.js";
+import type { CommandContext } from "../command.js";
+import { followingSecrets } from "../follow-secrets.js";
+import { projectOptions } from "../project-options.js";
+import { warnOfDevOverrides } from "../views/dev-overrides.js";
+import { showExplanations } from "../views/present-plan.js";
+import { report } from "../views/report.js";
+import { ageText, changedFilesText, showWatchHeading } from "../views/watch-status.js";
+import { withOperationStatus } from "../views/with-status.js";
+import { pendingMovesCheck } from "./run-command.js";
+import { refusesWatch, untilInterrupted } from "./watch-command.js";
+
+export interface WatchJob {
+  readonly context: CommandContext;
+  readonly args: PlanArguments;
+  readonly policyPaths: readonly string[];
+  readonly explains: boolean;
+}
+
+/** `plan -watch`. Returns the exit code. */
+export async function watchPlan(job: WatchJob): Promise<number> {
+  const { context, args, policyPaths } = job;
+  if (refusesWatch(context, args.used)) return 1;
+  warnOfDevOverrides(context);
+  const project = await projectOptions({ ...context, variables: args.variables });
+  return untilInterrupted(async (signal) => {
+    const watch = new PlanWatch({
+      project,
+      options: args.options,
+      policyPaths,
+      statePath: args.flags.state,
+      prepare: (loaded) => completeRequest(context, loaded, signal),
+      watch: (operation, work) => withOperationStatus(context, operation, work),
+    });
+    signal.addEventListener("abort", () => void watch.close());
+    try {
+      await showPlans(job, watch);
+    } finally {
+      await watch.close();
+    }
+  });
+}
+
+async function completeRequest(
+  context: CommandContext,
+  loaded: Project,
+  signal: AbortSignal,
+): Promise<Pick<PlanRequest, "project" | "originalDirectory" | "checkMoves">> {
+  const project = await followingSecrets(loaded);
+  const checkMoves = pendingMovesCheck(context, project, signal);
+  return { project, originalDirectory: context.originalDirectory, checkMoves };
+}
+
+async function showPlans(job: WatchJob, watch: PlanWatch): Promise<void> {
+  const { context } = job;
+  let previous: PlanLines | undefined;
+  showWatchHeading(context, "Reading remote objects.");
+  for (;;) {
+    const planned = await watch.plan();
+    if (planned === undefined) return;
+    previous = await showPlan(job, planned, previous);
+    const cause = await listeningForEnter(watch);
+    if (cause === undefined) return;
+    showWatchHeading(context, causeText(cause));
+  }
+}
+
+/** Returns what the next plan is compared with, which after an error is still the last good plan. */
+async function showPlan(
+  { context, explains }: WatchJob,
+  { project, plan, diagnostics, findings, sources, readAt }: WatchedPlan,
+  previous: PlanLines | undefined,
+): Promise<PlanLines | undefined> {
+  const { terminal } = context;
+  const { style } = terminal;
+  const show = (found: readonly Diagnostic[]): boolean => report(context, withoutRepeats(found), { sources });
+  if (plan === undefined) {
+    show([...diagnostics, ...findings]);
+    terminal.out(`\n${style.bold("No plan.")} Watching for changes. Press Enter to try again, Ctrl-C to stop.\n`);
+    return previous;
+  }
+  // Warnings come first, because they are the same each time and the end of the output stays in view.
+  show(diagnostics);
+  const { reviewedPlan, renderSummary } = await loadReviewViews();
+  const reviewed = await reviewedPlan({ project, plan }, { view: "summary", findings });
+  terminal.out(renderSummary([reviewed], terminal));
+  if (explains) await showExplanations(context, { project, plan });
+  const lines = reviewed.details && planLines(reviewed.details);
+  if (previous !== undefined && lines !== undefined) terminal.out(renderPlanComparison(previous, lines, style));
+  const verdict = hasErrors(findings) ? style.red(" Denied by a policy.") : "";
+  terminal.out(
+    `\n${style.bold(totalsOf([reviewed]))}${verdict} Remote objects were read ${ageText(readAt)}.\n` +
+      "Watching for changes. Press Enter to read them again, Ctrl-C to stop.\n",
+  );
+  return lines;
+}
+
+/** Standard input is read only between plans, because a provider's credential helper may ask a question there. */
+async function listeningForEnter(watch: PlanWatch): Promise<WatchCause | undefined> {
+  const onInput = (): void => watch.readAgain();
+  const ignore = (): void => {};
+  process.stdin.on("data", onInput).on("error", ignore).resume();
+  try {
+    return await watch.nextCause();
+  } finally {
+    process.stdin.pause().off("data", onInput).off("error", ignore);
+  }
+}
+
+function causeText(cause: WatchCause): string {
+  if (cause.kind === "files") return changedFilesText(cause.paths);
+  return cause.kind === "state" ? "The state changed." : "Reading remote objects again.";
+}

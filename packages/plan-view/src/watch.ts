@@ -1,0 +1,5 @@
+// The views of a watched plan. They are a separate entry so that other plans do not load them.
+
+export { totalsOf } from "./review/totals.js";
+export { type BlockOutcomes, blockOutcomes } from "./watch/block-outcomes.js";
+export { type PlanLines, planLines, renderPlanComparison } from "./watch/compare-plans.js";

@@ -1,0 +1,235 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseInputs } from "@landform/config";
+import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import { sourceLookup } from "@landform/hcl";
+import { type State, statesEqual } from "@landform/state";
+import { mergeEnvironments } from "@landform/system";
+import { unlessAborted } from "../cancellation.js";
+import { currentWorkspace } from "../current-workspace.js";
+import { collectInputs } from "../inputs/collect-inputs.js";
+import { openProject } from "../open-project.js";
+import type { StateReads } from "../other-states.js";
+import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { Project } from "../project.js";
+import type { ProjectOptions } from "../project-options.js";
+import type { RequestOptions } from "../request-options.js";
+import type { PlanRequest, RunHooks } from "../run/plan-request.js";
+import { openPolicies } from "../run/policies.js";
+import { runPlan } from "../run/run-plan.js";
+import { KeptProviders } from "./kept-providers.js";
+import { namedPaths } from "./named-paths.js";
+import { hasRemoteState, localStateFile, remoteStateChange } from "./state-changes.js";
+import { WatchedDisk } from "./watched-disk.js";
+
+export interface WatchOptions {
+  /** The workspace is the one that is selected at the time of each plan. */
+  readonly project: Omit<ProjectOptions, "workspace" | "files" | "askVariable" | "askProviderArgument">;
+  readonly options?: RequestOptions;
+  /** The files and directories of `-policy`. */
+  readonly policyPaths?: readonly string[];
+  /** `-state`. */
+  readonly statePath?: string | undefined;
+  /** Completes the request for each plan, for what only higher layers know. */
+  readonly prepare?: (
+    project: Project,
+  ) => Promise<Pick<PlanRequest, "project" | "originalDirectory" | "secrets" | "checkMoves">>;
+  /** Shows the progress of each plan. */
+  readonly watch?: RunHooks["watch"];
+  /** How often a remote state is fetched to see whether it has changed. */
+  readonly statePollMs?: number;
+}
+
+export interface WatchedPlan {
+  readonly project: Project;
+  /** Undefined after errors. A plan that a policy denies is still here. */
+  readonly plan: ProjectPlan | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The results of the policies. */
+  readonly findings: readonly Diagnostic[];
+  readonly sources: SourceLookup;
+  /** No remote object or data source of the plan was read before this time. */
+  readonly readAt: Date;
+}
+
+/** Why another plan is due. */
+export type WatchCause =
+  | { readonly kind: "files"; readonly paths: readonly string[] }
+  | { readonly kind: "state" | "asked" };
+
+/** Time for a plan that is interrupted to close its ephemeral resources. */
+const graceMs = 500;
+
+/**
+ * A series of plans of one root module, which share running providers and their answers. Call `plan` and `nextCause` in
+ * turns, and `close` at the end. No plan takes a lock or writes to the backend.
+ */
+export class PlanWatch {
+  readonly #options: WatchOptions;
+  readonly #closing = new AbortController();
+  readonly #stateReads: StateReads = new Map();
+  #disk = new WatchedDisk();
+  #providers: KeptProviders | undefined;
+  /** All that decides which programs the providers are, and what environment they see. */
+  #setup = "";
+  #state: State | undefined;
+  /** The last project that could be loaded. */
+  #project: Project | undefined;
+  #isAsked = false;
+  #wake = (): void => {};
+  #planning: Promise<unknown> = Promise.resolve();
+
+  constructor(options: WatchOptions) {
+    this.#options = options;
+  }
+
+  /** Plan from the files as they are now. Undefined after `close`. */
+  async plan(): Promise<WatchedPlan | undefined> {
+    const { signal } = this.#closing;
+    if (signal.aborted) return undefined;
+    const planning = this.#plan();
+    this.#planning = planning;
+    const planned = await unlessAborted(planning, signal);
+    return signal.aborted ? undefined : planned;
+  }
+
+  /** Wait until the last plan is out of date. Undefined after `close`. */
+  async nextCause(): Promise<WatchCause | undefined> {
+    const { statePollMs = 30_000 } = this.#options;
+    const waiting = new AbortController();
+    this.#wake = () => waiting.abort();
+    if (this.#isAsked || this.#closing.signal.aborted) waiting.abort();
+    const causes = [this.#disk.watched.changes(waiting.signal).then((paths): WatchCause => ({ kind: "files", paths }))];
+    if (this.#project !== undefined && hasRemoteState(this.#project))
+      causes.push(
+        remoteStateChange(this.#project, this.#state, statePollMs, waiting.signal).then(() => ({ kind: "state" })),
+      );
+    const cause = await Promise.race(causes).finally(this.#wake);
+    if (this.#closing.signal.aborted) return undefined;
+    return this.#isAsked ? { kind: "asked" } : cause;
+  }
+
+  /** Make the next plan due, and have it start the providers anew and read everything. */
+  readAgain(): void {
+    this.#isAsked = true;
+    this.#wake();
+  }
+
+  /** Interrupt the plan, if one is running, and stop the providers. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#wake();
+    await Promise.race([Promise.allSettled([this.#planning]), sleep(graceMs, undefined, { ref: false })]);
+    await this.#providers?.close();
+  }
+
+  async #plan(): Promise<WatchedPlan> {
+    if (this.#isAsked) {
+      this.#isAsked = false;
+      await this.#forgetProviders();
+    }
+    const disk = new WatchedDisk(this.#disk);
+    this.#disk = disk;
+    const { value: project, diagnostics } = await this.#load(disk);
+    const diags = new DiagnosticList();
+    diags.addAll(diagnostics);
+    const loaded = { project, plan: undefined, findings: [], sources: project.lookup };
+    const result = diags.hasErrors ? loaded : await this.#run(project, disk, diags);
+    disk.finish();
+    await this.#providers?.endPlan(result.plan === undefined);
+    return { ...result, diagnostics: diags.items, readAt: this.#providers?.since ?? new Date() };
+  }
+
+  async #load(disk: WatchedDisk): ReturnType<typeof openProject> {
+    const { directory = ".", env = {}, variables = [] } = this.#options.project;
+    await disk.watchRoot(directory, env, variables);
+    const opened = await openProject({
+      ...this.#options.project,
+      // What one version of a program sets must not reach the next.
+      env: mergeEnvironments(env, {}),
+      workspace: await currentWorkspace(env, directory),
+      forOperation: true,
+      readOnlyBackend: true,
+      stateReads: this.#stateReads,
+      ...disk.projectOptions(),
+    });
+    disk.finish();
+    const { dataDirectory, providerSetup, workspace } = opened.value;
+    const code = [dataDirectory.providers, ...(providerSetup.sourceFiles ?? [])].map((file) => disk.watched.tree(file));
+    if (opened.value.loadErrors.length > 0) return opened;
+    const locks = Array.from(opened.value.lockFile, ([name, { version }]) => [name, version]);
+    const setup = JSON.stringify([code, locks, workspace, opened.value.env]);
+    if (setup !== this.#setup) await this.#forgetProviders();
+    this.#setup = setup;
+    this.#project = opened.value;
+    return opened;
+  }
+
+  async #run(
+    loaded: Project,
+    disk: WatchedDisk,
+    diags: DiagnosticList,
+  ): Promise<Pick<WatchedPlan, "project" | "plan" | "findings" | "sources">> {
+    const { options = {}, policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
+    const { directory, env, root, onNotice } = loaded;
+    const files = new Map<string, Uint8Array>();
+    const given = await collectInputs({
+      directory,
+      env,
+      options: this.#options.project.variables ?? [],
+      sources: files,
+    });
+    diags.addAll(given.diagnostics);
+    const variables = parseInputs(given.value, root.module.variables, diags);
+    for (const source of policyPaths) disk.watched.tree(source);
+    const { value: policies, diagnostics } = await openPolicies(policyPaths, env, disk.onRead);
+    diags.addAll(diagnostics);
+    const ofVariables = sourceLookup(files);
+    const source: SourceLookup["source"] = (file) => loaded.lookup.source(file) ?? ofVariables.source(file);
+    const sources = policies.withSources({ ...loaded.lookup, source });
+    if (diags.hasErrors) return { project: loaded, plan: undefined, findings: [], sources };
+
+    const stateFile = await localStateFile(loaded, statePath);
+    if (stateFile !== undefined) disk.watched.file(stateFile);
+    const providers: Project["providers"] = { get: (address) => this.#kept().over(loaded.providers).get(address) };
+    const request = (await prepare?.({ ...loaded, providers })) ?? { project: { ...loaded, providers } };
+    const findings: Diagnostic[] = [];
+    const state = { lock: false, lockTimeoutMs: 0, statePath, onNotice };
+    const { signal } = this.#closing;
+    const { kind, plan } = await runPlan(
+      { ...request, goal: "plan", variables, policies, options, state, signal },
+      {
+        report: (found, step) => (step === "policies" ? void findings.push(...found) : diags.addAll(found)),
+        onUnsavedState() {},
+        reviewers: [],
+        watch: async (operation, work) => {
+          if (operation.kind === "plan") await this.#seeState(operation.state);
+          return watch(operation, work);
+        },
+      },
+    );
+    return { project: request.project, plan: kind === "failed" ? undefined : plan, findings, sources };
+  }
+
+  /** Whoever has changed the state has probably changed remote objects too. */
+  async #seeState(state: State): Promise<void> {
+    if (this.#state !== undefined && !statesEqual(this.#state, state)) await this.#forgetProviders();
+    this.#state = state;
+  }
+
+  #kept(): KeptProviders {
+    const { directory = "." } = this.#options.project;
+    this.#providers ??= new KeptProviders(({ config, address = "" }) => [
+      // A kept answer of `terraform_remote_state` needs the record of which outputs are sensitive.
+      this.#stateReads.get(address),
+      ...namedPaths(config, directory).map((file) => this.#disk.watched.tree(file)),
+    ]);
+    if (this.#closing.signal.aborted) void this.#providers.close();
+    return this.#providers;
+  }
+
+  async #forgetProviders(): Promise<void> {
+    await this.#providers?.close();
+    this.#providers = undefined;
+    this.#stateReads.clear();
+  }
+}

@@ -1,0 +1,104 @@
+import path from "node:path";
+import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
+import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import type { FileAccess } from "@landform/lang";
+import { type Environment, WatchedFiles } from "@landform/system";
+import { functionAccess } from "../function-access.js";
+import type { ProjectOptions } from "../project-options.js";
+import type { VariableOption } from "../variable-option.js";
+
+/** The files whose arrival in a module's directory can change a result. Editors' swap and backup files do not match. */
+const moduleFileNames = /^[^.#].*\.(?:tf|tofu|tfvars|tf(?:vars|test|mock)\.json|(?:tf|tofu)\.json|hcl|[cm]?[jt]s)$/;
+const variablesFileName = /^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$/i;
+
+/** The local disk for one run of a watched command. Whatever is read through it is added to `watched`. */
+export class WatchedDisk {
+  readonly watched = new WatchedFiles();
+  readonly #contents = new Map<string, Uint8Array>();
+  readonly #earlier: ReadonlyMap<string, Uint8Array>;
+  readonly #deferred: (() => void)[] = [];
+
+  /** A file that is as it was in the `previous` run gets the same bytes, which `parseFile` does not parse again. */
+  constructor(previous?: WatchedDisk) {
+    this.#earlier = previous === undefined ? new Map() : previous.#contents;
+  }
+
+  readonly files: ConfigFiles = {
+    ...nodeConfigFiles,
+    list: (directory) => {
+      this.watched.names(directory, moduleFileNames);
+      return nodeConfigFiles.list(directory);
+    },
+    read: async (file) => {
+      this.watched.file(file);
+      const [bytes, earlier] = [await nodeConfigFiles.read(file), this.#earlier.get(file)];
+      if (bytes === undefined) return undefined;
+      const kept = earlier !== undefined && Buffer.compare(bytes, earlier) === 0 ? earlier : bytes;
+      this.#contents.set(file, kept);
+      return kept;
+    },
+  };
+
+  /**
+   * The options that make a project read through this disk. If the run `mayWrite` what functions such as `file` read, as a
+   * test does, those files are watched only from `finish` on.
+   */
+  projectOptions({ mayWrite = false } = {}): Pick<ProjectOptions, "disk" | "fileAccess" | "onProgramRead"> {
+    return { disk: this.files, fileAccess: this.#fileAccess(mayWrite), onProgramRead: this.onRead };
+  }
+
+  #fileAccess(mayWrite: boolean): FileAccess {
+    const { files } = functionAccess;
+    const add = (watch: () => void): void => void (mayWrite ? this.#deferred.push(watch) : watch());
+    return {
+      ...files,
+      read: (file, limit) => {
+        add(() => this.watched.file(file));
+        return files.read(file, limit);
+      },
+      kindOf: (file) => {
+        add(() => this.watched.existence(file));
+        return files.kindOf(file);
+      },
+      list: (directory) => {
+        add(() => this.watched.names(directory, /^(?!.*(?:\.sw[a-p]|~)$)/));
+        return files.list(directory);
+      },
+    };
+  }
+
+  /** For the paths that programs and policies use. They may write all but their sources, so watching begins at `finish`. */
+  readonly onRead = (file: string): void => {
+    if (file.split(path.sep).includes("node_modules")) return;
+    if (/\.[cm]?ts$/.test(file)) {
+      this.watched.file(file);
+      this.watched.names(path.dirname(file), moduleFileNames);
+    } else
+      this.#deferred.push(() => {
+        this.watched.file(file);
+        this.watched.names(file, /^[^.#].*(?<!~)$/);
+      });
+  };
+
+  /** Watch what is read without `files`: the variables files, and the files that `init` writes. */
+  async watchRoot(directory: string, env: Environment, variables: readonly VariableOption[]): Promise<void> {
+    const { modulesManifest, backendState, workspaceName } = dataDirectoryOf(directory, env);
+    const files = [
+      ...[lockFileName, "package.json"].map((name) => path.join(directory, name)),
+      ...variables.flatMap((option) => (option.kind === "file" ? [option.path] : [])),
+    ];
+    for (const file of [...files, modulesManifest, backendState, workspaceName]) this.watched.file(file);
+    await this.watchVariables(directory);
+  }
+
+  /** Watch the variables files that are read automatically from `directory`. */
+  async watchVariables(directory: string): Promise<void> {
+    for (const name of (await this.files.list(directory)) ?? [])
+      if (variablesFileName.test(name)) this.watched.file(path.join(directory, name));
+  }
+
+  /** The run, or a step of it, has written all that it writes. */
+  finish(): void {
+    for (const watch of this.#deferred.splice(0)) watch();
+  }
+}
