@@ -1,0 +1,6 @@
+/** The names that editors send with `workspace/executeCommand`. */
+export const planCommands = {
+  start: "landform.plan.start",
+  stop: "landform.plan.stop",
+  refresh: "landform.plan.refresh",
+} as const;

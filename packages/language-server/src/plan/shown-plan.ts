@@ -1,0 +1,51 @@
+import path from "node:path";
+import type { ModuleNode } from "@landform/config";
+import { addToGroup, type Diagnostic, hasErrors, plain, renderDiagnostic } from "@landform/diagnostics";
+import { blockOutcomes, totalsOf } from "@landform/plan-view/watch";
+import { loadReviewViews } from "@landform/project";
+import type { WatchedPlan } from "@landform/project/watch";
+import { withSlashes } from "@landform/system";
+
+/** What the editor shows of one plan. */
+export interface ShownPlan {
+  readonly state: "planned" | "failed";
+  /** One line, for the status bar and the top of each file. */
+  readonly text: string;
+  readonly detail: string;
+  /** The address prefixes of the calls of each module directory, such as `module.a.`. That of the root module is empty. */
+  readonly prefixes: ReadonlyMap<string, readonly string[]>;
+  /** Undefined if there is no plan. */
+  readonly outcomeOf: ReturnType<typeof blockOutcomes> | undefined;
+  readonly errors: readonly Diagnostic[];
+}
+
+const width = 100;
+const mostErrors = 5;
+
+export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
+  const { project, plan, diagnostics, sources, readAt } = planned;
+  const prefixes = new Map<string, string[]>();
+  addCalls(project.root, "", prefixes);
+  if (plan === undefined || hasErrors(diagnostics)) {
+    const errors = diagnostics.filter(({ severity }) => severity === "error");
+    const texts = errors.slice(0, mostErrors).map((error) => renderDiagnostic(error, { sources, style: plain, width }));
+    const text = `Plan failed: ${errors[0]?.summary}`;
+    return { state: "failed", text, detail: texts.join("").trim(), prefixes, outcomeOf: undefined, errors };
+  }
+  const { reviewedPlan, renderSummary } = await loadReviewViews();
+  const reviewed = await reviewedPlan({ project, plan }, { view: "summary" });
+  const summary = renderSummary([reviewed], { style: plain, width }).trim();
+  return {
+    state: "planned",
+    text: `Plan: ${totalsOf([reviewed]).replace(/\.$/, "")}`,
+    detail: `${summary}\n\nRemote objects were read at ${readAt.toTimeString().slice(0, 8)}.`,
+    prefixes,
+    outcomeOf: reviewed.details && blockOutcomes(reviewed.details),
+    errors: [],
+  };
+}
+
+function addCalls({ module, children }: ModuleNode, prefix: string, prefixes: Map<string, string[]>): void {
+  addToGroup(prefixes, withSlashes(path.resolve(module.directory)), prefix);
+  for (const [name, child] of children) addCalls(child, `${prefix}module.${name}.`, prefixes);
+}
