@@ -7,7 +7,7 @@ export { declaresBackend, moduleSourcesIn } from "./outline.js";
 export { callsFileFunction, readsOfModule } from "./reads/module-reads.js";
 export { quotedPaths, readsOfScript } from "./reads/script-reads.js";
 export { hole, stringsIn, withHoles } from "./reads/texts.js";
-export { expressionsInBody, expressionsOf } from "./references/module-expressions.js";
+export { childrenOf, contentOf, expressionsInBody, expressionsOf } from "./references/module-expressions.js";
 export { requiredNames } from "./references/required-names.js";
 export {
   type ConcealedParts,
@@ -18,5 +18,6 @@ export {
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
 export { readSourceFiles, type SourceFile, sourceFile } from "./source-file.js";
-export type { Instance, Names } from "./values/instances.js";
-export { ModuleValues } from "./values/module-values.js";
+export { collectInstances, elementsOf, type Instance, type Names, noNames } from "./values/instances.js";
+export { ModuleValues, type ResourceValue } from "./values/module-values.js";
+export { automaticFiles, fileInputs, variablesIn } from "./values/variable-files.js";

@@ -1,4 +1,5 @@
 import type { Feature } from "./feature.js";
 import { planFeature } from "./plan/plan-feature.js";
+import { values } from "./values/feature.js";
 
-export const features: readonly Feature[] = [planFeature];
+export const features: readonly Feature[] = [planFeature, values];

@@ -1,16 +1,22 @@
+import type { ResourceConfig } from "@landform/config";
 import {
   asList,
   asMap,
   asNumber,
   asString,
   convert,
+  dynamicNull,
+  hasMark,
   intValue,
   isConversionError,
   number,
   objectValue,
   stringValue,
   toSafeInteger,
+  tupleValue,
   type Value,
+  withMarks,
+  withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
 
@@ -41,22 +47,40 @@ export function countedInstances(count: Value): readonly Instance[] | undefined 
   }));
 }
 
-/** Undefined unless `forEach` is a known map or set. */
+/** Undefined unless `forEach` is a known map or set whose keys may be shown. */
 export function keyedInstances(forEach: Value): readonly Instance[] | undefined {
   if (forEach.type.kind === "list" || forEach.type.kind === "tuple") return undefined;
+  if (hasMark(forEach, "sensitive") || hasMark(forEach, "ephemeral")) return undefined;
   return elementsOf(forEach)?.map(([key, value]) => ({
-    ...(key.kind === "known" && key.type.kind === "string" && { key: asString(key) }),
+    ...(key.kind === "known" && key.type.kind === "string" && { key: asString(withoutMarks(key).value) }),
     names: new Map([["each", objectValue({ key, value })]]),
   }));
 }
 
-/** The keys and elements that a `for` expression would visit, without marks. Undefined unless it is a known collection. */
+/** The keys and elements that a `for` expression would visit, with its marks. Undefined unless it is a known collection. */
 export function elementsOf(collection: Value): readonly (readonly [key: Value, element: Value])[] | undefined {
-  const { value } = withoutMarksDeep(collection);
+  const { value, marks } = withoutMarks(collection);
   const { kind } = value.type;
+  const marked = (key: Value, element: Value) => [withMarks(key, marks), withMarks(element, marks)] as const;
   if (value.kind !== "known") return undefined;
   if (kind === "map" || kind === "object")
-    return [...asMap(value)].map(([key, element]) => [stringValue(key), element]);
+    return Array.from(asMap(value), ([key, element]) => marked(stringValue(key), element));
   if (kind !== "list" && kind !== "tuple" && kind !== "set") return undefined;
-  return asList(value).map((element, index) => [kind === "set" ? element : intValue(index), element]);
+  return asList(value).map((element, index) => marked(kind === "set" ? element : intValue(index), element));
+}
+
+/** What a reference to a whole block gives: its one instance, or a collection of them. Undefined if a key is unknown. */
+export function collectInstances<T extends Instance>(
+  { count, forEach }: Pick<ResourceConfig, "count" | "forEach">,
+  instances: readonly T[],
+  valueFor: (instance: T) => Value,
+): Value | undefined {
+  // A single instance is missing only if `enabled` is false.
+  if (!count && !forEach) return instances[0] ? valueFor(instances[0]) : dynamicNull;
+  const keyed = new Map<string, Value>();
+  for (const instance of instances) {
+    if (instance.key === undefined) return undefined;
+    keyed.set(instance.key, valueFor(instance));
+  }
+  return count ? tupleValue([...keyed.values()]) : objectValue(keyed);
 }

@@ -1,47 +1,78 @@
 import {
+  convertToConstraint,
   type ModuleCall,
   ModuleEvaluator,
   type ModuleNode,
+  markInput,
   prepareInputValue,
   type ResourceConfig,
   type StaticSurroundings,
   withProgramFunctions,
 } from "@landform/config";
-import { dynamicUnknown, objectValue, tupleValue, type Value, withMark } from "@landform/cty";
+import {
+  type CtyFunction,
+  dynamic,
+  dynamicUnknown,
+  isConversionError,
+  objectValue,
+  unknownValue,
+  type Value,
+  withMark,
+} from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
-import { type Body, type Expression, partialContentOf, type TraversalStep } from "@landform/hcl";
-import { countedInstances, type Instance, keyedInstances, type Names, noNames } from "./instances.js";
+import { type Body, type Expression, type FunctionTable, partialContentOf, type TraversalStep } from "@landform/hcl";
+import { collectInstances, countedInstances, type Instance, keyedInstances, type Names, noNames } from "./instances.js";
 
 /** One instance of a module call. */
 interface Child extends Instance {
   readonly values: ModuleValues;
 }
 
+/** The value of a resource block, for a reference that reads `attribute` of an instance, if that is evident. */
+export type ResourceValue = (
+  values: ModuleValues,
+  block: ResourceConfig,
+  attribute: string | undefined,
+) => Value | undefined;
+
+/** Which instances a resource has may be known. Their attributes are up to the provider. */
+const unknownInstances: ResourceValue = (values, block) =>
+  collectInstances(block, values.instancesOf(block), () => dynamicUnknown);
+
 /**
  * The values of one module instance before planning: its variables, its local values and the outputs of the modules that
- * it calls. Whatever needs a resource, or has an error, is unknown. Each value is computed once, on demand.
+ * it calls, with their marks. Whatever needs a provider, or has an error, is unknown. Each value is computed once, on demand.
  */
 export class ModuleValues {
   readonly node: ModuleNode;
   readonly #surroundings: StaticSurroundings;
   readonly #input: (name: string) => Value | undefined;
+  readonly #resourceValue: ResourceValue;
   readonly #evaluator: ModuleEvaluator;
   readonly #computed = new Map<string, Value>();
-  readonly #children = new Map<ModuleNode, readonly Child[]>();
+  readonly #instances = new Map<ResourceConfig | ModuleCall, readonly Instance[]>();
+  readonly #children = new Map<Instance, Child>();
 
   /** `input` gives the value of a variable, or undefined if it takes its default. */
-  constructor(node: ModuleNode, surroundings: StaticSurroundings, input: (name: string) => Value | undefined) {
+  constructor(
+    node: ModuleNode,
+    surroundings: StaticSurroundings,
+    input: (name: string) => Value | undefined,
+    resourceValue = unknownInstances,
+  ) {
     const { path, module } = node;
     const functions = surroundings.functions && withProgramFunctions(surroundings.functions, module.program);
     this.node = node;
     this.#surroundings = surroundings;
     this.#input = input;
+    this.#resourceValue = resourceValue;
     this.#evaluator = new ModuleEvaluator(
       { path, directory: module.directory, variables: module.variables, locals: module.locals },
-      { ...surroundings, ...(functions && { functions }) },
+      { ...surroundings, ...(functions && { functions: withProviderFunctions(functions) }) },
       {
-        variable: (name) => this.#once(`var.${name}`, () => this.#variable(name)),
+        variable: (name) => this.variable(name),
         call: (name, steps) => this.#call(name, steps),
+        resource: (address, steps) => this.#resource(address, steps),
         ignoresLocalErrors: true,
       },
     );
@@ -58,60 +89,86 @@ export class ModuleValues {
     return attribute && this.evaluate(attribute.expression, names);
   }
 
+  /** A required variable without a value is an unknown of its type. */
+  variable(name: string): Value {
+    return this.#once(`var.${name}`, () => {
+      const variable = this.node.module.variables.get(name);
+      if (variable === undefined) return undefined;
+      const value = this.#input(name);
+      if (value === undefined) return markInput(variable, variable.default ?? unknownValue(variable.type));
+      const context = { address: `var.${name}`, dialect: this.#surroundings.dialect };
+      return markInput(variable, prepareInputValue(variable, { value, source: "call" }, context, new DiagnosticList()));
+    });
+  }
+
+  output(name: string): Value {
+    return this.#once(`output.${name}`, () => {
+      const output = this.node.module.outputs.get(name);
+      if (output === undefined) return undefined;
+      const written = this.evaluate(output.expression);
+      const value = output.type ? convertToConstraint(written, output.type) : written;
+      if (isConversionError(value)) return undefined;
+      const marked = output.sensitive ? withMark(value, "sensitive") : value;
+      return output.ephemeral ? withMark(marked, "ephemeral") : marked;
+    });
+  }
+
   /** A block whose `count` or `for_each` is unknown has one instance, without a key, in which `count` and `each` are unknown. */
-  instancesOf({ count, forEach }: ResourceConfig | ModuleCall): readonly Instance[] {
-    const known = count ? countedInstances(this.evaluate(count)) : forEach && keyedInstances(this.evaluate(forEach));
-    return known ?? [{ names: noNames }];
+  instancesOf(block: ResourceConfig | ModuleCall): readonly Instance[] {
+    if (!this.#instances.has(block)) {
+      const { count, forEach } = block;
+      // A `count` or `for_each` that refers to its own block finds this unknown instance.
+      this.#instances.set(block, [{ names: noNames }]);
+      const known = count ? countedInstances(this.evaluate(count)) : forEach && keyedInstances(this.evaluate(forEach));
+      if (known) this.#instances.set(block, known);
+      else if (this.#isEnabled(block) === false) this.#instances.set(block, []);
+    }
+    return this.#instances.get(block) ?? [];
   }
 
   /** The instances of a module that this one calls. */
   childrenAt(node: ModuleNode): readonly Child[] {
     const { call } = node;
-    if (call !== undefined && !this.#children.has(node)) {
-      const child = (instance: Instance): Child => ({
+    if (call === undefined) return [];
+    return this.instancesOf(call).map((instance) => {
+      const input = (name: string): Value | undefined => this.argument(call.body, name, instance.names);
+      const child = this.#children.get(instance) ?? {
+        values: new ModuleValues(node, this.#surroundings, input, this.#resourceValue),
         ...instance,
-        values: new ModuleValues(node, this.#surroundings, (name) => this.argument(call.body, name, instance.names)),
-      });
-      // A `count` or `for_each` that refers to its own call finds this unknown instance.
-      this.#children.set(node, [child({ names: noNames })]);
-      this.#children.set(node, this.instancesOf(call).map(child));
-    }
-    return this.#children.get(node) ?? [];
+      };
+      this.#children.set(instance, child);
+      return child;
+    });
   }
 
-  #variable(name: string): Value | undefined {
-    const variable = this.node.module.variables.get(name);
-    const value = this.#input(name);
-    if (variable === undefined || value === undefined) return variable?.default;
-    const context = { address: `var.${name}`, dialect: this.#surroundings.dialect };
-    return prepareInputValue(variable, { value, source: "call" }, context, new DiagnosticList());
+  /** Undefined if it is not known. */
+  #isEnabled(block: ResourceConfig | ModuleCall): boolean | undefined {
+    const { enabled } = "lifecycle" in block ? block.lifecycle : block;
+    if (enabled === undefined) return true;
+    const value = this.evaluate(enabled);
+    return value.kind === "known" && typeof value.raw === "boolean" ? value.raw : undefined;
   }
 
   /** If `steps` lead to one output, the result has only that, because another may depend on the value that asks. */
   #call(name: string, steps: readonly TraversalStep[]): Value | undefined {
     const node = this.node.children.get(name);
-    if (node?.call === undefined) return undefined;
-    const { count, forEach } = node.call;
-    const step = steps[(count ?? forEach) ? 1 : 0];
-    const wanted = step?.kind === "attribute" ? [step.name] : [...node.module.outputs.keys()];
+    const call = node?.call;
+    if (node === undefined || call === undefined) return undefined;
+    const output = attributeRead(call, steps);
+    const wanted = output === undefined ? [...node.module.outputs.keys()] : [output];
     const outputsOf = ({ values }: Child): Value =>
-      objectValue(new Map(wanted.map((output) => [output, values.#output(output)])));
-    const children = this.childrenAt(node);
-    if (!count && !forEach) return children[0] && outputsOf(children[0]);
-    const keyed = new Map<string, Value>();
-    for (const child of children) {
-      if (child.key === undefined) return undefined;
-      keyed.set(child.key, outputsOf(child));
-    }
-    return count ? tupleValue([...keyed.values()]) : objectValue(keyed);
+      objectValue(new Map(wanted.map((each) => [each, values.output(each)])));
+    return this.#once(`module.${name} ${output ?? ""}`, () =>
+      this.#isEnabled(call) === undefined ? undefined : collectInstances(call, this.childrenAt(node), outputsOf),
+    );
   }
 
-  #output(name: string): Value {
-    return this.#once(`output.${name}`, () => {
-      const output = this.node.module.outputs.get(name);
-      const value = output && this.evaluate(output.expression);
-      return value && output?.sensitive ? withMark(value, "sensitive") : value;
-    });
+  #resource(address: string, steps: readonly TraversalStep[]): Value | undefined {
+    const { managedResources, dataResources } = this.node.module;
+    const block = managedResources.get(address) ?? dataResources.get(address);
+    if (block === undefined) return undefined;
+    const attribute = attributeRead(block, steps);
+    return this.#once(`${address} ${attribute ?? ""}`, () => this.#resourceValue(this, block, attribute));
   }
 
   #once(key: string, compute: () => Value | undefined): Value {
@@ -122,4 +179,25 @@ export class ModuleValues {
     }
     return this.#computed.get(key) ?? dynamicUnknown;
   }
+}
+
+/** The attribute that `steps` read of an instance of the block. */
+function attributeRead({ count, forEach }: ResourceConfig | ModuleCall, steps: readonly TraversalStep[]) {
+  const step = steps[(count ?? forEach) ? 1 : 0];
+  return step?.kind === "attribute" ? step.name : undefined;
+}
+
+/** A call of a provider's function is unknown. As an error, it would make `try` take its fallback. */
+function withProviderFunctions(table: FunctionTable): FunctionTable {
+  const unknownFunction: CtyFunction = {
+    description: "",
+    parameters: [],
+    variadic: { name: "arguments", type: dynamic, allowNull: true },
+    returnType: () => dynamic,
+    call: () => dynamicUnknown,
+  };
+  return {
+    get: (name) => table.get(name) ?? (name.startsWith("provider::") ? unknownFunction : undefined),
+    names: () => table.names(),
+  };
 }

@@ -12,6 +12,8 @@ export interface OuterValues {
   readonly variable: (name: string) => Value | undefined;
   /** The value of `module.NAME`, for a reference that continues with `steps`. */
   readonly call?: (name: string, steps: ScopeReference["steps"]) => Value | undefined;
+  /** The value of the `resource` or `data` block at `address`, for a reference that continues with `steps`. */
+  readonly resource?: (address: string, steps: ScopeReference["steps"]) => Value | undefined;
   /** A local value with an error is only unknown, and does not fail the expression that refers to it. */
   readonly ignoresLocalErrors?: boolean;
 }
@@ -67,6 +69,10 @@ export class ModuleEvaluator {
       if (root === "var") return found(this.#variable(step.name, range, diags));
       if (root === "local") return found(this.#local(step.name, range, diags));
       if (root === "module") return found(this.#outer.call?.(step.name, rest));
+      if (root !== "data") return found(this.#outer.resource?.(`${root}.${step.name}`, rest));
+      const [name, ...after] = rest;
+      if (name?.kind === "attribute")
+        return { ...found(this.#outer.resource?.(`data.${step.name}.${name.name}`, after)), stepsTaken: 2 };
     }
     return { value: dynamicUnknown, stepsTaken: steps.length };
   }

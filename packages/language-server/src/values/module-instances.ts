@@ -1,0 +1,81 @@
+import path from "node:path";
+import { formatInstanceKey } from "@landform/addrs";
+import {
+  type AnalyzedModule,
+  automaticFiles,
+  fileInputs,
+  type Instance,
+  ModuleValues,
+  readSourceFiles,
+} from "@landform/analysis";
+import { type ModuleNode, parseInput, type ResourceConfig } from "@landform/config";
+import { dynamicUnknown, type Value } from "@landform/cty";
+import { DiagnosticList } from "@landform/diagnostics";
+import { withSlashes } from "@landform/system";
+import type { Workspace } from "../workspace/workspace.js";
+
+export interface ModuleInstance {
+  readonly values: ModuleValues;
+  /** The root module that it belongs to. */
+  readonly root: AnalyzedModule;
+  /** Such as `envs/prod module.app["a"]`. Empty for a root module. */
+  readonly label: string;
+}
+
+/** Instances beyond this number are not evaluated. */
+export const mostShown = 1000;
+
+/**
+ * The instances of a directory's module in all its callers, or else the directory as a root module. A list that is longer
+ * than `mostShown` is incomplete.
+ */
+export async function moduleInstances(directory: string, workspace: Workspace): Promise<readonly ModuleInstance[]> {
+  const callers = await workspace.callers(directory);
+  if (callers.length === 0) return [await rootInstance(await workspace.module(directory), workspace)];
+  const roots = new Map<AnalyzedModule, ModuleInstance>();
+  const found: ModuleInstance[] = [];
+  for (const { module, node } of callers) {
+    const root = roots.get(module) ?? (await rootInstance(module, workspace));
+    roots.set(module, root);
+    for (const instance of instancesAt(node, { ...root, label: nameOf(module.directory, workspace) }))
+      if (found.push(instance) > mostShown) return found;
+  }
+  return found;
+}
+
+/** As in an address. `[?]` stands for the instances of an unknown `count` or `for_each`. */
+export function keyLabel({ count, forEach }: Pick<ResourceConfig, "count" | "forEach">, { key }: Instance): string {
+  if (key === undefined) return count || forEach ? "[?]" : "";
+  return formatInstanceKey(count ? Number(key) : key);
+}
+
+function* instancesAt(target: ModuleNode, parent: ModuleInstance): Generator<ModuleInstance> {
+  const depth = parent.values.node.path.length;
+  const node = parent.values.node.children.get(target.path[depth] ?? "");
+  if (depth === target.path.length) yield parent;
+  if (node?.call === undefined) return;
+  for (const child of parent.values.childrenAt(node)) {
+    const label = `${parent.label}${depth === 0 ? " " : "."}module.${node.call.name}${keyLabel(node.call, child)}`;
+    yield* instancesAt(target, { values: child.values, root: parent.root, label });
+  }
+}
+
+/** Variables have the values of a plan with `-var-file` for each file in the settings. */
+async function rootInstance(root: AnalyzedModule, workspace: Workspace): Promise<ModuleInstance> {
+  const paths = workspace.settings.variableFiles.map((name) => withSlashes(path.resolve(root.directory, name)));
+  const chosen = await readSourceFiles(paths, workspace.files);
+  const fromFiles = fileInputs([...automaticFiles(root), ...chosen]);
+  const fromEnvironment = (name: string): Value | undefined => {
+    const [text, variable] = [workspace.env[`TF_VAR_${name}`], root.root.module.variables.get(name)];
+    if (text === undefined || variable === undefined) return undefined;
+    const input = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
+    return input?.value ?? dynamicUnknown;
+  };
+  const values = new ModuleValues(root.root, root.surroundings, (name) => fromFiles(name) ?? fromEnvironment(name));
+  return { values, root, label: "" };
+}
+
+function nameOf(directory: string, { folders }: Workspace): string {
+  const folder = folders.find((each) => directory.startsWith(`${each}/`));
+  return folder === undefined ? path.posix.basename(directory) : directory.slice(folder.length + 1);
+}

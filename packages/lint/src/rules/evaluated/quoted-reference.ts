@@ -1,0 +1,60 @@
+import { expressionsOf } from "@landform/analysis";
+import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
+import { asString } from "@landform/cty";
+import { hasErrors } from "@landform/diagnostics";
+import { type Expression, parseTraversal, replaceRange, walkExpressions } from "@landform/hcl";
+import type { Finding, Rule } from "../../rule.js";
+
+export const quotedReference: Rule = {
+  id: "landform_quoted_reference",
+  summary: "Reference in quotes",
+  description: 'A string such as `"var.name"` is only that text. It is reported if the module has what it names.',
+  isDefault: true,
+  example: `variable "name" {\n  type = string\n}\n\nresource "aws_s3_bucket" "logs" {\n  bucket = "var.name"\n}\n`,
+  check({ root }) {
+    const findings: Finding[] = [];
+    for (const { expression, block } of expressionsOf(root.module)) {
+      const keys = new Set<Expression>();
+      walkExpressions(expression, (inner) => {
+        if (inner.kind === "object") for (const { key } of inner.items) keys.add(key.expression);
+        const text = textOf(inner);
+        if (text === undefined || keys.has(inner) || !namesSomething(text, root, block)) return;
+        const { range } = inner;
+        const fix = { title: "Remove the quotes", edits: [replaceRange(range, text)], isSafe: false };
+        findings.push({ range, detail: `This is the text "${text}", not its value. Remove the quotes.`, fix });
+      });
+    }
+    return findings;
+  },
+};
+
+function textOf(expression: Expression): string | undefined {
+  const [part, other] = expression.kind === "template" ? expression.parts : [];
+  const value = part?.kind === "literal" && other === undefined ? part.value : undefined;
+  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
+}
+
+/** The address of a whole resource or module call is a plausible label, so those count only with an attribute. */
+function namesSomething(text: string, node: ModuleNode, block: ResourceConfig | ModuleCall | undefined): boolean {
+  if (!/^[a-z][\w-]*\.\S+$/.test(text)) return false;
+  const { value: traversal, diagnostics } = parseTraversal(text, "");
+  if (traversal === undefined || hasErrors(diagnostics)) return false;
+  const [name = "", ...rest] = traversal.steps.flatMap((step) => (step.kind === "attribute" ? step.name : []));
+  const { variables, locals, moduleCalls, managedResources, dataResources } = node.module;
+  switch (traversal.root) {
+    case "var":
+      return variables.has(name);
+    case "local":
+      return locals.has(name);
+    case "each":
+      return block?.forEach !== undefined && (name === "key" || name === "value");
+    case "count":
+      return block?.count !== undefined && name === "index";
+    case "module":
+      return rest[0] !== undefined && (node.children.get(name)?.module.outputs.has(rest[0]) ?? moduleCalls.has(name));
+    case "data":
+      return rest.length > 1 && dataResources.has(`data.${name}.${rest[0]}`);
+    default:
+      return rest.length > 0 && managedResources.has(`${traversal.root}.${name}`);
+  }
+}

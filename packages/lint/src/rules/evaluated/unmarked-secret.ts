@@ -1,0 +1,50 @@
+import { elementsOf, fileInputs, variablesIn } from "@landform/analysis";
+import { asString, type Value } from "@landform/cty";
+import { appendLineTo } from "@landform/hcl";
+import type { Rule } from "../../rule.js";
+import { argumentOf, topBlocks } from "../../syntax.js";
+
+export const unmarkedSecret: Rule = {
+  id: "landform_unmarked_secret",
+  summary: "Secret that is not marked sensitive",
+  description:
+    "A variable file gives a password, token or private key to a variable that is not `sensitive`, so plans and logs can show it. A secret is recognized by the end of its name, or by a well-known format.",
+  isDefault: true,
+  example: {
+    "main.tf": `variable "db_password" {\n  type = string\n}\n`,
+    "terraform.tfvars": `db_password = "correct horse"\n`,
+  },
+  *check(module) {
+    for (const block of topBlocks(module, "variable")) {
+      const [name = ""] = block.labels;
+      const variable = module.root.module.variables.get(name);
+      if (variable === undefined || variable.sensitive || variable.ephemeral) continue;
+      const file = module.variableFiles.find((each) => hasSecret(name, fileInputs([each])(name)));
+      const line = file && variablesIn(file).get(name)?.range.start.line;
+      if (file === undefined || argumentOf(block, "sensitive") !== undefined) continue;
+      const edits = block.body.kind === "native" ? [appendLineTo(block, "sensitive = true")] : [];
+      yield {
+        // The snippet of the variable file would show the secret.
+        range: block.headerRange,
+        detail: `Line ${line} of ${file.path.replace(/.*\//, "")} gives var.${name} what looks like a secret, and plans would show it. Add sensitive = true.`,
+        fix: edits.length > 0 ? { title: "Mark the variable as sensitive", edits, isSafe: false } : undefined,
+      };
+    }
+  },
+};
+
+const secretName = /(?:^|[_-])(?:password|passwd|passphrase|secret|token|(?:api|private|secret|secret_access)_?key)$/i;
+/** A switch, or the address or path of a secret. */
+const notSecret = /^(?:$|true$|false$|arn:|projects\/|https?:\/\/|[~.]*\/)|\.(?:pem|key|json|txt)$/;
+const secretFormat =
+  /-----BEGIN [A-Z ]*PRIVATE KEY-----|\b(?:gh[pousr]_\w{36}|github_pat_\w{22}|glpat-[\w-]{20}|xox[abprs]-[\w-]{10}|[sr]k_live_\w{16})|\.atlasv1\.\w{20}|:\/\/[^\s/:@]*:[^\s/@$]+@/;
+
+function hasSecret(name: string, value: Value | undefined): boolean {
+  if (value?.kind !== "known") return false;
+  if (value.type.kind === "string") {
+    const text = asString(value);
+    return secretFormat.test(text) || (secretName.test(name) && !notSecret.test(text));
+  }
+  const members = elementsOf(value) ?? [];
+  return members.some(([key, member]) => hasSecret(key.type.kind === "string" ? asString(key) : name, member));
+}
