@@ -17,6 +17,12 @@ export function backendTypeNamed(name: string, dialect: Dialect["name"]): Backen
   return types.get(name)?.(dialect);
 }
 
+/** The types to suggest for a `backend` block: those that store a state. */
+export function backendTypeNames(): readonly string[] {
+  const others = ["cloud", "inmem", ...unavailableBackendTypes.map(({ name }) => name)];
+  return [...types.keys()].filter((name) => !others.includes(name)).sort();
+}
+
 const same = (type: BackendType) => [type.name, () => type] as const;
 
 const types: ReadonlyMap<string, (dialect: Dialect["name"]) => BackendType> = new Map([

@@ -11,7 +11,7 @@ export {
   type FindService,
   type StateJson,
 } from "./backend.js";
-export { backendTypeNamed } from "./backend-types.js";
+export { backendTypeNamed, backendTypeNames } from "./backend-types.js";
 export { createBackend } from "./create-backend.js";
 export { type ErroredState, saveErroredState } from "./local/errored-state.js";
 export { LocalBackend, type LocalBackendOptions, localBackendType } from "./local/local-backend.js";

@@ -30,7 +30,11 @@ export { validate } from "./operations/validate.js";
 export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
 export type { ProvisionerSource } from "./providers/provisioner-instances.js";
-export { builtinProvisionerSchema } from "./providers/provisioner-schemas.js";
+export {
+  builtinProvisionerSchema,
+  builtinProvisionerTypes,
+  connectionSchema,
+} from "./providers/provisioner-schemas.js";
 export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";

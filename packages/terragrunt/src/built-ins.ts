@@ -17,7 +17,8 @@ import { wrapped } from "./observed-function.js";
 /** Terragrunt has the HCL library of this release, but the functions of Terraform 0.15 and a few of its own. */
 export const languageRelease = "terraform-1.12";
 
-const laterFunctions = /^(?:core::.*|convert|ephemeralasnull|issensitive|plantimestamp|templatestring)$/;
+/** The functions of that release that Terragrunt lacks. */
+export const laterFunctions = /^(?:core::.*|convert|ephemeralasnull|issensitive|plantimestamp|templatestring)$/;
 
 /** Terragrunt adds these itself, so templates, which have only those of Terraform 0.15, lack them. */
 const addedFunctions = /^(?:endswith|startswith|strcontains|timecmp)$/;

@@ -37,6 +37,12 @@ export type Config = ReadonlyMap<BlockType, ReadonlyMap<string, Section>>;
 /** Blocks that `UnitScope` evaluates when something refers to them. */
 const onDemand: readonly BlockType[] = ["include", "dependency", "feature", "catalog"];
 
+/** The types of the blocks that a block or a file can have, apart from `locals`. */
+export function blockTypesIn(type: BlockType): readonly BlockType[] {
+  const { blocks = [] } = language[type];
+  return type === "file" ? [...blocks, ...onDemand] : blocks;
+}
+
 const fileKinds: Partial<Record<BlockType, string>> = {
   file: "a Terragrunt configuration",
   stack_file: "a stack file",
@@ -71,8 +77,8 @@ function decodeBlock(
   range: SourceRange,
   diags: DiagnosticSink,
 ): BlockSyntax {
-  const { fields, blocks: nested = [] } = language[type];
-  const types = type === "file" ? [...nested, ...onDemand] : nested;
+  const { fields } = language[type];
+  const types = blockTypesIn(type);
   const { attributes: written, blocks } = itemsOf(body, Object.keys(fields), types, diags);
   // Terragrunt passes over this argument of a unit or stack, without evaluating it.
   const isIgnored = (name: string): boolean => name === "depends_on" && (type === "unit" || type === "stack");

@@ -82,6 +82,10 @@ const definitions: Readonly<Record<string, Definition>> = {
   constraint_check: [2, 2, (_, version, constraint) => checkConstraint(version, constraint)],
 };
 
+export function ownFunctionNames(): readonly string[] {
+  return ["read_terragrunt_config", ...Object.keys(definitions)];
+}
+
 /** The functions of expressions in `file`: Terragrunt's own, and those of the language. */
 export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable {
   const builtIns = scope.evaluation.builtIns(file.path);
@@ -92,7 +96,7 @@ export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable
   };
   return {
     get: (name) => notingUnknownPaths(name, { get: find }, scope.evaluation),
-    names: () => ["read_terragrunt_config", ...Object.keys(definitions), ...builtIns.names()],
+    names: () => [...ownFunctionNames(), ...builtIns.names()],
   };
 }
 

@@ -1,9 +1,12 @@
 // Terragrunt configurations, described in docs/terragrunt.md. Start with language.ts and unit.ts.
 
 export { type AssumedCredentials, assumeUnitRole } from "./aws-identity.js";
+export { languageRelease, laterFunctions } from "./built-ins.js";
+export { blockTypesIn } from "./config-file.js";
+export { ownFunctionNames } from "./functions.js";
 export { isGeneratedText } from "./generated-files.js";
 export { inputText, partlyKnownInput } from "./input-text.js";
-export { stackFileName, valuesFileName } from "./language.js";
+export { type BlockType, language, removedFields, stackFileName, valuesFileName } from "./language.js";
 export { isOptionSet } from "./option-variables.js";
 export { membersOf } from "./section.js";
 export { type StackComponent, stackDirectoryName, valuesHeader } from "./stack-file.js";

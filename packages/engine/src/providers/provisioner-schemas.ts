@@ -6,6 +6,10 @@ export function builtinProvisionerSchema(type: string): BlockSchema | undefined 
   return provisioners.get(type);
 }
 
+export function builtinProvisionerTypes(): readonly string[] {
+  return [...provisioners.keys()];
+}
+
 const provisioners: ReadonlyMap<string, BlockSchema> = new Map([
   [
     "local-exec",

@@ -1,0 +1,47 @@
+import { number } from "@landform/cty";
+import { dialects, usualReleases } from "@landform/dialect";
+import type { Member } from "../member.js";
+import { locals, protections } from "./configuration.js";
+import { argument, block, constant, flag, required, text, texts, value } from "./define.js";
+
+/** The top level of `landform.hcl`. */
+export function landformSettings(): readonly Member[] {
+  const releases = [dialects.terraform, dialects.tofu].flatMap(({ name }) => usualReleases(name).toReversed());
+  const choices = releases.map(({ name, version }) => `"${name}-${version}"`);
+  return [
+    text("dialect", "The release of Terraform or OpenTofu to behave like.", constant, { choices }),
+    block("lifecycle pattern*", "Protects or ignores the matching resources, in any module.", protections()),
+    block("review pattern*", "What an apply does not compare with the reviewed plan.", [
+      value("ignore", "The attributes that may differ.", required, constant),
+    ]),
+    argument("version", number, "The version of this file's format.", constant, { choices: ["1"] }),
+  ];
+}
+
+/** The top level of `landform.roots.hcl`. */
+export function rootsSettings(): readonly Member[] {
+  return [
+    texts("roots", "Patterns of directories, which replace the search for roots."),
+    texts("exclude", "Patterns of roots to leave out."),
+    block("root path*", "Settings for the roots that match a path or pattern.", [
+      value("for_each", "A list of names or a map, with a state for each."),
+      text("workspace", "Replaces the selected workspace."),
+      value("backend_config", "An object of backend arguments."),
+      texts("backend_files", "Files of backend arguments."),
+      value("variables", "An object of values for variables."),
+      texts("var_files", "Files of values for variables."),
+      texts("depends_on", "Further roots to wait for."),
+      texts("ignore_dependencies", "Roots not to wait for. Their stored outputs are read."),
+      flag("separate_files", "Lets instances that run programs in the directory run together."),
+      block("input variable*", "Sets a variable to an output of another root.", [
+        text("root", "The root that has the output.", required),
+        text("output", "The output's name.", required),
+      ]),
+    ]),
+    locals(),
+    block("moved*", "Moves objects from one root's state to another's.", [
+      text("from", "The earlier root and address, such as `app:module.database`.", required),
+      text("to", "The new root and address.", required),
+    ]),
+  ];
+}

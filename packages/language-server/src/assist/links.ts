@@ -1,0 +1,64 @@
+import { cleanPath, parseModuleSource } from "@landform/addrs";
+import type { AnalyzedModule } from "@landform/analysis";
+import { selectFiles } from "@landform/config";
+import type { SourceRange } from "@landform/diagnostics";
+import type { Block } from "@landform/hcl";
+import type { DocumentLink } from "vscode-languageserver";
+import type { Feature } from "../feature.js";
+import { uriOf } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { modulePage, providerPage } from "./documentation-pages.js";
+import { argumentOf, blocksOf, moduleOf, providerNamed, textOf } from "./site.js";
+import { repairedAt } from "./typing/repaired.js";
+
+/** Links module sources and providers. The page of a resource type is in its hover, where it underlines nothing. */
+export const links: Feature = {
+  capabilities: { documentLinkProvider: {} },
+  register(connection, workspace) {
+    connection.onDocumentLinks(async ({ textDocument }) => {
+      const document = await repairedAt(textDocument.uri, workspace);
+      if (document?.kind !== "configuration" && document?.kind !== "test") return [];
+      const { body } = document.file;
+      const module = await moduleOf(document, undefined, workspace);
+      const found: DocumentLink[] = [];
+      const add = (range: SourceRange | undefined, target: string | undefined): void => {
+        if (range && target) found.push({ range: document.rangeOf(range), target });
+      };
+      for (const call of [body, ...blocksOf(body, "run").map((run) => run.body)].flatMap((each) =>
+        blocksOf(each, "module"),
+      ))
+        add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));
+      for (const { labels, labelRanges } of blocksOf(body, "provider"))
+        add(labelRanges[0], labels[0] && providerPage(providerNamed(module, labels[0])));
+      for (const { body: entries } of blocksOf(body, "terraform").flatMap((each) =>
+        blocksOf(each.body, "required_providers"),
+      ))
+        for (const { name, nameRange, expression } of entries.kind === "native" ? entries.attributes.values() : []) {
+          const source =
+            expression.kind === "object" && expression.items.find(({ key }) => key.literalName === "source");
+          add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
+        }
+      return found;
+    });
+  },
+};
+
+async function moduleTarget(
+  { body, labels }: Block,
+  module: AnalyzedModule,
+  workspace: Workspace,
+): Promise<string | undefined> {
+  const { dialect } = module.surroundings;
+  const source = parseModuleSource(textOf(argumentOf(body, "source")) ?? "", dialect.registryHost);
+  if (source.kind === "registry") return modulePage(source, module.root.children.get(labels[0] ?? "")?.version);
+  if (source.kind === "remote") {
+    const [, host, repository] =
+      /^git::(?:https:\/\/|ssh:\/\/git@)([\w.-]+)\/([\w./-]+?)(?:\.git)?(?:\?|$)/.exec(source.address) ?? [];
+    return host && `https://${host}/${repository}`;
+  }
+  if (source.kind !== "local") return undefined;
+  const directory = cleanPath(`${module.directory}/${source.path}`);
+  const { primary } = selectFiles((await workspace.files.list(directory)) ?? [], dialect);
+  const file = primary.find((name) => name.startsWith("main.")) ?? primary[0];
+  return file && uriOf(`${directory}/${file}`);
+}

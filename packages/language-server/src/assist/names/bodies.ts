@@ -1,0 +1,153 @@
+import path from "node:path";
+import { cleanPath } from "@landform/addrs";
+import { backendTypeNamed, backendTypeNames } from "@landform/backends";
+import type { Module, VariableConfig } from "@landform/config";
+import { hasFeature } from "@landform/dialect";
+import { builtinProvisionerSchema, builtinProvisionerTypes } from "@landform/engine";
+import type { Block } from "@landform/hcl";
+import type { BlockSchema } from "@landform/schema";
+import { stackFileName } from "@landform/terragrunt";
+import { configurationBlocks, dynamicBlock, providerRequirement, queryBlocks } from "../language/configuration.js";
+import { constant } from "../language/define.js";
+import { landformSettings, rootsSettings } from "../language/own-files.js";
+import { terragruntSettings } from "../language/terragrunt.js";
+import { mockBlocks, testBlocks } from "../language/tests.js";
+import { type Member, membersOfSchema } from "../member.js";
+import { argumentOf, providerNamed, providerOf, type Site, textOf } from "../site.js";
+import { repairedModule } from "../typing/repaired.js";
+import { providerNames, schemasOf, typeFacts, typeNames } from "./providers.js";
+
+/** The arguments and blocks of the body inside `blocks`, whether or not they are written already. */
+export async function bodyMembers(site: Site, blocks: readonly Block[]): Promise<readonly Member[]> {
+  const { dialect } = site.module.surroundings;
+  const inDialect = ({ feature }: Member): boolean => feature === undefined || hasFeature(dialect, feature);
+  let members = topLevel(site).filter(inDialect);
+  for (const block of blocks) {
+    const member = members.find(({ name }) => name === block.type);
+    if (member === undefined) return [];
+    const found = await contentOf(site, member, block, members);
+    const own = (member.nested?.() ?? []).filter(({ name }) => !found.some((each) => each.name === name));
+    members = [...found, ...own].filter(inDialect);
+    if (members.some(isFromProvider) && member.content !== "backend") members.push(dynamicBlock());
+  }
+  return members;
+}
+
+/** The choices for the first label of a block of `type`, in the body that has `siblings`. */
+export async function firstLabels(site: Site, type: string, siblings: readonly Member[]): Promise<readonly Member[]> {
+  const content = siblings.find(({ name }) => name === type)?.content;
+  const labels = (names: readonly string[]): readonly Member[] => names.map((name) => ({ name, kind: "label" }));
+  switch (content) {
+    case undefined:
+    case "module":
+    case "variables":
+      return [];
+    case "provider":
+    case "mock":
+      return providerNames(site);
+    case "backend":
+      return labels(backendTypeNames());
+    case "provisioner":
+      return labels(builtinProvisionerTypes());
+    case "dynamic":
+      return siblings.filter(isFromProvider).map((member) => ({ ...member, kind: "label", required: false }));
+    default:
+      return typeNames(site, content);
+  }
+}
+
+export function inputsOf({ variables }: Module): readonly Member[] {
+  return [...variables.values()].map(variableMember);
+}
+
+function variableMember(variable: VariableConfig): Member {
+  const { name, constraint: type, description, sensitive, deprecated } = variable;
+  return { name, kind: "argument", type, description, sensitive, deprecated, required: variable.default === undefined };
+}
+
+/** The language's own blocks have no type. */
+const isFromProvider = ({ kind, type, readOnly }: Member): boolean =>
+  kind === "block" && type !== undefined && !readOnly;
+
+function topLevel({ document, module }: Site): readonly Member[] {
+  const name = path.posix.basename(document.file.path);
+  switch (document.kind) {
+    case "configuration":
+      return configurationBlocks();
+    case "query":
+      return queryBlocks();
+    case "test":
+      return /mock\.hcl$/.test(name) ? mockBlocks() : testBlocks();
+    case "variables":
+      return inputsOf(module.root.module).map((member) => ({ ...member, ...constant }));
+    case "landform":
+      return landformSettings();
+    case "roots":
+      return rootsSettings();
+    case "terragrunt":
+      return terragruntSettings(name === stackFileName ? "stack_file" : "file").map((member) =>
+        member.content === "variables" ? { ...member, nested: () => inputsOf(module.root.module) } : member,
+      );
+    default:
+      return [];
+  }
+}
+
+/** The members of `block` that depend on its labels or arguments. They replace those of the language's table. */
+async function contentOf(
+  site: Site,
+  member: Member,
+  block: Block,
+  siblings: readonly Member[],
+): Promise<readonly Member[]> {
+  const [label = ""] = block.labels;
+  const { dialect } = site.module.surroundings;
+  const of = (schema: BlockSchema | undefined): readonly Member[] => (schema ? membersOfSchema(schema) : []);
+  const fill = (name: string, more: Partial<Member>): readonly Member[] =>
+    (member.nested?.() ?? []).flatMap((each) => (each.name === name ? [{ ...each, ...more }] : []));
+  switch (member.content) {
+    case undefined:
+    case "mock": {
+      const variable = block.type === "variable" && site.module.root.module.variables.get(label);
+      if (variable) return fill("default", { type: variable.constraint });
+      return block.type === "required_providers" ? requirements(site) : [];
+    }
+    case "provider":
+      return of((await schemasOf(site, providerNamed(site.module, label)))?.provider.block);
+    case "provisioner":
+      return of(builtinProvisionerSchema(label));
+    case "backend": {
+      const members = of(backendTypeNamed(block.type === "cloud" ? "cloud" : label, dialect.name)?.schema);
+      return hasFeature(dialect, "backendVariables") ? members : members.map((each) => ({ ...each, ...constant }));
+    }
+    case "variables":
+      return inputsOf(site.module.root.module);
+    case "module":
+      return moduleInputs(site, block);
+    case "dynamic":
+      return fill("content", { nested: siblings.find(({ name }) => name === label)?.nested ?? (() => []) });
+    default: {
+      const { nested = () => [] } = await typeFacts(site, providerOf(site.module, block), member.content, label);
+      if (member.content === "action" || member.content === "list") return fill("config", { nested });
+      if (!block.type.startsWith("mock_")) return nested();
+      return fill("defaults", {
+        nested: () => nested().map((each) => ({ ...each, readOnly: false, required: false })),
+      });
+    }
+  }
+}
+
+function requirements(site: Site): readonly Member[] {
+  const written = site.cursor.frames.findLast(({ kind }) => kind === "body")?.written ?? [];
+  const names = new Set([...written.map(({ text }) => text), ...providerNames(site).map(({ name }) => name)]);
+  return [...names].map(providerRequirement);
+}
+
+async function moduleInputs({ module, workspace }: Site, { labels, body }: Block): Promise<readonly Member[]> {
+  const loaded = module.root.children.get(labels[0] ?? "");
+  if (loaded !== undefined) return inputsOf(loaded.module);
+  // A block with errors may be missing from the module.
+  const source = textOf(argumentOf(body, "source"));
+  if (!source?.startsWith(".")) return [];
+  return inputsOf((await repairedModule(cleanPath(`${module.directory}/${source}`), workspace)).root.module);
+}

@@ -1,0 +1,85 @@
+import { formatProvider, formatProviderForDisplay, impliedLocalName, type Provider } from "@landform/addrs";
+import { allResources } from "@landform/config";
+import type { SourceRange } from "@landform/diagnostics";
+import { touches } from "@landform/hcl";
+import type { ProviderSchemas } from "@landform/provider-protocol";
+import { providerPage } from "../documentation-pages.js";
+import { documentationOf, type Member, membersOfSchema, type TypedContent } from "../member.js";
+import { argumentOf, blocksOf, providerNamed, type Site, textOf } from "../site.js";
+
+const schemaMaps = {
+  managed: "resourceTypes",
+  data: "dataSources",
+  ephemeral: "ephemeralResourceTypes",
+  action: "actions",
+  list: "listResourceTypes",
+} as const satisfies Readonly<Record<TypedContent, keyof ProviderSchemas>>;
+
+export async function schemasOf({ workspace, module }: Site, provider: Provider): Promise<ProviderSchemas | undefined> {
+  return workspace.schemas(await workspace.module(module.directory), provider);
+}
+
+/** The members and the description of one resource type. This decodes its schema. */
+export async function typeFacts(
+  site: Site,
+  provider: Provider,
+  mode: TypedContent,
+  type: string,
+): Promise<Partial<Member>> {
+  const block = (await schemasOf(site, provider))?.[schemaMaps[mode]].get(type)?.block;
+  const url = providerPage(provider, { mode, type });
+  return block ? { ...documentationOf(block), url, nested: () => membersOfSchema(block) } : {};
+}
+
+/** The types of the module's providers, and of the one that the typed prefix implies. No schema is decoded. */
+export async function typeNames(site: Site, mode: TypedContent): Promise<readonly Member[]> {
+  const names = [...localProviderNames(site), "terraform", impliedLocalName(site.cursor.word)].filter(Boolean);
+  const providers = names.map((name) => providerNamed(site.module, name));
+  const distinct = new Map(providers.map((provider) => [formatProvider(provider), provider]));
+  const lists = [...distinct.values()].map(async (provider) => {
+    const detail = formatProviderForDisplay(provider, provider.hostname);
+    const types = (await schemasOf(site, provider))?.[schemaMaps[mode]].keys() ?? [];
+    const member = (name: string): Member => ({
+      name,
+      kind: "label",
+      detail,
+      resolve: () => typeFacts(site, provider, mode, name),
+    });
+    return [...types].sort().map(member);
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+export function providerNames(site: Site): readonly Member[] {
+  return localProviderNames(site).map((name) => {
+    const provider = providerNamed(site.module, name);
+    const detail = formatProviderForDisplay(provider, provider.hostname);
+    return { name, kind: "label", detail, url: providerPage(provider) };
+  });
+}
+
+/** `aws` and `aws.west`, as `provider` and `providers` take them. */
+export function providerConfigurations(site: Site): readonly Member[] {
+  const { providerConfigs, requiredProviders } = site.module.root.module;
+  const passed = [...requiredProviders.values()].flatMap(({ configurationAliases }) => configurationAliases);
+  const aliases = [...providerConfigs.keys(), ...passed.map(({ localName, alias }) => `${localName}.${alias}`)];
+  const inTests = site.document.kind === "test";
+  const names = new Set([...localProviderNames(site), ...aliases, ...(inTests ? testProviders(site) : [])]);
+  return [...names].map((name) => ({ name, kind: "value" }));
+}
+
+function testProviders({ document }: Site): readonly string[] {
+  return ["provider", "mock_provider"]
+    .flatMap((type) => blocksOf(document.file.body, type))
+    .map(({ labels, body }) => [labels[0], textOf(argumentOf(body, "alias"))].filter(Boolean).join("."));
+}
+
+function localProviderNames({ module: { root }, document, cursor }: Site): readonly string[] {
+  const { requiredProviders, providerConfigs } = root.module;
+  // The label that is being typed names no provider yet.
+  const isFinished = ({ range }: { range: SourceRange }): boolean =>
+    range.filename !== document.file.path || !touches(range, cursor.start);
+  const configured = [...providerConfigs.values()].filter(isFinished).map(({ name }) => name);
+  const used = [...allResources(root.module)].filter(isFinished).map(({ providerLocal }) => providerLocal.localName);
+  return [...new Set([...requiredProviders.keys(), ...configured, ...used])].filter((name) => name !== "terraform");
+}

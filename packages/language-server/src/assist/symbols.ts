@@ -1,0 +1,89 @@
+import { readdir } from "node:fs/promises";
+import { type Attribute, type Block, type Body, blockRange, type Expression, span } from "@landform/hcl";
+import { type DocumentSymbol, type SymbolInformation, SymbolKind } from "vscode-languageserver";
+import type { Feature } from "../feature.js";
+import { type Document, uriOf } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { textOf } from "./site.js";
+import { repairedAt } from "./typing/repaired.js";
+
+export const symbols: Feature = {
+  capabilities: { documentSymbolProvider: true, workspaceSymbolProvider: true },
+  register(connection, workspace) {
+    connection.onDocumentSymbol(async ({ textDocument }) => {
+      const document = await repairedAt(textDocument.uri, workspace);
+      if (document === undefined) return [];
+      const isTree = workspace.client.textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true;
+      return isTree ? outline(document.file.body, document) : declarations(document);
+    });
+
+    connection.onWorkspaceSymbol(async ({ query }, cancellation) => {
+      const words = query.toLowerCase().match(/[^\s."]+/g) ?? [];
+      const matches = (text: string): boolean => words.every((word) => text.includes(word));
+      const found: SymbolInformation[] = [];
+      for await (const path of filesIn(workspace)) {
+        if (found.length >= mostResults || cancellation.isCancellationRequested) break;
+        // Searching the text first spares most files the parser.
+        const text = new TextDecoder().decode(await workspace.files.read(path)).toLowerCase();
+        const document = matches(text) ? await repairedAt(uriOf(path), workspace) : undefined;
+        if (document) found.push(...declarations(document).filter(({ name }) => matches(name.toLowerCase())));
+      }
+      return found;
+    });
+  },
+};
+
+const mostResults = 500;
+const mostDirectories = 20_000;
+
+/** Nearer files come first. Hidden directories, which hold installed modules, are left out. */
+async function* filesIn({ folders }: Workspace): AsyncGenerator<string> {
+  const directories = new Set(folders);
+  for (const directory of directories) {
+    for (const entry of await readdir(directory, { withFileTypes: true }).catch(() => [])) {
+      if (/^\.|^node_modules$/.test(entry.name)) continue;
+      if (entry.isDirectory() && directories.size < mostDirectories) directories.add(`${directory}/${entry.name}`);
+      else if (/\.(?:tf|tofu|hcl)$/.test(entry.name)) yield `${directory}/${entry.name}`;
+    }
+  }
+}
+
+/** The top level of a file, with each local value in place of its `locals` block. */
+function declarations(document: Document): SymbolInformation[] {
+  const { uri, file } = document;
+  return outline(file.body, document)
+    .flatMap((each) =>
+      each.name === "locals"
+        ? (each.children ?? []).map((local) => ({ ...local, name: `local.${local.name}` }))
+        : [each],
+    )
+    .map(({ name, kind, range }) => ({ name, kind, location: { uri, range } }));
+}
+
+function outline(body: Body, document: Document): DocumentSymbol[] {
+  if (body.kind !== "native") return [];
+  const ofBlock = (block: Block): DocumentSymbol => ({
+    name: [block.type, ...block.labels.map((label) => JSON.stringify(label))].join(" "),
+    kind: SymbolKind.Class,
+    range: document.rangeOf(blockRange(block)),
+    selectionRange: document.rangeOf(block.headerRange),
+    children: outline(block.body, document),
+  });
+  const ofAttribute = ({ name, nameRange, expression, range }: Attribute): DocumentSymbol => ({
+    name,
+    kind: SymbolKind.Property,
+    range: document.rangeOf(range),
+    selectionRange: document.rangeOf(nameRange),
+    children: entriesOf(expression).map(ofAttribute),
+  });
+  const all = [...[...body.attributes.values()].map(ofAttribute), ...body.blocks.map(ofBlock)];
+  return all.sort((a, b) => a.range.start.line - b.range.start.line);
+}
+
+function entriesOf(expression: Expression): readonly Attribute[] {
+  if (expression.kind !== "object") return [];
+  return expression.items.flatMap(({ key, value }) => {
+    const name = key.literalName ?? textOf(key.expression);
+    return name?.trim() ? [{ name, nameRange: key.range, expression: value, range: span(key.range, value.range) }] : [];
+  });
+}
