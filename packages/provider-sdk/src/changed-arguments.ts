@@ -6,7 +6,7 @@ import type { SchemaDefinition } from "./schema/view.js";
 /** The attributes and blocks of `view` that a hook has changed in place, at any depth. */
 export function changedMembers<S extends SchemaDefinition>(model: Model<S>, { value, view }: Likeness): string[] {
   const given: Likeness["view"] = model.config(value);
-  return Object.keys(given).filter((name) => !isDeepStrictEqual(given[name], view[name]));
+  return Object.keys(given).filter((name) => given[name] !== view[name] && !isDeepStrictEqual(given[name], view[name]));
 }
 
 /** Warn of each change to an argument that nobody reads afterwards. `argument` is its name, such as `config`. */

@@ -13,6 +13,7 @@ import { memoize } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { DiagnosticsResponse, TypedConfigRequest } from "@landform/provider-protocol";
 import {
+  type Attribute,
   attr,
   type DraftOf,
   defineResource,
@@ -31,11 +32,16 @@ export const defineTerraformData = memoize((dialect: Dialect): Resource => {
   return { ...resource, validate: validateReadOnly };
 });
 
+/** A dynamic attribute whose hooks get the value itself. The SDK's usual copy only guards against misuse, and is slow. */
+function uncopied<A extends Attribute<Value, Value, Value>>(attribute: A): A {
+  return { ...attribute, valueType: { ...attribute.valueType, decode: (value: Value) => value } };
+}
+
 const schema = {
   id: attr.string({ computed: true, useStateForUnknown: "nonNull", neverNull: true }),
-  input: attr.dynamic({ optional: true }),
-  output: attr.dynamic({ computed: true }),
-  triggers_replace: attr.dynamic({ optional: true }),
+  input: uncopied(attr.dynamic({ optional: true })),
+  output: uncopied(attr.dynamic({ computed: true })),
+  triggers_replace: uncopied(attr.dynamic({ optional: true })),
 };
 type Schema = typeof schema;
 

@@ -21,13 +21,13 @@ export interface ProviderDiagnosticContext {
 
 /** `context` for a request about an instance, with its configuration, if there is one, and these versions of its object. */
 export function withSent(
-  context: ProviderDiagnosticContext,
+  context: Omit<ProviderDiagnosticContext, "sent" | "secrets">,
   { block, address }: ResourceInstance,
   config: Value | undefined,
   ...objects: readonly Value[]
 ): ProviderDiagnosticContext {
   const secrets = () => objects.flatMap((value) => objectSecrets(value, { address, schema: block.schema.block }));
-  return { ...context, sent: config === undefined ? [] : [config], secrets };
+  return { sent: config === undefined ? [] : [config], secrets, ...context };
 }
 
 /** An instance as what an answer is about. The reference does not name one without a block, so only a note does. */

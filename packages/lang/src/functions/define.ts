@@ -22,9 +22,9 @@ export interface FunctionSpec {
 
 export function defineFunction({ parameters = [], returns, mayBeNull, ...spec }: FunctionSpec): CtyFunction {
   return {
-    ...spec,
     parameters,
     returnType: typeof returns === "function" ? returns : () => returns,
+    ...spec,
     ...(mayBeNull === true ? {} : { refineUnknown: refineNotNull }),
   };
 }

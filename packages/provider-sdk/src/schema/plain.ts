@@ -61,10 +61,11 @@ export function toPlain(value: Value): unknown {
 
 /** `value` for code that may take it for plain data. Its text and JSON are those of the data, and reading a member of that throws. */
 export function forHooks(value: Value): Value {
-  const copy = Object.defineProperties(
-    { ...value },
-    { toJSON: { value: () => toPlain(value) }, toString: { value: () => String(toPlain(value)) } },
-  );
+  // Members that are added to a spread copy would give each copy its own hidden class on Node 20.
+  const copy = Object.defineProperties(Object.assign({}, value), {
+    toJSON: { value: () => toPlain(value) },
+    toString: { value: () => String(toPlain(value)) },
+  });
   const isKeyed = value.kind === "known" && (value.type.kind === "map" || value.type.kind === "object");
   for (const name of isKeyed ? asMap(value).keys() : []) {
     const get = (): never => {
