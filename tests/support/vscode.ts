@@ -22,6 +22,7 @@ const quietSettings = {
   "editor.minimap.enabled": false,
   "security.workspace.trust.startupPrompt": "never",
   "workbench.startupEditor": "none",
+  "workbench.editor.useModal": "off",
   "workbench.secondarySideBar.defaultVisibility": "hidden",
 };
 
@@ -131,6 +132,13 @@ export class VsCode {
     await this.page.keyboard.press("F2");
     await this.page.locator(".rename-input:focus").fill(name);
     await this.page.keyboard.press("Enter");
+  }
+
+  /** Add a variable file to the chosen ones, or remove it. */
+  async chooseVariableFile(file: string): Promise<void> {
+    await this.command("Landform: Choose Variable Files");
+    await this.page.locator(".quick-input-list .monaco-list-row", { hasText: file }).click();
+    await this.page.locator(".quick-input-widget").getByRole("button", { name: "OK" }).click();
   }
 
   /** The visible lines with their inlay hints, in no fixed order. */

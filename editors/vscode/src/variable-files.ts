@@ -1,10 +1,11 @@
-import { commands, type Disposable, languages, window, workspace } from "vscode";
+import path from "node:path";
+import { commands, type Disposable, languages, type Uri, window, workspace } from "vscode";
 import { ourFiles } from "./language-server.js";
 
 const command = "landform.chooseVariableFiles";
 
 /** These are read without being chosen. */
-const automaticFile = /(^|\/)terraform\.tfvars(\.json)?$|\.auto\.tfvars(\.json)?$/;
+const automaticFile = /^(terraform|[^/]*\.auto)\.tfvars(\.json)?$/;
 
 /** The command that chooses variable files, and the choice beside the language in the status bar. */
 export function registerVariableFiles(): Disposable[] {
@@ -23,20 +24,16 @@ function chosenFiles(): readonly string[] {
 }
 
 async function chooseFiles(): Promise<void> {
-  const uris = await workspace.findFiles(
-    "**/*.{tfvars,tfvars.json}",
-    "**/{.terraform,.terragrunt-cache,node_modules}/**",
-  );
-  const found = uris.map((uri) => workspace.asRelativePath(uri, false)).filter((file) => !automaticFile.test(file));
   // Later files win, so those that stay chosen keep their order.
   const before = chosenFiles();
-  const items = [...new Set([...before, ...found.sort()])].map((label) => ({ label, picked: before.includes(label) }));
-  if (items.length === 0) {
+  const names = new Set([...before, ...(await findVariableFiles())]);
+  if (names.size === 0) {
     await window.showInformationMessage(
       "There is no variable file to choose. terraform.tfvars and *.auto.tfvars are always read.",
     );
     return;
   }
+  const items = [...names].map((label) => ({ label, picked: before.includes(label) }));
   const chosen = await window.showQuickPick(items, {
     canPickMany: true,
     placeHolder: "Variable files for values and the plan",
@@ -44,4 +41,21 @@ async function chooseFiles(): Promise<void> {
   if (chosen === undefined) return;
   const files = chosen.map(({ label }) => label);
   await workspace.getConfiguration("landform").update("variableFiles", files.length > 0 ? files : undefined);
+}
+
+/** Name each file as `-var-file` would: from the nearest module that contains it, or else from the open file. */
+async function findVariableFiles(): Promise<string[]> {
+  const find = (pattern: string): Thenable<Uri[]> =>
+    workspace.findFiles(pattern, "**/{.terraform,.terragrunt-cache,node_modules}/**");
+  const [files, configuration] = await Promise.all([find("**/*.{tfvars,tfvars.json}"), find("**/*.{tf,tofu}")]);
+  const modules = [...new Set(configuration.map(directoryOf))].sort((a, b) => b.length - a.length);
+  const names = files.map((file) => {
+    const module = modules.find((directory) => file.path.startsWith(`${directory}/`));
+    return path.posix.relative(module ?? directoryOf(window.activeTextEditor?.document.uri ?? file), file.path);
+  });
+  return names.filter((name) => !automaticFile.test(name)).sort();
+}
+
+function directoryOf(file: Uri): string {
+  return path.posix.dirname(file.path);
 }
