@@ -27,6 +27,7 @@ export { type ImportRequest, importObject } from "./operations/import.js";
 export { plan } from "./operations/plan.js";
 export { type QueryRequest, query } from "./operations/query.js";
 export { validate } from "./operations/validate.js";
+export { validateModule } from "./operations/validate-module.js";
 export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
 export type { ProvisionerSource } from "./providers/provisioner-instances.js";

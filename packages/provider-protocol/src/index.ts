@@ -1,5 +1,6 @@
 export { createDiskSchemaStore, readCachedSchemas } from "./client/disk-schema-store.js";
 export { errorText, isLostAnswer, joinSchemaProblems } from "./client/rpc-failure.js";
+export { schemaOnlyProvider } from "./client/schema-only-provider.js";
 export { createMemorySchemaStore, type SchemaStore } from "./client/schema-store.js";
 export type { PluginLog } from "./plugin/plugin-log.js";
 export type { PluginOptions, ReattachOptions } from "./plugin/plugin-options.js";

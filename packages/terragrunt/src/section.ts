@@ -29,7 +29,8 @@ export function unitError(summary: string, detail: string, subject?: SourceRange
 /** Report a value that is unknown. Nothing is reported after another error, which is then the likely cause. */
 export function reportNotKnown(what: string, range: SourceRange | undefined, diags: DiagnosticList): void {
   const detail = `${what} cannot depend on the outputs of another unit. Use locals and functions instead.`;
-  if (!diags.hasErrors) diags.add(unitError("Value is not known early enough", detail, range));
+  const extra = { kind: "expression", causedByUnknown: true } as const;
+  if (!diags.hasErrors) diags.add({ ...unitError("Value is not known early enough", detail, range), extra });
 }
 
 /** Convert an argument to its field's type. Unknown after errors. */

@@ -60,6 +60,7 @@ export class UnitReader {
   readonly #options: ReaderOptions;
   readonly #refusedOptions: readonly Diagnostic[];
   readonly #files = new Map<string, WithDiagnostics<ConfigFile | undefined>>();
+  readonly #unsaved = new Map<string, Uint8Array>();
   readonly #requests = new Map<string, Promise<void>>();
   readonly #answers = new Map<string, Answer>();
   /** The results of `uuid` and similar functions, so that every pass over a unit gets the same values. */
@@ -110,6 +111,19 @@ export class UnitReader {
     });
     const filesRead = [...new Set([...edges.filesRead, ...rest.filesRead])];
     return { value: { dependencies: edges.value ?? [], source: rest.value, filesRead }, diagnostics: edges.errors };
+  }
+
+  /**
+   * The errors that an editor shows for `file` with this content. No program starts, so errors are left out that are
+   * due to a result or an environment variable that is missing here.
+   */
+  async check(file: string, content: Uint8Array): Promise<readonly Diagnostic[]> {
+    this.#unsaved.set(file, content);
+    // An included file has a meaning only in the unit that includes it.
+    if (!["terragrunt.hcl", stackFileName].includes(path.basename(file))) return this.#load(file, undefined).diagnostics;
+    const { errors } = await this.#settle(file, { isOffline: true }, (scope) => scope.config());
+    const isOpen = errors.some(({ extra }) => extra?.kind === "expression" && extra.causedByUnknown === true);
+    return isOpen ? [] : errors.filter(({ functionCall }) => functionCall?.name !== "get_env");
   }
 
   /** Read the stack file at the absolute path `file`. After errors, the result has the blocks that could be evaluated. */
@@ -289,7 +303,7 @@ export class UnitReader {
   #parse(file: string, from: SourceRange | undefined, diags: DiagnosticList): Body | undefined {
     let bytes: Uint8Array;
     try {
-      bytes = readBounded(file, limits.sourceFileBytes);
+      bytes = this.#unsaved.get(file) ?? readBounded(file, limits.sourceFileBytes);
     } catch (error) {
       diags.add(unitError("Failed to read file", `${file} cannot be read: ${fileProblem(error, file)}.`, from));
       return undefined;

@@ -56,7 +56,7 @@ function checkSelf(reference: Reference, check: ReferenceCheck, diags: Diagnosti
   const config = resourceConfig(module.module, self);
   if (config === undefined) return;
   const schema = resourceSchema(schemas, config.provider, config)?.block;
-  if (config.mode === "managed" && schema === undefined) {
+  if (config.mode === "managed" && schema === undefined && schemas.get(config.provider) !== undefined) {
     const detail = `A managed resource type ${quoted(self.type)} is not supported by provider ${quoted(formatProvider(config.provider))}.`;
     diags.add(errorAt(reference.range, "Invalid resource type", detail));
     return;

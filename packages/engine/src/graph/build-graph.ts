@@ -18,6 +18,8 @@ export interface GraphRecipe<V, Input> {
   readonly start?: Graph<V>;
   /** Taken in this order; by the names that the log tells. */
   readonly steps: Readonly<Record<string, GraphTransform<V, Input>>>;
+  /** Take the remaining steps after one that reports an error. */
+  readonly continuesAfterErrors?: boolean;
   /** What a vertex is called where it is part of a circle: it may stand for several things that are. */
   readonly describe: (vertex: V, input: Input) => string | readonly string[];
   /** Returns a function that finds the source of the edge from `vertex` to `waitsFor`, if it has one. */
@@ -70,7 +72,7 @@ export function cycleProblem(members: readonly string[], references: readonly So
 
 /** `buildGraph` for those who can do with circles. */
 export function takeSteps<V, Input>(
-  { start, steps }: GraphRecipe<V, Input>,
+  { start, steps, continuesAfterErrors = false }: GraphRecipe<V, Input>,
   input: Input,
   diags: DiagnosticSink,
   log: Log = silentLog,
@@ -82,7 +84,7 @@ export function takeSteps<V, Input>(
     step(draft, input, found);
     log.trace?.(`Completed graph transform ${name}: ${sizeText(draft)}`);
     found.addTo(diags);
-    if (found.hasErrors) return undefined;
+    if (found.hasErrors && !continuesAfterErrors) return undefined;
   }
   return draft.finish();
 }

@@ -79,7 +79,9 @@ export class ProviderFunctions {
   #find(name: string, module: ModuleNode): CtyFunction | undefined {
     const called = parseName(name, module);
     if (called === undefined) return undefined;
-    const signature = this.#input.schemas.get(called.provider)?.functions.get(called.name);
+    const schemas = this.#input.schemas.get(called.provider);
+    if (schemas === undefined && this.#input.isValidation) return anyFunction;
+    const signature = schemas?.functions.get(called.name);
     const address = functionConfig(called, module, this.#input);
     const configured = address && this.#input.providers.retain(address);
     if (signature !== undefined) return this.#callable(called, signature, configured);

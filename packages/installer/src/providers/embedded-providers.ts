@@ -21,7 +21,7 @@ export interface EmbeddedProvider {
   readonly create: (log?: PluginLog) => Promise<RunningProvider>;
 }
 
-const registryHosts: ReadonlySet<string> = new Set(["registry.terraform.io", "registry.opentofu.org"]);
+export const registryHosts: ReadonlySet<string> = new Set(["registry.terraform.io", "registry.opentofu.org"]);
 
 /** The first embedded provider that answers for an address; one without a version is built in. */
 export function embeddedProviderFor(

@@ -4,6 +4,7 @@ import path from "node:path";
 import { makeDirectory } from "@landform/diagnostics/node";
 import { writeInPlace } from "@landform/system";
 import type { ProviderSchemas } from "../provider.js";
+import { protocol5 } from "../v5/protocol.js";
 import { protocol6 } from "../v6/protocol.js";
 import { createSchemaDecoder } from "../wire/decode-schema.js";
 import { decodeProviderSchemas, decodeResponses, type EncodedSchemas } from "../wire/provider-schemas.js";
@@ -45,7 +46,9 @@ export async function readCachedSchemas(directory: string, key: string): Promise
     const content = await readFile(fileOf(directory, key));
     if (!content.subarray(0, magic.length).equals(magic)) return undefined;
     const encoded = parseSchemas(content.subarray(magic.length + digestLength));
-    return encoded && decodeProviderSchemas(decodeResponses(encoded), createSchemaDecoder(protocol6.attributeFields));
+    // An entry does not say which version of the protocol its provider speaks.
+    const decoder = createSchemaDecoder(protocol6.attributeFields, protocol5.attributeFields);
+    return encoded && decodeProviderSchemas(decodeResponses(encoded), decoder);
   } catch {
     return undefined;
   }

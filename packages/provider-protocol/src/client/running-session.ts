@@ -19,7 +19,7 @@ export interface SessionOptions {
   readonly name: string;
   readonly protocol: Protocol;
   readonly channel: RpcChannel;
-  readonly schemaStore: Pick<SchemaStore, "save">;
+  readonly schemaStore: Pick<SchemaStore, "save" | "savesAll">;
   /** What the store had, for a provider whose schemas are always the same. */
   readonly stored: Promise<SchemaResponses | undefined>;
   /** After a call failed: why the process ended, where it told; once only. */
@@ -146,9 +146,8 @@ export class RunningSession implements ProviderSession {
     // A call that failed by accident must not be remembered as "no identities".
     const problems = await this.#identityProblems(identities);
     if (hasErrors(problems)) return { ...result, identitiesProblem: this.#schemaProblem(problems) };
-    if (result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true) {
-      await schemaStore.save(fresh);
-    }
+    const isConstant = result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true;
+    if (isConstant || schemaStore.savesAll === true) await schemaStore.save(fresh);
     return result;
   }
 

@@ -6,6 +6,8 @@ export interface SchemaStore {
   /** Is there anything to load? */
   isFilled(): Promise<boolean>;
   save(schemas: EncodedSchemas): Promise<void>;
+  /** Also save the schemas of a provider that makes no such promise. */
+  readonly savesAll?: boolean;
 }
 
 /** What `store` has for a provider that need not be asked; others may change their schemas, or set themselves up when asked. */

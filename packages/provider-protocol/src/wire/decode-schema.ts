@@ -32,8 +32,8 @@ export interface SchemaDecoder {
   functionSignature(bytes: Uint8Array): FunctionSignature;
 }
 
-export function createSchemaDecoder(numbers: AttributeFieldNumbers): SchemaDecoder {
-  const { blockMessage, objectMessage } = schemaMessages(numbers);
+export function createSchemaDecoder(numbers: AttributeFieldNumbers, older?: AttributeFieldNumbers): SchemaDecoder {
+  const { blockMessage, objectMessage } = schemaMessages(numbers, older);
   const types = new TypeTable();
 
   function decodeBlock(bytes: Uint8Array): BlockSchema {

@@ -28,9 +28,10 @@ export interface AttributeMessage {
   readonly deprecationMessage: string;
 }
 
-/** The messages that have attributes in them. */
-export function schemaMessages(numbers: AttributeFieldNumbers) {
-  const attribute = attributeMessage(numbers);
+/** The messages that have attributes in them. With `older`, they also decode what that version has encoded. */
+export function schemaMessages(numbers: AttributeFieldNumbers, older?: AttributeFieldNumbers) {
+  const own = attributeMessage(numbers);
+  const attribute = older === undefined ? own : eitherVersion(own, attributeMessage(older));
   return {
     blockMessage: message({
       attributes: repeated(2, attribute),
@@ -43,6 +44,16 @@ export function schemaMessages(numbers: AttributeFieldNumbers) {
     }),
     objectMessage: message({ attributes: repeated(1, attribute), nesting: integer(3) }),
   };
+}
+
+/** Fields that share a number differ in their wire type, so each version skips those of the other. */
+function eitherVersion(newer: Message<AttributeMessage>, older: Message<AttributeMessage>): Message<AttributeMessage> {
+  const decode = (bytes: Uint8Array): AttributeMessage => {
+    const [first, second] = [newer.decode(bytes), older.decode(bytes)];
+    const deprecationMessage = first.deprecationMessage || second.deprecationMessage;
+    return { ...first, writeOnly: first.writeOnly || second.writeOnly, deprecationMessage };
+  };
+  return { ...newer, decode };
 }
 
 function attributeMessage(numbers: AttributeFieldNumbers): Message<AttributeMessage> {
