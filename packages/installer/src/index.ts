@@ -15,7 +15,12 @@ export {
 export { ModuleSources } from "./modules/module-sources.js";
 export { type Authenticity, keyToShow, trustText } from "./providers/authenticity/authenticity.js";
 export { constraintText, isLockAcceptable } from "./providers/choose-release.js";
-export { type EmbeddedProvider, embeddedProviderFor, unmetConstraints } from "./providers/embedded-providers.js";
+export {
+  type EmbeddedProvider,
+  embeddedProviderFor,
+  registryHosts,
+  unmetConstraints,
+} from "./providers/embedded-providers.js";
 export { type Installation, installProviders } from "./providers/install-providers.js";
 export type { InstallEvent, InstallRequest } from "./providers/install-request.js";
 export {

@@ -1,6 +1,8 @@
 import { assist } from "./assist/assist.js";
+import { diagnostics } from "./diagnostics/diagnostics.js";
 import type { Feature } from "./feature.js";
+import { formatting } from "./formatting.js";
 import { planFeature } from "./plan/plan-feature.js";
 import { values } from "./values/feature.js";
 
-export const features: readonly Feature[] = [...assist, planFeature, values];
+export const features: readonly Feature[] = [...assist, planFeature, values, diagnostics, formatting];

@@ -1,5 +1,6 @@
 import { ErrorCodes, MarkupKind, ResponseError } from "vscode-languageserver";
 import type { Feature } from "./feature.js";
+import { logBug } from "./log-bug.js";
 import { pathOf } from "./workspace/document.js";
 
 /** The requests that several of `features` answer together. If one of them fails, the others still answer. */
@@ -16,7 +17,7 @@ export function sharedRequests(features: readonly Feature[]): Feature {
         const results = await Promise.allSettled(features.map(async (feature) => ask(feature)));
         return results.flatMap((result) => {
           if (result.status === "fulfilled") return result.value === undefined ? [] : [result.value];
-          connection.console.error(result.reason instanceof Error ? `${result.reason.stack}` : String(result.reason));
+          logBug(connection, result.reason);
           return [];
         });
       }

@@ -120,7 +120,8 @@ export class UnitReader {
   async check(file: string, content: Uint8Array): Promise<readonly Diagnostic[]> {
     this.#unsaved.set(file, content);
     // An included file has a meaning only in the unit that includes it.
-    if (!["terragrunt.hcl", stackFileName].includes(path.basename(file))) return this.#load(file, undefined).diagnostics;
+    if (!["terragrunt.hcl", stackFileName].includes(path.basename(file)))
+      return this.#load(file, undefined).diagnostics;
     const { errors } = await this.#settle(file, { isOffline: true }, (scope) => scope.config());
     const isOpen = errors.some(({ extra }) => extra?.kind === "expression" && extra.causedByUnknown === true);
     return isOpen ? [] : errors.filter(({ functionCall }) => functionCall?.name !== "get_env");

@@ -59,6 +59,7 @@ export function constantOf(value: Value, type: Type, expression: Expression, dia
     detail: `Unsuitable value: ${reason}`,
     subject: startRange(expression),
     context: expression.range,
+    ...(value.kind === "unknown" && { extra: { kind: "expression", causedByUnknown: true } }),
   });
   return undefined;
 }

@@ -100,7 +100,8 @@ function withPassedProviders(module: Module): Module {
 function atArgument(problem: Diagnostic, vertex: ConfigVertex): Diagnostic {
   if (vertex.kind !== "variable" || vertex.input === undefined) return problem;
   const { subject } = problem;
-  const isAtVariable = subject?.filename === vertex.config.range.filename && subject.start.byte === vertex.config.range.start.byte;
+  const isAtVariable =
+    subject?.filename === vertex.config.range.filename && subject.start.byte === vertex.config.range.start.byte;
   return isAtVariable ? { ...problem, subject: vertex.input.range } : problem;
 }
 

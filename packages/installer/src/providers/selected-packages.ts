@@ -17,7 +17,10 @@ export interface SelectedPackages {
 }
 
 /** The directory of the package that a lock selects, whether it is there or not. */
-export function selectedDirectory({ provider, version }: ProviderLock, selected: SelectedPackages): string {
+export function selectedDirectory(
+  { provider, version }: ProviderLock,
+  selected: Omit<SelectedPackages, "hasher">,
+): string {
   return path.join(selected.dataDirectory.providers, packagePath(provider, version, selected.platform));
 }
 

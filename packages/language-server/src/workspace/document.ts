@@ -24,8 +24,25 @@ const kinds: readonly (readonly [RegExp, DocumentKind])[] = [
   [/^(?:terragrunt(?:\.stack)?|root)\.hcl$/, "terragrunt"],
 ];
 
-export const pathOf = (uri: string): string => withSlashes(URI.parse(uri).fsPath);
-export const uriOf = (file: string): string => URI.file(file).toString();
+/** A document that is not a file, such as a new buffer or an old revision, is alone in an imaginary directory in here. */
+const buffers = "/landform-buffers/";
+
+export function pathOf(uri: string): string {
+  const parsed = URI.parse(uri);
+  if (parsed.scheme === "file") return withSlashes(parsed.fsPath).replace(/(?<=.)\/$/, "");
+  const name = path.posix.basename(parsed.path);
+  return `${buffers}${encodeURIComponent(uri)}/${name.includes(".") ? name : "main.tf"}`;
+}
+
+export function uriOf(file: string): string {
+  if (!file.startsWith(buffers)) return URI.file(file).toString();
+  return decodeURIComponent(file.slice(buffers.length).replace(/\/.*/, ""));
+}
+
+/** Whether a document shows a file apart from its module, as a comparison with an old revision does. */
+export function isCopy(file: string): boolean {
+  return file.startsWith(buffers) && !uriOf(file).startsWith("untitled:");
+}
 
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const encoder = new TextEncoder();

@@ -1,85 +1,172 @@
-import { readdir } from "node:fs/promises";
-import type { Provider } from "@landform/addrs";
-import { type AnalyzedModule, KeptFiles, sourceFile } from "@landform/analysis";
-import { type ConfigFiles, type ModuleNode, nodeConfigFiles } from "@landform/config";
-import { analyzeDirectory, chooseDialect } from "@landform/project";
+import { posix } from "node:path";
+import { formatProvider, type Provider } from "@landform/addrs";
+import { type AnalyzedModule, isConfigurationFile, sourceFile } from "@landform/analysis";
+import { type ModuleNode, nodeConfigFiles } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
+import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import { analyzeDirectory, chooseDialect, currentWorkspace, pinFiles } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import type { Environment } from "@landform/system";
+import { type Environment, withSlashes } from "@landform/system";
 import type { ClientCapabilities } from "vscode-languageserver";
+import { CallIndex } from "./call-index.js";
 import { Document } from "./document.js";
-import { findSchemas } from "./schemas.js";
+import { EditorFiles, parentsOf, Reads } from "./editor-files.js";
+import { Recent } from "./recent.js";
+import { SchemaFinder } from "./schemas.js";
 import { defaultSettings } from "./settings.js";
-import type { Caller, Settings, Workspace } from "./workspace.js";
+import type { Caller, OpenFile, Settings, Workspace } from "./workspace.js";
 
-/** The files on disk, with the editor's open documents over them. */
+interface Loaded {
+  readonly reads: Reads;
+  /** By `formatProvider`. */
+  readonly schemas: Map<string, Promise<ProviderSchemas | undefined>>;
+}
+
+const mostModules = 500;
+
+/** Loads modules when they are asked for, and again after a file that they read has changed. */
 export class EditorWorkspace implements Workspace {
   folders: readonly string[] = [];
   settings: Settings = defaultSettings;
   client: ClientCapabilities = {};
+  readonly files = new EditorFiles();
+  readonly open: ReadonlyMap<string, OpenFile> = this.files.open;
   readonly env: Environment;
-  readonly #disk = new KeptFiles(nodeConfigFiles);
-  readonly #open = new Map<string, Uint8Array>();
-  readonly #modules = new Map<string, Promise<AnalyzedModule>>();
+  readonly signal: AbortSignal;
+  readonly #modules = new Recent<{ readonly reads: Reads; readonly module: Promise<AnalyzedModule> }>(mostModules);
+  readonly #dialects = new Recent<{ readonly stamp: string; readonly dialect: Promise<Dialect> }>(mostModules);
+  readonly #loaded = new WeakMap<AnalyzedModule, Loaded>();
+  readonly #documents = new WeakMap<Uint8Array, Document>();
+  readonly #calls = new CallIndex(this.files);
+  readonly #schemas: SchemaFinder;
   readonly #listeners: (() => void)[] = [];
 
-  readonly files: ConfigFiles = {
-    list: (directory) => this.#disk.list(directory),
-    read: async (path) => this.#open.get(path) ?? this.#disk.read(path),
-    realPath: (directory) => this.#disk.realPath(directory),
-  };
-
-  constructor(env: Environment) {
+  constructor(env: Environment, signal: AbortSignal) {
     this.env = env;
+    this.signal = signal;
+    this.#schemas = new SchemaFinder(env);
   }
 
-  /** `text` is undefined when the editor closes the file. */
-  edit(path: string, text: string | undefined): void {
-    if (text === undefined) this.#open.delete(path);
-    else this.#open.set(path, new TextEncoder().encode(text));
-    this.#disk.forget(path);
-    this.#modules.clear();
+  /** `content` is undefined when the editor closes the file. */
+  edit(path: string, content: Parameters<EditorFiles["edit"]>[1]): void {
+    const wasOpen = this.open.has(path);
+    this.files.edit(path, content);
+    // A file that was never saved appears in its directory while it is open.
+    const changed = wasOpen === this.open.has(path) || this.files.diskStamp(path) !== "" ? path : posix.dirname(path);
+    this.#modules.deleteWhere(({ reads }) => reads.stamps.has(path) || reads.stamps.has(changed));
+    this.notify();
+  }
+
+  /** Drop the modules whose files have changed on disk. Returns whether there were any. */
+  checkDisk(): boolean {
+    this.#calls.expire();
+    return this.#modules.deleteWhere(({ reads }) => !reads.isCurrent());
+  }
+
+  /** Free what has not been used since the previous call. */
+  age(): void {
+    const inUse = new Set([...this.open.keys()].map(posix.dirname));
+    for (const cache of [this.#modules, this.#dialects, this.files.contents, this.#schemas.known]) cache.age(inUse);
+  }
+
+  notify(): void {
     for (const listener of this.#listeners) listener();
-  }
-
-  async document(path: string): Promise<Document | undefined> {
-    const bytes = await this.files.read(path);
-    return bytes && new Document(sourceFile(path, bytes));
-  }
-
-  module(directory: string): Promise<AnalyzedModule> {
-    const { files, env } = this;
-    const module =
-      this.#modules.get(directory) ??
-      chooseDialect({ directory, env, program: "landform" }).then(({ dialect }) =>
-        analyzeDirectory(directory, { dialect, files, env }),
-      );
-    this.#modules.set(directory, module);
-    return module;
-  }
-
-  async callers(directory: string): Promise<readonly Caller[]> {
-    const directories = (await Promise.all(this.folders.map(directoriesIn))).flat();
-    const modules = await Promise.all(directories.map((each) => this.module(each)));
-    const calls = modules.flatMap((module) => descendants(module.root).map((node) => ({ module, node })));
-    const called = new Set(calls.map(({ node }) => node.module.directory));
-    return calls.filter(({ module, node }) => node.module.directory === directory && !called.has(module.directory));
-  }
-
-  schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
-    return findSchemas(module, provider, this.env);
   }
 
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
+
+  async document(path: string): Promise<Document | undefined> {
+    const bytes = await this.files.read(path);
+    if (bytes === undefined) return undefined;
+    const known = this.#documents.get(bytes);
+    const document = known?.file.path === path ? known : new Document(sourceFile(path, bytes));
+    this.#documents.set(bytes, document);
+    return document;
+  }
+
+  module(directory: string): Promise<AnalyzedModule> {
+    const load = () => {
+      const reads = new Reads(this.files);
+      return { reads, module: this.#load(directory, reads) };
+    };
+    return this.#modules.get(directory, load, ({ reads }) => reads.isCurrent()).module;
+  }
+
+  dependsOn(module: AnalyzedModule, path: string): void {
+    this.#loaded.get(module)?.reads.note(path);
+  }
+
+  async callers(directory: string): Promise<readonly Caller[]> {
+    const calls: Caller[] = [];
+    // One at a time, so that other requests are answered in between.
+    for (const each of await this.#calls.possibleCallers(directory, this.folders)) {
+      const module = await this.module(each);
+      calls.push(...descendants(module.root).map((node) => ({ module, node })));
+    }
+    const called = new Set(calls.map(({ node }) => node.module.directory));
+    return calls.filter(({ module, node }) => node.module.directory === directory && !called.has(module.directory));
+  }
+
+  schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
+    const { reads, schemas }: Loaded = this.#loaded.get(module) ?? { reads: new Reads(this.files), schemas: new Map() };
+    const roots = this.#rootsOf(module.directory, reads);
+    const name = formatProvider(provider);
+    const found =
+      schemas.get(name) ?? this.#schemas.find({ module, provider, roots, reads, mayStart: this.settings.trusted });
+    schemas.set(name, found);
+    return found;
+  }
+
+  async #load(directory: string, reads: Reads): Promise<AnalyzedModule> {
+    const { env } = this;
+    const data = dataDirectoryOf(directory, env);
+    for (const file of [directory, data.modulesManifest, data.workspaceName]) reads.note(withSlashes(file));
+    const dialect = await this.#dialect(directory, reads);
+    const workspace = await currentWorkspace(env, directory);
+    const module = await analyzeDirectory(directory, { dialect, files: reads, env, workspace });
+    this.#loaded.set(module, { reads, schemas: new Map() });
+    return module;
+  }
+
+  /** The choice follows the saved files, so it is made again after a save, and not after a keystroke. */
+  async #dialect(directory: string, reads: Reads): Promise<Dialect> {
+    const names = ((await nodeConfigFiles.list(directory)) ?? []).filter(isConfigurationFile);
+    const evidence = [
+      ...[...names, lockFileName].map((name) => `${directory}/${name}`),
+      ...[directory, ...parentsOf(directory)].flatMap((each) => pinFiles.map((name) => posix.join(each, name))),
+    ];
+    const isTofuOpen = this.files.openIn(directory).some((name) => /\.tofu(?:test\.hcl|\.json)?$/.test(name));
+    const stamp = [isTofuOpen, ...evidence.map((file) => this.files.diskStamp(reads.note(file)))].join();
+    const choose = async (): Promise<Dialect> => {
+      const options = { directory, env: this.env, program: "landform" };
+      const own = await chooseDialect(options);
+      if (isTofuOpen && own.dialect.name !== "tofu")
+        return (await chooseDialect({ ...options, asked: "tofu" })).dialect;
+      if (isTofuOpen || own.isDefault !== true) return own.dialect;
+      for await (const root of this.#rootsOf(directory, reads))
+        if (root !== directory) return (await chooseDialect({ ...options, directory: root })).dialect;
+      return own.dialect;
+    };
+    return this.#dialects.get(
+      directory,
+      () => ({ stamp, dialect: choose() }),
+      (known) => known.stamp === stamp,
+    ).dialect;
+  }
+
+  /** A directory without a lock file borrows from the roots that contain it or call it, the initialized ones first. */
+  async *#rootsOf(directory: string, reads: Reads): AsyncGenerator<string> {
+    const hasLock = (each: string): boolean => this.files.diskStamp(reads.note(`${each}/${lockFileName}`)) !== "";
+    yield directory;
+    yield* parentsOf(directory).filter(hasLock);
+    const callers = await this.#calls.possibleCallers(directory, this.folders);
+    for (const caller of callers) if (hasLock(caller)) yield caller;
+    yield* callers.slice(-1);
+  }
 }
 
 function descendants(node: ModuleNode): readonly ModuleNode[] {
   return [...node.children.values()].flatMap((child) => [child, ...descendants(child)]);
-}
-
-async function directoriesIn(directory: string): Promise<readonly string[]> {
-  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
-  const below = entries.filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name));
-  return [directory, ...(await Promise.all(below.map(({ name }) => directoriesIn(`${directory}/${name}`)))).flat()];
 }

@@ -14,15 +14,27 @@ export interface Workspace {
   readonly settings: Settings;
   /** What the editor supports. */
   readonly client: ClientCapabilities;
+  /** The files that are open in the editor, by path. The one that was edited last comes last. */
+  readonly open: ReadonlyMap<string, OpenFile>;
+  /** Aborted when the editor shuts the server down. */
+  readonly signal: AbortSignal;
   document(path: string): Promise<Document | undefined>;
   /** The directory as a root module. The same object is returned until a file that it read changes. */
   module(directory: string): Promise<AnalyzedModule>;
+  /** Count `path` among the files that `module` has read. */
+  dependsOn(module: AnalyzedModule, path: string): void;
   /** Every call of the directory, direct or not, from the modules in the folders that no other one calls. */
   callers(directory: string): Promise<readonly Caller[]>;
   /** The schemas of a provider that `module` uses, if they are cached, embedded or installed. */
   schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined>;
   /** `listener` is called after a file or a setting has changed. */
   onChange(listener: () => void): void;
+}
+
+export interface OpenFile {
+  /** As the editor spells it. */
+  readonly uri: string;
+  readonly version: number;
 }
 
 export interface Caller {

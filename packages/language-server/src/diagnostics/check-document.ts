@@ -1,0 +1,89 @@
+import { posix } from "node:path";
+import { type AnalyzedModule, isConfigurationFile } from "@landform/analysis";
+import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
+import { type Diagnostic, DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
+import { unknownDialect } from "@landform/project";
+import { type Document, isCopy } from "../workspace/document.js";
+import { parentsOf } from "../workspace/editor-files.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { checkModule, firstSyntaxError } from "./check-module.js";
+import { checkVariablesFile } from "./check-variables-file.js";
+
+export type Problem = Diagnostic & { readonly subject: SourceRange };
+
+/** The problems of a document, and of the files beside it that belong to the same module. */
+export async function checkDocument(document: Document, workspace: Workspace): Promise<readonly Problem[]> {
+  const { file, kind, directory } = document;
+  // Editors send other tools' HCL too, and nobody edits a downloaded module.
+  if (kind === "other" || isCopy(file.path) || /\/\.(?:terraform|terragrunt-cache)\//.test(file.path)) return [];
+  const syntax = firstSyntaxError(file);
+  const found = syntax.length > 0 ? syntax : await checkByKind(document, workspace);
+  const problems = found.flatMap((problem) => {
+    const subject = problem.subject ?? problem.related?.[0];
+    return subject && posix.dirname(subject.filename) === directory ? [{ ...problem, subject }] : [];
+  });
+  const keyOf = ({ subject, summary, detail }: Problem) =>
+    [subject.filename, subject.start.byte, summary, detail].join();
+  return [...new Map(problems.map((problem) => [keyOf(problem), problem])).values()];
+}
+
+async function checkByKind(document: Document, workspace: Workspace): Promise<readonly Diagnostic[]> {
+  const { file, directory } = document;
+  switch (document.kind) {
+    case "configuration":
+      return checkModule(await workspace.module(directory), workspace);
+    case "variables": {
+      const module = await moduleAround(directory, workspace);
+      const others = module?.directory === directory ? await checkModule(module, workspace) : [];
+      return [...checkVariablesFile(file, module), ...others];
+    }
+    case "test":
+      return checkTests(directory, await moduleAround(directory, workspace), workspace);
+    case "landform": {
+      const { value, diagnostics } = decodeLandformFile(file.source, file.path);
+      const { dialect } = value;
+      const unknown =
+        dialect && !dialectNamed(dialect.name) ? [{ ...unknownDialect(dialect.name), subject: dialect.range }] : [];
+      return [...diagnostics, ...unknown, ...(await checkModule(await workspace.module(directory), workspace))];
+    }
+    case "roots": {
+      const diags = new DiagnosticList();
+      (await import("@landform/stacks")).parseRootsFile(file.source, file.path, diags);
+      return diags.items;
+    }
+    case "terragrunt": {
+      const { UnitReader } = await import("@landform/terragrunt");
+      const options = { env: workspace.env, dialect: dialects.tofu, command: "validate", args: [] };
+      return new UnitReader(options).check(file.path, file.source);
+    }
+    case "query":
+    case "other":
+      return [];
+  }
+}
+
+/** Variable files and tests are beside their module, or a little below it, as in `tests` or `envs/prod`. */
+async function moduleAround(directory: string, workspace: Workspace): Promise<AnalyzedModule | undefined> {
+  for (const each of [directory, ...parentsOf(directory).slice(0, 2)])
+    if ((await workspace.files.list(each))?.some(isConfigurationFile)) return workspace.module(each);
+  return undefined;
+}
+
+async function checkTests(
+  directory: string,
+  module: AnalyzedModule | undefined,
+  { files }: Workspace,
+): Promise<readonly Diagnostic[]> {
+  if (module === undefined) return [];
+  const { dialect, functions } = module.surroundings;
+  const testDirectory = posix.relative(module.directory, directory) || "tests";
+  const mockScope = hasFeature(dialect, "mockFunctions")
+    ? { dialect: languageOf(dialect), ...(functions && { functions }) }
+    : undefined;
+  const { value, diagnostics } = await loadTestFiles(module.directory, { dialect, files, testDirectory, mockScope });
+  const diags = new DiagnosticList();
+  checkTestProviders(value.files, module.root.module, dialect, diags);
+  const runs = [...value.files.values()].flatMap((each) => each.runs);
+  return [...diagnostics, ...diags.items, ...runs.flatMap(({ problems = [] }) => problems)];
+}

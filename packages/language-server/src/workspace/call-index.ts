@@ -1,0 +1,79 @@
+import { readdir } from "node:fs/promises";
+import { posix } from "node:path";
+import { nodeConfigFiles } from "@landform/config";
+import { addToGroup } from "@landform/diagnostics";
+import { decodeText } from "@landform/system";
+import type { EditorFiles } from "./editor-files.js";
+
+/** By file, the directories that it seems to call. */
+type Calls = ReadonlyMap<string, { readonly stamp: string; readonly called: readonly string[] }>;
+
+const isModuleFile = (name: string): boolean => /\.(?:tf|tofu)(?:\.json)?$/.test(name);
+const localSource = /\bsource"?\s*[=:]\s*"(\.\.?\/[^"\n]*)"/g;
+
+/** A folder such as the home directory is not searched to its end. */
+const mostDirectories = 20_000;
+
+/**
+ * Finds the directories that may call a module. It searches the text of files, because parsing a whole repository would
+ * take too long. A match may be in a comment, so only loading a directory shows what it calls.
+ */
+export class CallIndex {
+  readonly #files: EditorFiles;
+  #last: Calls = new Map();
+  #scan: Promise<Calls> | undefined;
+  #isScanning = false;
+
+  constructor(files: EditorFiles) {
+    this.#files = files;
+  }
+
+  /** Look at the disk again before the next answer. */
+  expire(): void {
+    if (!this.#isScanning) this.#scan = undefined;
+  }
+
+  /** Direct callers come before theirs. */
+  async possibleCallers(directory: string, folders: readonly string[]): Promise<readonly string[]> {
+    this.#scan ??= this.#search(folders);
+    const stored = await this.#scan;
+    const callers = new Map<string, string[]>();
+    const add = (file: string, called: readonly string[]): void => {
+      for (const each of called) addToGroup(callers, each, posix.dirname(file));
+    };
+    for (const [file, { called }] of stored) if (!this.#files.open.has(file)) add(file, called);
+    for (const [file, { bytes }] of this.#files.open) if (isModuleFile(file)) add(file, calledBy(file, bytes));
+    const found = new Set([directory]);
+    for (const called of found) for (const caller of callers.get(called)?.sort() ?? []) found.add(caller);
+    return [...found].slice(1);
+  }
+
+  async #search(folders: readonly string[]): Promise<Calls> {
+    this.#isScanning = true;
+    const calls = new Map(this.#last);
+    const gone = new Set(calls.keys());
+    const directories = new Set(folders);
+    for (const directory of directories) {
+      for (const entry of await readdir(directory, { withFileTypes: true }).catch(() => [])) {
+        const path = posix.join(directory, entry.name);
+        if (/^\.|^node_modules$/.test(entry.name)) continue;
+        if (entry.isDirectory() && directories.size < mostDirectories) directories.add(path);
+        if (!isModuleFile(entry.name)) continue;
+        gone.delete(path);
+        const stamp = this.#files.diskStamp(path);
+        if (calls.get(path)?.stamp !== stamp)
+          calls.set(path, { stamp, called: calledBy(path, await nodeConfigFiles.read(path)) });
+      }
+    }
+    for (const path of gone) calls.delete(path);
+    this.#last = calls;
+    this.#isScanning = false;
+    return calls;
+  }
+}
+
+function calledBy(file: string, bytes: Uint8Array = new Uint8Array()): readonly string[] {
+  return Array.from(decodeText(bytes).matchAll(localSource), ([, source = ""]) =>
+    posix.join(file, "..", source).replace(/(?<=.)\/$/, ""),
+  );
+}
