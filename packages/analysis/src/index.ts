@@ -18,6 +18,15 @@ export {
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
 export { readSourceFiles, type SourceFile, sourceFile } from "./source-file.js";
+export {
+  isCallSetting,
+  occurrencesInConfiguration,
+  occurrencesInRules,
+  occurrencesInVariables,
+} from "./symbols/module-occurrences.js";
+export { type ConfigSymbol, nameOf, type Occurrence, reportInto, sameSymbol } from "./symbols/occurrence.js";
+export { argumentOf, blocksOf, constantText, keysOf } from "./symbols/syntax.js";
+export { occurrencesInTest } from "./symbols/test-occurrences.js";
 export { collectInstances, elementsOf, type Instance, type Names, noNames } from "./values/instances.js";
 export { ModuleValues, type ResourceValue } from "./values/module-values.js";
 export { automaticFiles, fileInputs, variablesIn } from "./values/variable-files.js";

@@ -1,0 +1,33 @@
+import path from "node:path";
+import type { ModuleNode } from "@landform/config";
+import type { Document } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { sourceOfUnit } from "./terragrunt-paths.js";
+
+const { basename, dirname } = path.posix;
+
+/** The configuration files of a directory in any dialect, so also a `.tf` file that a `.tofu` file hides. */
+export async function configurationIn(directory: string, workspace: Workspace): Promise<readonly string[]> {
+  const names = (await workspace.files.list(directory)) ?? [];
+  return names.filter((name) => /^[^.].*\.(?:tf|tofu)(?:\.json)?$/.test(name)).map((name) => `${directory}/${name}`);
+}
+
+/** The module that a file belongs to: the nearest one in its directory or above it. */
+export async function ownerOf({ kind, directory }: Document, workspace: Workspace): Promise<string | undefined> {
+  if (kind === "configuration" || kind === "query") return directory;
+  let at = kind === "test" && basename(directory) === "tests" ? dirname(directory) : directory;
+  for (; ; at = dirname(at)) {
+    const unit = await workspace.document(`${at}/terragrunt.hcl`);
+    if (unit !== undefined) return sourceOfUnit(unit, workspace);
+    if ((await configurationIn(at, workspace)).length > 0) return at;
+    if (kind === "landform" || workspace.folders.includes(at) || at === dirname(at)) return undefined;
+  }
+}
+
+/** The module in a directory. If it calls one that only a root's `init` installs, it is taken from that root's tree. */
+export async function nodeOf(directory: string, workspace: Workspace): Promise<ModuleNode> {
+  const { root } = await workspace.module(directory);
+  if (root.children.size === root.module.moduleCalls.size) return root;
+  const callers = await workspace.callers(directory);
+  return callers.find(({ node }) => node.children.size > root.children.size)?.node ?? root;
+}

@@ -1,0 +1,41 @@
+import { argumentOf, blocksOf, expressionsInBody, keysOf, type Occurrence, reportInto } from "@landform/analysis";
+import { traversalsIn } from "@landform/hcl";
+import type { Document } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { includesOf, pathIn, sourceOfUnit } from "./terragrunt-paths.js";
+
+/** A Terragrunt file's own symbols, the variables that its `inputs` set, and the outputs that it reads. */
+export async function occurrencesInUnit(unit: Document, workspace: Workspace): Promise<readonly Occurrence[]> {
+  const { body, source, path: scope } = unit.file;
+  const found: Occurrence[] = [];
+  const report = reportInto(found, source);
+  const module = scope.endsWith("/terragrunt.hcl") && (await sourceOfUnit(unit, workspace));
+  for (const { name, nameRange } of keysOf(argumentOf(body, "inputs")))
+    if (module) report({ scope: module, address: `var.${name}` }, "assignment", nameRange);
+  for (const { body: locals } of blocksOf(body, "locals"))
+    for (const { name, nameRange } of locals.kind === "native" ? locals.attributes.values() : [])
+      report({ scope, address: `local.${name}` }, "declaration", nameRange);
+
+  const targets = new Map([...includesOf(unit)].map(([name, file]) => [`include.${name}`, file]));
+  for (const block of ["include", "dependency", "feature"].flatMap((type) => blocksOf(body, type, 1))) {
+    const address = `${block.type}.${block.labels[0]}`;
+    report({ scope, address }, "declaration", block.labelRanges[0] ?? block.headerRange, block);
+    const directory = pathIn(unit, argumentOf(block.body, "config_path"));
+    const other = directory && (await workspace.document(`${directory}/terragrunt.hcl`));
+    const target = other && (await sourceOfUnit(other, workspace));
+    if (!target) continue;
+    targets.set(address, target);
+    for (const { name, nameRange } of keysOf(argumentOf(block.body, "mock_outputs")))
+      report({ scope: target, address: `output.${name}` }, "assignment", nameRange);
+  }
+
+  for (const { root, steps } of expressionsInBody(body).flatMap((expression) => traversalsIn(expression))) {
+    const [first, part, member] = steps.map((step) => (step.kind === "attribute" ? step : undefined));
+    if (first === undefined) continue;
+    report({ scope, address: `${root}.${first.name}` }, "reference", first.range);
+    const target = targets.get(`${root}.${first.name}`);
+    if (target && member && (part?.name === "outputs" || part?.name === "locals"))
+      report({ scope: target, address: `${part.name.slice(0, -1)}.${member.name}` }, "reference", member.range);
+  }
+  return found;
+}

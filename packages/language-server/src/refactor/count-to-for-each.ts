@@ -1,0 +1,68 @@
+import { nameOf, sameSymbol } from "@landform/analysis";
+import { type Expression, placeAt, touches } from "@landform/hcl";
+import { filesAround, occurrencesAmong, occurrencesIn } from "../navigate/occurrences.js";
+import type { Document } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { type Action, textOf } from "./action.js";
+import { type Conversion, editBlock, editUse, quotedKey } from "./count-edits.js";
+import { keysOfLists } from "./count-keys.js";
+import { everyValueOf } from "./every-value.js";
+import { hasObjects, writeMoves } from "./moves.js";
+import { checkSyntax } from "./refusals.js";
+
+/** Turn the `count` at `byte`, or that of the block whose header is there, into `for_each`, if no object changes. */
+export async function countToForEach(document: Document, byte: number, workspace: Workspace): Promise<Action[]> {
+  const block = placeAt(document.file.body, byte).blocks[0];
+  const count = block?.body.kind === "native" ? block.body.attributes.get("count") : undefined;
+  if (!block || !count || !(touches(block.headerRange, byte) || touches(count.range, byte))) return [];
+  const declaration = (await occurrencesIn(document, workspace)).find(
+    (found) => found.block?.typeRange.start.byte === block.typeRange.start.byte,
+  );
+  if (declaration === undefined) return [];
+  const files = await filesAround(document, declaration.scope, workspace);
+  const conversion = await conversionOf(count.expression, document, files, workspace);
+  if (conversion === undefined) return [];
+
+  const all = await occurrencesAmong(files, [nameOf(declaration)], workspace);
+  const uses = all.filter((found) => sameSymbol(found, declaration));
+  const isOverridden = uses.filter(({ role }) => role === "declaration").length > 1;
+  if (isOverridden || (await hasLinks(document, files, workspace))) return [];
+  if (await checkSyntax(declaration, files, uses, workspace)) return [];
+  const parts = [editBlock(block, count, conversion, document), ...uses.map((use) => editUse(use, conversion))];
+  if (parts.includes(undefined)) return [];
+  const edits = parts.flatMap((part) => part ?? []);
+
+  const { address } = declaration;
+  const moves = conversion.keys.map((key, index) => [`${address}[${index}]`, `${address}[${quotedKey(key)}]`] as const);
+  if (hasObjects(declaration)) edits.push(await writeMoves(declaration, moves, workspace));
+  const shown = conversion.keys.slice(0, 3).map(quotedKey).join(", ") + (conversion.keys.length > 3 ? ", …" : "");
+  return [{ title: `Turn count into for_each (${shown})`, edits }];
+}
+
+async function conversionOf(
+  count: Expression,
+  document: Document,
+  files: readonly string[],
+  workspace: Workspace,
+): Promise<Conversion | undefined> {
+  const text = textOf(count.range, document);
+  if (/^[1-9]\d?$/.test(text)) return { keys: Array.from({ length: Number(text) }, (_, index) => String(index)) };
+  const [list] = count.kind === "call" && count.name === "length" && !count.expandLast ? count.args : [];
+  const keys = list && keysOfLists(await everyValueOf(list, document, files, workspace));
+  // The text must be safe to index.
+  return (
+    keys && {
+      ...keys,
+      list: ["conditional", "splat"].includes(list.kind)
+        ? `(${textOf(list.range, document)})`
+        : textOf(list.range, document),
+    }
+  );
+}
+
+/** Another module that has this file through a link may have other values. */
+async function hasLinks({ file }: Document, files: readonly string[], workspace: Workspace): Promise<boolean> {
+  const native = files.filter((each) => each.endsWith(".tf") || each.endsWith(".tofu"));
+  const [own, ...all] = await Promise.all([file.path, ...native].map((each) => workspace.files.realPath?.(each)));
+  return own !== undefined && all.filter((each) => each === own).length > 1;
+}

@@ -1,0 +1,81 @@
+import { groupBy, invariant, type TextEdit } from "@landform/diagnostics";
+import { applyEdits, formatSource } from "@landform/hcl";
+import type { WorkspaceEdit } from "vscode-languageserver";
+import type { Document } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { workspaceEdit } from "../workspace/workspace-edit.js";
+
+/** `edits` with the line ends of their files, spaced as `fmt` would. A line that was not formatted before stays as it is. */
+export async function formattedEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {
+  const each = [...groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
+    const document = await workspace.document(filename);
+    return document?.file.body.kind === "native" ? formatted(document, own) : own;
+  });
+  return workspaceEdit((await Promise.all(each)).flat(), workspace);
+}
+
+/** A line of the file, or the lines that one edit spans, before and after the edits. */
+interface Piece {
+  readonly start: number;
+  readonly old: string;
+  readonly text: string;
+}
+
+function formatted(document: Document, edits: readonly TextEdit[]): readonly TextEdit[] {
+  const pieces = piecesOf(document, edits);
+  const [before, after] = [spaced(pieces.map(({ old }) => old)), spaced(pieces.map(({ text }) => text))];
+  const isCrlf = document.text().includes("\r\n");
+  return pieces.flatMap(({ start, old, text }, at) => {
+    const isSpaced = before[at] === old.replaceAll("\r\n", "\n") || lineCount(text) > lineCount(old);
+    const lineEnd = (old.endsWith("\n") ? old.endsWith("\r\n") : isCrlf) ? "\r\n" : "\n";
+    const result = ((isSpaced && after[at]) || text).replace(/\r?\n/g, lineEnd);
+    return result === old ? [] : [difference(document.file.path, { start, old, text: result })];
+  });
+}
+
+const lineCount = (text: string): number => text.split("\n").length;
+
+/** Format the parts of a file together. Spacing never adds or removes a line. */
+function spaced(parts: readonly string[]): readonly string[] {
+  const lines = formatSource(parts.join(""), { onlySpacing: true }).split(/\r?\n/);
+  let next = 0;
+  return parts.map((part) => {
+    const first = next;
+    next += lineCount(part) - 1;
+    return part.endsWith("\n") ? `${lines.slice(first, next).join("\n")}\n` : lines.slice(first).join("\n");
+  });
+}
+
+function piecesOf(document: Document, edits: readonly TextEdit[]): readonly Piece[] {
+  const { source } = document.file;
+  const waiting = edits.toSorted((a, b) => b.start - a.start);
+  const afterLine = (byte: number): number => source.indexOf(0x0a, byte) + 1 || source.length + 1;
+  const pieces: Piece[] = [];
+  for (let start = 0, end = 0; start <= source.length; start = end) {
+    const own: TextEdit[] = [];
+    end = afterLine(start);
+    for (let edit = waiting.at(-1); edit !== undefined && edit.start < end; edit = waiting.at(-1)) {
+      own.push({ ...edit, start: edit.start - start, end: edit.end - start });
+      end = Math.max(end, afterLine(edit.end));
+      waiting.pop();
+    }
+    const old = document.text(start, end);
+    const bytes = own.length > 0 && applyEdits(source.subarray(start, end), own);
+    invariant(bytes !== undefined, "the edits of a refactoring do not overlap");
+    pieces.push({ start, old, text: bytes ? Buffer.from(bytes).toString() : old });
+  }
+  return pieces;
+}
+
+/** The smallest edit, so that an editor keeps its cursor and shows a short preview. */
+function difference(filename: string, { start, old, text }: Piece): TextEdit {
+  const [before, after] = [[...old], [...text]];
+  let same = 0;
+  while (same < before.length && before[same] === after[same]) same++;
+  while (before.length > same && after.length > same && before.at(-1) === after.at(-1)) {
+    before.pop();
+    after.pop();
+  }
+  const offset = (length: number): number => start + Buffer.byteLength(before.slice(0, length).join(""));
+  return { filename, start: offset(same), end: offset(before.length), text: after.slice(same).join("") };
+}

@@ -1,0 +1,94 @@
+import path from "node:path";
+import { type ConfigSymbol, isCallSetting, nameOf, sameSymbol } from "@landform/analysis";
+import { hasErrors } from "@landform/diagnostics";
+import { isValidIdentifier } from "@landform/hcl";
+import { declarationsOf, documentsWith, type Found } from "../navigate/occurrences.js";
+import { ownerOf } from "../navigate/owners.js";
+import type { Workspace } from "../workspace/workspace.js";
+
+// Each check returns the message of a refusal, or undefined.
+
+/** The types of the declaring blocks. A local value has none. */
+const renamable = new Set([undefined, "variable", "output", "module", "resource", "data", "ephemeral"]);
+
+export async function checkDeclaration(symbol: ConfigSymbol, workspace: Workspace): Promise<string | undefined> {
+  const [declaration] = await declarationsOf(symbol, workspace);
+  if (declaration === undefined) return `${symbol.address} is not declared in a .tf or .tofu file.`;
+  if (symbol.scope.endsWith(".hcl") || !renamable.has(declaration.block?.type))
+    return "Only a module's variables, local values, outputs, resources, data sources and calls can be renamed.";
+  return isInstalled(declaration.filename, workspace)
+    ? `${symbol.address} is declared in an installed module, which the next init may overwrite. Rename it in the module's source.`
+    : undefined;
+}
+
+export function checkName({ address }: ConfigSymbol, name: string): string | undefined {
+  if (!isValidIdentifier(name))
+    return `"${name}" is not a valid name. Use letters, digits, "_" and "-", and begin with a letter or "_".`;
+  return address.startsWith("var.") && isCallSetting(name)
+    ? `A variable cannot be named "${name}", because module blocks use that name themselves.`
+    : undefined;
+}
+
+/** `isBack`: the object had the new name before, so the moves that have that name are its own. */
+export function checkFree(
+  renamed: ConfigSymbol,
+  isBack: boolean,
+  all: readonly Found[],
+  workspace: Workspace,
+): string | undefined {
+  const rivals = all.filter((found) => sameSymbol(found, renamed));
+  const [declared, assigned, moved] = [["declaration"], ["assignment"], ["move", "partOfMove"]].map((roles) =>
+    placeList(
+      rivals.filter(({ role }) => roles.includes(role)),
+      workspace,
+    ),
+  );
+  if (declared) return `${renamed.address} is already declared at ${declared}.`;
+  if (assigned) return `${renamed.address} already gets a value at ${assigned}. Remove that, or choose another name.`;
+  return moved && !isBack
+    ? `A moved or removed block at ${moved} uses ${renamed.address} for another object. Choose another name, or delete that block once it is applied everywhere.`
+    : undefined;
+}
+
+export function checkEscapes(
+  { scope, address }: ConfigSymbol,
+  all: readonly Found[],
+  workspace: Workspace,
+): string | undefined {
+  const escapes = all.filter((found) => found.role === "escape" && found.scope === scope);
+  return address.startsWith("output.") && escapes.length > 0
+    ? `All outputs of this module are passed on together at ${placeList(escapes, workspace)}, so not every use of ${address} can be found. Pass them by name there, and rename again.`
+    : undefined;
+}
+
+/** The parser skips what is broken, which may hide a use. Files that have nothing to do with the symbol may be broken. */
+export async function checkSyntax(
+  symbol: ConfigSymbol,
+  files: readonly string[],
+  uses: readonly Found[],
+  workspace: Workspace,
+): Promise<string | undefined> {
+  for await (const document of documentsWith([nameOf(symbol)], files, workspace)) {
+    const { path: file, syntaxProblems } = document.file;
+    if (document.kind === "other" || !hasErrors(syntaxProblems)) continue;
+    const start = syntaxProblems[0]?.subject?.start.byte ?? 0;
+    if (uses.some(({ filename }) => filename === file) || (await ownerOf(document, workspace)) === symbol.scope)
+      return `Correct the syntax error at ${placeList([{ document, start }], workspace)} first.`;
+  }
+  return undefined;
+}
+
+export function isInstalled(file: string, { env }: Workspace): boolean {
+  const data = path.basename(env.TF_DATA_DIR || ".terraform");
+  return ["/.terraform/", "/.terragrunt-cache/", `/${data}/modules/`].some((folder) => file.includes(folder));
+}
+
+/** The first few places as `file:line`. */
+export function placeList(places: readonly Pick<Found, "document" | "start">[], { folders }: Workspace): string {
+  const texts = places.map(({ document, start }) => {
+    const folder = folders.find((each) => document.file.path.startsWith(`${each}/`));
+    return `${document.file.path.slice(folder ? folder.length + 1 : 0)}:${document.positionAt(start).line + 1}`;
+  });
+  const distinct = [...new Set(texts)];
+  return distinct.slice(0, 3).join(", ") + (distinct.length > 3 ? ` and ${distinct.length - 3} more places` : "");
+}

@@ -1,0 +1,73 @@
+import { type ConfigSymbol, nameOf, sameSymbol } from "@landform/analysis";
+import type { TextEdit } from "@landform/diagnostics";
+import { type Found, filesAround, occurrencesAmong } from "../navigate/occurrences.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { mentionsElsewhere } from "./mentions.js";
+import { hasObjects, isMovedTo, isOverrideFile, writeMoves } from "./moves.js";
+import { checkDeclaration, checkEscapes, checkFree, checkName, checkSyntax, placeList } from "./refusals.js";
+
+export type Renaming = { readonly refusal: string } | { readonly edits: readonly TextEdit[]; readonly advice?: string };
+
+/** The edits that give the symbol at `start` a new name everywhere. */
+export async function rename(start: Found, name: string, workspace: Workspace): Promise<Renaming> {
+  const old = nameOf(start);
+  if (name === old) return { edits: [] };
+  const files = await filesAround(start.document, start.scope, workspace);
+  // The outputs of a module may escape in a file that names none of them.
+  const all = await occurrencesAmong(files, start.address.startsWith("output.") ? [""] : [old, name], workspace);
+  const places = await placesOf(all, workspace);
+  const edits = new Map<string | undefined, TextEdit>();
+  const add = (place: string | undefined, edit: TextEdit): unknown => edits.set(place, edits.get(place) ?? edit);
+  const replace = (found: Found, text: string): unknown =>
+    add(places.get(found), { filename: found.filename, start: found.start, end: found.end, text });
+
+  for (const symbol of joinedSymbols(start, all, places)) {
+    const renamed = { scope: symbol.scope, address: symbol.address.slice(0, -old.length) + name };
+    const own = all.filter((found) => sameSymbol(found, symbol));
+    const stored = own.filter((found) => hasObjects(found) && !isOverrideFile(found.filename));
+    const { module } = (await workspace.module(symbol.scope)).root;
+    const isBack = stored.length > 0 && isMovedTo(module, renamed.address, symbol.address);
+    const refusal =
+      checkName(symbol, name) ??
+      (await checkSyntax(symbol, files, own, workspace)) ??
+      (await checkDeclaration(symbol, workspace)) ??
+      checkFree(renamed, isBack, all, workspace) ??
+      checkEscapes(symbol, all, workspace);
+    if (refusal !== undefined) return { refusal };
+
+    // The moves of a whole object form a chain, which a new name extends. If the chain has that name already, the two
+    // names change places. Then every name that a state may have still leads to the last one, and there is no cycle.
+    const extended = isBack ? [] : stored;
+    for (const found of own) if (found.role !== "move" || extended.length === 0) replace(found, name);
+    for (const found of all) if (found.role === "move" && sameSymbol(found, renamed)) replace(found, old);
+    for (const found of extended)
+      add(`${places.get(found)} moved`, await writeMoves(found, [[symbol.address, renamed.address]], workspace));
+  }
+
+  const left = await mentionsElsewhere(start.address, files, all, workspace);
+  const advice = `"${old}" also appears at ${placeList(left, workspace)}. Change it there if it means what you renamed.`;
+  return { edits: [...edits.values()], ...(left.length > 0 && { advice }) };
+}
+
+/** A name for each place that is the same through every link to its file. */
+async function placesOf(all: readonly Found[], { files }: Workspace): Promise<ReadonlyMap<Found, string>> {
+  const names = [...new Set(all.map(({ filename }) => filename))];
+  const real = new Map(await Promise.all(names.map(async (name) => [name, await files.realPath?.(name)] as const)));
+  return new Map(all.map((found) => [found, `${real.get(found.filename) ?? found.filename}:${found.start}`]));
+}
+
+/** One place may name symbols of several modules, as in a linked file or a test's variables. They keep one name. */
+function joinedSymbols(
+  start: Found,
+  all: readonly Found[],
+  places: ReadonlyMap<Found, string>,
+): readonly ConfigSymbol[] {
+  const alike = all.filter(({ address }) => address === start.address);
+  const declared = new Set(alike.filter(({ role }) => role === "declaration").map(({ scope }) => scope));
+  const scopes = new Set([start.scope]);
+  for (const scope of scopes) {
+    const shared = new Set(alike.filter((found) => found.scope === scope).map((found) => places.get(found)));
+    for (const found of alike) if (shared.has(places.get(found)) && declared.has(found.scope)) scopes.add(found.scope);
+  }
+  return [...scopes].map((scope) => ({ scope, address: start.address }));
+}
