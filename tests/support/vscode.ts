@@ -22,7 +22,6 @@ const quietSettings = {
   "editor.minimap.enabled": false,
   "security.workspace.trust.startupPrompt": "never",
   "workbench.startupEditor": "none",
-  "workbench.editor.useModal": "off",
   "workbench.secondarySideBar.defaultVisibility": "hidden",
 };
 
@@ -114,7 +113,7 @@ export class VsCode {
       .first()
       .click();
     await this.page.locator("#status\\.workspaceTrust").waitFor({ state: "detached" });
-    await this.command("View: Close Editor");
+    await this.page.locator(".monaco-modal-editor-block .codicon-close").first().click();
   }
 
   /** Show the hover at a position, and return its text. */
@@ -167,10 +166,20 @@ export class VsCode {
     return textsOf(this.page.locator(selector));
   }
 
+  /** The palette lacks what was registered after it opened, so it is opened again until it has `label`. */
   async #pick(input: string, label: string): Promise<void> {
-    await this.page.keyboard.press("F1");
-    await this.page.locator(".quick-input-box input:focus").fill(input);
-    await this.page.locator(".quick-input-list .monaco-list-row", { hasText: label }).first().click();
+    const row = this.page.locator(".quick-input-list .monaco-list-row:visible", { hasText: label }).first();
+    for (let attempt = 1; ; attempt++) {
+      await this.page.keyboard.press("F1");
+      await this.page.locator(".quick-input-box input:focus").fill(input);
+      try {
+        await row.waitFor({ timeout: 3000 * attempt });
+        return await row.click();
+      } catch (error) {
+        if (attempt === 5) throw error;
+        await this.page.keyboard.press("Escape");
+      }
+    }
   }
 }
 

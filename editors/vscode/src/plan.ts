@@ -1,7 +1,16 @@
-import { commands, type Disposable, languages, StatusBarAlignment, ThemeColor, window, workspace } from "vscode";
+import {
+  commands,
+  type Disposable,
+  languages,
+  MarkdownString,
+  StatusBarAlignment,
+  ThemeColor,
+  window,
+  workspace,
+} from "vscode";
 import { type LanguageServer, ourFiles, type PlanStatus } from "./language-server.js";
 
-const icons = { planning: "sync~spin", planned: "diff", failed: "error" };
+const icons = { planning: "sync~spin", planned: "eye", failed: "error" };
 
 /** The commands of the plan in the editor, and its totals in the status bar. */
 export function registerPlan(server: LanguageServer): Disposable[] {
@@ -16,7 +25,7 @@ export function registerPlan(server: LanguageServer): Disposable[] {
       return;
     }
     item.text = `$(${icons[status.state]}) ${status.text}`;
-    item.tooltip = status.detail;
+    item.tooltip = new MarkdownString().appendCodeblock(status.detail, "plaintext");
     item.backgroundColor = status.state === "failed" ? new ThemeColor("statusBarItem.errorBackground") : undefined;
     item.show();
   }
@@ -26,7 +35,9 @@ export function registerPlan(server: LanguageServer): Disposable[] {
     server.onPlan(show),
     commands.registerCommand("landform.startPlan", () => startPlan(server)),
     commands.registerCommand("landform.refreshPlan", () => server.execute("landform.plan.refresh")),
-    commands.registerCommand("landform.stopPlan", () => server.execute("landform.plan.stop")),
+    commands.registerCommand("landform.stopPlan", () =>
+      server.execute("landform.plan.stop").finally(() => show(undefined)),
+    ),
     commands.registerCommand(item.command, choosePlanAction),
   ];
 }

@@ -43,10 +43,10 @@ describe.skipIf(codeServer === undefined)("the grammar, in VS Code's tokenizer (
   }
 
   it.each([
-    ['resource "a" "b" {', "resource", "storage.type"],
+    ['resource "a" "b" {', "resource", "keyword.control.block"],
     ['resource "a" "b" {', '"b"', "entity.name.type"],
     ["module web {", "web", "entity.name.type"],
-    ["a {\n  lifecycle {\n", "lifecycle", "storage.type"],
+    ["a {\n  lifecycle {\n", "lifecycle", "keyword.control.block"],
     ["locals { größe = 1 }", "größe", "variable.other.property"],
     ["tags = {", "tags", "variable.other.property"],
     ["a = b == c", "b", "variable.other.readwrite"],
@@ -58,7 +58,7 @@ describe.skipIf(codeServer === undefined)("the grammar, in VS Code's tokenizer (
     ["a = null", "null", "constant.language"],
     ["a = -1.5e3", "1.5e3", "constant.numeric"],
     ["type = list(string)", "string", "support.type"],
-    ["a = provider::aws::arn_parse(b)", "provider::aws::arn_parse", "support.function"],
+    ["a = provider::aws::arn_parse(b)", "provider::aws::arn_parse", "entity.name.function"],
     ['a = "https://b#c"', "https://b#c", "string.quoted.double"],
     ['a = "\\"b"', '\\"', "constant.character.escape"],
     ['a = "$${b}"', "b}", "string.quoted.double"],
@@ -69,7 +69,7 @@ describe.skipIf(codeServer === undefined)("the grammar, in VS Code's tokenizer (
     ['a = "half\nb = 1', "1", "constant.numeric"],
     ['a = <<-EOT\n  # "b\n  EOT\nc = 1', '  # "b', "string.unquoted.heredoc"],
     ['a = <<-EOT\n  # "b\n  EOT\nc = 1', "1", "constant.numeric"],
-    ["a = <<EOT\nEOT2\n${upper(b)}\nEOT", "upper", "support.function"],
+    ["a = <<EOT\nEOT2\n${upper(b)}\nEOT", "upper", "entity.name.function"],
     ['a = 1 // "b', '// "b', "comment.line"],
     ["/*\nb {\n*/", "b {", "comment.block"],
   ])("in %j, %j is %s", (source, text, scope) => {
