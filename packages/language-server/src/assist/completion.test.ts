@@ -3,7 +3,7 @@ import { type CompletionItem, CompletionRequest, CompletionResolveRequest } from
 import { openEditor } from "../testdata/open-editor.js";
 
 const files = {
-  "main.tf": "",
+  "next/landform.hcl": 'dialect = "terraform-1.16"',
   "variables.tf": `
 terraform {
   required_providers {
@@ -61,8 +61,8 @@ async function expectLabels(text: string, want: string, name?: string): Promise<
 describe("bodies and labels", () => {
   it.each([
     ["res‸", "resource data variable …"],
-    ['resource "‸', "+random_pet +time_sleep +terraform_data -tls_private_key"],
-    ['resource "tls_‸" "a" {}', "+tls_private_key"],
+    ['resource "‸', "+random_pet +time_sleep +terraform_data -null_resource"],
+    ['resource "null_‸" "a" {}', "+null_resource"],
     ['data "‸" "a" {}', "+local_file -random_pet"],
     ['resource "random_pet" "‸" {}', ""],
     ['provider "‸" {}', "time random local"],
@@ -72,9 +72,6 @@ describe("bodies and labels", () => {
     [resource("random_integer", "mi‸\n  max = 1"), "+min -max -result -id"],
     [resource("random_integer", "ma‸x = 1"), "+max"],
     [resource("unknown_thing", "‸"), "count for_each provider depends_on lifecycle provisioner connection"],
-    [resource("tls_cert_request", "subject {\n    ‸\n  }"), "+common_name -count"],
-    [resource("tls_cert_request", 'dynamic "‸" {}'), "subject"],
-    [resource("tls_cert_request", 'dynamic "subject" {\n content {\n ‸\n }\n }'), "+common_name"],
     [resource("random_pet", 'provisioner "local-exec" {\n    ‸\n  }'), "command …"],
     [resource("random_pet", "lifecycle { ignore_changes = [‸] }"), "keepers length prefix separator"],
     [resource("random_pet", "provider = ‸"), "+random.west -var.region"],
@@ -103,6 +100,8 @@ describe("expressions", () => {
     ["local.names.‸", "web db"],
     ["local.names.db.‸", "port"],
     ["local.first.‸", "disks size"],
+    ["merge(local.names, { more = 1 }).‸", "web db more"],
+    ["merge({ a = {} }, var.servers).b.‸", "disks size"],
     ["local.hidden.‸", ""],
     ["local.cycle.‸", ""],
     ["random_pet.‸", "one many"],
@@ -169,6 +168,10 @@ it.each([
     "endpoint",
   ],
   ["app/terragrunt.hcl", 'terraform {\n  source = "..//db"\n}\ninputs = {\n  ‸\n}', "size"],
+  ["next/main.tf", resource("terraform_data", "store {\n    ‸\n  }"), "input replace sensitive version"],
+  ["next/main.tf", resource("terraform_data", "store {}\n  ‸"), "+dynamic -store"],
+  ["next/main.tf", resource("terraform_data", 'dynamic "‸" {}'), "store"],
+  ["next/main.tf", resource("terraform_data", 'dynamic "store" {\n content {\n ‸\n }\n }'), "input replace …"],
   ["main.tofu", resource("a_b", "lifecycle {\n    ‸\n  }"), "+enabled -action_trigger"],
 ])("in %s, %j: %s", (name, text, want) => expectLabels(text, want, name));
 

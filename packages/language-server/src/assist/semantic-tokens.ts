@@ -11,7 +11,7 @@ import { SemanticTokensBuilder } from "vscode-languageserver";
 import type { Feature } from "../feature.js";
 import { repairedAt } from "./typing/repaired.js";
 
-const tokenTypes = [
+export const tokenTypes = [
   "keyword",
   "type",
   "enumMember",

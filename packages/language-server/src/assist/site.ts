@@ -3,6 +3,7 @@ import type { AnalyzedModule } from "@landform/analysis";
 import { asString } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Block, type Body, type Expression, evaluate, placeAt, traversalOf } from "@landform/hcl";
+import { directoryOfModule } from "../workspace/directory-of-module.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type Cursor, cursorAt } from "./typing/cursor.js";
@@ -40,10 +41,8 @@ export async function moduleOf(
     return source?.startsWith(".") ? cleanPath(`${from}/${source}`) : from;
   };
   if (kind === "terragrunt") return repairedModule(called(directory, file.body, "terraform"), workspace);
-  const own = await repairedModule(directory, workspace);
-  if (kind !== "test" && kind !== "variables") return own;
-  // Such files are often in a folder of their own, such as `tests` or `environments`.
-  const home = own.files.length > 0 ? directory : cleanPath(`${directory}/..`);
+  if (kind !== "test" && kind !== "variables") return repairedModule(directory, workspace);
+  const home = (await directoryOfModule(directory, workspace.files)) ?? directory;
   return repairedModule(called(home, run?.body, "module"), workspace);
 }
 

@@ -1,11 +1,11 @@
 import { posix } from "node:path";
-import { type AnalyzedModule, isConfigurationFile } from "@landform/analysis";
+import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
 import { unknownDialect } from "@landform/project";
+import { directoryOfModule } from "../workspace/directory-of-module.js";
 import { type Document, isCopy } from "../workspace/document.js";
-import { parentsOf } from "../workspace/editor-files.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { checkModule, firstSyntaxError } from "./check-module.js";
 import { checkVariablesFile } from "./check-variables-file.js";
@@ -63,11 +63,9 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
   }
 }
 
-/** Variable files and tests are beside their module, or a little below it, as in `tests` or `envs/prod`. */
 async function moduleAround(directory: string, workspace: Workspace): Promise<AnalyzedModule | undefined> {
-  for (const each of [directory, ...parentsOf(directory).slice(0, 2)])
-    if ((await workspace.files.list(each))?.some(isConfigurationFile)) return workspace.module(each);
-  return undefined;
+  const found = await directoryOfModule(directory, workspace.files);
+  return found === undefined ? undefined : workspace.module(found);
 }
 
 async function checkTests(

@@ -50,6 +50,7 @@ async function valueCandidates(site: Site, argument: Member, inner: readonly Fra
   const keywords = (isBool ? ["true", "false"] : choices).map((name): Member => ({ name, kind: "keyword" }));
   if (expects === "address") return namesAt(site).members.filter(({ name }) => !/^(?:path|terraform|tofu)$/.test(name));
   if (expects !== undefined || site.document.kind === "variables") return keywords;
+  if (site.cursor.word.includes("::")) return functionsAt(site);
   const { members } = namesAt(site);
   const isOwn = ({ name }: Member): boolean => /^(?:each|count|self)$/.test(name);
   return [

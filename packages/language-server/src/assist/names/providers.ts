@@ -28,7 +28,13 @@ export async function typeFacts(
 ): Promise<Partial<Member>> {
   const block = (await schemasOf(site, provider))?.[schemaMaps[mode]].get(type)?.block;
   const url = providerPage(provider, { mode, type });
-  return block ? { ...documentationOf(block), url, nested: () => membersOfSchema(block) } : {};
+  if (block === undefined) return {};
+  // The legacy SDK declares each resource's `id` as optional, and then refuses a value for it.
+  const isOwnId = ({ name }: Member): boolean =>
+    name === "id" && mode === "managed" && block.attributes.get(name)?.computed === true;
+  const nested = (): readonly Member[] =>
+    membersOfSchema(block).map((each) => (isOwnId(each) ? { ...each, readOnly: true } : each));
+  return { ...documentationOf(block), url, nested };
 }
 
 /** The types of the module's providers, and of the one that the typed prefix implies. No schema is decoded. */

@@ -37,6 +37,7 @@ function namesOfFile(site: Site, none: Names): Names {
   };
   switch (document.kind) {
     case "roots":
+    case "other":
       return withLocals();
     case "terragrunt":
       return withLocals(

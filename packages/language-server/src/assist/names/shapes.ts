@@ -54,6 +54,7 @@ export async function shapeOf(expression: Expression | undefined, names: Names):
     }
     case "call": {
       const { name, args } = expression;
+      if (name === "merge") return merged(await Promise.all(args.map((each) => shapeOf(each, names))));
       const type = names.typeOf(expression);
       if (type.kind !== "dynamic" && !("element" in type && type.element.kind === "dynamic")) return { type };
       if (likeFirstArgument.test(name)) return shapeOf(args[0], names);
@@ -91,6 +92,12 @@ export function withLoop(names: Names, [first = "", second]: readonly string[], 
 
 export function collection(of: (element: Type) => Type, { type = dynamic, nested }: Shape): Shape {
   return { type: of(type), ...(nested && { nested }) };
+}
+
+/** A map among the arguments says most about the result. Objects add up. */
+function merged(shapes: readonly Shape[]): Shape {
+  const map = shapes.findLast(({ type }) => type?.kind === "map");
+  return map ?? { nested: () => shapes.flatMap(attributesOf) };
 }
 
 /** A member's name and description must not pass to the value that refers to it. */
