@@ -3,6 +3,7 @@
 // The package reads them from `dist`, and the executable from itself.
 const path = require("node:path");
 const vm = require("node:vm");
+const { gainsFromTuning, tuneV8, withDefaultFlags } = require("./v8-flags.js");
 
 /** Modules that are slow to load and that few commands use. They load when one of their members is first read. */
 const lazyModules = new Set([
@@ -34,10 +35,11 @@ function runCommandLine(bundles, openCodeCache) {
   const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]{0,19}$/.test(word)) ?? "help";
   const codeCache = openCodeCache(process.argv.includes("-all") ? `${command}-all` : command);
   const { load, scripts } = createBundleLoader(bundles, codeCache);
+  if (gainsFromTuning(command, process.argv)) tuneV8();
   load("main.cjs")
     .main(process.argv, process.env)
     .then((code) => {
-      if (code === 0 || code === 2) codeCache.update(scripts);
+      if (code === 0 || code === 2) withDefaultFlags(() => codeCache.update(scripts));
       reportFailingExitListeners();
       process.exit(code);
     });
@@ -90,7 +92,7 @@ function createBundleLoader({ dist, read }, codeCache) {
     const source = `(function (exports, require, module, __filename, __dirname) {${read(name)}\n})`;
     if (name === importingBundle)
       return new vm.Script(source, { filename, importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER });
-    const script = new vm.Script(source, { filename, cachedData: codeCache?.read(name) });
+    const script = withDefaultFlags(() => new vm.Script(source, { filename, cachedData: codeCache?.read(name) }));
     scripts.set(name, script);
     return script;
   }
@@ -98,7 +100,7 @@ function createBundleLoader({ dist, read }, codeCache) {
   /** Never searches `node_modules`, so a clone, an installed package and the executable run the same code. */
   function requireNow(id) {
     if (id.startsWith("./") && id.endsWith(".cjs")) return load(id.slice(2));
-    if (id.startsWith("node:") || require("node:module").isBuiltin(id)) return require(id);
+    if (id.startsWith("node:") || require("node:module").isBuiltin(id)) return requireBuiltin(id);
     throw Object.assign(new Error(`Cannot find module '${id}'`), { code: "MODULE_NOT_FOUND" });
   }
 
@@ -107,6 +109,14 @@ function createBundleLoader({ dist, read }, codeCache) {
   }
 
   return { load, scripts };
+}
+
+const builtins = new Map();
+
+function requireBuiltin(id) {
+  const builtin = builtins.get(id) ?? withDefaultFlags(() => require(id));
+  builtins.set(id, builtin);
+  return builtin;
 }
 
 function lazy(load) {

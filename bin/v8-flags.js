@@ -1,0 +1,51 @@
+"use strict";
+// V8 is tuned for programs that run for minutes. Most commands end before its optimizing compilers have paid off, so these
+// flags make them start later and inline less (docs/decisions/2026-11-30-commonjs-bundle.md).
+
+/**
+ * By the version of V8 on which they were measured: each flag's default, and its tuned value.
+ * They change while a compiler works on another thread, so none may be one that it reads twice and compares, such as
+ * `--max-inlined-bytecode-size`: V8 would abort.
+ */
+const flagsByVersion = {
+  // Node 20
+  11.3: { "interrupt-budget": [67_584, 200_000], "max-inlined-bytecode-size-cumulative": [920, 100] },
+  // Node 24
+  13.6: { "invocation-count-for-maglev": [400, 1500], "invocation-count-for-turbofan": [10_000, 30_000] },
+};
+
+/** The commands that run the engine once. Servers and watchers run long enough for V8's defaults. */
+const tunedCommands = new Set(["apply", "destroy", "import", "plan", "refresh", "show", "validate"]);
+
+/** Whether this command line gains from `tuneV8`. */
+function gainsFromTuning(command, argv) {
+  return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
+}
+
+let setFlags;
+
+/** Does nothing on other versions of V8, or if Node was started with options, which may set the same flags. */
+function tuneV8() {
+  const flags = flagsByVersion[process.versions.v8.split(".", 2).join(".")];
+  if (flags === undefined || process.execArgv.length > 0) return;
+  const { setFlagsFromString } = require("node:v8");
+  const [defaults, tuned] = [0, 1].map((column) =>
+    Object.entries(flags)
+      .map(([name, values]) => `--${name}=${values[column]}`)
+      .join(" "),
+  );
+  setFlags = (isTuned) => setFlagsFromString(isTuned ? tuned : defaults);
+  setFlags(true);
+}
+
+/** V8 accepts a code cache, ours or that of one of Node's modules, only under the flags that it was made with. */
+function withDefaultFlags(compile) {
+  setFlags?.(false);
+  try {
+    return compile();
+  } finally {
+    setFlags?.(true);
+  }
+}
+
+module.exports = { gainsFromTuning, tuneV8, withDefaultFlags };
