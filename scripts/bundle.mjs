@@ -95,7 +95,7 @@ export async function bundleCommandLine(root, outdir) {
     ["bundle-function", path.join(root, "packages", "program", "src", "api", "bundle", "bundle-function.ts")],
   ];
   const imported = new Set();
-  const plugins = [vendorBundles(imported), plainDefaultImports, typeScriptFromBundle];
+  const plugins = [vendorBundles(imported), plainDefaultImports, plainGroupImports(groups), typeScriptFromBundle];
   const own = await Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir, plugins })));
   const theirs = Object.entries(vendors).map(([vendor, pattern]) =>
     bundleVendor(vendor, [...imported].filter((specifier) => pattern.test(specifier)).sort(), { root, outdir }),
@@ -223,6 +223,13 @@ const plainDefaultImports = {
   resolveId: { filter: { id: /^whole:/ }, handler: (id) => id },
   load: { filter: { id: /^whole:/ }, handler: (id) => `export default require("${id.replace("whole:", "node:")}");` },
 };
+
+/** For `import()`, the bundler would copy the hundreds of exports of a group's bundle. It needs no default export. */
+function plainGroupImports(groups) {
+  const names = groups.map((file) => path.basename(file, ".ts")).join("|");
+  const wrapped = new RegExp(String.raw`(?:[\w$]+\.)?__toESM\((require\("\./(?:${names})\.cjs"\)), 1\)`, "g");
+  return { name: "plain-group-imports", renderChunk: (code) => code.replace(wrapped, "$1") };
+}
 
 /** bcryptjs asks for Node's crypto where there is no Web Crypto, which every Node we run on has: we do not load both. */
 const webCryptoOnly = {

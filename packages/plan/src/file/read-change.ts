@@ -7,7 +7,7 @@ import {
   parseAbsResourceInstance,
 } from "@landform/addrs";
 import { concealingMarks, type Path, type PathMarks } from "@landform/cty";
-import { DiagnosticList, noBytes, quoted } from "@landform/diagnostics";
+import { DiagnosticList, memoize, noBytes, quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isReplace } from "../plan.js";
 import { actionReasons, actions } from "./codes.js";
@@ -74,10 +74,15 @@ export function readAddress(text: string, what: string, problems: ProblemSink): 
   return address;
 }
 
+/** Thousands of changes name the same few providers, so each is parsed once. */
+const knownProviders = memoize((_: Dialect) => new Map<string, AbsProviderConfig>());
+
 export function readProvider(text: string, dialect: Dialect, problems: ProblemSink): AbsProviderConfig | undefined {
+  const known = knownProviders(dialect);
   const found = new DiagnosticList();
-  const provider = parseAbsProviderConfig(text, dialect.registryHost, found);
+  const provider = known.get(text) ?? parseAbsProviderConfig(text, dialect.registryHost, found);
   if (provider === undefined) problems.add(wordsOf(found));
+  else known.set(text, provider);
   return provider;
 }
 

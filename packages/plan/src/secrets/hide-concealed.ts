@@ -19,6 +19,8 @@ const sensitive: ReadonlySet<string> = new Set(["sensitive"]);
 
 /** `plan` as the views render it: sensitive wherever it is concealed. The result must never be saved or applied. */
 export function hideConcealed(plan: Plan): Plan {
+  // A copy would compute `relevantAttributes`, which most plans are never asked for.
+  if (!hasConcealed(plan)) return plan;
   return {
     ...withChanges(plan, hideInChange),
     invocations: plan.invocations.map((each) => ({
@@ -29,6 +31,18 @@ export function hideConcealed(plan: Plan): Plan {
       each.concealed || each.origins ? { ...each, sensitive: true } : each,
     ),
   };
+}
+
+function hasConcealed({ changes, drift, deferred, invocations, outputChanges }: Plan): boolean {
+  const inResource = ({ change: { before, after, importing } }: ResourceInstanceChange): boolean =>
+    containsMark(before, "concealed") || containsMark(after, "concealed") || importing?.concealed === true;
+  return (
+    changes.some(inResource) ||
+    drift.some(inResource) ||
+    deferred.some(({ change }) => inResource(change)) ||
+    invocations.some(({ config }) => containsMark(config, "concealed")) ||
+    outputChanges.some(({ concealed, origins }) => concealed === true || origins !== undefined)
+  );
 }
 
 /** `plan` with `edit` applied to its changes, its drift and its deferred changes. */
