@@ -1,5 +1,5 @@
 // Makes one executable from a Node.js binary and the built `dist` (docs/decisions/2026-12-27-one-executable.md).
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -7,25 +7,8 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { inject } from "postject";
 import { build } from "rolldown";
+import { sentinelFuse } from "./executable-node.mjs";
 import { warmCodeCache } from "./warm-code-cache.mjs";
-
-/** Node documents this text as the switch that makes it run an embedded script. */
-const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
-
-/** What the binary `node` says of itself, or the reason why it cannot become an executable. */
-export function describeNode(node) {
-  const script = "JSON.stringify([process.versions.node, process.platform, process.arch, process.execPath])";
-  const { status, stdout } = spawnSync(node, ["-p", script], { encoding: "utf8" });
-  if (status !== 0 || !stdout.startsWith("["))
-    return { problem: `${node} is not a Node.js that runs on this machine.` };
-  const [version, platform, arch, file] = JSON.parse(stdout);
-  const [major, minor] = version.split(".").map(Number);
-  if (major < 20 || (major === 20 && minor < 19))
-    return { problem: `${node} is Node.js ${version}, which is too old.` };
-  if (!readFileSync(file).includes(sentinelFuse))
-    return { problem: `${node} is not self-contained: it loads Node.js from a shared library.` };
-  return { file, version, platform, arch };
-}
 
 /** Write `output`. `installation` is an unpacked package, and `scratch` an empty directory: both are changed. */
 export async function buildExecutable({ installation, node, scratch, output }) {

@@ -10,22 +10,23 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import yazl from "yazl";
 import { billOfMaterials } from "./bill-of-materials.mjs";
-import { buildExecutable, describeNode, nodeLicense } from "./build-executable.mjs";
+import { buildExecutable, nodeLicense } from "./build-executable.mjs";
 import { buildExtension } from "./build-extension.mjs";
+import { describeNode, executableNode } from "./executable-node.mjs";
 import { runNpm } from "./run-npm.mjs";
 import { licenseSeparator } from "./third-party-licenses.mjs";
 import { releaseVersion } from "./workspace.mjs";
 
 const usage = `Usage: npm run release -- [--node FILE] [--out DIRECTORY] [--skip-build]
-  --node        The Node.js binary to put into the executable. The default is the running one.
+  --node        The Node.js binary to put into the executable. The default is Node.js 24: the running one, or one from npm.
   --out         Where to write. The default is dist/release.
   --skip-build  Use dist as it is.`;
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const version = releaseVersion(root);
 const options = readOptions();
-const node = describeNode(options.node ?? process.execPath);
-if (node.problem !== undefined) fail(`${node.problem} Name an official build of Node.js 20.19 or newer with --node.`);
+const node = options.node === undefined ? executableNode() : describeNode(options.node);
+if (node.problem !== undefined) fail(`${node.problem} Name an official build of Node.js 24 with --node.`);
 // The names that Go, and therefore Terraform's archives, use.
 const platform = `${{ win32: "windows" }[node.platform] ?? node.platform}_${{ x64: "amd64", ia32: "386" }[node.arch] ?? node.arch}`;
 

@@ -5,7 +5,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { describeNode } from "../../../scripts/build-executable.mjs";
+import { executableNode } from "../../../scripts/executable-node.mjs";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
 import { itUsesAnS3State, itWorksWhenInstalled, newUser } from "../../support/installed-command.js";
 import { repository } from "../../support/library-program.js";
@@ -33,9 +33,9 @@ it.skipIf(!isOnPath("actionlint"))("has valid workflows (needs actionlint)", () 
   });
 });
 
-const canRelease = isOnPath("unzip") && describeNode(process.execPath).problem === undefined;
+const canRelease = isOnPath("unzip") && executableNode().problem === undefined;
 
-describe.skipIf(!canRelease)("a release (needs unzip and a Node that is one file)", () => {
+describe.skipIf(!canRelease)("a release (needs unzip, and Node 24 or an npm registry)", () => {
   const archive = `landform_${version}_${process.platform}_${process.arch.replace("x64", "amd64")}.zip`;
   let scratch = "";
   const read = (name: string) => readFileSync(path.join(scratch, "release", name));
@@ -65,7 +65,7 @@ describe.skipIf(!canRelease)("a release (needs unzip and a Node that is one file
         "vscode-languageclient",
       ]),
     );
-    expect(readFileSync(path.join(scratch, "LICENSE.txt"), "utf8")).toContain(`Node.js ${process.versions.node}`);
+    expect(readFileSync(path.join(scratch, "LICENSE.txt"), "utf8")).toContain("The executable contains Node.js 24.");
   });
 
   itWorksWhenInstalled(command);

@@ -1,0 +1,50 @@
+// Finds the Node.js binary that becomes the executable (docs/decisions/2026-12-27-one-executable.md).
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { cacheDirectory } from "./cache-directory.mjs";
+import { runNpm } from "./run-npm.mjs";
+
+/** The release that is fetched. Before you change its major version, measure the flags in bin/v8-flags.js with the new one. */
+const fetchedVersion = "24.24.0";
+
+/** Node documents this text as the switch that makes it run an embedded script. */
+export const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
+
+/** The running Node if it is a self-contained Node 24, and otherwise a copy of the official build from npm. */
+export function executableNode() {
+  const isSameMajor = Number.parseInt(process.versions.node, 10) === Number.parseInt(fetchedVersion, 10);
+  const running = isSameMajor ? describeNode(process.execPath) : undefined;
+  return running?.file === undefined ? fetchNode() : running;
+}
+
+/** What the binary `node` says of itself, or the reason why it cannot become an executable. */
+export function describeNode(node) {
+  const script = "JSON.stringify([process.versions.node, process.platform, process.arch, process.execPath])";
+  const { status, stdout } = spawnSync(node, ["-p", script], { encoding: "utf8" });
+  if (status !== 0 || !stdout.startsWith("["))
+    return { problem: `${node} is not a Node.js that runs on this machine.` };
+  const [version, platform, arch, file] = JSON.parse(stdout);
+  const [major, minor] = version.split(".").map(Number);
+  if (major < 20 || (major === 20 && minor < 19))
+    return { problem: `${node} is Node.js ${version}, which is too old.` };
+  if (!readFileSync(file).includes(sentinelFuse))
+    return { problem: `${node} is not self-contained: it loads Node.js from a shared library.` };
+  return { file, version, platform, arch };
+}
+
+function fetchNode() {
+  const system = `${process.platform.replace("win32", "win")}-${process.arch}`;
+  const name = system === "darwin-arm64" ? `node-bin-${system}` : `node-${system}`;
+  const prefix = cacheDirectory(`${name}-${fetchedVersion}`);
+  const file = path.join(prefix, "node_modules", name, "bin", process.platform === "win32" ? "node.exe" : "node");
+  try {
+    if (!existsSync(file)) {
+      mkdirSync(prefix, { recursive: true });
+      runNpm(["install", "--prefix", prefix, "--ignore-scripts", "--no-audit", `${name}@${fetchedVersion}`], prefix);
+    }
+  } catch {
+    return { problem: `npm could not install ${name}@${fetchedVersion}.` };
+  }
+  return describeNode(file);
+}
