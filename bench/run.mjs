@@ -1,17 +1,22 @@
 // Measures our command line beside `terraform` and `tofu` (where they are on the PATH) on the same files, in turn, and
 // reports the medians and their ratios. `npm run bench -- --help` tells the options.
 import { spawn, spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { cpus, tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { workloads, writeWorkload } from "./workloads.mjs";
+import { buildLastRelease, buildOwnExecutable } from "./builds.mjs";
+import { mainWorkloads, workloads, writeWorkload } from "./workloads.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const { values: options } = parseArgs({
   options: {
     only: { type: "string", multiple: true },
+    main: { type: "boolean", default: false },
+    release: { type: "boolean", default: false },
+    executable: { type: "boolean", default: false },
     runs: { type: "string", default: "3" },
     large: { type: "boolean", default: false },
     tools: { type: "string" },
@@ -22,13 +27,20 @@ const { values: options } = parseArgs({
   },
 });
 if (options.help) {
-  console.log(`npm run bench -- [--only NAME]... [--large] [--runs N] [--tools landform,terraform,tofu] [--timeout-s N]
-  [--provider EXECUTABLE] [--baseline EXECUTABLE]
-
-Without --only every workload that is not large runs; --large adds those. --provider names the binary of hashicorp/random,
-such as \`go install github.com/hashicorp/terraform-provider-random@v3.9.0\` makes: workloads of provider calls need it;
-bench/bare-calls.mjs measures the calls alone. --baseline names another build of landform, which runs as the tool
-"baseline". Workloads:
+  console.log(`Usage: npm run bench -- [OPTION]...
+Measures bin/landform as it is built. By default every workload that is not large runs.
+  --only NAME      Run this workload. Can be repeated.
+  --main           Run the six workloads of the README.
+  --large          Also run the large workloads.
+  --release        Compare with the last release instead of terraform and tofu, and fail if a workload has become slower.
+  --baseline FILE  Also compare with this build of landform.
+  --executable     Also build and measure the executable.
+  --tools NAME,..  What to compare with: any of terraform, tofu, release and baseline.
+  --runs N         The least number of runs. The default is 3. Short workloads are repeated for a few seconds.
+  --timeout-s N    Stop a run after this time. The default is 300.
+  --provider FILE  The binary of hashicorp/random, which the workloads of provider calls need.
+                   \`go install github.com/hashicorp/terraform-provider-random@v3.9.0\` makes one.
+Workloads:
   ${Object.keys(workloads).join("\n  ")}`);
   process.exit(0);
 }
@@ -37,9 +49,12 @@ bench/bare-calls.mjs measures the calls alone. --baseline names another build of
 const env = { ...process.env, CHECKPOINT_DISABLE: "1", TF_IN_AUTOMATION: "1" };
 for (const name of ["NODE_EXTRA_CA_CERTS", "TF_CLI_CONFIG_FILE"]) delete env[name];
 
+const scratch = await mkdtemp(path.join(tmpdir(), "landform-bench-"));
+process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
+
 /** A mirror on disk that has nothing but the provider binary. */
 async function mirrorOf(executable) {
-  const mirror = await mkdtemp(path.join(tmpdir(), "landform-bench-mirror-"));
+  const mirror = path.join(scratch, "mirror");
   const platform = `${process.platform}_${process.arch === "x64" ? "amd64" : process.arch}`;
   const folder = path.join(mirror, "registry.terraform.io", "hashicorp", "random", "3.9.0", platform);
   await cp(executable, path.join(folder, "terraform-provider-random_v3.9.0"));
@@ -51,13 +66,18 @@ async function mirrorOf(executable) {
 const mirror = options.provider === undefined ? undefined : await mirrorOf(options.provider);
 
 const onPath = (name) => spawnSync(name, ["version"], { env }).status === 0;
-const asked = options.tools?.split(",");
-const landform = { name: "landform", command: path.join(root, "bin", "landform"), arguments: ["-dialect=terraform"] };
-const tools = [
-  landform,
-  ...(options.baseline ? [{ ...landform, name: "baseline", command: path.resolve(options.baseline) }] : []),
-  ...["terraform", "tofu"].filter(onPath).map((name) => ({ name, command: name, arguments: [] })),
-].filter(({ name }) => asked === undefined || asked.includes(name));
+const isAsked = (name, byDefault) => options.tools?.split(",").includes(name) ?? byDefault;
+const build = (name, command) => ({ name, command, arguments: ["-dialect=terraform"], isLandform: true });
+const landform = build("landform", path.join(root, "bin", "landform"));
+const ours = [landform, ...(options.executable ? [build("executable", await buildOwnExecutable(root, scratch))] : [])];
+const others = [
+  ...(options.release || isAsked("release", false) ? [build("release", buildLastRelease(root))] : []),
+  ...(options.baseline ? [build("baseline", path.resolve(options.baseline))] : []),
+  ...["terraform", "tofu"]
+    .filter((name) => isAsked(name, !options.release) && onPath(name))
+    .map((name) => ({ name, command: name, arguments: [] })),
+];
+const tools = [...ours, ...others];
 
 /** One run: wall milliseconds and the largest resident size in MiB (0 where the system does not tell). */
 function measure(tool, argv, cwd) {
@@ -94,24 +114,30 @@ async function stateOf(files, base) {
   return { "terraform.tfstate": await readFile(path.join(directory, "terraform.tfstate")) };
 }
 
-async function prepared(tool, { files, command }, state, base) {
+async function prepared(tool, { files, before, command }, state, base) {
   const directory = path.join(base, tool.name);
   await mkdir(directory, { recursive: true });
   await writeWorkload(directory, { files: { ...files, ...state } });
   if (command[0] !== "version" && command[0] !== "fmt") await measure(tool, ["init", "-input=false"], directory);
+  if (before !== undefined) await measure(tool, before, directory);
   await cp(directory, `${directory}.start`, { recursive: true });
   return directory;
 }
 
+/** A run of a tenth of a second varies too much for a few of them to tell. */
+const leastMsPerTool = 3000;
+
 async function runWorkload(workload) {
-  const base = await mkdtemp(path.join(tmpdir(), "landform-bench-"));
+  const base = await mkdtemp(path.join(scratch, "workload-"));
+  const able = tools.filter((tool) => tool.isLandform || !workload.isOurs);
   try {
-    const results = new Map(tools.map((tool) => [tool.name, []]));
+    const results = new Map(able.map((tool) => [tool.name, []]));
     const directories = new Map();
     const state = workload.applied && (await stateOf(workload.applied, base));
-    for (const tool of tools) directories.set(tool.name, await prepared(tool, workload, state, base));
-    for (let round = 0; round < Number(options.runs); round++) {
-      for (const tool of tools) {
+    for (const tool of able) directories.set(tool.name, await prepared(tool, workload, state, base));
+    const end = performance.now() + leastMsPerTool * able.length;
+    for (let round = 0; round < Number(options.runs) || performance.now() < end; round++) {
+      for (const tool of able) {
         const directory = directories.get(tool.name);
         if (["apply", "destroy"].includes(workload.command[0])) {
           await rm(directory, { recursive: true });
@@ -129,10 +155,16 @@ async function runWorkload(workload) {
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** The median of the ratios of runs that followed each other, which a machine's changing speed affects least. */
-function ratioCell(ours, theirs) {
-  if (ours === undefined) return "";
-  const ratio = median(ours.times.map((ms, round) => ms / theirs.times[round]));
-  return `${theirs.cut ? "<" : ""}${ratio.toFixed(3)}`;
+function ratioOf(own, other) {
+  return median(own.times.map((ms, round) => ms / other.times[round]));
+}
+
+function ratioCell(own, other) {
+  return other === undefined ? "" : `${other.cut ? "<" : ""}${ratioOf(own, other).toFixed(2)}`;
+}
+
+function timeCell(result) {
+  return result === undefined ? "" : `${result.cut ? ">" : ""}${result.ms.toFixed(0)} (${result.mib.toFixed(0)})`;
 }
 
 function summary(runs) {
@@ -146,7 +178,9 @@ function summary(runs) {
 }
 
 const runsByDefault = ({ large, provider }) => (options.large || !large) && (mirror !== undefined || !provider);
-const names = options.only ?? Object.keys(workloads).filter((name) => runsByDefault(workloads[name]));
+const names =
+  options.only ??
+  (options.main ? mainWorkloads : Object.keys(workloads).filter((name) => runsByDefault(workloads[name])));
 const report = {
   date: new Date().toISOString(),
   node: process.version,
@@ -154,11 +188,12 @@ const report = {
   runs: Number(options.runs),
   results: {},
 };
-const others = tools.filter((tool) => tool !== landform);
+const pairs = others.flatMap((other) => ours.map((own) => [own.name, other.name]));
+const slower = [];
 const columns = [
   "workload",
   ...tools.map(({ name }) => `${name} ms (MiB)`),
-  ...others.map(({ name }) => `ratio to ${name}`),
+  ...pairs.map(([own, other]) => `${own} to ${other}`),
 ];
 console.log(`| ${columns.join(" | ")} |\n|${"---|".repeat(columns.length)}`);
 for (const name of names) {
@@ -167,11 +202,9 @@ for (const name of names) {
   try {
     const result = await runWorkload(workload);
     report.results[name] = result;
-    const cells = tools.map(
-      (tool) =>
-        `${result[tool.name].cut ? ">" : ""}${result[tool.name].ms.toFixed(0)} (${result[tool.name].mib.toFixed(0)})`,
-    );
-    const ratios = others.map((tool) => ratioCell(result.landform, result[tool.name]));
+    const cells = tools.map((tool) => timeCell(result[tool.name]));
+    const ratios = pairs.map(([own, other]) => ratioCell(result[own], result[other]));
+    if (result.release !== undefined && ratioOf(result.landform, result.release) > 1.1) slower.push(name);
     console.log(`| ${[name, ...cells, ...ratios].join(" | ")} |`);
   } catch (error) {
     console.log(`| ${name} | ${error.message.split("\n")[0]} |`);
@@ -180,4 +213,7 @@ for (const name of names) {
 }
 await mkdir(path.join(root, "bench", "results"), { recursive: true });
 await writeFile(path.join(root, "bench", "results", "latest.json"), `${JSON.stringify(report, undefined, 2)}\n`);
-if (mirror !== undefined) await rm(mirror, { recursive: true });
+if (slower.length > 0) {
+  console.error(`Over a tenth slower than the last release: ${slower.join(", ")}`);
+  process.exitCode = 1;
+}

@@ -142,6 +142,8 @@ const hugeState = { ...applied(100_000), command: plan, large: true };
  * By name:
  * - `files`, and the `command` that is measured on them; every run starts from the same state
  * - `applied`: files whose apply makes that state
+ * - `before`: a command that prepares the measured one
+ * - `isOurs`: only landform has the command
  * - `large`: runs only on request; `provider`: needs `--provider`
  */
 export const workloads = {
@@ -183,6 +185,13 @@ export const workloads = {
   "destroy-10000": { ...applied(10_000), command: destroy, large: true },
   "state-list-10000": { ...applied(10_000), command: ["state", "list"] },
   "show-json-10000": { ...applied(10_000), command: ["show", "-json"] },
+  "show-summary-3000": {
+    files: counted(3000, "other"),
+    applied: counted(3000),
+    before: [...plan, "-out=saved"],
+    command: ["show", "-summary", "saved"],
+    isOurs: true,
+  },
   "plan-calls-1000": { files: randomIds(1000), command: plan, provider: true },
   "apply-calls-1000": { files: randomIds(1000), command: apply, provider: true },
   "locals-chain-1000": { files: chain(1000), command: plan },
@@ -204,6 +213,16 @@ export const workloads = {
   "template-4mb": { files: template(100_000), command: plan, large: true },
   "fmt-5mb": { files: largeFile(5), command: ["fmt", "-check", "-list=false"], large: true },
 };
+
+/** The rows of the README's table. */
+export const mainWorkloads = [
+  "plan-one",
+  "validate-1000",
+  "plan-blocks-1000",
+  "plan-count-10000",
+  "apply-1000",
+  "no-op-plan-1000",
+];
 
 export async function writeWorkload(directory, { files }) {
   for (const [name, text] of Object.entries(files)) {
