@@ -1,6 +1,7 @@
 import { cleanPath } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
+import type { Body } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { type DecodedFile, decodeFile, decodeQueryFile } from "../decode/decode-file.js";
 import { addFile, addRequiredProviders } from "../merge/add-file.js";
@@ -118,10 +119,30 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
   const { value, diagnostics, source } = parseFile(bytes, path);
   sources.set(path, source);
   // What the parser recovered is decoded in spite of syntax errors.
-  const decoded = isQueryFile(path)
-    ? decodeQueryFile(value, context, problems)
-    : decodeFile(value, path, context, problems);
-  return { decoded, syntaxProblems: diagnostics, problems };
+  const once = decodeOnce(value, path, context);
+  for (const problem of once.deferred.items) context.deferred.add(problem);
+  return { decoded: once.decoded, syntaxProblems: diagnostics, problems: once.problems };
+}
+
+interface Decoding extends Pick<DecodeContext, "dialect" | "stateStores"> {
+  readonly decoded: DecodedFile;
+  readonly problems: DiagnosticList;
+  readonly deferred: DiagnosticList;
+}
+
+const decodings = new WeakMap<Body, readonly Decoding[]>();
+
+/** `parseFile` returns the same body for unchanged bytes, which all roots that read them then share. */
+function decodeOnce(body: Body, path: string, given: DecodeContext): Decoding {
+  const earlier = decodings.get(body) ?? [];
+  const known = earlier.find((each) => each.dialect === given.dialect && each.stateStores === given.stateStores);
+  if (known !== undefined) return known;
+  const problems = new DiagnosticList();
+  const context = { ...given, deferred: new DiagnosticList() };
+  const decoded = isQueryFile(path) ? decodeQueryFile(body, context, problems) : decodeFile(body, path, context, problems);
+  const decoding = { ...context, decoded, problems };
+  decodings.set(body, [...earlier, decoding]);
+  return decoding;
 }
 
 async function readProgram(

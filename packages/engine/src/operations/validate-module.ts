@@ -15,7 +15,7 @@ import type { OperationContext } from "../operation.js";
 import { usedProviders } from "../providers/load-schemas.js";
 import { Schemas } from "../providers/schemas.js";
 import { withProviders } from "../providers/with-providers.js";
-import type { Findings } from "../resource/findings.js";
+import { type Findings, nothingFound } from "../resource/findings.js";
 import { indexState } from "../state-index.js";
 import { createRun } from "../walk/create-run.js";
 import type { Run } from "../walk/run.js";
@@ -48,6 +48,8 @@ export function validateModule(given: OperationContext): Promise<readonly Diagno
       return { diagnostics: [], effects };
     };
     const execute = (vertex: ConfigVertex): Findings | Promise<Findings> => {
+      const isArgument = vertex.kind === "variable" && vertex.input !== undefined;
+      if (vertex.module !== config && !isArgument) return nothingFound;
       const findings = validateVertex(vertex, run);
       return findings instanceof Promise ? findings.then((each) => conclude(vertex, each)) : conclude(vertex, findings);
     };

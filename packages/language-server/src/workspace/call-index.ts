@@ -33,9 +33,9 @@ export class CallIndex {
     if (!this.#isScanning) this.#scan = undefined;
   }
 
-  /** Direct callers come before theirs. */
-  async possibleCallers(directory: string, folders: readonly string[]): Promise<readonly string[]> {
-    this.#scan ??= this.#search(folders);
+  /** Returns a function that lists the possible callers of a directory. Direct ones come before theirs. */
+  async search(folders: readonly string[]): Promise<(directory: string) => readonly string[]> {
+    this.#scan ??= this.#readFolders(folders);
     const stored = await this.#scan;
     const callers = new Map<string, string[]>();
     const add = (file: string, called: readonly string[]): void => {
@@ -43,12 +43,14 @@ export class CallIndex {
     };
     for (const [file, { called }] of stored) if (!this.#files.open.has(file)) add(file, called);
     for (const [file, { bytes }] of this.#files.open) if (isModuleFile(file)) add(file, calledBy(file, bytes));
-    const found = new Set([directory]);
-    for (const called of found) for (const caller of callers.get(called)?.sort() ?? []) found.add(caller);
-    return [...found].slice(1);
+    return (directory) => {
+      const found = new Set([directory]);
+      for (const called of found) for (const caller of callers.get(called)?.sort() ?? []) found.add(caller);
+      return [...found].slice(1);
+    };
   }
 
-  async #search(folders: readonly string[]): Promise<Calls> {
+  async #readFolders(folders: readonly string[]): Promise<Calls> {
     this.#isScanning = true;
     const calls = new Map(this.#last);
     const gone = new Set(calls.keys());

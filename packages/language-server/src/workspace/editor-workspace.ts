@@ -22,6 +22,14 @@ interface Loaded {
   readonly schemas: Map<string, Promise<ProviderSchemas | undefined>>;
 }
 
+interface Choice {
+  /** Of the directory's own evidence. */
+  readonly stamp: string;
+  /** The lock files of the roots that it may follow. */
+  readonly borrowed: Reads;
+  readonly dialect: Promise<Dialect>;
+}
+
 const mostModules = 500;
 
 /** Loads modules when they are asked for, and again after a file that they read has changed. */
@@ -34,7 +42,7 @@ export class EditorWorkspace implements Workspace {
   readonly env: Environment;
   readonly signal: AbortSignal;
   readonly #modules = new Recent<{ readonly reads: Reads; readonly module: Promise<AnalyzedModule> }>(mostModules);
-  readonly #dialects = new Recent<{ readonly stamp: string; readonly dialect: Promise<Dialect> }>(mostModules);
+  readonly #dialects = new Recent<Choice>(mostModules);
   readonly #loaded = new WeakMap<AnalyzedModule, Loaded>();
   readonly #documents = new WeakMap<Uint8Array, Document>();
   readonly #calls = new CallIndex(this.files);
@@ -98,15 +106,21 @@ export class EditorWorkspace implements Workspace {
     this.#loaded.get(module)?.reads.note(path);
   }
 
-  async callers(directory: string): Promise<readonly Caller[]> {
+  async callers(directory: string, most = Number.POSITIVE_INFINITY): Promise<readonly Caller[]> {
+    const possibleCallers = await this.#calls.search(this.folders);
+    const callsOf = async (called: string, caller: string): Promise<readonly Caller[]> => {
+      const module = await this.module(caller);
+      return descendants(module.root).flatMap((node) => (node.module.directory === called ? [{ module, node }] : []));
+    };
+    const isCalled = async (called: string): Promise<boolean> => {
+      for (const caller of possibleCallers(called)) if ((await callsOf(called, caller)).length > 0) return true;
+      return false;
+    };
     const calls: Caller[] = [];
     // One at a time, so that other requests are answered in between.
-    for (const each of await this.#calls.possibleCallers(directory, this.folders)) {
-      const module = await this.module(each);
-      calls.push(...descendants(module.root).map((node) => ({ module, node })));
-    }
-    const called = new Set(calls.map(({ node }) => node.module.directory));
-    return calls.filter(({ module, node }) => node.module.directory === directory && !called.has(module.directory));
+    for (const caller of possibleCallers(directory))
+      if (calls.length < most && !(await isCalled(caller))) calls.push(...(await callsOf(directory, caller)));
+    return calls.slice(0, most);
   }
 
   schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
@@ -139,21 +153,24 @@ export class EditorWorkspace implements Workspace {
     ];
     const isTofuOpen = this.files.openIn(directory).some((name) => /\.tofu(?:test\.hcl|\.json)?$/.test(name));
     const stamp = [isTofuOpen, ...evidence.map((file) => this.files.diskStamp(reads.note(file)))].join();
-    const choose = async (): Promise<Dialect> => {
-      const options = { directory, env: this.env, program: "landform" };
-      const own = await chooseDialect(options);
-      if (isTofuOpen && own.dialect.name !== "tofu")
-        return (await chooseDialect({ ...options, asked: "tofu" })).dialect;
-      if (isTofuOpen || own.isDefault !== true) return own.dialect;
-      for await (const root of this.#rootsOf(directory, reads))
-        if (root !== directory) return (await chooseDialect({ ...options, directory: root })).dialect;
-      return own.dialect;
+    const choose = (): Choice => {
+      const borrowed = new Reads(this.files);
+      return { stamp, borrowed, dialect: this.#choose(directory, isTofuOpen, borrowed) };
     };
-    return this.#dialects.get(
-      directory,
-      () => ({ stamp, dialect: choose() }),
-      (known) => known.stamp === stamp,
-    ).dialect;
+    const choice = this.#dialects.get(directory, choose, (known) => known.stamp === stamp && known.borrowed.isCurrent());
+    const dialect = await choice.dialect;
+    for (const file of choice.borrowed.stamps.keys()) reads.note(file);
+    return dialect;
+  }
+
+  async #choose(directory: string, isTofuOpen: boolean, borrowed: Reads): Promise<Dialect> {
+    const options = { directory, env: this.env, program: "landform" };
+    const own = await chooseDialect(options);
+    if (isTofuOpen && own.dialect.name !== "tofu") return (await chooseDialect({ ...options, asked: "tofu" })).dialect;
+    if (isTofuOpen || own.isDefault !== true) return own.dialect;
+    for await (const root of this.#rootsOf(directory, borrowed))
+      if (root !== directory) return (await chooseDialect({ ...options, directory: root })).dialect;
+    return own.dialect;
   }
 
   /** A directory without a lock file borrows from the roots that contain it or call it, the initialized ones first. */
@@ -161,7 +178,7 @@ export class EditorWorkspace implements Workspace {
     const hasLock = (each: string): boolean => this.files.diskStamp(reads.note(`${each}/${lockFileName}`)) !== "";
     yield directory;
     yield* parentsOf(directory).filter(hasLock);
-    const callers = await this.#calls.possibleCallers(directory, this.folders);
+    const callers = (await this.#calls.search(this.folders))(directory);
     for (const caller of callers) if (hasLock(caller)) yield caller;
     yield* callers.slice(-1);
   }

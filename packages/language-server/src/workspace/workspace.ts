@@ -23,8 +23,11 @@ export interface Workspace {
   module(directory: string): Promise<AnalyzedModule>;
   /** Count `path` among the files that `module` has read. */
   dependsOn(module: AnalyzedModule, path: string): void;
-  /** Every call of the directory, direct or not, from the modules in the folders that no other one calls. */
-  callers(directory: string): Promise<readonly Caller[]>;
+  /**
+   * Every call of the directory, direct or not, from the modules in the folders that no other one calls. Each of those
+   * is loaded again after a keystroke in the directory, so work that follows keystrokes asks for the first `most`.
+   */
+  callers(directory: string, most?: number): Promise<readonly Caller[]>;
   /** The schemas of a provider that `module` uses, if they are cached, embedded or installed. */
   schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined>;
   /** `listener` is called after a file or a setting has changed. */

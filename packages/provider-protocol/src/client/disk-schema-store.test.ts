@@ -1,8 +1,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { string } from "@landform/cty";
 import { afterAll, describe, expect, it } from "vitest";
-import { createDiskSchemaStore } from "./disk-schema-store.js";
+import { protocol5 } from "../v5/protocol.js";
+import { protocol6 } from "../v6/protocol.js";
+import { createSchemaEncoder } from "../wire/encode-schema.js";
+import { providerSchemaResponse } from "../wire/schema-messages.js";
+import { createDiskSchemaStore, readCachedSchemas } from "./disk-schema-store.js";
 
 const root = mkdtempSync(path.join(tmpdir(), "landform-schemas-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -63,5 +68,18 @@ describe("createDiskSchemaStore", () => {
     const store = createDiskSchemaStore(file, "k");
     await store.save({ schemas: Buffer.from("abc") });
     expect(await store.load()).toBeUndefined();
+  });
+});
+
+describe("readCachedSchemas", () => {
+  it.each([protocol5, protocol6])("reads what $service saved in another environment", async (protocol) => {
+    const secret = { type: string, optional: true, writeOnly: true, deprecated: true, deprecationMessage: "Gone." };
+    const schema = { version: 0, block: { attributes: new Map([["secret", secret]]), blockTypes: new Map() } };
+    const provider = createSchemaEncoder(protocol.attributeFields).schema(schema);
+    const store = createDiskSchemaStore(root, protocol.service, { TOKEN: "t" });
+    await store.save({ schemas: providerSchemaResponse.encode({ provider }) });
+    const found = await readCachedSchemas(root, protocol.service);
+    expect(found?.provider.block.attributes.get("secret")).toMatchObject(secret);
+    expect(await readCachedSchemas(root, "other")).toBeUndefined();
   });
 });
