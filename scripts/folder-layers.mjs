@@ -95,7 +95,7 @@ export const folderLayers = {
       ["terminal.ts"],
       ["views"],
       ["*"],
-      ["operations", "init", "login", "service"],
+      ["operations", "init", "lint", "login", "service"],
       ["remote", "all-roots", "unit"],
       ["commands"],
       ["completion", "dispatch.ts"],

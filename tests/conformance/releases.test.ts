@@ -93,7 +93,6 @@ describe("what later releases add", () => {
     'resource "terraform_data" "a" {\nprovisioner "remote-exec" {\ninline = []\nconnection {\ntype = "winrm"\nhost = "h"\n}\n}\n}';
   const requirement = "terraform {\nrequired_providers {\nnull = { version = var.v }\n}\n}";
   it.each([
-    ["tofu-1.13 plan -lint", "", "Unsupported option -lint"],
     ["terraform-1.17 apply -policies=p", "", "Unsupported option -policies"],
     ["tofu-1.13 plan", 'output "o" { value = base64gzip("a") }', "compresses to other bytes"],
     ["tofu-1.13 plan", 'output "o" { value = try(base64gzip("a"), "") }', "compresses to other bytes"],

@@ -22,6 +22,8 @@ export interface AnalyzedModule extends Pick<LoadedConfig, "root" | "sources"> {
   readonly files: readonly SourceFile[];
   /** Every `*.tfvars` and `*.tfvars.json` file in the directory. */
   readonly variableFiles: readonly SourceFile[];
+  /** The other files that can refer to its declarations: tests, queries, and the files for the other tool. Not parsed. */
+  readonly otherSources: readonly Uint8Array[];
   /** The directory has `*.tf.ts` files. What they declare and refer to is missing. */
   readonly hasPrograms: boolean;
   /** The problems of loading. A remote module that is not installed has no node, and is no problem. */
@@ -61,9 +63,21 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
     sources: value.sources,
     files: await read([...primary, ...overrides]),
     variableFiles: await read(names.filter((name) => /\.tfvars(?:\.json)?$/.test(name)).sort()),
+    otherSources: await readOthers(directory, [...primary, ...overrides], files),
     hasPrograms: programs.length > 0,
     diagnostics,
   };
+}
+
+async function readOthers(directory: string, loaded: readonly string[], files: ConfigFiles): Promise<Uint8Array[]> {
+  const own = ((await files.list(directory)) ?? []).filter((name) =>
+    /\.(?:tf|tofu)(?:\.json)?$|\.tfquery\./.test(name),
+  );
+  const below = ((await files.list(cleanPath(`${directory}/tests`))) ?? []).map((name) => `tests/${name}`);
+  const tests = [...((await files.list(directory)) ?? []), ...below].filter((name) => /\.(?:tf|tofu)test\./.test(name));
+  const names = [...own.filter((name) => !loaded.includes(name)), ...tests];
+  const contents = await Promise.all(names.map((name) => files.read(cleanPath(`${directory}/${name}`))));
+  return contents.filter((content) => content !== undefined);
 }
 
 const skipPrograms: LoadProgram = async () => ({ diagnostics: [], sources: new Map() });

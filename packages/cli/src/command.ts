@@ -1,6 +1,6 @@
-import type { Log } from "@landform/diagnostics";
+import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig } from "@landform/installer";
-import type { DialectChoice, ProjectOptions, VariableOption } from "@landform/project";
+import type { DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
 import type { Usage } from "./arguments/help.js";
 import type { ViewContext } from "./views/view-context.js";
 
@@ -29,6 +29,8 @@ export interface CommandContext extends ViewContext {
     | "fileAccess"
     | "onProgramRead"
   >;
+  /** Set by `-lint`: finds the warnings for the root module. */
+  readonly lint?: (project: Project) => Promise<readonly Diagnostic[]>;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;
   /** Set if the command runs in a Terragrunt unit: the directory of its configuration. */

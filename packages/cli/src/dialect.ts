@@ -31,6 +31,7 @@ export async function dialectForCommand(
 const withoutRootModule: ReadonlySet<string> = new Set([
   "ci",
   "fmt",
+  "lint",
   "login",
   "logout",
   "lsp",

@@ -121,6 +121,7 @@ const documentCommands: ReadonlySet<string> = new Set([
 /** The commands that use no workspace. */
 const withoutState: ReadonlySet<string> = new Set([
   "fmt",
+  "lint",
   "login",
   "logout",
   "lsp",

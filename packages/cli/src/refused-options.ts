@@ -2,7 +2,6 @@ import type { Diagnostic } from "@landform/diagnostics";
 
 /** Options of Terraform and OpenTofu that landform lacks. Each adds a check, so a run without it would be less safe. */
 const refused: ReadonlyMap<string, string> = new Map([
-  ["lint", "landform does not have the linter of OpenTofu 1.13. Run that check with OpenTofu, and remove -lint here."],
   [
     "policies",
     "landform cannot evaluate the .policy.hcl files of Terraform 1.17. Run this with Terraform, or write the rules in TypeScript and pass them with -policy.",

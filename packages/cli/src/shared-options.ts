@@ -15,7 +15,7 @@ interface SharedOption {
 
 /** Add to a command, and to its help, the shared options that it has in `dialect`. */
 export function withSharedOptions(command: Command, name: string, dialect: Dialect): Command {
-  const options = [earlyVariables, jsonInto, tofuView, allRoots, showSensitive].filter((option) =>
+  const options = [earlyVariables, jsonInto, tofuView, allRoots, showSensitive, lint].filter((option) =>
     option.appliesTo(name, dialect),
   );
   return {
@@ -54,6 +54,18 @@ const showSensitive: SharedOption = {
   wrap: (run) => (context, argv) => {
     const { value = context.showSensitive, rest } = takeSwitch(argv, "show-sensitive");
     return run({ ...context, showSensitive: value }, rest);
+  },
+};
+
+const lint: SharedOption = {
+  help: [{ flag: "-lint=RULES", text: 'Warn of what these lint rules find, as in "all,!core:unused-local".' }],
+  appliesTo: (command) => /^(?:validate|plan|apply|destroy|refresh)$/.test(command),
+  wrap: (run) => async (context, argv) => {
+    const { taken, rest } = takeFlags(argv, ["lint"]);
+    if (taken.length === 0) return run(context, argv);
+    const { lintForOperation } = await import("./groups/lint.js");
+    const list = taken.map(({ value }) => value).join(",");
+    return run({ ...context, lint: (project) => lintForOperation(list, project) }, rest);
   },
 };
 
@@ -98,7 +110,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:fmt|graph|metadata_functions|modules|providers|providers_schema|push|query|state_identities|state_pull|synth|types|version|why|(?:env|workspace)_show)$/;
+  /^(?:fmt|graph|lint|metadata_functions|modules|providers|providers_schema|push|query|state_identities|state_pull|synth|types|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

@@ -13,6 +13,7 @@ export type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "./functi
 export type { FunctionOptions } from "./functions/function-context.js";
 export { functionTable } from "./functions/function-table.js";
 export { typeCapsule } from "./functions/lazy.js";
+export { compilePattern, firstMatch } from "./functions/pattern.js";
 export { type FunctionSignature, functionSignatures, type ParameterSignature } from "./functions/signatures.js";
 export { terraformProviderFunctions } from "./functions/tfvars.js";
 export { referencesIn, referencesInBody } from "./references.js";

@@ -1,5 +1,7 @@
+export { fixModule } from "./fix-module.js";
 export { lintModule } from "./lint-module.js";
 export type { Finding, Rule } from "./rule.js";
 export { rules } from "./rules/index.js";
 export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";
 export { readLintSettings } from "./settings/read-lint-settings.js";
+export { selectRules } from "./settings/select-rules.js";

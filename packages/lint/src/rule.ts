@@ -1,5 +1,6 @@
 import type { AnalyzedModule } from "@landform/analysis";
 import type { Fix, SourceRange } from "@landform/diagnostics";
+import type { RuleOptions } from "./settings/rule-options.js";
 
 /** One check of a module. Its entry in the manual is generated from it, and its example is a test. */
 export interface Rule {
@@ -13,12 +14,20 @@ export interface Rule {
   readonly isDefault: boolean;
   /** A `main.tf` with a finding, or several files by their paths. */
   readonly example: string | Readonly<Record<string, string>>;
-  check(module: AnalyzedModule): Iterable<Finding>;
+  /** The meaning of each option, for the manual. */
+  readonly options?: Readonly<Record<string, string>>;
+  /** Returns the check that replaces `check` where a settings file has a block for this rule. */
+  readonly configure?: (options: RuleOptions) => Check;
+  readonly check: Check;
 }
+
+export type Check = (module: AnalyzedModule) => Iterable<Finding>;
 
 export interface Finding {
   readonly range: SourceRange;
   /** What is wrong here, and what to do. */
   readonly detail: string;
   readonly fix?: Fix | undefined;
+  /** Set if several rules have this finding. The first that is on reports it, and each of the IDs can silence it. */
+  readonly ids?: readonly string[];
 }

@@ -120,3 +120,14 @@ it("the example of cli.md applies a variable from the environment", async () => 
   const box = sandbox({ "infra/main.tf": 'variable "size" { type = number }\noutput "size" { value = var.size }' });
   expect(await shellIn(box)(codeBlocks("docs/cli.md", "sh").join(""))).toMatch(/Outputs:\s+size = 2/);
 });
+
+it("lint.md works as it is written", async () => {
+  const box = sandbox();
+  const shell = shellIn(box);
+  for (const file of codeBlocks("docs/lint.md", "hcl").slice(0, 3)) {
+    const [first = "", ...lines] = file.split("\n");
+    box.write({ [first.slice(2)]: lines.join("\n") });
+  }
+  const printed = await shell(codeBlocks("docs/lint.md", "sh").join(""));
+  for (const text of [...codeBlocks("docs/lint.md", "text"), "exit code 2"]) expect(printed).toContain(text);
+});

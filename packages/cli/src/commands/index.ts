@@ -89,6 +89,7 @@ export const commands: CommandTable = {
     "Copy an organization to a landform server",
     async () => (await import("../groups/migrate.js")).migrate,
   ),
+  lint: entry("Find likely mistakes in the configuration", async () => (await import("../groups/lint.js")).lint),
   login: entry("Get and store an API token for a host", async () => (await account()).login),
   logout: entry("Delete the stored API token for a host", async () => (await account()).logout),
   lsp: entry("Start the language server for an editor", async () => (await import("../groups/lsp.js")).lsp),

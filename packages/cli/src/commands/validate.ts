@@ -63,6 +63,7 @@ export const validate: Command = {
       const runs = [...(tests?.value.files.values() ?? [])].flatMap((file) => file.runs);
       found.push(...runs.flatMap(({ problems = [] }) => problems));
     }
+    if (context.lint && !hasErrors(diagnostics)) found.push(...(await context.lint(project)));
     found.push(...devOverrideWarnings(project.cliConfig, project.dialect));
     const { lookup } = tests?.value ?? project;
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;

@@ -61,10 +61,11 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
   if (isEmpty && job.noConfiguration !== undefined && mode !== "destroy") return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem({ mode }, generateConfigPath);
   if (cannotGenerate) return fail(cannotGenerate);
+  const findings = (await context.lint?.(project)) ?? [];
   if (job.mayRunRemotely) {
     const { value: workspace, diagnostics: problems } = await findRemoteWorkspace(project);
     if (hasErrors(problems)) return fail(...problems);
-    report(context, problems);
+    report(context, workspace?.runsRemotely ? [...problems, ...findings] : problems, { sources: project.lookup });
     if (workspace?.runsRemotely) return (await import("../remote/remote-run.js")).runOnServer(job, project, workspace);
   }
   const policies = await loadPolicies(context, job.policyPaths);
@@ -73,7 +74,8 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
   if (inputs === undefined) return fail();
   // Without a configuration, a normal plan would destroy everything.
   const options = isEmpty && mode === "normal" ? { ...args.options, mode: "refresh-only" as const } : args.options;
-  return runJob(job, { project, policies, options, variables: inputs.values }, [...diagnostics, ...inputs.warnings]);
+  const warnings = [...diagnostics, ...findings, ...inputs.warnings];
+  return runJob(job, { project, policies, options, variables: inputs.values }, warnings);
 }
 
 /** Call `runPlan` and show the run. `warnings` are shown with those of the plan. Returns the exit code. */

@@ -34,6 +34,8 @@ export interface LandformFile {
   /** Not decoded yet, since only those of a root module count. */
   readonly lifecycleBlocks: readonly Block[];
   readonly reviewRules: readonly ReviewRule[];
+  /** Not decoded, since only lint reads them. */
+  readonly lintBlocks: readonly Block[];
   /** The decoded text that ranges refer to. */
   readonly source: Uint8Array;
 }
@@ -44,6 +46,7 @@ const schema: BodySchema = {
   blocks: [
     { type: "lifecycle", labels: ["pattern"] },
     { type: "review", labels: ["pattern"] },
+    { type: "lint", labels: ["rule"] },
   ],
 };
 
@@ -52,13 +55,18 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
   const { value: body, source, diagnostics } = parseFile(bytes, filename);
   const diags = new DiagnosticList();
   diags.addAll(diagnostics);
-  if (diags.hasErrors) return { value: { source, lifecycleBlocks: [], reviewRules: [] }, diagnostics: diags.items };
+  if (diags.hasErrors)
+    return { value: { source, lifecycleBlocks: [], reviewRules: [], lintBlocks: [] }, diagnostics: diags.items };
   const { attributes, blocks } = contentOf(body, schema, diags);
   checkVersion(attributes.get("version"), diags);
   const dialect = decodeDialect(attributes.get("dialect"), diags);
   const lifecycleBlocks = blocks.filter(({ type }) => type === "lifecycle");
   const reviewRules = blocks.flatMap((block) => (block.type === "review" && decodeReviewRule(block, diags)) || []);
-  return { value: { source, lifecycleBlocks, reviewRules, ...(dialect && { dialect }) }, diagnostics: diags.items };
+  const lintBlocks = blocks.filter(({ type }) => type === "lint");
+  return {
+    value: { source, lifecycleBlocks, reviewRules, lintBlocks, ...(dialect && { dialect }) },
+    diagnostics: diags.items,
+  };
 }
 
 function checkVersion(attribute: Attribute | undefined, diags: DiagnosticSink): void {

@@ -1,6 +1,54 @@
 import type { Rule } from "../rule.js";
-import { typedVariables } from "./declarations/typed-variables.js";
+import { countInsteadEnabled } from "./declarations/count-instead-enabled.js";
+import { noTypeVariable, typedVariables } from "./declarations/typed-variables.js";
+import { unusedDeclarations } from "./declarations/unused-declarations.js";
+import { unusedLocal } from "./declarations/unused-local.js";
+import { unusedVariable } from "./declarations/unused-variable.js";
 import { evaluatedRules } from "./evaluated/index.js";
+import { deprecatedIndex } from "./expressions/deprecated-index.js";
+import { deprecatedInterpolation } from "./expressions/deprecated-interpolation.js";
+import { deprecatedLookup } from "./expressions/deprecated-lookup.js";
+import { emptyListEquality } from "./expressions/empty-list-equality.js";
+import { mapDuplicateKeys } from "./expressions/map-duplicate-keys.js";
+import { workspaceRemote } from "./expressions/workspace-remote.js";
+import { modulePinnedSource } from "./requirements/module-pinned-source.js";
+import { moduleShallowClone } from "./requirements/module-shallow-clone.js";
+import { moduleVersion } from "./requirements/module-version.js";
+import { requiredProviders } from "./requirements/required-providers.js";
+import { requiredVersion } from "./requirements/required-version.js";
+import { unusedRequiredProviders } from "./requirements/unused-required-providers.js";
+import { commentSyntax } from "./style/comment-syntax.js";
+import { documentedOutputs } from "./style/documented-outputs.js";
+import { documentedVariables } from "./style/documented-variables.js";
+import { jsonSyntax } from "./style/json-syntax.js";
+import { namingConvention } from "./style/naming-convention.js";
+import { standardModuleStructure } from "./style/standard-module-structure.js";
 
 /** Every rule, in the order of the manual. Of two rules with the same finding, the first reports it. */
-export const rules: readonly Rule[] = [typedVariables, ...evaluatedRules];
+export const rules: readonly Rule[] = [
+  ...evaluatedRules,
+  typedVariables,
+  unusedDeclarations,
+  requiredVersion,
+  requiredProviders,
+  unusedRequiredProviders,
+  moduleVersion,
+  modulePinnedSource,
+  moduleShallowClone,
+  deprecatedIndex,
+  deprecatedInterpolation,
+  deprecatedLookup,
+  emptyListEquality,
+  mapDuplicateKeys,
+  workspaceRemote,
+  commentSyntax,
+  documentedOutputs,
+  documentedVariables,
+  jsonSyntax,
+  namingConvention,
+  standardModuleStructure,
+  countInsteadEnabled,
+  noTypeVariable,
+  unusedLocal,
+  unusedVariable,
+];

@@ -1,7 +1,17 @@
-/** Which rules run in one module. */
+import type { Check, Rule } from "../rule.js";
+
+/** Which rules run in one module, and how. The keys are the IDs of rules. */
 export interface LintSettings {
-  /** By the rule's ID. A rule that is missing has its default. */
+  /** A rule that is missing has its default. */
   readonly enabled: ReadonlyMap<string, boolean>;
+  /** Those of OpenTofu's rules that were turned off by name. tflint's rules then leave out the same findings. */
+  readonly silenced: ReadonlySet<string>;
+  /** The checks of the rules that were given options. */
+  readonly checks: ReadonlyMap<string, Check>;
 }
 
-export const defaultSettings: LintSettings = { enabled: new Map() };
+export const defaultSettings: LintSettings = { enabled: new Map(), silenced: new Set(), checks: new Map() };
+
+export function isEnabled({ id, isDefault }: Rule, { enabled }: LintSettings): boolean {
+  return enabled.get(id) ?? isDefault;
+}

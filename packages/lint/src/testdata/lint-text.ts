@@ -24,10 +24,14 @@ export function filesOf(texts: Texts): ConfigFiles {
   };
 }
 
-export function analyzeText(texts: Texts, dialect: Dialect = dialects.terraform): Promise<AnalyzedModule> {
+export function analyzeText(texts: Texts, dialect: Dialect = dialectOf(texts), files = filesOf(texts)): Promise<AnalyzedModule> {
   const functions = functionTable({ dialect: languageOf(dialect), baseDirectory: ".", pureOnly: true });
   const surroundings = { dialect, workspace: "default", rootDirectory: ".", workingDirectory: "/work", functions };
-  return analyzeModule({ files: filesOf(texts), surroundings });
+  return analyzeModule({ files, surroundings });
+}
+
+function dialectOf(texts: Texts): Dialect {
+  return Object.keys(texts).some((path) => path.endsWith(".tofu")) ? dialects.tofu : dialects.terraform;
 }
 
 /** The findings of one rule, whether or not it is on by default. */

@@ -25,6 +25,16 @@ export function decodeText(bytes: Uint8Array): string {
   return text.includes("\r") && !text.trimEnd().includes("\n") ? text.replace(/\r\n?/g, "\n") : text;
 }
 
+/** UTF-8 `text` as the file with the content `original` was saved: in UTF-16, with a byte order mark, or with CR line ends. */
+export function encodeLike(original: Uint8Array, text: Uint8Array): Uint8Array {
+  const plain = plainUtf8(original);
+  const hasCr = plain.includes(0x0d) && !plain.includes(0x0a);
+  const content = Buffer.from(plainUtf8(text).map((byte) => (hasCr && byte === 0x0a ? 0x0d : byte)));
+  if (fromUtf16(original) === original) return Buffer.concat([original.subarray(0, -plain.length), content]);
+  const wide = Buffer.from(`${(original[0] ?? 0) >= 0xfe ? "\ufeff" : ""}${content}`, "utf16le");
+  return utf16Of(original) === "utf-16be" ? wide.swap16() : wide;
+}
+
 /** The offset of the first sequence that is not UTF-8; undefined if there is none. */
 export function firstInvalidByte(bytes: Uint8Array): number | undefined {
   if (isUtf8(bytes)) return undefined;

@@ -1,5 +1,5 @@
 import type { Rule } from "../../rule.js";
-import { argumentOf, topBlocks } from "../../syntax.js";
+import { argumentsIn, topBlocks } from "../../syntax.js";
 
 export const typedVariables: Rule = {
   id: "terraform_typed_variables",
@@ -8,11 +8,20 @@ export const typedVariables: Rule = {
   isDefault: true,
   example: `variable "name" {}\n`,
   *check(module) {
-    for (const block of topBlocks(module, "variable"))
-      if (argumentOf(block, "type") === undefined)
-        yield {
-          range: block.headerRange,
-          detail: `var.${block.labels[0]} has no type. Add one, or type = any if it takes every value.`,
-        };
+    const typed = topBlocks(module, "variable", "name").filter((block) => argumentsIn([block], "type").length > 0);
+    const names = new Set(typed.map(({ labels }) => labels[0]));
+    for (const { name, range } of module.root.module.variables.values()) {
+      if (names.has(name)) continue;
+      const detail = `var.${name} has no type. Add one, or type = any if it takes every value.`;
+      yield { range, detail, ids: [typedVariables.id, noTypeVariable.id] };
+    }
   },
+};
+
+export const noTypeVariable: Rule = {
+  ...typedVariables,
+  id: "core:no-type-variable",
+  summary: "Variable with no type",
+  description: "OpenTofu's name for `terraform_typed_variables`.",
+  isDefault: false,
 };

@@ -2,7 +2,7 @@ import { elementsOf, fileInputs, variablesIn } from "@landform/analysis";
 import { asString, type Value } from "@landform/cty";
 import { appendLineTo } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
-import { argumentOf, topBlocks } from "../../syntax.js";
+import { argumentsIn, topBlocks } from "../../syntax.js";
 
 export const unmarkedSecret: Rule = {
   id: "landform_unmarked_secret",
@@ -15,13 +15,13 @@ export const unmarkedSecret: Rule = {
     "terraform.tfvars": `db_password = "correct horse"\n`,
   },
   *check(module) {
-    for (const block of topBlocks(module, "variable")) {
+    for (const block of topBlocks(module, "variable", "name")) {
       const [name = ""] = block.labels;
       const variable = module.root.module.variables.get(name);
       if (variable === undefined || variable.sensitive || variable.ephemeral) continue;
       const file = module.variableFiles.find((each) => hasSecret(name, fileInputs([each])(name)));
       const line = file && variablesIn(file).get(name)?.range.start.line;
-      if (file === undefined || argumentOf(block, "sensitive") !== undefined) continue;
+      if (file === undefined || argumentsIn([block], "sensitive").length > 0) continue;
       const edits = block.body.kind === "native" ? [appendLineTo(block, "sensitive = true")] : [];
       yield {
         // The snippet of the variable file would show the secret.

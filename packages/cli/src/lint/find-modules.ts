@@ -1,0 +1,72 @@
+import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+import path from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
+import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import { ancestorsOf, withSlashes } from "@landform/system";
+
+export interface ModuleSearch {
+  /** Directories, or files that stand for their directories. */
+  readonly paths: readonly string[];
+  readonly recursive: boolean;
+  /** The names of subdirectories to skip. */
+  readonly excluded: readonly string[];
+}
+
+/** The directories to check. A file beside which there is no module is passed over, since hooks name every changed file. */
+export function findModules({ paths, recursive, excluded }: ModuleSearch, diags: DiagnosticSink): readonly string[] {
+  const modules = new Set<string>();
+  for (const given of paths) {
+    const isDirectory = attempt(given, () => statSync(given).isDirectory(), diags);
+    if (isDirectory === undefined) continue;
+    const start = path.join(isDirectory ? given : path.dirname(given), ".");
+    const found = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)].filter(
+      ({ entries }) => entries.some((entry) => !entry.isDirectory() && isConfigurationFile(entry.name)),
+    );
+    for (const { directory } of found) modules.add(withSlashes(directory));
+    if (found.length > 0 || !isDirectory) continue;
+    const detail = recursive
+      ? `There are no .tf or .tofu files in or below "${given}".`
+      : `There are no .tf or .tofu files in "${given}". To check the modules below it, add -recursive.`;
+    diags.add({ severity: "error", summary: "No configuration files", detail });
+  }
+  return [...modules];
+}
+
+/** The root of the Git repository that `directory` is in. */
+export function repositoryOf(directory: string): string | undefined {
+  return ancestorsOf(path.resolve(directory)).find((each) => existsSync(path.join(each, ".git")));
+}
+
+/** The real paths of the configuration files that links below `top` lead to. */
+export function linkedFiles(top: string): ReadonlySet<string> {
+  const links = [...walk(top, () => true, { add() {} })].flatMap(({ directory, entries }) =>
+    entries.flatMap((entry) =>
+      entry.isSymbolicLink() && isConfigurationFile(entry.name) ? [path.join(directory, entry.name)] : [],
+    ),
+  );
+  return new Set(links.filter((link) => existsSync(link)).map((link) => realpathSync(link)));
+}
+
+interface Listing {
+  readonly directory: string;
+  readonly entries: readonly Dirent[];
+}
+
+/** In name order. Hidden directories such as `.terraform`, `node_modules` and links are never entered. */
+function* walk(directory: string, enters: (name: string) => boolean, diags: DiagnosticSink): Iterable<Listing> {
+  const all = attempt(directory, () => readdirSync(directory, { withFileTypes: true }), diags) ?? [];
+  const entries = all.filter(({ name }) => !name.startsWith(".")).sort((a, b) => (a.name < b.name ? -1 : 1));
+  yield { directory, entries };
+  for (const entry of entries)
+    if (entry.isDirectory() && entry.name !== "node_modules" && enters(entry.name))
+      yield* walk(path.join(directory, entry.name), enters, diags);
+}
+
+function attempt<T>(name: string, read: () => T, diags: DiagnosticSink): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    diags.add({ severity: "error", summary: `Cannot read ${name}`, detail: `${fileProblem(error, name)}.` });
+    return undefined;
+  }
+}

@@ -1,0 +1,78 @@
+import { type AnalyzedModule, sourceFile } from "@landform/analysis";
+import type { ConfigFiles } from "@landform/config";
+import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
+import { applyEdits, formatSource } from "@landform/hcl";
+import { lintModule } from "./lint-module.js";
+import { unusedDeclarations } from "./rules/declarations/unused-declarations.js";
+import { unusedLocal } from "./rules/declarations/unused-local.js";
+import type { LintSettings } from "./settings/lint-settings.js";
+
+export interface FixOptions {
+  readonly files: ConfigFiles;
+  readonly settings: LintSettings;
+  readonly analyze: (files: ConfigFiles) => Promise<AnalyzedModule>;
+  /** Whether other modules have a link to this file. They may use the declarations that this one does not. */
+  readonly isShared: (path: string) => boolean;
+}
+
+/**
+ * Make the safe fixes in memory, again and again, since one can reveal the next. Returns the UTF-8 text of each changed
+ * file. A file that was aligned as `fmt` does it stays so.
+ */
+export async function fixModule(options: FixOptions): Promise<ReadonlyMap<string, Uint8Array>> {
+  const { files, settings, analyze, isShared } = options;
+  const fixed = new Map<string, Uint8Array>();
+  const overlay: ConfigFiles = {
+    list: (directory) => files.list(directory),
+    read: async (path) => fixed.get(path) ?? files.read(path),
+    realPath: async (directory) => files.realPath?.(directory),
+  };
+  const original = await analyze(files);
+  for (let module = original, pass = 0; pass < mostPasses; module = await analyze(overlay), pass++) {
+    const changed = fixOnce(module, lintModule(module, settings), isShared);
+    if (changed.size === 0) break;
+    for (const [path, source] of changed) fixed.set(path, source);
+  }
+  for (const { path, source } of original.files) {
+    const result = fixed.get(path);
+    if (result !== undefined && aligned(source) === source) fixed.set(path, aligned(result));
+  }
+  return fixed;
+}
+
+const mostPasses = 100;
+const removing: readonly (string | undefined)[] = [unusedDeclarations.id, unusedLocal.id];
+
+function fixOnce(
+  module: AnalyzedModule,
+  findings: readonly Diagnostic[],
+  isShared: FixOptions["isShared"],
+): ReadonlyMap<string, Uint8Array> {
+  const chosen: TextEdit[] = [];
+  for (const { code, fix } of findings) {
+    if (!fix?.isSafe) continue;
+    if (removing.includes(code) && fix.edits.some(({ filename }) => isShared(filename))) continue;
+    if (!fix.edits.some((edit) => chosen.some((other) => meet(edit, other)))) chosen.push(...fix.edits);
+  }
+  const edits = groupBy(chosen, ({ filename }) => filename);
+  const changed = new Map<string, Uint8Array>();
+  for (const { path, source } of [...module.files, ...module.variableFiles]) {
+    const own = edits.get(path);
+    const result = own && applyEdits(source, own);
+    if (result !== undefined && !hasErrors(sourceFile(path, result).syntaxProblems)) changed.set(path, result);
+  }
+  return changed;
+}
+
+/** Edits that only touch count too, since each was chosen for the text beside it. */
+function meet(a: TextEdit, b: TextEdit): boolean {
+  return a.start <= b.end && b.start <= a.end && a.filename === b.filename;
+}
+
+/** `source` itself if it is aligned. */
+function aligned(source: Uint8Array): Uint8Array {
+  const result = new TextEncoder().encode(
+    formatSource(new TextDecoder("utf-8", { ignoreBOM: true }).decode(source), { onlySpacing: true }),
+  );
+  return result.length === source.length && result.every((byte, index) => byte === source[index]) ? source : result;
+}

@@ -1,0 +1,25 @@
+import type { Check, Rule } from "../../rule.js";
+
+export const moduleVersion: Rule = {
+  id: "terraform_module_version",
+  summary: "Module version is not pinned",
+  description:
+    "The lock file does not record modules, so a registry module without a `version` gets the newest release at each fresh `init`.",
+  isDefault: true,
+  example: `module "network" {\n  source = "terraform-aws-modules/vpc/aws"\n}\n`,
+  options: { exact: "`true` requires one exact version in place of a range." },
+  configure: (options) => checkWith(options.bool("exact") === true),
+  check: (module) => checkWith(false)(module),
+};
+
+function checkWith(isExact: boolean): Check {
+  return function* ({ root }) {
+    for (const { name, sourceAddress, versionConstraint: version, range } of root.module.moduleCalls.values()) {
+      if (sourceAddress?.kind !== "registry") continue;
+      if (version === undefined)
+        yield { range, detail: `module.${name} accepts any release. Add a constraint such as version = "~> 1.2".` };
+      else if (isExact && !/^\s*=?\s*\d+\.\d+\.\d+([-+][\w.+-]+)?\s*$/.test(version.constraint))
+        yield { range: version.range, detail: `module.${name} must name one exact version, such as "1.2.0".` };
+    }
+  };
+}

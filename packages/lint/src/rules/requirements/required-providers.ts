@@ -1,0 +1,62 @@
+import { isBuiltInProvider } from "@landform/addrs";
+import type { AnalyzedModule } from "@landform/analysis";
+import type { RequiredProvider } from "@landform/config";
+import type { Fix } from "@landform/diagnostics";
+import { placeAt, replaceRange } from "@landform/hcl";
+import type { Check, Rule } from "../../rule.js";
+import { isComplete, textAt } from "../../syntax.js";
+import { providerUses } from "./provider-uses.js";
+
+export const requiredProviders: Rule = {
+  id: "terraform_required_providers",
+  summary: "Incomplete provider requirement",
+  description:
+    "Each provider that a module uses needs a `source` and a `version` in `required_providers`, or an upgrade takes any release. `-fix` writes out the implied `source` of an entry.",
+  isDefault: true,
+  example: `resource "random_pet" "name" {}\n`,
+  options: { source: "`false` accepts an entry without a source.", version: "`false` accepts one without a version." },
+  configure: (options) => checkWith(options.bool("source") ?? true, options.bool("version") ?? true),
+  check: (module) => checkWith(true, true)(module),
+};
+
+function checkWith(needsSource: boolean, needsVersion: boolean): Check {
+  return function* (module) {
+    if (!isComplete(module)) return;
+    const { providerConfigs, requiredProviders: entries } = module.root.module;
+    for (const { name, versionConstraint, range } of providerConfigs.values())
+      if (versionConstraint) yield { range, detail: `Move the version of "${name}" to required_providers.` };
+    for (const [name, use] of providerUses(module)) {
+      const entry = entries.get(name);
+      if (entry === undefined ? name === "terraform" : isBuiltInProvider(entry.source)) continue;
+      if (entry === undefined) {
+        yield { range: use, detail: `Add "${name}" to required_providers, with its source and a version constraint.` };
+        continue;
+      }
+      const { range } = entry;
+      if (needsSource && entry.sourceText === undefined) {
+        const detail = `"${name}" has no source, so it means hashicorp/${name}. Write its source in the entry.`;
+        yield { range, detail, fix: addSource(module, entry) };
+      }
+      if (needsVersion && entry.versionConstraints.length === 0)
+        yield { range, detail: `"${name}" accepts any release. Add a constraint such as version = "~> 1.2".` };
+    }
+  };
+}
+
+function addSource({ files }: AnalyzedModule, { localName, range }: RequiredProvider): Fix | undefined {
+  const file = files.find(({ path }) => path === range.filename);
+  const { attribute } = (file && placeAt(file.body, range.start.byte)) ?? {};
+  if (file === undefined || attribute === undefined) return undefined;
+  const { expression, nameRange } = attribute;
+  const source = `source = "hashicorp/${localName}"`;
+  const fix = { title: "Add the source", isSafe: true };
+  if (expression.kind !== "object") {
+    const indent = " ".repeat(nameRange.start.column - 1);
+    const text = `{\n${indent}  ${source.replace("=", " =")}\n${indent}  version = ${textAt(file, range)}\n${indent}}`;
+    return { ...fix, edits: [replaceRange(range, text)] };
+  }
+  const first = expression.items[0]?.key.range;
+  if (first === undefined) return { ...fix, edits: [replaceRange(range, `{ ${source} }`)] };
+  const gap = first.start.line === range.start.line ? ", " : `\n${" ".repeat(first.start.column - 1)}`;
+  return { ...fix, edits: [replaceRange({ filename: file.path, start: first.start, end: first.start }, source + gap)] };
+}

@@ -1,0 +1,3 @@
+# tflint-ignore-file: all
+
+variable "quiet" {}
