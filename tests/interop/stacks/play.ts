@@ -78,7 +78,8 @@ interface StateDocument {
   }[];
 }
 
-function changeState(folder: string, { drift, tainted, deposed, forgotten, found }: Edit): void {
+/** Do what `edit` does to the state and the world. */
+export function changeState(folder: string, { drift, tainted, deposed, forgotten, found }: Edit): void {
   for (const { id, name } of found)
     writeFileSync(objectFile(folder, id), JSON.stringify({ id, name, size: 3, label: "found", revision: 5 }));
   const document = readJson(path.join(folder, "terraform.tfstate")) as StateDocument | undefined;

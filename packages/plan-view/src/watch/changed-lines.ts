@@ -4,6 +4,7 @@ import { attributeName, quotedKey, type RenderContext } from "../render/layout.j
 import { renderNode } from "../render/render-node.js";
 
 export interface ChangedLine {
+  readonly path: string;
   /** Such as `~ tags["Name"] = "a" -> "b"`. */
   readonly text: string;
   readonly forcesReplacement: boolean;
@@ -31,7 +32,7 @@ export function changedLines(node: DiffNode, path = "", isForced = false): reado
   const isUnknown = node.kind === "unknown";
   const note = forcesReplacement ? " # forces replacement" : "";
   const texts = leafTexts(node).map((text) => (path === "" ? text : `${path} = ${text}`));
-  return texts.map((text) => ({ text: `${symbols[node.action]} ${text}${note}`, forcesReplacement, isUnknown }));
+  return texts.map((text) => ({ path, text: `${symbols[node.action]} ${text}${note}`, forcesReplacement, isUnknown }));
 }
 
 /** The elements of sequences get no index, so that one more element does not make all later ones differ. */

@@ -28,7 +28,7 @@ export function planLines(details: PlanDetails): PlanLines {
   return new Map(
     reviewItems(details).map(({ kind, address, remarks, diff }) => {
       const lines = [
-        ...remarks.map((text) => ({ text, forcesReplacement: false, isUnknown: false })),
+        ...remarks.map((text) => ({ path: "", text, forcesReplacement: false, isUnknown: false })),
         ...(kind === "destroy" || kind === "forget" ? [] : changedLines(diff())),
       ];
       // An object can both have drifted and change.
@@ -59,10 +59,11 @@ function differenceOf(before: ItemLines | undefined, now: ItemLines): Difference
     const remark = before === undefined ? "new in the plan" : `was: ${itemKinds[before.kind].title.toLowerCase()}`;
     return { ...now, remark, lines: decisiveLines(now).map(({ text }) => text) };
   }
-  const lines = [
-    ...without(before.lines, now.lines).map(({ text }) => `was: ${text}`),
-    ...without(now.lines, before.lines).map(({ text }) => `now: ${text}`),
+  const differing = [
+    ...without(before.lines, now.lines).map(({ path, text }) => ({ path, text: `was: ${text}` })),
+    ...without(now.lines, before.lines).map(({ path, text }) => ({ path, text: `now: ${text}` })),
   ];
+  const lines = [...groupBy(differing, ({ path }) => path).values()].flat().map(({ text }) => text);
   return lines.length === 0 ? undefined : { ...now, remark: "", lines };
 }
 

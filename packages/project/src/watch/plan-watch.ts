@@ -30,9 +30,7 @@ export interface WatchOptions {
   /** `-state`. */
   readonly statePath?: string | undefined;
   /** Completes the request for each plan, for what only higher layers know. */
-  readonly prepare?: (
-    project: Project,
-  ) => Promise<Pick<PlanRequest, "project" | "originalDirectory" | "secrets" | "checkMoves">>;
+  readonly prepare?: (project: Project) => Promise<Pick<PlanRequest, "project" | "originalDirectory" | "checkMoves">>;
   /** Shows the progress of each plan. */
   readonly watch?: RunHooks["watch"];
   /** How often a remote state is fetched to see whether it has changed. */
@@ -65,16 +63,18 @@ const graceMs = 500;
  */
 export class PlanWatch {
   readonly #options: WatchOptions;
-  readonly #closing = new AbortController();
   readonly #stateReads: StateReads = new Map();
   #disk = new WatchedDisk();
   #providers: KeptProviders | undefined;
   /** All that decides which programs the providers are, and what environment they see. */
   #setup = "";
   #state: State | undefined;
-  /** The last project that could be loaded. */
+  /** That of the last plan, if it came as far as reading the state. */
   #project: Project | undefined;
   #isAsked = false;
+  #isClosed = false;
+  /** Each plan has its own, because listeners of a signal keep their plan in memory. */
+  #interrupt = new AbortController();
   #wake = (): void => {};
   #planning: Promise<unknown> = Promise.resolve();
 
@@ -84,8 +84,9 @@ export class PlanWatch {
 
   /** Plan from the files as they are now. Undefined after `close`. */
   async plan(): Promise<WatchedPlan | undefined> {
-    const { signal } = this.#closing;
-    if (signal.aborted) return undefined;
+    if (this.#isClosed) return undefined;
+    this.#interrupt = new AbortController();
+    const { signal } = this.#interrupt;
     const planning = this.#plan();
     this.#planning = planning;
     const planned = await unlessAborted(planning, signal);
@@ -97,14 +98,14 @@ export class PlanWatch {
     const { statePollMs = 30_000 } = this.#options;
     const waiting = new AbortController();
     this.#wake = () => waiting.abort();
-    if (this.#isAsked || this.#closing.signal.aborted) waiting.abort();
+    if (this.#isAsked || this.#isClosed) waiting.abort();
     const causes = [this.#disk.watched.changes(waiting.signal).then((paths): WatchCause => ({ kind: "files", paths }))];
     if (this.#project !== undefined && hasRemoteState(this.#project))
       causes.push(
         remoteStateChange(this.#project, this.#state, statePollMs, waiting.signal).then(() => ({ kind: "state" })),
       );
     const cause = await Promise.race(causes).finally(this.#wake);
-    if (this.#closing.signal.aborted) return undefined;
+    if (this.#isClosed) return undefined;
     return this.#isAsked ? { kind: "asked" } : cause;
   }
 
@@ -116,7 +117,8 @@ export class PlanWatch {
 
   /** Interrupt the plan, if one is running, and stop the providers. */
   async close(): Promise<void> {
-    this.#closing.abort();
+    this.#isClosed = true;
+    this.#interrupt.abort();
     this.#wake();
     await Promise.race([Promise.allSettled([this.#planning]), sleep(graceMs, undefined, { ref: false })]);
     await this.#providers?.close();
@@ -129,6 +131,7 @@ export class PlanWatch {
     }
     const disk = new WatchedDisk(this.#disk);
     this.#disk = disk;
+    this.#project = undefined;
     const { value: project, diagnostics } = await this.#load(disk);
     const diags = new DiagnosticList();
     diags.addAll(diagnostics);
@@ -160,7 +163,6 @@ export class PlanWatch {
     const setup = JSON.stringify([code, locks, workspace, opened.value.env]);
     if (setup !== this.#setup) await this.#forgetProviders();
     this.#setup = setup;
-    this.#project = opened.value;
     return opened;
   }
 
@@ -192,9 +194,10 @@ export class PlanWatch {
     if (stateFile !== undefined) disk.watched.file(stateFile);
     const providers: Project["providers"] = { get: (address) => this.#kept().over(loaded.providers).get(address) };
     const request = (await prepare?.({ ...loaded, providers })) ?? { project: { ...loaded, providers } };
+    this.#project = request.project;
     const findings: Diagnostic[] = [];
     const state = { lock: false, lockTimeoutMs: 0, statePath, onNotice };
-    const { signal } = this.#closing;
+    const { signal } = this.#interrupt;
     const { kind, plan } = await runPlan(
       { ...request, goal: "plan", variables, policies, options, state, signal },
       {
@@ -223,7 +226,7 @@ export class PlanWatch {
       this.#stateReads.get(address),
       ...namedPaths(config, directory).map((file) => this.#disk.watched.tree(file)),
     ]);
-    if (this.#closing.signal.aborted) void this.#providers.close();
+    if (this.#isClosed) void this.#providers.close();
     return this.#providers;
   }
 

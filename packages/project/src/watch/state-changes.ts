@@ -26,7 +26,7 @@ export async function remoteStateChange(
   signal: AbortSignal,
 ): Promise<void> {
   while (await sleep(intervalMs, true, { signal }).catch(() => false)) {
-    const { value: session } = await StateSession.open(project, { onlyPlans: true, signal });
+    const { value: session } = await StateSession.open(project, { onlyPlans: true });
     await session?.close();
     if (session !== undefined && (seen === undefined || !statesEqual(seen, session.manager.state))) return;
   }

@@ -1,0 +1,69 @@
+import type { ChildProcess } from "node:child_process";
+import { readdirSync } from "node:fs";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { codeBlocks } from "../../manual/repository.js";
+import { type Sandbox, sandbox } from "../../support/sandbox.js";
+
+/** Start a command that watches. `next` waits until it is idle again, and returns what it has printed since. */
+function start(box: Sandbox, argv: readonly string[]) {
+  let child: ChildProcess | undefined;
+  let printed = "";
+  const ended = box.run([...argv, "-no-color"], {
+    endInput: false,
+    onStart(started) {
+      child = started;
+      for (const stream of [started.stdout, started.stderr])
+        stream?.on("data", (chunk: Buffer) => {
+          printed += chunk.toString();
+        });
+    },
+  });
+  onTestFinished(() => void child?.kill("SIGKILL"));
+  return {
+    async next(): Promise<string> {
+      await expect.poll(() => printed, { timeout: 120_000 }).toContain("Watching for changes.");
+      const text = printed;
+      printed = "";
+      return text;
+    },
+    pressEnter: () => child?.stdin?.write("\n"),
+    async interrupt(): Promise<number | null> {
+      child?.kill("SIGINT");
+      return (await ended).code;
+    },
+  };
+}
+
+const web = (size: string) => ({ "main.tf": `resource "terraform_data" "web" {\n  input = { size = ${size} }\n}\n` });
+
+describe("-watch", () => {
+  it("plans after each save as watch.md says, and writes nothing", async () => {
+    const box = sandbox(web('"small"'));
+    await box.run(["apply", "-auto-approve"]);
+    const before = [readdirSync(box.directory), box.read("terraform.tfstate")];
+    const watch = start(box, codeBlocks("docs/watch.md", "sh").join("").trim().split(" ").slice(1));
+    expect(await watch.next()).toMatch(/No changes\. Remote objects were read at [\d:]+, less than a minute ago\./);
+    box.write(web("var.nothing"));
+    expect(await watch.next()).toContain("No plan.");
+    box.write(web('"large"'));
+    expect(await watch.next()).toContain(codeBlocks("docs/watch.md", "text").join(""));
+    watch.pressEnter();
+    expect(await watch.next()).toMatch(/Reading remote objects again\..*Same as the previous plan\./s);
+    expect(await watch.interrupt()).toBe(0);
+    expect([readdirSync(box.directory), box.read("terraform.tfstate")]).toEqual(before);
+  });
+
+  it("refuses to save a plan", async () => {
+    const { code, stderr } = await sandbox(web("1")).run(["plan", "-watch", "-out=plan", "-no-color"]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining("Cannot use -out with -watch")]);
+  });
+
+  it("runs a test file that is added in a new directory", async () => {
+    const box = sandbox(web("1"));
+    const watch = start(box, ["test", "-watch"]);
+    expect(await watch.next()).toContain("0 passed");
+    box.write({ "tests/a.tftest.hcl": 'run "one" {}\n' });
+    expect(await watch.next()).toContain("1 passed");
+    expect(await watch.interrupt()).toBe(0);
+  });
+});
