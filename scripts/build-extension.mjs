@@ -48,7 +48,7 @@ async function bundleClient(source) {
     input: path.join(source, "src", "extension.ts"),
     platform: "node",
     external: ["vscode"],
-    transform: { target: "node20.19" },
+    transform: { target: "node20.19", define: { "import.meta.dirname": "__dirname" } },
     write: false,
     output: { format: "cjs", minify: true, keepNames: true },
   });

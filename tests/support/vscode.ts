@@ -18,6 +18,8 @@ const quietSettings = {
   "extensions.ignoreRecommendations": true,
   "chat.disableAIFeatures": true,
   "git.enabled": false,
+  // The text of a terminal is then in the page.
+  "terminal.integrated.gpuAcceleration": "off",
   "files.autoSave": "off",
   "editor.minimap.enabled": false,
   "security.workspace.trust.startupPrompt": "never",

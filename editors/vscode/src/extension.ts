@@ -1,25 +1,25 @@
 import { commands, type ExtensionContext, workspace } from "vscode";
+import { initialize } from "./initialize.js";
 import { LanguageServer } from "./language-server.js";
 import { registerPlan } from "./plan.js";
 import { registerVariableFiles } from "./variable-files.js";
 
-let server: LanguageServer | undefined;
+const server = new LanguageServer();
 
 /** Called by VS Code when the first file of ours is opened. */
 export async function activate(context: ExtensionContext): Promise<void> {
-  const started = new LanguageServer(context.asAbsolutePath("server/bin/landform"));
-  server = started;
   context.subscriptions.push(
-    ...registerPlan(started),
+    ...registerPlan(server),
     ...registerVariableFiles(),
-    commands.registerCommand("landform.restart", () => started.restart()),
-    workspace.onDidGrantWorkspaceTrust(() => started.restart()),
-    workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("landform.path") && started.restart()),
+    commands.registerCommand("landform.initialize", initialize),
+    commands.registerCommand("landform.restart", () => server.restart()),
+    workspace.onDidGrantWorkspaceTrust(() => server.restart()),
+    workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("landform.path") && server.restart()),
   );
-  await started.restart();
+  await server.restart();
 }
 
 /** VS Code waits for this, so the server has time to stop its providers. */
-export async function deactivate(): Promise<void> {
-  await server?.stop();
+export function deactivate(): Promise<void> {
+  return server.stop();
 }

@@ -1,13 +1,8 @@
 import { homedir } from "node:os";
 import { commands, EventEmitter, window, workspace } from "vscode";
-import { type Executable, ExecuteCommandRequest, LanguageClient, State } from "vscode-languageclient/node";
-
-/** By name and not by language, because another extension may have given these files a language of its own. */
-export const ourFiles = [
-  { scheme: "file", pattern: "**/*.{tf,tofu,tfvars}" },
-  { scheme: "file", pattern: "**/*.{tftest,tofutest,tfmock,tofumock,tfquery}.hcl" },
-  { scheme: "file", pattern: "**/{landform,landform.roots,terragrunt,terragrunt.stack}.hcl" },
-];
+import { ExecuteCommandRequest, LanguageClient, State } from "vscode-languageclient/node";
+import { ourFiles } from "./our-files.js";
+import { commandLine, configuredProgram } from "./program.js";
 
 /** The parameters of the notification `landform/plan`. */
 export interface PlanStatus {
@@ -19,7 +14,6 @@ export interface PlanStatus {
 
 /** The process of `landform lsp`, through all its restarts. */
 export class LanguageServer {
-  readonly #bundledScript: string;
   readonly #log = window.createOutputChannel("Landform", { log: true });
   readonly #plans = new EventEmitter<PlanStatus | undefined>();
   /** Each restart waits for the one before, so two servers never run. */
@@ -27,10 +21,6 @@ export class LanguageServer {
 
   /** Fires with `undefined` when the server has ended, and its plan with it. */
   readonly onPlan = this.#plans.event;
-
-  constructor(bundledScript: string) {
-    this.#bundledScript = bundledScript;
-  }
 
   async restart(): Promise<void> {
     this.#client = this.stop().then(() => this.#start());
@@ -52,7 +42,11 @@ export class LanguageServer {
   }
 
   async #start(): Promise<LanguageClient | undefined> {
-    const client = new LanguageClient("landform", "Landform", this.#executable(), {
+    const { command, args, env } = commandLine("lsp");
+    // A relative name, and on Windows any name, would otherwise be looked up in the untrusted folder.
+    const options = { env: { ...process.env, ...env }, ...(!workspace.isTrusted && { cwd: homedir() }) };
+    const executable = { command, args, options };
+    const client = new LanguageClient("landform", "Landform", executable, {
       documentSelector: ourFiles,
       outputChannel: this.#log,
       synchronize: { configurationSection: "landform" },
@@ -73,19 +67,6 @@ export class LanguageServer {
       return undefined;
     }
   }
-
-  #executable(): Executable {
-    // A relative name, and on Windows any name, would otherwise be looked up in the untrusted folder.
-    const options = workspace.isTrusted ? {} : { cwd: homedir() };
-    if (configuredProgram() !== "") return { command: configuredProgram(), args: ["lsp"], options };
-    const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1" };
-    return { command: process.execPath, args: [this.#bundledScript, "lsp"], options: { ...options, env } };
-  }
-}
-
-/** The setting has the scope `machine`, so VS Code ignores it in a folder's settings. */
-function configuredProgram(): string {
-  return workspace.getConfiguration("landform").get("path", "");
 }
 
 async function offerSetting(): Promise<void> {

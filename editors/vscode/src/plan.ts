@@ -1,14 +1,6 @@
-import {
-  commands,
-  type Disposable,
-  languages,
-  MarkdownString,
-  StatusBarAlignment,
-  ThemeColor,
-  window,
-  workspace,
-} from "vscode";
-import { type LanguageServer, ourFiles, type PlanStatus } from "./language-server.js";
+import { commands, type Disposable, MarkdownString, StatusBarAlignment, ThemeColor, window } from "vscode";
+import type { LanguageServer, PlanStatus } from "./language-server.js";
+import { fileToRun } from "./our-files.js";
 
 const icons = { planning: "sync~spin", planned: "eye", failed: "error" };
 
@@ -43,16 +35,8 @@ export function registerPlan(server: LanguageServer): Disposable[] {
 }
 
 async function startPlan(server: LanguageServer): Promise<void> {
-  const document = window.activeTextEditor?.document;
-  if (!workspace.isTrusted) {
-    const message = "A plan runs providers and programs with your credentials. Trust this folder first.";
-    if (await window.showWarningMessage(message, "Manage Trust"))
-      await commands.executeCommand("workbench.trust.manage");
-  } else if (document === undefined || languages.match(ourFiles, document) === 0) {
-    await window.showInformationMessage("Open a file of the root module that you want to plan.");
-  } else {
-    await server.execute("landform.plan.start", document.uri.toString());
-  }
+  const file = await fileToRun();
+  if (file !== undefined) await server.execute("landform.plan.start", file.toString());
 }
 
 async function choosePlanAction(): Promise<void> {

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { commands, type Disposable, languages, type Uri, window, workspace } from "vscode";
-import { ourFiles } from "./language-server.js";
+import { ourFiles } from "./our-files.js";
 
 const command = "landform.chooseVariableFiles";
 
