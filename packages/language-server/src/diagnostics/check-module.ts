@@ -33,7 +33,11 @@ async function check(module: AnalyzedModule, workspace: Workspace): Promise<read
     return path;
   };
   const files: ConfigFiles = {
-    list: (directory) => workspace.files.list(directory),
+    // A directory such as the home directory changes too often to depend on all of it.
+    list(directory) {
+ read(`${directory}/.tflint.hcl`);
+ return workspace.files.list(directory);
+ },
     read: (path) => workspace.files.read(read(path)),
   };
   const isOwn = ({ subject }: Diagnostic): boolean => module.files.some(({ path }) => path === subject?.filename);

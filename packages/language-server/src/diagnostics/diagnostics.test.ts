@@ -257,9 +257,19 @@ describe("edits", () => {
       want: 'resource "random_pet" "a" { length = 1 }',
     },
     { line: 'resource "random_pett" "a" {}', title: "Change to random_pet", want: 'resource "random_pet" "a" {}' },
+    {
+      line: 'variable "v" {}',
+      title: "Ignore terraform_typed_variables on this line",
+      want: '# tflint-ignore: terraform_typed_variables\nvariable "v" {}',
+    },
+    {
+      line: '# tflint-ignore: other\nvariable "v" {}',
+      title: "Ignore terraform_typed_variables on this line",
+      want: '# tflint-ignore: terraform_typed_variables, other\nvariable "v" {}',
+    },
   ])("$title", async ({ line, title, want }) => {
     const editor = await openEditor();
-    const { textDocument, position } = await editor.type("main.tf", `${declared}‸${line}`);
+    const { textDocument, position } = await editor.type("main.tf", `${declared}${line}‸`);
     const request = {
       textDocument,
       range: { start: position, end: position },

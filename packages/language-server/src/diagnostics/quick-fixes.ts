@@ -1,5 +1,5 @@
 import type { Fix } from "@landform/diagnostics";
-import { nearestName } from "@landform/hcl";
+import { type Expression, nearestName, placeAt } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
 import type { Problem } from "./check-document.js";
 
@@ -30,10 +30,21 @@ function suggestedName({ detail, subject }: Problem, document: Document): QuickF
 }
 
 function ignoreComment({ code, subject }: Problem, document: Document): QuickFix | undefined {
-  if (code === undefined || document.file.body.kind !== "native") return undefined;
-  const start = document.byteAt({ line: document.positionAt(subject.start.byte).line, character: 0 });
-  const indent = /^[ \t]*/.exec(document.text(start, subject.start.byte))?.[0];
-  const lineEnd = document.file.source.includes(0x0d) ? "\r\n" : "\n";
-  const text = `${indent}# tflint-ignore: ${code}${lineEnd}`;
-  return { title: `Ignore ${code} on this line`, edits: [{ filename: subject.filename, start, end: start, text }] };
+  const { body, source } = document.file;
+  if (code === undefined || body.kind !== "native") return undefined;
+  const { line } = document.positionAt(subject.start.byte);
+  const [above, own] = [Math.max(line - 1, 0), line].map((each) => document.byteAt({ line: each, character: 0 }));
+  if (above === undefined || own === undefined) return undefined;
+  // In a heredoc, a comment would be part of the text.
+  const isTemplate = ({ kind, range }: Expression): boolean => kind.startsWith("template") && range.start.byte < own;
+  if (placeAt(body, own).expressions.some(isTemplate)) return undefined;
+  const insert = (start: number, text: string): QuickFix => ({
+    title: `Ignore ${code} on this line`,
+    edits: [{ filename: subject.filename, start, end: start, text }],
+  });
+  // Only the comment directly above a line counts.
+  const earlier = /^\s*(?:#|\/\/) *tflint-ignore: */.exec(document.text(above, own))?.[0];
+  if (earlier !== undefined) return insert(above + earlier.length, `${code}, `);
+  const indent = /^[ \t]*/.exec(document.text(own, subject.start.byte))?.[0];
+  return insert(own, `${indent}# tflint-ignore: ${code}${source.includes(0x0d) ? "\r\n" : "\n"}`);
 }

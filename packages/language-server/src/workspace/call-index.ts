@@ -22,15 +22,15 @@ export class CallIndex {
   readonly #files: EditorFiles;
   #last: Calls = new Map();
   #scan: Promise<Calls> | undefined;
-  #isScanning = false;
+  #usableUntil = 0;
 
   constructor(files: EditorFiles) {
     this.#files = files;
   }
 
-  /** Look at the disk again before the next answer. */
-  expire(): void {
-    if (!this.#isScanning) this.#scan = undefined;
+  /** Look at the disk again before the next answer. Without a reported change, that takes at most a tenth of the time. */
+  expire(isReported: boolean): void {
+    if (isReported || performance.now() > this.#usableUntil) this.#scan = undefined;
   }
 
   /** Returns a function that lists the possible callers of a directory. Direct ones come before theirs. */
@@ -51,7 +51,8 @@ export class CallIndex {
   }
 
   async #readFolders(folders: readonly string[]): Promise<Calls> {
-    this.#isScanning = true;
+    const start = performance.now();
+    this.#usableUntil = Number.POSITIVE_INFINITY;
     const calls = new Map(this.#last);
     const gone = new Set(calls.keys());
     const directories = new Set(folders);
@@ -69,7 +70,7 @@ export class CallIndex {
     }
     for (const path of gone) calls.delete(path);
     this.#last = calls;
-    this.#isScanning = false;
+    this.#usableUntil = start + 10 * (performance.now() - start);
     return calls;
   }
 }

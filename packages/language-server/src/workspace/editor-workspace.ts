@@ -66,8 +66,8 @@ export class EditorWorkspace implements Workspace {
   }
 
   /** Drop the modules whose files have changed on disk. Returns whether there were any. */
-  checkDisk(): boolean {
-    this.#calls.expire();
+  checkDisk(isReported = false): boolean {
+    this.#calls.expire(isReported);
     return this.#modules.deleteWhere(({ reads }) => !reads.isCurrent());
   }
 

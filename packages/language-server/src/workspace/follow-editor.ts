@@ -26,7 +26,7 @@ export function followEditor(connection: Connection, workspace: EditorWorkspace,
   workspace.settings = initial;
   workspace.folders = (workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : [])).map(pathOf);
   const refresh = (): void => {
-    workspace.checkDisk();
+    workspace.checkDisk(true);
     workspace.notify();
   };
 
