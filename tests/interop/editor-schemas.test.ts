@@ -9,7 +9,9 @@ const fixtures = inject("fixtures");
 const provider = { hostname: "example.com", namespace: "test", type: "sdk" };
 
 it.skipIf(fixtures === "")("an editor caches the schemas of an installed provider (needs Go)", async () => {
-  const { directory } = sandbox({ ".terraform.lock.hcl": 'provider "example.com/test/sdk" {\n  version = "1.0.0"\n}\n' });
+  const { directory } = sandbox({
+    ".terraform.lock.hcl": 'provider "example.com/test/sdk" {\n  version = "1.0.0"\n}\n',
+  });
   const installed = path.join(directory, ".terraform/providers/example.com/test/sdk/1.0.0", platform);
   mkdirSync(installed, { recursive: true });
   copyFileSync(path.join(fixtures, "sdk"), path.join(installed, "terraform-provider-sdk_v1.0.0"));

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
-import { type Diagnostic, DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, groupBy, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
 import { unknownDialect } from "@landform/project";
 import { directoryOfModule } from "../workspace/directory-of-module.js";
@@ -23,9 +23,18 @@ export async function checkDocument(document: Document, workspace: Workspace): P
     const subject = problem.subject ?? problem.related?.[0];
     return subject && posix.dirname(subject.filename) === directory ? [{ ...problem, subject }] : [];
   });
-  const keyOf = ({ subject, summary, detail }: Problem) =>
-    [subject.filename, subject.start.byte, summary, detail].join();
-  return [...new Map(problems.map((problem) => [keyOf(problem), problem])).values()];
+  const byLine = groupBy(problems, ({ subject }) => `${subject.filename}:${subject.start.line}`);
+  return [...byLine.values()].flatMap((line) =>
+    line.filter((problem, index) => !line.slice(0, index).some((earlier) => repeats(problem, earlier))),
+  );
+}
+
+/** Whether `later` says the same as `earlier`, or is another kind of error about the same text. */
+function repeats(later: Problem, earlier: Problem): boolean {
+  const [a, b] = [later.subject, earlier.subject];
+  if (later.summary === earlier.summary) return later.detail === earlier.detail && a.start.byte === b.start.byte;
+  const areErrors = later.severity === "error" && earlier.severity === "error";
+  return areErrors && a.start.byte < b.end.byte && b.start.byte < a.end.byte;
 }
 
 async function checkByKind(document: Document, workspace: Workspace): Promise<readonly Diagnostic[]> {

@@ -35,9 +35,9 @@ async function check(module: AnalyzedModule, workspace: Workspace): Promise<read
   const files: ConfigFiles = {
     // A directory such as the home directory changes too often to depend on all of it.
     list(directory) {
- read(`${directory}/.tflint.hcl`);
- return workspace.files.list(directory);
- },
+      read(`${directory}/.tflint.hcl`);
+      return workspace.files.list(directory);
+    },
     read: (path) => workspace.files.read(read(path)),
   };
   const isOwn = ({ subject }: Diagnostic): boolean => module.files.some(({ path }) => path === subject?.filename);
@@ -54,7 +54,7 @@ async function check(module: AnalyzedModule, workspace: Workspace): Promise<read
 
 /** The summaries of errors that a declaration would end, which may be in a program or in a block that failed to load. */
 const missingDeclaration =
-  /^(?:Reference to undeclared|Undeclared resource|Provider configuration not present|missing provider|Unknown (?:function provider|provider function)|Call to unknown function|Configuration for import target)/;
+  /^(?:Reference to undeclared|Undeclared resource|Unknown variable|Provider configuration not present|missing provider|Unknown (?:function provider|provider function)|Call to unknown function|Configuration for import target)/;
 
 /** The values of variables are not given here, not even those that the source of a module needs. */
 function needsInput({ summary, extra }: Diagnostic, { root }: AnalyzedModule): boolean {

@@ -138,6 +138,11 @@ provider "aws" { region = local.nothing }`,
       want: ["2: Invalid multi-line string"],
     },
     {
+      title: "a half-typed condition",
+      text: 'check "c" {\n  assert {\n    condition = v\n    error_message = "No."\n  }\n}',
+      want: ["3: Invalid reference"],
+    },
+    {
       title: "the root's dialect",
       files: terraform,
       text: 'output "o" { value = urldecode("a") }',

@@ -157,7 +157,11 @@ export class EditorWorkspace implements Workspace {
       const borrowed = new Reads(this.files);
       return { stamp, borrowed, dialect: this.#choose(directory, isTofuOpen, borrowed) };
     };
-    const choice = this.#dialects.get(directory, choose, (known) => known.stamp === stamp && known.borrowed.isCurrent());
+    const choice = this.#dialects.get(
+      directory,
+      choose,
+      (known) => known.stamp === stamp && known.borrowed.isCurrent(),
+    );
     const dialect = await choice.dialect;
     for (const file of choice.borrowed.stamps.keys()) reads.note(file);
     return dialect;
