@@ -26,11 +26,8 @@ export async function valueHints(document: Document, range: Range, workspace: Wo
       hints.push({ position: document.positionAt(end.byte), label: `= ${text}`, paddingLeft: true });
   };
   const { variables } = (await workspace.module(document.directory)).root.module;
-  for (const {
-    type,
-    labels: [name = ""],
-    headerRange,
-  } of blocksIn(document.file.body)) {
+  for (const { type, labels, headerRange } of blocksIn(document.file.body)) {
+    const [name = ""] = labels;
     if (type !== "variable" || !isVisible(headerRange)) continue;
     const preset = variables.get(name)?.default;
     const all = values.variable(name);

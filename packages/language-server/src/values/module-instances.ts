@@ -13,6 +13,7 @@ import { dynamicUnknown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import type { Workspace } from "../workspace/workspace.js";
+import { blocksIn } from "./sites.js";
 
 export interface ModuleInstance {
   readonly values: ModuleValues;
@@ -31,13 +32,14 @@ export const mostShown = 1000;
  */
 export async function moduleInstances(directory: string, workspace: Workspace): Promise<readonly ModuleInstance[]> {
   const callers = await workspace.callers(directory);
-  if (callers.length === 0) return [await rootInstance(await workspace.module(directory), workspace)];
+  const own = callers.length === 0 ? await workspace.module(directory) : undefined;
   const roots = new Map<AnalyzedModule, ModuleInstance>();
   const found: ModuleInstance[] = [];
-  for (const { module, node } of callers) {
+  for (const { module, node } of own ? [{ module: own, node: own.root }] : callers) {
+    if (await mayLoseMarks(module, workspace)) continue;
     const root = roots.get(module) ?? (await rootInstance(module, workspace));
     roots.set(module, root);
-    for (const instance of instancesAt(node, { ...root, label: nameOf(module.directory, workspace) }))
+    for (const instance of instancesAt(node, own ? root : { ...root, label: nameOf(module.directory, workspace) }))
       if (found.push(instance) > mostShown) return found;
   }
   return found;
@@ -73,6 +75,19 @@ async function rootInstance(root: AnalyzedModule, workspace: Workspace): Promise
   };
   const values = new ModuleValues(root.root, root.surroundings, (name) => fromFiles(name) ?? fromEnvironment(name));
   return { values, root, label: "" };
+}
+
+/** Whether the block of a secret variable has an error, as while it is typed. The loader may then miss its `sensitive`. */
+async function mayLoseMarks({ diagnostics }: AnalyzedModule, workspace: Workspace): Promise<boolean> {
+  for (const { severity, subject } of diagnostics) {
+    const document = severity === "error" && subject && (await workspace.document(subject.filename));
+    if (!document) continue;
+    const blocks = blocksIn(document.file.body);
+    const at = blocks.findLastIndex(({ typeRange }) => typeRange.start.byte <= subject.start.byte);
+    const text = document.text(blocks[at]?.typeRange.start.byte, blocks[at + 1]?.typeRange.start.byte);
+    if (blocks[at]?.type === "variable" && /sensitive|ephemeral/.test(text)) return true;
+  }
+  return false;
 }
 
 function nameOf(directory: string, { folders }: Workspace): string {

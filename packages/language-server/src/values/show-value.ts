@@ -1,5 +1,15 @@
-import { elementsOf } from "@landform/analysis";
-import { asBool, asNumber, asString, formatNumber, isSecret, type Value, withoutMarks } from "@landform/cty";
+import {
+  asBool,
+  asNumber,
+  asString,
+  canIterate,
+  elementsOf,
+  formatNumber,
+  isSecret,
+  lengthOf,
+  type Value,
+  withoutMarks,
+} from "@landform/cty";
 import { isValidIdentifier, quoteText } from "@landform/hcl";
 
 export const unknownText = "?";
@@ -16,10 +26,12 @@ export function showValue(value: Value, limit: number, width = Number.POSITIVE_I
 }
 
 /** Whether a value has any part that can be shown. */
-export function isTelling(value: Value): boolean {
-  if (isHidden(value) || value.kind === "unknown") return false;
-  const elements = elementsOf(value) ?? [];
-  return elements.length === 0 || elements.some(([, element]) => isTelling(element));
+export function isTelling(marked: Value): boolean {
+  const { value } = withoutMarks(marked);
+  if (isHidden(marked) || value.kind === "unknown") return false;
+  if (value.kind === "null" || !canIterate(value) || lengthOf(value) === 0) return true;
+  for (const [, element] of elementsOf(value)) if (isTelling(element)) return true;
+  return false;
 }
 
 export function isHidden({ marks }: Value): boolean {
@@ -30,16 +42,16 @@ function* pieces(marked: Value, width: number, indent: string): Generator<string
   if (isHidden(marked)) return yield isSecret(marked.marks) ? secretText : "(ephemeral)";
   const { value } = withoutMarks(marked);
   if (value.kind === "unknown" || value.type.kind === "capsule") return yield unknownText;
-  const elements = elementsOf(value);
-  if (elements === undefined) return yield primitive(value);
+  if (value.kind === "null" || !canIterate(value)) return yield primitive(value);
   const isKeyed = value.type.kind === "map" || value.type.kind === "object";
-  if (elements.length === 0) return yield isKeyed ? "{}" : "[]";
+  if (lengthOf(value) === 0) return yield isKeyed ? "{}" : "[]";
   const breaks = Number.isFinite(width) && showValue(value, width).length + indent.length > width;
   const space = breaks ? `\n${indent}  ` : " ";
   yield isKeyed ? "{" : "[";
-  for (const [index, [key, element]] of elements.entries()) {
-    if (index > 0 && !(isKeyed && breaks)) yield ",";
-    if (index > 0 || isKeyed || breaks) yield space;
+  let separator = isKeyed || breaks ? space : "";
+  for (const [key, element] of elementsOf(value)) {
+    yield separator;
+    separator = isKeyed && breaks ? space : `,${space}`;
     if (isKeyed) yield `${isValidIdentifier(asString(key)) ? asString(key) : primitive(key)} = `;
     yield* pieces(element, breaks ? width : Number.POSITIVE_INFINITY, `${indent}  `);
   }

@@ -97,6 +97,9 @@ resource "a_b" "many" {
   it("do not fall back on a default while a variable file is half typed", () =>
     expectHints({ "terraform.tfvars": "a", "main.tf": 'variable "a" { default = 1 }\nlocals { b = var.a }' }));
 
+  it("stay while another line is half typed", () =>
+    expectHints({ "main.tf": 'variable "a" { default = 1 }\nlocals {\nb = var.a«= 1»\nc = var.\n}\n' }));
+
   it("can be turned off", () => expectHints({ "main.tf": "locals { a = abs(1) }" }, "main.tf", { inlayHints: false }));
 
   it("leave out what another file overrides", () =>
@@ -213,6 +216,16 @@ output "passing" {
     expect(shown).toContain("(sensitive)");
     expect(shown.match(/.{0,80}hush.{0,20}/g)).toBeNull();
   });
+
+  it.each(["sensitive = tru", "type = list(\nsensitive = true", "description =\nsensitive = true"])(
+    "stays hidden while its variable is half typed: %j",
+    (body) =>
+      expectHints({
+        "terraform.tfvars": 'secret = "hush"',
+        "variables.tf": `variable "secret" {\n${body}\n}\n`,
+        "main.tf": "locals { a = var.secret }",
+      }),
+  );
 
   it("hides only its own part of a value", async () => {
     expect(await hovered(files["main.tf"].replace("mixed", "mix‸ed"), files)).toBe(

@@ -48,7 +48,7 @@ function* inFiles(values: ModuleValues, files: readonly SourceFile[]): Generator
     const detail = `var.${variable.name} rejects ${isSecret ? `the value at ${place}` : "this value"}. ${messageOf(rule, values)}`;
     yield [
       `${place} ${formatRange(rule.range)}`,
-      { range: isSecret ? rule.condition.range : attribute.nameRange, detail },
+      { range: isSecret ? rule.condition.range : attribute.expression.range, detail },
     ];
   }
 }
@@ -65,7 +65,7 @@ function* inCalls(caller: ModuleValues, using: string, top?: ModuleCall): Genera
         const argument = contentOf(call.body).attributes.findLast(({ name }) => name === variable.name);
         if (!exists && (argument === undefined || traversalsIn(argument.expression).length > 0)) continue;
         const isShown = top === undefined && !containsMarked(values.variable(variable.name));
-        const range = (isShown ? argument?.nameRange : undefined) ?? (top ?? call).range;
+        const range = (isShown ? argument?.expression.range : undefined) ?? (top ?? call).range;
         const detail = `var.${variable.name} of ${formatModule(node.path)} rejects its value${using}. ${messageOf(rule, values)}`;
         yield [`${formatModule(node.path)} ${formatRange(rule.range)}`, { range, detail }];
       }
