@@ -16,17 +16,24 @@ export interface Labelled {
 /** The values of one configuration file. Nothing is kept between requests, because evaluating on demand is cheap. */
 export interface DocumentValues {
   readonly sites: readonly Site[];
+  /** False if the module has more calls or instances than were evaluated. */
+  readonly isComplete: boolean;
   variable(name: string): readonly Labelled[];
   /** Of the argument at `site`, or of a part of it. `loopNames` are those of the `for` expressions around that part. */
   at(site: Site, part?: Expression, loopNames?: LocalNames): Promise<Iterable<Labelled>>;
 }
 
-export async function documentValues(document: Document, workspace: Workspace): Promise<DocumentValues | undefined> {
+export async function documentValues(
+  document: Document,
+  workspace: Workspace,
+  mostCalls: number,
+): Promise<DocumentValues | undefined> {
   if (document.kind !== "configuration") return undefined;
   const module = await workspace.module(document.directory);
   if (!module.files.some(({ path }) => path === document.file.path)) return undefined;
-  const instances = await moduleInstances(document.directory, workspace);
+  const { instances, isComplete } = await moduleInstances(document.directory, workspace, mostCalls);
   return {
+    isComplete,
     sites: sitesIn(document, module),
     variable: (name) => instances.map(({ label, values }) => ({ label, value: values.variable(name) })),
     async at(site, part = site.attribute.expression, loopNames = undefined) {

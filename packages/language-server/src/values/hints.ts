@@ -13,15 +13,18 @@ import { isHidden, isTelling, showValue, unknownText } from "./show-value.js";
 import { blocksIn, type Site } from "./sites.js";
 
 const longestHint = 48;
+/** Editors ask for hints after each keystroke, which is too often to load hundreds of roots. */
+const mostCalls = 20;
 
 /** A hint after each argument in `range` whose value is known but not evident, and after each variable that is set elsewhere. */
 export async function valueHints(document: Document, range: Range, workspace: Workspace): Promise<InlayHint[]> {
-  const values = await documentValues(document, workspace);
+  const values = await documentValues(document, workspace, mostCalls);
   if (values === undefined) return [];
   const [from, to] = [document.byteAt(range.start), document.byteAt(range.end)];
   const isVisible = ({ end }: SourceRange): boolean => end.byte >= from && end.byte <= to;
   const hints: InlayHint[] = [];
-  const add = ({ end }: SourceRange, text: string | undefined): void => {
+  const add = ({ end }: SourceRange, found: Iterable<Labelled>, show = brief): void => {
+    const text = summary(found, show, values.isComplete);
     if (text !== undefined)
       hints.push({ position: document.positionAt(end.byte), label: `= ${text}`, paddingLeft: true });
   };
@@ -31,14 +34,14 @@ export async function valueHints(document: Document, range: Range, workspace: Wo
     if (type !== "variable" || !isVisible(headerRange)) continue;
     const preset = variables.get(name)?.default;
     const all = values.variable(name);
-    if (!all.every(({ value }) => preset && rawEquals(value, preset))) add(headerRange, summary(all, brief));
+    if (!all.every(({ value }) => preset && rawEquals(value, preset))) add(headerRange, all);
   }
   for (const site of values.sites) {
     const { name, expression } = site.attribute;
     const show = name === "for_each" && isRepetition(site) ? (value: Value) => repetitions(value, site) : brief;
     for (const part of isRepetition(site) ? [expression] : partsOf(expression)) {
       if (!isVisible(part.range) || isConstant(part) || isHeredoc(part, document)) continue;
-      add(part.range, summary(await values.at(site, part), show));
+      add(part.range, await values.at(site, part), show);
     }
   }
   return hints;
@@ -56,7 +59,7 @@ function isHeredoc({ range: { start } }: Expression, document: Document): boolea
 }
 
 /** The different values, as far as they fit. Undefined if `show` has nothing for any of them. */
-function summary(found: Iterable<Labelled>, show: (value: Value) => string | undefined): string | undefined {
+function summary(found: Iterable<Labelled>, show: typeof brief, isComplete: boolean): string | undefined {
   const texts = new Set<string>();
   let [seen, length] = [0, 0];
   for (const { value } of found) {
@@ -68,6 +71,7 @@ function summary(found: Iterable<Labelled>, show: (value: Value) => string | und
     if (!texts.has(text) && text !== unknownText) length += text.length + " | ".length;
     texts.add(text);
   }
+  if (!isComplete) texts.add("…");
   return length > 0 ? [...texts].join(" | ") : undefined;
 }
 

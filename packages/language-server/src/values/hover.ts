@@ -12,7 +12,7 @@ const mostLabels = 3;
 
 /** The values of the variable, output, argument, reference or function call at `byte`. */
 export async function valueHover(document: Document, byte: number, workspace: Workspace): Promise<string | undefined> {
-  const values = await documentValues(document, workspace);
+  const values = await documentValues(document, workspace, mostShown);
   const found = values && (await valuesAt(document, byte, values));
   const labelsByText = new Map<string, string[]>();
   let seen = 0;
@@ -25,7 +25,13 @@ export async function valueHover(document: Document, byte: number, workspace: Wo
   }
   if ([...labelsByText.keys()].every((text) => text === unknownText)) return undefined;
   const lines = [...labelsByText].flatMap(([text, labels]) => [...heading(labels), text]);
-  return ["Value:", "```terraform", ...lines, ...(isComplete ? [] : ["# and more instances"]), "```"].join("\n");
+  return [
+    "Value:",
+    "```terraform",
+    ...lines,
+    ...(isComplete && values?.isComplete ? [] : ["# and more instances"]),
+    "```",
+  ].join("\n");
 }
 
 async function valuesAt({ file }: Document, byte: number, values: DocumentValues): Promise<Iterable<Labelled>> {

@@ -26,23 +26,24 @@ export interface ModuleInstance {
 /** Instances beyond this number are not evaluated. */
 export const mostShown = 1000;
 
-/**
- * The instances of a directory's module in all its callers, or else the directory as a root module. A list that is longer
- * than `mostShown` is incomplete.
- */
-export async function moduleInstances(directory: string, workspace: Workspace): Promise<readonly ModuleInstance[]> {
-  const callers = await workspace.callers(directory);
+/** The instances of a directory's module in its first `mostCalls` calls, or else the directory as a root module. */
+export async function moduleInstances(
+  directory: string,
+  workspace: Workspace,
+  mostCalls: number,
+): Promise<{ readonly instances: readonly ModuleInstance[]; readonly isComplete: boolean }> {
+  const callers = await workspace.callers(directory, mostCalls + 1);
   const own = callers.length === 0 ? await workspace.module(directory) : undefined;
   const roots = new Map<AnalyzedModule, ModuleInstance>();
   const found: ModuleInstance[] = [];
-  for (const { module, node } of own ? [{ module: own, node: own.root }] : callers) {
+  for (const { module, node } of own ? [{ module: own, node: own.root }] : callers.slice(0, mostCalls)) {
     if (await mayLoseMarks(module, workspace)) continue;
     const root = roots.get(module) ?? (await rootInstance(module, workspace));
     roots.set(module, root);
     for (const instance of instancesAt(node, own ? root : { ...root, label: nameOf(module.directory, workspace) }))
-      if (found.push(instance) > mostShown) return found;
+      if (found.push(instance) > mostShown) return { instances: found, isComplete: false };
   }
-  return found;
+  return { instances: found, isComplete: callers.length <= mostCalls };
 }
 
 /** As in an address. `[?]` stands for the instances of an unknown `count` or `for_each`. */

@@ -105,6 +105,15 @@ resource "a_b" "many" {
   it("leave out what another file overrides", () =>
     expectHints({ "main.tf": "locals {\na = abs(1)\nb = local.a«= 2»\n}", "override.tf": "locals { a = 2 }" }));
 
+  it("say that a module has more calls than they cover", () =>
+    expectHints(
+      {
+        "main.tf": Array.from({ length: 21 }, (_, index) => `module "m${index}" { source = "./m" }\n`).join(""),
+        "m/main.tf": "locals { a = abs(1)«= 1 | …» }",
+      },
+      "m/main.tf",
+    ));
+
   it("have the values of a module's callers in place of its defaults", () =>
     expectHints(
       {
