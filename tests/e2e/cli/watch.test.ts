@@ -58,6 +58,15 @@ describe("-watch", () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining("Cannot use -out with -watch")]);
   });
 
+  it("lints a module that is added below", async () => {
+    const box = sandbox(web("1"));
+    const watch = start(box, ["lint", "-watch", "-recursive"]);
+    expect(await watch.next()).not.toContain("idle");
+    box.write({ "modules/new/main.tf": "locals {\n  idle = 1\n}\n" });
+    expect(await watch.next()).toContain("idle");
+    expect(await watch.interrupt()).toBe(0);
+  });
+
   it("runs a test file that is added in a new directory", async () => {
     const box = sandbox(web("1"));
     const watch = start(box, ["test", "-watch"]);

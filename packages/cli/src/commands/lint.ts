@@ -12,6 +12,7 @@ const flags = {
   fix: flag.bool(),
   json: flag.bool(),
   sarif: flag.bool(),
+  watch: flag.bool(),
 };
 
 export const lint: Command = {
@@ -28,6 +29,7 @@ export const lint: Command = {
       { flag: "-fix", text: "Make the fixes that cannot change a plan, and show the findings that remain." },
       { flag: "-json", text: "Print the result as a JSON object." },
       { flag: "-sarif", text: "Print the result as SARIF 2.1.0, for code scanning." },
+      { flag: "-watch", text: "Check again whenever a file changes." },
       { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
@@ -39,7 +41,17 @@ export const lint: Command = {
     const misplaced = parsed.args.find((path) => path.startsWith("-"));
     if (misplaced !== undefined) return usageError(context, lint.usage, `${misplaced} must come before the paths`);
     const paths = parsed.args.length === 0 ? ["."] : parsed.args;
-    const result = await lintPass(context, { paths, recursive, excluded, fix });
+    const request = { paths, recursive, excluded, fix };
+    if (parsed.flags.watch) {
+      const { refusesWatch, watchCommand } = await import("../operations/watch-command.js");
+      if (refusesWatch(context, parsed.used)) return 1;
+      return watchCommand(context, async (disk) => {
+        for (const path of paths) disk.watched.existence(path);
+        const onDirectory = (directory: string): void => disk.watchForModules(directory, recursive);
+        showText(context, await lintPass(context, { ...request, onDirectory }, disk.files));
+      });
+    }
+    const result = await lintPass(context, request);
     (json ? showJson : sarif ? showSarif : showText)(context, result);
     return hasErrors(result.problems) ? 1 : result.findings.length > 0 ? 2 : 0;
   },

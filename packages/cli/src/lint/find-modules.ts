@@ -10,17 +10,22 @@ export interface ModuleSearch {
   readonly recursive: boolean;
   /** The names of subdirectories to skip. */
   readonly excluded: readonly string[];
+  /** Called for each directory that is searched. */
+  readonly onDirectory?: (directory: string) => void;
 }
 
 /** The directories to check. A file beside which there is no module is passed over, since hooks name every changed file. */
-export function findModules({ paths, recursive, excluded }: ModuleSearch, diags: DiagnosticSink): readonly string[] {
+export function findModules(search: ModuleSearch, diags: DiagnosticSink): readonly string[] {
+  const { paths, recursive, excluded, onDirectory } = search;
   const modules = new Set<string>();
   for (const given of paths) {
     const isDirectory = attempt(given, () => statSync(given).isDirectory(), diags);
     if (isDirectory === undefined) continue;
     const start = path.join(isDirectory ? given : path.dirname(given), ".");
-    const found = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)].filter(
-      ({ entries }) => entries.some((entry) => !entry.isDirectory() && isConfigurationFile(entry.name)),
+    const searched = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)];
+    for (const { directory } of searched) onDirectory?.(directory);
+    const found = searched.filter(({ entries }) =>
+      entries.some((entry) => !entry.isDirectory() && isConfigurationFile(entry.name)),
     );
     for (const { directory } of found) modules.add(withSlashes(directory));
     if (found.length > 0 || !isDirectory) continue;

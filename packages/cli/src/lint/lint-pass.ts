@@ -32,8 +32,12 @@ export interface LintResult {
 }
 
 /** Check the modules once, as they are on the disk now. One module's errors do not stop the others. */
-export async function lintPass(context: CommandContext, request: LintRequest): Promise<LintResult> {
-  const pass = new Pass(context);
+export async function lintPass(
+  context: CommandContext,
+  request: LintRequest,
+  files = nodeConfigFiles,
+): Promise<LintResult> {
+  const pass = new Pass(context, files);
   const directories = findModules(request, pass.problems);
   // All fixes come first, because a module's findings may depend on the files of others.
   for (const directory of request.fix ? directories : []) await pass.fix(directory);
@@ -63,11 +67,12 @@ class Pass {
   readonly sources = new Map<string, Uint8Array>();
   readonly fixed: string[] = [];
   readonly #context: CommandContext;
-  readonly #files = new KeptFiles(nodeConfigFiles);
+  readonly #files: KeptFiles;
   readonly #searches: ChooseDialectOptions["searches"] = new Map();
   readonly #links = new Map<string, ReadonlySet<string>>();
 
-  constructor(context: CommandContext) {
+  constructor(context: CommandContext, files: ConfigFiles) {
+    this.#files = new KeptFiles(files);
     this.#context = context;
   }
 

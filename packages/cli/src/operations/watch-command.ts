@@ -54,6 +54,8 @@ const conflicts: ReadonlyMap<string, string> = new Map([
   ["state-out", writesNothing],
   ["backup", writesNothing],
   ["detailed-exitcode", "A watch has no last plan for the exit code to describe."],
+  ["fix", "It would rewrite files while they are open in an editor."],
+  ["sarif", forPeople],
   ["json", forPeople],
   ["json-into", forPeople],
 ]);

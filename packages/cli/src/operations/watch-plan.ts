@@ -85,7 +85,7 @@ async function showPlan(
     return previous;
   }
   // Warnings come first, because they are the same each time and the end of the output stays in view.
-  show(diagnostics);
+  show([...diagnostics, ...((await context.lint?.(project)) ?? [])]);
   const { reviewedPlan, renderSummary } = await loadReviewViews();
   const reviewed = await reviewedPlan({ project, plan }, { view: "summary", findings });
   terminal.out(renderSummary([reviewed], terminal));

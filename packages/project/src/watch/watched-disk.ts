@@ -97,6 +97,12 @@ export class WatchedDisk {
       if (variablesFileName.test(name)) this.watched.file(path.join(directory, name));
   }
 
+  /** Watch for configuration files in `directory`, and for new subdirectories, whose names rarely have a dot. */
+  watchForModules(directory: string, inSubdirectories: boolean): void {
+    this.watched.names(directory, moduleFileNames);
+    if (inSubdirectories) this.watched.names(directory, /^[^.#]*[^.#~]$/);
+  }
+
   /** The run, or a step of it, has written all that it writes. */
   finish(): void {
     for (const watch of this.#deferred.splice(0)) watch();
