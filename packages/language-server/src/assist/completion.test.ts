@@ -154,6 +154,8 @@ it.each([
     'run "a" {\n module { source = "./db" }\n}\nrun "b" {\n variables {\n x = run.a.‸',
     "endpoint",
   ],
+  ["landform.hcl", 'lint "‸', "+all +core:unused-variable"],
+  ["landform.hcl", 'lint "terraform_naming_convention" {\n  ‸\n}', "format custom custom_formats enabled"],
   ["landform.hcl", 'dialect = "‸"', "+terraform-1.11.4"],
   [
     "landform.roots.hcl",

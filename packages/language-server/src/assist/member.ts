@@ -52,6 +52,7 @@ export type Content =
   | "variables"
   | "backend"
   | "provisioner"
+  | "lint"
   | "dynamic";
 
 export async function resolved(member: Member): Promise<Member> {

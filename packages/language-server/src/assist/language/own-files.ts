@@ -14,6 +14,9 @@ export function landformSettings(): readonly Member[] {
     block("review pattern*", "What an apply does not compare with the reviewed plan.", [
       value("ignore", "The attributes that may differ.", required, constant),
     ]),
+    block("lint rule*", "The settings of a lint rule, or of `all`.", [flag("enabled", "Whether it runs.", constant)], {
+      content: "lint",
+    }),
     argument("version", number, "The version of this file's format.", constant, { choices: ["1"] }),
   ];
 }

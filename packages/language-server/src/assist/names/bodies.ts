@@ -4,11 +4,12 @@ import { backendTypeNamed, backendTypeNames } from "@landform/backends";
 import type { Module, VariableConfig } from "@landform/config";
 import { hasFeature } from "@landform/dialect";
 import { builtinProvisionerSchema, builtinProvisionerTypes } from "@landform/engine";
-import type { Block } from "@landform/hcl";
+import { type Block, isValidIdentifier } from "@landform/hcl";
+import { rules } from "@landform/lint";
 import type { BlockSchema } from "@landform/schema";
 import { stackFileName } from "@landform/terragrunt";
 import { configurationBlocks, dynamicBlock, providerRequirement, queryBlocks } from "../language/configuration.js";
-import { constant } from "../language/define.js";
+import { constant, value } from "../language/define.js";
 import { landformSettings, rootsSettings } from "../language/own-files.js";
 import { terragruntSettings } from "../language/terragrunt.js";
 import { mockBlocks, testBlocks } from "../language/tests.js";
@@ -45,6 +46,11 @@ export async function firstLabels(site: Site, type: string, siblings: readonly M
     case "provider":
     case "mock":
       return providerNames(site);
+    case "lint":
+      return [
+        ...labels(["all"]),
+        ...rules.map(({ id, description }): Member => ({ name: id, kind: "label", description })),
+      ];
     case "backend":
       return labels(backendTypeNames());
     case "provisioner":
@@ -77,7 +83,7 @@ function topLevel({ document, module }: Site): readonly Member[] {
     case "query":
       return queryBlocks();
     case "test":
-      return /mock\.hcl$/.test(name) ? mockBlocks() : testBlocks();
+      return name.endsWith("mock.hcl") ? mockBlocks() : testBlocks();
     case "variables":
       return inputsOf(module.root.module).map((member) => ({ ...member, ...constant }));
     case "landform":
@@ -120,6 +126,10 @@ async function contentOf(
       const members = of(backendTypeNamed(block.type === "cloud" ? "cloud" : label, dialect.name)?.schema);
       return hasFeature(dialect, "backendVariables") ? members : members.map((each) => ({ ...each, ...constant }));
     }
+    case "lint":
+      return Object.entries(rules.find(({ id }) => id === label)?.options ?? {})
+        .filter(([name]) => isValidIdentifier(name))
+        .map((option) => value(...option, constant));
     case "variables":
       return inputsOf(site.module.root.module);
     case "module":
