@@ -1,7 +1,7 @@
 // Measures `plan -watch` on the complete example of terraform-aws-modules/vpc, applied on moto: the time from saving one
 // changed tag to the new plan, against `tofu plan`, and the memory over many edits.
 // Needs `tofu` and `moto_server` on the PATH, and a source of the AWS provider that the module's version accepts.
-// Usage: node bench/watch.mjs MODULE_DIRECTORY [--landform EXECUTABLE]... [--edits 20] [--keep]
+// Usage: node bench/watch.mjs MODULE_DIRECTORY [--landform EXECUTABLE]... [--runs 3] [--edits 20] [--keep]
 //        node bench/watch.mjs --reuse DIRECTORY …    with what --keep has left, while its moto runs
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -17,6 +17,7 @@ const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     landform: { type: "string", multiple: true, default: [fileURLToPath(new URL("../bin/landform", import.meta.url))] },
+    runs: { type: "string", default: "3" },
     edits: { type: "string", default: "20" },
     keep: { type: "boolean", default: false },
     reuse: { type: "string" },
@@ -46,7 +47,7 @@ const moto =
     : undefined;
 try {
   if (moto !== undefined) await setUp();
-  const fresh = median(Array.from({ length: 3 }, timeTofuPlan));
+  const fresh = median(Array.from({ length: Number(options.runs) }, timeTofuPlan));
   console.log(`tofu plan: ${fresh.toFixed(0)} ms`);
   for (const executable of options.landform) await measure(path.resolve(executable), fresh);
 } finally {

@@ -73,6 +73,7 @@ export class PlanWatch {
   #project: Project | undefined;
   #isAsked = false;
   #isClosed = false;
+  #closing: Promise<void> | undefined;
   /** Each plan has its own, because listeners of a signal keep their plan in memory. */
   #interrupt = new AbortController();
   #wake = (): void => {};
@@ -116,7 +117,12 @@ export class PlanWatch {
   }
 
   /** Interrupt the plan, if one is running, and stop the providers. */
-  async close(): Promise<void> {
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
     this.#isClosed = true;
     this.#interrupt.abort();
     this.#wake();
