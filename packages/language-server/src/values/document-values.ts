@@ -36,7 +36,7 @@ export async function documentValues(
     isComplete,
     sites: sitesIn(document, module),
     variable: (name) => instances.map(({ label, values }) => ({ label, value: values.variable(name) })),
-    async at(site, part = site.attribute.expression, loopNames = undefined) {
+    async at(site, part = site.attribute.expression, loopNames?: LocalNames) {
       const { isSecret, type } = await receiverOf(site, instances, workspace);
       if (isSecret) return [{ label: "", value: withMark(dynamicUnknown, "sensitive") }];
       const unknowns = namesIn(loopNames).map((name) => [name, dynamicUnknown] as const);
