@@ -11,6 +11,7 @@ const quickstart = fileURLToPath(new URL("../examples/quickstart", import.meta.u
 const commands = [
   "version",
   "fmt -check",
+  "lint",
   "init",
   "validate",
   "plan -out=p",

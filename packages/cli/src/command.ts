@@ -1,6 +1,6 @@
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig } from "@landform/installer";
-import type { DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
+import type { ChooseDialectOptions, DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
 import type { Usage } from "./arguments/help.js";
 import type { ViewContext } from "./views/view-context.js";
 
@@ -43,8 +43,8 @@ export interface DialectChooser {
   /** The value of `-dialect`. */
   readonly asked: string | undefined;
   readonly warning?: DialectChoice["warning"];
-  /** Choose the dialect again, from the files as they are now. */
-  readonly choose: () => Promise<DialectChoice>;
+  /** Choose the dialect again, from the files as they are now, or for another module. */
+  readonly choose: (other?: Pick<ChooseDialectOptions, "directory" | "searches">) => Promise<DialectChoice>;
 }
 
 export interface Command {

@@ -1,8 +1,8 @@
 import path from "node:path";
-import { chooseDialect, type DialectChoice, type StateReach, type VariableOption } from "@landform/project";
+import { type ChooseDialectOptions, chooseDialect, type DialectChoice, type StateReach, type VariableOption } from "@landform/project";
 import type { GlobalOptions } from "./arguments/global-options.js";
 
-interface Invocation {
+interface Invocation extends Pick<ChooseDialectOptions, "searches"> {
   readonly program: string;
   readonly directory: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -14,10 +14,10 @@ interface Invocation {
  */
 export async function dialectForCommand(
   options: GlobalOptions,
-  { program, directory, env }: Invocation,
+  { program, directory, env, searches }: Invocation,
 ): Promise<DialectChoice> {
   const state = options.help || options.version ? undefined : stateAccess(options.rest, directory);
-  const choice = await chooseDialect({ asked: options.dialect, program, directory, env, state });
+  const choice = await chooseDialect({ asked: options.dialect, program, directory, env, state, searches });
   const [name, ...args] = options.rest;
   // Each root chooses its own dialect, and reports what is wrong with it.
   const isForAllRoots = args.some((argument) => /^--?all(?:=true)?$/.test(argument));

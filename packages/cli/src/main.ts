@@ -10,7 +10,7 @@ import { type GlobalOptions, parseGlobalOptions } from "./arguments/global-optio
 import { formatArguments } from "./arguments/loggable-arguments.js";
 import { intendedPlanFile } from "./arguments/plan-output.js";
 import { takeTofuViewFlags, takeViewFlags, usualView, type ViewFlags } from "./arguments/view-flags.js";
-import type { CommandContext } from "./command.js";
+import type { CommandContext, DialectChooser } from "./command.js";
 import { commandNamed, commands, isFamily } from "./commands/index.js";
 import { completionLine } from "./completion/completion-line.js";
 import { dialectForCommand } from "./dialect.js";
@@ -80,7 +80,8 @@ async function run(
   if (options.autocomplete !== undefined)
     return changeCompletion(options.autocomplete, { program, executable }, terminal);
   const place = { program, env, directory: path.resolve(originalDirectory, options.chdir ?? ".") };
-  const chooseDialect = () => dialectForCommand({ ...options, help: options.help || typing !== undefined }, place);
+  const chooseDialect: DialectChooser["choose"] = (other) =>
+    dialectForCommand({ ...options, help: options.help || typing !== undefined }, { ...place, ...other });
   const choice = await chooseDialect();
   const { dialect } = choice;
   const { rest, error, ...shown } = hasFeature(dialect, "viewOptions")

@@ -1,6 +1,6 @@
 import { cleanPath } from "@landform/addrs";
-import { type AnalyzedModule, expressionsInBody, type SourceFile } from "@landform/analysis";
-import { DiagnosticList, hasErrors, memoize, type SourceRange } from "@landform/diagnostics";
+import { type AnalyzedModule, argumentOf, blocksOf, expressionsInBody, type SourceFile } from "@landform/analysis";
+import { hasErrors, memoize, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
   type Block,
@@ -12,21 +12,14 @@ import {
 
 // What rules ask about the text of a module. Its decoded declarations are in `module.root.module`.
 
-export function blocksIn(body: Body, type: string, ...labels: readonly string[]): readonly Block[] {
-  return partialContentOf(body, { attributes: [], blocks: [{ type, labels }] }, new DiagnosticList()).content.blocks;
-}
-
 /** The top-level blocks of one type in all files. Those of override files come last. */
-export function topBlocks({ files }: AnalyzedModule, type: string, ...labels: readonly string[]): readonly Block[] {
-  return files.flatMap(({ body }) => blocksIn(body, type, ...labels));
+export function topBlocks({ files }: AnalyzedModule, type: string, labelCount = 0): readonly Block[] {
+  return files.flatMap(({ body }) => blocksOf(body, type, labelCount));
 }
 
-/** The argument `name` of each of the blocks that has it. */
-export function argumentsIn(blocks: readonly Block[], name: string): readonly Attribute[] {
-  const schema = { attributes: [{ name }], blocks: [] };
-  return blocks.flatMap(({ body }) => [
-    ...partialContentOf(body, schema, new DiagnosticList()).content.attributes.values(),
-  ]);
+/** The value of the argument `name` in each of the blocks that has it. */
+export function argumentsIn(blocks: readonly Block[], name: string): readonly Expression[] {
+  return blocks.flatMap(({ body }) => argumentOf(body, name) ?? []);
 }
 
 /** Every expression of a file, with those inside of others. */

@@ -62,15 +62,23 @@ interface Found {
 
 interface TflintOutput {
   readonly issues: readonly { rule: { name: string }; range: { filename: string; start: { line: number } } }[];
-  readonly errors: readonly unknown[];
+  readonly errors: readonly { message: string }[];
 }
 
-function byTflint(cwd: string, config: string, ...args: readonly string[]): readonly Found[] {
+interface Verdict {
+  readonly found: readonly Found[];
+  /** The modules in which tflint stops at an error. landform reports the error and its findings. */
+  readonly refused: readonly string[];
+}
+
+function byTflint(cwd: string, config: string, ...args: readonly string[]): Verdict {
   const all = ["--format=json", "--call-module-type=none", `--config=${config}`, ...args];
   const { stdout } = spawnSync("tflint", all, { cwd, env, encoding: "utf8", maxBuffer: 2 ** 28 });
   const { issues, errors }: TflintOutput = JSON.parse(stdout);
-  expect(errors).toEqual([]);
-  return issues.map(({ rule, range }) => ({ rule: rule.name, file: range.filename, line: range.start.line }));
+  return {
+    found: issues.map(({ rule, range }) => ({ rule: rule.name, file: range.filename, line: range.start.line })),
+    refused: errors.flatMap(({ message }) => /^Failed to run in (.*?);/.exec(message)?.[1] ?? []),
+  };
 }
 
 function analyze(directory: string, files: ConfigFiles = nodeConfigFiles) {
@@ -111,7 +119,7 @@ async function settingsIn({ directory }: Sandbox): Promise<LintSettings> {
 describe.skipIf(!haveTflint)("lint finds what tflint finds (skipped without tflint)", () => {
   it.each(Object.entries({ defaults: "", everyRule, withOptions, withOwnBranches }))("%s", async (_, config) => {
     const box = copyOf("mistakes", config);
-    const expected = places(byTflint(box.directory, ".tflint.hcl"));
+    const expected = places(byTflint(box.directory, ".tflint.hcl").found);
     expect(expected.length).toBeGreaterThan(10);
     expect(places(await byLandform(box.directory, await settingsIn(box)))).toEqual(expected);
   });
@@ -119,8 +127,9 @@ describe.skipIf(!haveTflint)("lint finds what tflint finds (skipped without tfli
   it.for(corpus ? readdirSync(corpus) : [])("in the public repository %s", { timeout: 600_000 }, async (name) => {
     const box = sandbox({ ".tflint.hcl": everyRule });
     const top = path.resolve(corpus ?? "", name);
-    const expected = places(byTflint(top, path.join(box.directory, ".tflint.hcl"), "--recursive"));
-    expect(places(await byLandform(top, await settingsIn(box)))).toEqual(expected);
+    const { found, refused } = byTflint(top, path.join(box.directory, ".tflint.hcl"), "--recursive");
+    const ours = await byLandform(top, await settingsIn(box));
+    expect(places(ours.filter(({ file }) => !refused.includes(path.dirname(file))))).toEqual(places(found));
   });
 });
 

@@ -13,7 +13,7 @@ import {
 import { type Dialect, dialects } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { fixModule, type LintSettings, lintModule, readLintSettings } from "@landform/lint";
-import { analyzeDirectory, type ChooseDialectOptions, chooseDialect } from "@landform/project";
+import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { findModules, linkedFiles, type ModuleSearch, repositoryOf } from "./find-modules.js";
@@ -127,9 +127,8 @@ class Pass {
 
   /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
   async #dialectOf(directory: string): Promise<Dialect> {
-    const { dialectChooser, program, env } = this.#context;
-    const { asked } = dialectChooser;
-    const { dialect } = await chooseDialect({ asked, program, env, directory, searches: this.#searches });
+    const { asked, choose } = this.#context.dialectChooser;
+    const { dialect } = directory === "." ? this.#context : await choose({ directory: path.resolve(directory), searches: this.#searches });
     const hasTofuFiles = (await this.#files.list(directory))?.some((name) => /\.tofu(?:\.json)?$/.test(name));
     return hasTofuFiles && dialect.name !== "tofu" && asked === undefined ? dialects.tofu : dialect;
   }

@@ -1,3 +1,4 @@
+import { argumentOf, blocksOf } from "@landform/analysis";
 import {
   asBool,
   asList,
@@ -13,8 +14,7 @@ import {
   type Value,
 } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Attribute, type Body, contentOf, evaluate, partialContentOf } from "@landform/hcl";
-import { blocksIn } from "../syntax.js";
+import { type Body, contentOf, evaluate } from "@landform/hcl";
 
 /** Reads the constants in one block of a settings file. An option that is missing or invalid is undefined. */
 export class RuleOptions {
@@ -56,14 +56,14 @@ export class RuleOptions {
   }
 
   block(type: string): RuleOptions | undefined {
-    const [block] = blocksIn(this.#body, type);
+    const [block] = blocksOf(this.#body, type);
     this.#blocks.set(type, block && new RuleOptions(block.body, this.#diags));
     return this.#blocks.get(type);
   }
 
   /** `problem` continues a sentence that starts with the option's name. */
   refuse(name: string, problem: string): void {
-    const subject = this.#attribute(name)?.expression.range ?? this.#body.range;
+    const subject = argumentOf(this.#body, name)?.range ?? this.#body.range;
     this.#diags.add({ severity: "error", summary: "Invalid lint setting", detail: `"${name}" ${problem}.`, subject });
   }
 
@@ -75,17 +75,12 @@ export class RuleOptions {
     for (const block of this.#blocks.values()) block?.refuseOthers();
   }
 
-  #attribute(name: string): Attribute | undefined {
-    this.#names.add(name);
-    const schema = { attributes: [{ name }], blocks: [] };
-    return partialContentOf(this.#body, schema, new DiagnosticList()).content.attributes.get(name);
-  }
-
   #value(name: string, type: Type, expected: string): Value | undefined {
-    const attribute = this.#attribute(name);
-    if (attribute === undefined) return undefined;
+    this.#names.add(name);
+    const expression = argumentOf(this.#body, name);
+    if (expression === undefined) return undefined;
     const problems = new DiagnosticList();
-    const value = convert(evaluate(attribute.expression, undefined, problems), type);
+    const value = convert(evaluate(expression, undefined, problems), type);
     if (!problems.hasErrors && !isConversionError(value)) return isPresent(value) ? value : undefined;
     this.refuse(name, `must be ${expected}, without variables or functions`);
     return undefined;

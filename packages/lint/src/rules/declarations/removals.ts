@@ -1,8 +1,7 @@
-import type { AnalyzedModule, SourceFile } from "@landform/analysis";
+import { type AnalyzedModule, blocksOf, type SourceFile } from "@landform/analysis";
 import { DiagnosticList, type Fix, groupBy, memoize, type SourceRange, type TextEdit } from "@landform/diagnostics";
 import { type Attribute, type Block, justAttributes, placeAt, removeItem, replaceRange } from "@landform/hcl";
 import { commentsWithin } from "../../comments.js";
-import { blocksIn } from "../../syntax.js";
 
 /** Remove the block with this header. That is never safe, because something outside of the module may need it. */
 export function removeBlock({ files }: AnalyzedModule, header: SourceRange, name: string): Fix | undefined {
@@ -27,7 +26,7 @@ interface Definition {
 
 const localDefinitions = memoize(({ files }: AnalyzedModule): ReadonlyMap<string, readonly Definition[]> => {
   const definitions = files.flatMap((file) =>
-    blocksIn(file.body, "locals").flatMap((block) => {
+    blocksOf(file.body, "locals").flatMap((block) => {
       const attributes = [...justAttributes(block.body, new DiagnosticList()).values()];
       return attributes.map((attribute) => ({ file, block, attribute, isAlone: attributes.length === 1 }));
     }),

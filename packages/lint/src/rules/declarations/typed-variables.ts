@@ -8,7 +8,7 @@ export const typedVariables: Rule = {
   isDefault: true,
   example: `variable "name" {}\n`,
   *check(module) {
-    const typed = topBlocks(module, "variable", "name").filter((block) => argumentsIn([block], "type").length > 0);
+    const typed = topBlocks(module, "variable", 1).filter((block) => argumentsIn([block], "type").length > 0);
     const names = new Set(typed.map(({ labels }) => labels[0]));
     for (const { name, range } of module.root.module.variables.values()) {
       if (names.has(name)) continue;

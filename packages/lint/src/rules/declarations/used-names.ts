@@ -10,7 +10,7 @@ import { allExpressions, topBlocks } from "../../syntax.js";
  * Any mention in a test, or in a file for the other tool, is one.
  */
 export const usedNames = memoize((module: AnalyzedModule): ReadonlySet<string> => {
-  const variables = new Map(topBlocks(module, "variable", "name").map((block) => [`var.${block.labels[0]}`, block]));
+  const variables = new Map(topBlocks(module, "variable", 1).map((block) => [`var.${block.labels[0]}`, block]));
   const used = new Set<string>();
   for (const expression of allExpressions(module)) {
     if (expression.kind !== "traversal") continue;

@@ -15,7 +15,7 @@ export const unmarkedSecret: Rule = {
     "terraform.tfvars": `db_password = "correct horse"\n`,
   },
   *check(module) {
-    for (const block of topBlocks(module, "variable", "name")) {
+    for (const block of topBlocks(module, "variable", 1)) {
       const [name = ""] = block.labels;
       const variable = module.root.module.variables.get(name);
       if (variable === undefined || variable.sensitive || variable.ephemeral) continue;

@@ -1,7 +1,5 @@
 import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
-import { asString } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
-import { evaluate } from "@landform/hcl";
+import { constantText } from "@landform/analysis";
 import type { Rule } from "../../rule.js";
 import { allExpressions, argumentsIn, topBlocks } from "../../syntax.js";
 
@@ -15,10 +13,9 @@ export const workspaceRemote: Rule = {
   *check(module) {
     if (module.root.module.backend?.type !== "remote") return;
     // From the text, because OpenTofu's loader drops the constraints that are meant for Terraform.
-    const constraints = argumentsIn(topBlocks(module, "terraform"), "required_version").flatMap(({ expression }) => {
-      const text = evaluate(expression, undefined, new DiagnosticList());
-      return (text.kind === "known" && text.type.kind === "string" && parseConstraints(asString(text))) || [];
-    });
+    const constraints = argumentsIn(topBlocks(module, "terraform"), "required_version").flatMap(
+      (expression) => parseConstraints(constantText(expression) ?? "") ?? [],
+    );
     const affected = Array.from({ length: 12 }, (_, patch) => parseVersion(`1.0.${patch}`));
     if (constraints.length === 0 || !affected.some((version) => version && satisfies(version, constraints))) return;
     for (const expression of allExpressions(module)) {
