@@ -13,12 +13,14 @@ describe("lint", () => {
       ".terraform-version": "0.12.31",
       "a b/main.tofu": output('"${1}"'),
       "a b/.terraform/modules/m/main.tf": 'variable "downloaded" {}',
-      "broken/main.tf": "locals {",
+      "a b/terragrunt.hcl": "",
+      "broken/main.tofu": 'terraform {\n  required_version = ">= 9"\n}\nlocals {',
+      "calls/main.tofu": `${versions}variable "v" {\n  type = string\n}\nmodule "a" {\n  source = "./\${var.v}"\n}\nmodule "b" {\n  source  = "a/b/c"\n  version = var.v\n}\n`,
     });
     const all = await box.run(["lint", "-recursive", "-json", ".", "a b/main.tofu"]);
     expect(all.code).toBe(1);
     expect(JSON.parse(all.stdout).diagnostics).toMatchObject([
-      { severity: "error", range: { filename: "broken/main.tf" } },
+      { severity: "error", range: { filename: "broken/main.tofu" } },
       { code: "terraform_deprecated_interpolation", fixable: true, range: { filename: "a b/main.tofu" } },
     ]);
     const sarif = await box.run(["-chdir=a b", "lint", "-sarif"]);

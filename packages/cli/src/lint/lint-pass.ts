@@ -8,10 +8,11 @@ import {
   fileProblem,
   hasErrors,
   type SourceLookup,
+  type SourceRange,
   withoutRepeats,
 } from "@landform/diagnostics";
-import { type Dialect, dialects } from "@landform/dialect";
-import { sourceLookup } from "@landform/hcl";
+import { type Dialect, dialects, hasFeature } from "@landform/dialect";
+import { sourceLookup, touches } from "@landform/hcl";
 import { fixModule, type LintSettings, lintModule, readLintSettings } from "@landform/lint";
 import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
@@ -134,12 +135,22 @@ class Pass {
   }
 }
 
-/** The errors in a module's own files. Lint does not care which release it requires, and reads called modules only for values. */
-function ownErrors({ diagnostics, directory }: AnalyzedModule): readonly Diagnostic[] {
-  return diagnostics.filter(
+/**
+ * The errors in a module's own files. It does not matter here which release the module requires, or that the source of a
+ * call needs a variable.
+ */
+function ownErrors({ diagnostics, directory, files, root, surroundings }: AnalyzedModule): readonly Diagnostic[] {
+  const calls = hasFeature(surroundings.dialect, "moduleSourceVariables") ? [...root.module.moduleCalls.values()] : [];
+  const unknownSources = calls.flatMap(({ source, sourceRange }) => (source === "" ? [sourceRange] : []));
+  const isOwn = ({ filename, start }: SourceRange): boolean =>
+    path.posix.dirname(filename) === directory &&
+    !unknownSources.some((range) => range.filename === filename && touches(range, start.byte));
+  // OpenTofu's loader hides the syntax errors of a module that requires another release.
+  return [...files.flatMap(({ syntaxProblems }) => syntaxProblems), ...diagnostics].filter(
     ({ severity, subject, extra }) =>
       severity === "error" &&
       extra?.kind !== "requiredVersion" &&
-      (subject === undefined || path.posix.dirname(subject.filename) === directory),
+      extra?.kind !== "missingInput" &&
+      (subject === undefined || isOwn(subject)),
   );
 }

@@ -1,4 +1,6 @@
+import { argumentOf } from "@landform/analysis";
 import type { Check, Rule } from "../../rule.js";
+import { topBlocks } from "../../syntax.js";
 
 export const moduleVersion: Rule = {
   id: "terraform_module_version",
@@ -13,12 +15,15 @@ export const moduleVersion: Rule = {
 };
 
 function checkWith(isExact: boolean): Check {
-  return function* ({ root }) {
+  return function* (module) {
+    const { root } = module;
+    // A version that needs a variable is not decoded.
+    const versioned = topBlocks(module, "module", 1).filter(({ body }) => argumentOf(body, "version") !== undefined);
     for (const { name, sourceAddress, versionConstraint: version, range } of root.module.moduleCalls.values()) {
       if (sourceAddress?.kind !== "registry") continue;
-      if (version === undefined)
+      if (!versioned.some(({ labels }) => labels[0] === name))
         yield { range, detail: `module.${name} accepts any release. Add a constraint such as version = "~> 1.2".` };
-      else if (isExact && !/^\s*=?\s*\d+\.\d+\.\d+([-+][\w.+-]+)?\s*$/.test(version.constraint))
+      else if (isExact && version && !/^\s*=?\s*\d+\.\d+\.\d+([-+][\w.+-]+)?\s*$/.test(version.constraint))
         yield { range: version.range, detail: `module.${name} must name one exact version, such as "1.2.0".` };
     }
   };
