@@ -1,5 +1,11 @@
 import path from "node:path";
-import { type ChooseDialectOptions, chooseDialect, type DialectChoice, type StateReach, type VariableOption } from "@landform/project";
+import {
+  type ChooseDialectOptions,
+  chooseDialect,
+  type DialectChoice,
+  type StateReach,
+  type VariableOption,
+} from "@landform/project";
 import type { GlobalOptions } from "./arguments/global-options.js";
 
 interface Invocation extends Pick<ChooseDialectOptions, "searches"> {

@@ -1,14 +1,7 @@
 import { cleanPath } from "@landform/addrs";
 import { type AnalyzedModule, argumentOf, blocksOf, expressionsInBody, type SourceFile } from "@landform/analysis";
 import { hasErrors, memoize, type SourceRange } from "@landform/diagnostics";
-import {
-  type Attribute,
-  type Block,
-  type Body,
-  type Expression,
-  partialContentOf,
-  walkExpressions,
-} from "@landform/hcl";
+import { type Block, type Body, type Expression, walkExpressions } from "@landform/hcl";
 
 // What rules ask about the text of a module. Its decoded declarations are in `module.root.module`.
 

@@ -59,7 +59,7 @@ export async function lintPass(
 interface OpenModule {
   readonly module: AnalyzedModule;
   readonly settings: LintSettings;
-  readonly errors: readonly Diagnostic[];
+  readonly problems: readonly Diagnostic[];
 }
 
 /** What the modules of one pass share, so that each file is read and parsed once. */
@@ -80,8 +80,8 @@ class Pass {
   async check(directory: string): Promise<readonly Diagnostic[]> {
     const opened = await this.#open(directory);
     if (opened === undefined) return [];
-    const { module, settings, errors } = opened;
-    this.problems.addAll(errors);
+    const { module, settings, problems } = opened;
+    this.problems.addAll(problems);
     for (const [name, source] of module.sources) this.sources.set(name, source);
     for (const file of module.variableFiles) this.sources.set(file.path, file.source);
     return module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems)) ? [] : lintModule(module, settings);
@@ -89,7 +89,7 @@ class Pass {
 
   async fix(directory: string): Promise<void> {
     const opened = await this.#open(directory);
-    if (opened === undefined || opened.errors.length > 0) return;
+    if (opened === undefined || opened.problems.length > 0) return;
     const { module, settings } = opened;
     const files = this.#files;
     const analyze = async (given: ConfigFiles) =>
@@ -119,7 +119,7 @@ class Pass {
     for (const [name, source] of sources) this.sources.set(name, source);
     if (hasErrors(diagnostics)) return undefined;
     const module = await this.#analyze(directory, await this.#dialectOf(directory), this.#files);
-    return { module, settings, errors: ownErrors(module) };
+    return { module, settings, problems: ownProblems(module) };
   }
 
   #analyze(directory: string, dialect: Dialect, files: ConfigFiles): Promise<AnalyzedModule> {
@@ -129,28 +129,32 @@ class Pass {
   /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
   async #dialectOf(directory: string): Promise<Dialect> {
     const { asked, choose } = this.#context.dialectChooser;
-    const { dialect } = directory === "." ? this.#context : await choose({ directory: path.resolve(directory), searches: this.#searches });
+    const { dialect } =
+      directory === "."
+        ? this.#context
+        : await choose({ directory: path.resolve(directory), searches: this.#searches });
     const hasTofuFiles = (await this.#files.list(directory))?.some((name) => /\.tofu(?:\.json)?$/.test(name));
     return hasTofuFiles && dialect.name !== "tofu" && asked === undefined ? dialects.tofu : dialect;
   }
 }
 
 /**
- * The errors in a module's own files. It does not matter here which release the module requires, or that the source of a
+ * What is wrong with a module's own files. It does not matter here which release the module requires, or that the source of a
  * call needs a variable.
  */
-function ownErrors({ diagnostics, directory, files, root, surroundings }: AnalyzedModule): readonly Diagnostic[] {
+function ownProblems({ diagnostics, directory, files, root, surroundings }: AnalyzedModule): readonly Diagnostic[] {
   const calls = hasFeature(surroundings.dialect, "moduleSourceVariables") ? [...root.module.moduleCalls.values()] : [];
   const unknownSources = calls.flatMap(({ source, sourceRange }) => (source === "" ? [sourceRange] : []));
   const isOwn = ({ filename, start }: SourceRange): boolean =>
     path.posix.dirname(filename) === directory &&
     !unknownSources.some((range) => range.filename === filename && touches(range, start.byte));
-  // OpenTofu's loader hides the syntax errors of a module that requires another release.
-  return [...files.flatMap(({ syntaxProblems }) => syntaxProblems), ...diagnostics].filter(
+  const errors = diagnostics.filter(
     ({ severity, subject, extra }) =>
       severity === "error" &&
       extra?.kind !== "requiredVersion" &&
       extra?.kind !== "missingInput" &&
       (subject === undefined || isOwn(subject)),
   );
+  // OpenTofu's loader hides the syntax errors of a module that requires another release.
+  return [...files.flatMap(({ syntaxProblems }) => syntaxProblems), ...errors];
 }

@@ -1,3 +1,5 @@
+import type { Module } from "@landform/config";
+import { type Expression, traversalsIn } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
 import { expressionsInFile, isTerm, nativeFiles } from "../../syntax.js";
 import { replaceAround } from "./replace-around.js";
@@ -13,7 +15,9 @@ export const deprecatedLookup: Rule = {
       if (call.kind !== "call" || call.name !== "lookup" || call.expandLast) continue;
       const [map, key, fallback] = call.args;
       if (map === undefined || key === undefined || fallback !== undefined) continue;
-      const edits = replaceAround(call.range, [map.range, key.range], isTerm(map) ? ["", "[", "]"] : ["(", ")[", "]"]);
+      // Terraform checks a constant key as part of the reference, and refuses one in place of an attribute's name.
+      const isBare = isTerm(map) && !(isInResource(map, module.root.module) && traversalsIn(key).length === 0);
+      const edits = replaceAround(call.range, [map.range, key.range], isBare ? ["", "[", "]"] : ["(", ")[", "]"]);
       yield {
         range: call.range,
         detail: "Write map[key], or add a default as the third argument if the key can be missing.",
@@ -22,3 +26,11 @@ export const deprecatedLookup: Rule = {
     }
   },
 };
+
+function isInResource(expression: Expression, { managedResources }: Module): boolean {
+  if (expression.kind === "templateWrap") return true;
+  if (expression.kind !== "traversal") return false;
+  const { root, steps } = expression.traversal;
+  const name = steps[0]?.kind === "attribute" ? steps[0].name : "";
+  return ["data", "ephemeral", "module", "resource", "self"].includes(root) || managedResources.has(`${root}.${name}`);
+}

@@ -40,6 +40,8 @@ output "values" {
     lookup(local.flag ? local.sizes : {}, "small"),
     lookup(lookup({ a = local.sizes }, "a"), "${"large"}"),
     terraform_data.a.*.input,
+    lookup(terraform_data.a[0], "input"),
+    lookup(terraform_data.a.1, "input"),
   ]
 }
 
