@@ -41,7 +41,7 @@ export class LanguageServer {
     await client.sendRequest(ExecuteCommandRequest.type, { command, arguments: args });
   }
 
-  async #start(): Promise<LanguageClient | undefined> {
+  async #start(): Promise<LanguageClient> {
     const { command, args, env } = commandLine("lsp");
     // A relative name, and on Windows any name, would otherwise be looked up in the untrusted folder.
     const options = { env: { ...process.env, ...env }, ...(!workspace.isTrusted && { cwd: homedir() }) };
@@ -58,14 +58,11 @@ export class LanguageServer {
     });
     client.onNotification("landform/plan", (status: PlanStatus) => this.#plans.fire(status));
     client.onDidChangeState(({ newState }) => newState === State.Stopped && this.#plans.fire(undefined));
-    try {
-      await client.start();
-      return client;
-    } catch {
-      // The client has shown the error.
+    // The client shows the error itself.
+    await client.start().catch(() => {
       if (configuredProgram() !== "") void offerSetting();
-      return undefined;
-    }
+    });
+    return client;
   }
 }
 
