@@ -56,7 +56,10 @@ async function session(name, directory) {
   connection.listen();
   const rootUri = pathToFileURL(folder).href;
   const workspaceFolders = [{ uri: rootUri, name: "folder" }];
-  await connection.sendRequest("initialize", { processId: null, rootUri, workspaceFolders, capabilities: {} });
+  // terraform-ls asks Terraform for the schemas, and on a busy machine would give up.
+  const initializationOptions = { terraform: { timeout: "10m" } };
+  const editor = { processId: null, rootUri, workspaceFolders, initializationOptions, capabilities: {} };
+  await connection.sendRequest("initialize", editor);
   await connection.sendNotification("initialized", {});
 
   const file = path.join(directory, "main.tf");
@@ -68,7 +71,7 @@ async function session(name, directory) {
   const cursor = { textDocument: { uri }, position: { line: 1, character: 2 } };
   const complete = () => connection.sendRequest("textDocument/completion", cursor).catch(() => null);
   while (!JSON.stringify(await complete()).includes("fifo_queue")) {
-    if (performance.now() - start > 120_000) throw new Error(`${name} does not complete.`);
+    if (performance.now() - start > 600_000) throw new Error(`${name} does not complete.`);
     await wait(20);
   }
   const completion = performance.now() - start;
@@ -77,7 +80,10 @@ async function session(name, directory) {
   const visible = { textDocument: { uri }, range: { start: cursor.position, end: { line: 60, character: 0 } } };
   for (let typed = 1; typed <= 15; typed++) {
     const at = { line: 2, character: 15 + typed };
-    const change = { textDocument: { uri, version: typed + 1 }, contentChanges: [{ range: { start: at, end: at }, text: "x" }] };
+    const change = {
+      textDocument: { uri, version: typed + 1 },
+      contentChanges: [{ range: { start: at, end: at }, text: "x" }],
+    };
     const shown = new Promise((resolve) => {
       onDiagnostics = ({ diagnostics }) => JSON.stringify(diagnostics).includes("x".repeat(typed + 1)) && resolve();
     });
@@ -103,7 +109,9 @@ async function compare(title, directory, validation) {
   for (let run = 0; run < runs; run++) for (const name in results) results[name].push(await session(name, directory));
   const of = (name, measure) => median(results[name].map((result) => result[measure]));
   const row = (label, ours, theirs, aim) =>
-    console.log(`  ${label}: ${ours.toFixed(0)} against ${theirs.toFixed(0)}, ratio ${(ours / theirs).toFixed(2)} (aim: ${aim})`);
+    console.log(
+      `  ${label}: ${ours.toFixed(0)} against ${theirs.toFixed(0)}, ratio ${(ours / theirs).toFixed(2)} (aim: ${aim})`,
+    );
   console.log(title);
   row("first completion, ms", of("landform", "completion"), of("terraform-ls", "completion"), 0.5);
   row("peak memory, MiB", of("landform", "memory"), of("terraform-ls", "memory"), 1);
@@ -115,7 +123,8 @@ try {
   const directory = initialized("terraform", path.join(folder, "eks"));
   const cwd = initialized("tofu", path.join(base, "tofu"));
   const times = [];
-  for (let run = 0; run < runs; run++) times.push(await millisecondsOf(() => execFileSync("tofu", ["validate"], { cwd, env })));
+  for (let run = 0; run < runs; run++)
+    times.push(await millisecondsOf(() => execFileSync("tofu", ["validate"], { cwd, env })));
   const { completion } = await session("landform", directory);
   console.log(`With an empty cache, the first completion waits ${completion.toFixed(0)} ms for the provider.`);
   await compare("The module alone", directory, median(times));

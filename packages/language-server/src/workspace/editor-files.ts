@@ -16,11 +16,11 @@ export class EditorFiles implements ConfigFiles {
   #edits = 0;
 
   /** `content` is undefined when the editor closes the file. */
-  edit(path: string, content: (OpenFile & { readonly text: string }) | undefined): void {
-    this.open.delete(path);
+  edit(path: string, content: (Omit<OpenFile, "isEdited"> & { readonly text: string }) | undefined): void {
+    const isEdited = this.open.delete(path);
     if (content === undefined) return;
     const { uri, version, text } = content;
-    this.open.set(path, { uri, version, bytes: new TextEncoder().encode(text), edit: ++this.#edits });
+    this.open.set(path, { uri, version, isEdited, bytes: new TextEncoder().encode(text), edit: ++this.#edits });
   }
 
   async list(directory: string): Promise<readonly string[] | undefined> {

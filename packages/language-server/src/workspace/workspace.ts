@@ -38,6 +38,8 @@ export interface OpenFile {
   /** As the editor spells it. */
   readonly uri: string;
   readonly version: number;
+  /** It has changed since it was opened. */
+  readonly isEdited: boolean;
 }
 
 export interface Caller {
