@@ -51,8 +51,10 @@ export function reportInto(found: Occurrence[], source: Uint8Array): Report {
     const name = role === "escape" ? text : nameOf({ scope, address });
     const at = text.lastIndexOf(name);
     if (at < 0) return;
-    const start = from.byte + encoder.encode(text.slice(0, at)).length;
-    const end = start + encoder.encode(name).length;
+    const isAscii = text.length === to.byte - from.byte;
+    const byteAt = (offset: number): number =>
+      from.byte + (isAscii ? offset : encoder.encode(text.slice(0, offset)).length);
+    const [start, end] = [byteAt(at), byteAt(at + name.length)];
     found.push({ scope, address, role, filename, start, end, ...(block && { block }) });
   };
 }

@@ -8,8 +8,11 @@ import {
   occurrencesInRules,
   occurrencesInTest,
   occurrencesInVariables,
+  type SourceFile,
   sameSymbol,
 } from "@landform/analysis";
+import type { ModuleNode } from "@landform/config";
+import { memoize } from "@landform/diagnostics";
 import { decodeText } from "@landform/system";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
@@ -85,6 +88,11 @@ async function filesBelow(tops: readonly string[]): Promise<readonly string[]> {
   return files;
 }
 
+/** Kept as long as the module and the file are unchanged. */
+const inConfiguration = memoize((node: ModuleNode) =>
+  memoize((file: SourceFile) => occurrencesInConfiguration(file, node)),
+);
+
 async function read(document: Document, workspace: Workspace): Promise<readonly Occurrence[]> {
   const { kind, file } = document;
   if (kind === "terragrunt" || (kind === "other" && file.path.endsWith(".hcl")))
@@ -94,7 +102,7 @@ async function read(document: Document, workspace: Workspace): Promise<readonly 
   const node = await nodeOf(owner, workspace);
   if (kind === "variables") return occurrencesInVariables(file, node);
   if (kind === "landform") return occurrencesInRules(file, node);
-  if (kind !== "test") return occurrencesInConfiguration(file, node);
+  if (kind !== "test") return inConfiguration(node)(file);
   return occurrencesInTest(file, node, async (source) =>
     /^\.\.?(?:\/|$)/.test(source) ? nodeOf(path.posix.join(owner, source).replace(/\/$/, ""), workspace) : undefined,
   );
