@@ -1,7 +1,9 @@
 "use strict";
 // Runs the CommonJS bundles with V8's compiled code from earlier runs (docs/decisions/2026-11-30-commonjs-bundle.md).
 // The package reads them from `dist`, and the executable from itself.
+const fs = require("node:fs");
 const path = require("node:path");
+const { inspect, promisify } = require("node:util");
 const vm = require("node:vm");
 const { gainsFromTuning, tuneV8, withDefaultFlags } = require("./v8-flags.js");
 
@@ -56,7 +58,7 @@ function reportFailingExitListeners() {
         listener.call(process, code);
       } catch (error) {
         hasFailed = true;
-        require("node:fs").writeSync(2, describeExitFailure(error));
+        fs.writeSync(2, describeExitFailure(error));
       }
       if (hasFailed) process.exitCode = 1;
     });
@@ -67,7 +69,7 @@ function describeExitFailure(error) {
   const frames = String(error?.stack ?? "").matchAll(/^ +at (?:.*\()?(.+):(\d+):\d+\)?$/gm);
   const [, file, line] = [...frames].find(([, name]) => !/^node:|\.cjs$|launcher\.js$/.test(name)) ?? [];
   const place = file === undefined ? "" : `  on ${path.relative(".", file)} line ${line}\n\n`;
-  const message = error instanceof Error ? error.message : require("node:util").inspect(error);
+  const message = error instanceof Error ? error.message : inspect(error);
   return `\nError: Exit listener failed\n\n${place}A listener for "exit" of a program, a policy or a provider threw an error: ${message}\n\nIt ran after the command had done its work, so it has prevented nothing. Move a test to the end of the file or into the hook, and catch the errors of a cleanup.\n`;
 }
 
@@ -105,6 +107,7 @@ function createBundleLoader({ dist, read }, codeCache) {
   }
 
   function requireLazily(id) {
+    if (id === "node:fs/promises") return filePromises;
     return lazyModules.has(id.replace("node:", "")) ? lazy(() => requireNow(id)) : requireNow(id);
   }
 
@@ -119,13 +122,27 @@ function requireBuiltin(id) {
   return builtin;
 }
 
-function lazy(load) {
+/** `node:fs/promises` loads slowly. A small plan needs only calls that `node:fs` has too, with a callback. */
+const filePromises = lazy(() => requireBuiltin("node:fs/promises"), {
+  access: promisify(fs.access),
+  lstat: promisify(fs.lstat),
+  mkdir: promisify(fs.mkdir),
+  readdir: promisify(fs.readdir),
+  readFile: promisify(fs.readFile),
+  realpath: promisify(fs.realpath.native),
+  stat: promisify(fs.stat),
+  unlink: promisify(fs.unlink),
+  writeFile: promisify(fs.writeFile),
+});
+
+/** A module that loads when one of its members is first read, other than those in `ready`. */
+function lazy(load, ready = {}) {
   let loaded;
   const members = () => (loaded ??= load());
   return new Proxy(
     {},
     {
-      get: (_, name) => members()[name],
+      get: (_, name) => (Object.hasOwn(ready, name) ? ready[name] : members()[name]),
       has: (_, name) => name in members(),
       ownKeys: () => Reflect.ownKeys(members()),
       getOwnPropertyDescriptor: (_, name) => ({ value: members()[name], enumerable: true, configurable: true }),

@@ -28,6 +28,8 @@ let setFlags;
 function tuneV8() {
   const flags = flagsByVersion[process.versions.v8.split(".", 2).join(".")];
   if (flags === undefined || process.execArgv.length > 0) return;
+  // Node loads these globals on their first use, and would then reject their code caches.
+  void [AbortController, performance];
   const { setFlagsFromString } = require("node:v8");
   const [defaults, tuned] = [0, 1].map((column) =>
     Object.entries(flags)

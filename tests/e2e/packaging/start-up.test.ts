@@ -9,6 +9,6 @@ it("plans one resource without the parts of Node that are slow to load", async (
   expect(code).toBe(0);
   const loaded = box.read("loaded").split("\n");
   expect(loaded).toContain("NativeModule os");
-  const slow = ["crypto", "zlib", "http", "http2", "tls"];
+  const slow = ["crypto", "fs/promises", "zlib", "http", "http2", "tls"];
   expect(slow.filter((name) => loaded.includes(`NativeModule ${name}`))).toEqual([]);
 });

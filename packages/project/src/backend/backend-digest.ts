@@ -1,3 +1,4 @@
+import { subtle } from "node:crypto";
 import { valueToJson, withoutMarksDeep } from "@landform/cty";
 import type { BackendSettings } from "./open-backend.js";
 
@@ -5,5 +6,5 @@ import type { BackendSettings } from "./open-backend.js";
 export async function backendDigest({ type, config }: BackendSettings): Promise<string | undefined> {
   if (type.name === "local") return undefined;
   const text = JSON.stringify([type.name, valueToJson(withoutMarksDeep(config).value, config.type)]);
-  return Buffer.from(await crypto.subtle.digest("SHA-256", Buffer.from(text))).toString("hex", 0, 8);
+  return Buffer.from(await subtle.digest("SHA-256", Buffer.from(text))).toString("hex", 0, 8);
 }

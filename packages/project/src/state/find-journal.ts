@@ -1,3 +1,4 @@
+import { randomUUID, subtle } from "node:crypto";
 import { accessSync, constants, existsSync, readdirSync, renameSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
@@ -44,7 +45,7 @@ export async function journalTarget(
 }
 
 async function shortHash(text: string): Promise<string> {
-  return Buffer.from(await crypto.subtle.digest("SHA-256", Buffer.from(text))).toString("hex", 0, 8);
+  return Buffer.from(await subtle.digest("SHA-256", Buffer.from(text))).toString("hex", 0, 8);
 }
 
 function takesFiles(directory: string): boolean {
@@ -94,7 +95,7 @@ export function isSetAside(file: string): boolean {
 }
 
 export function setAsideName(file: string): string {
-  return `${file}.${crypto.randomUUID().slice(0, 8)}.pending`;
+  return `${file}.${randomUUID().slice(0, 8)}.pending`;
 }
 
 /** Move a journal that waits for a decision out of the way of the next apply. */

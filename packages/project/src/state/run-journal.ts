@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import process from "node:process";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
@@ -55,7 +56,7 @@ const idleAfterMs = 10_000;
  */
 export class RunJournal implements ApplyJournal, SnapshotJournal {
   readonly #options: RunJournalOptions;
-  readonly #id = crypto.randomUUID().replaceAll("-", "").slice(-16);
+  readonly #id = randomUUID().replaceAll("-", "").slice(-16);
   readonly #halt = new AbortController();
   readonly halted: AbortSignal = this.#halt.signal;
   readonly #file: JournalFile | undefined;
