@@ -122,7 +122,6 @@ function fromProvider(
   const attribute = schema && attributeAtPath(schema, cause.path.slice(0, 1));
   const others = own.filter((other) => other.cause !== cause);
   if (isSet || isBlank || attribute?.computed !== true) return undefined;
-  const written = traceProviderSetting(cause.path, comparing(cause.path, explaining));
   const stepsIn = ({ path }: AttributeCause) => leavesAt(changedLeaves(change.change), path).map(stepsOf);
   const sources = others.flatMap((other) => stepsIn(other.cause));
   const follows = stepsIn(cause).every(([name = "", key]) =>
@@ -133,7 +132,8 @@ function fromProvider(
   );
   if (follows && !cause.forcesReplacement) return [];
   const isRecomputed = cause.isUnknown && others.length > 0 && !cause.forcesReplacement;
-  return written === undefined || isRecomputed ? undefined : { ...cause, written, isFromProvider: true };
+  const written = isRecomputed ? undefined : traceProviderSetting(cause.path, comparing(cause.path, explaining));
+  return written && { ...cause, written, isFromProvider: true };
 }
 
 /** A write-only argument has no value in a plan that could be marked. */
