@@ -51,7 +51,7 @@ export function createExplainer(input: ExplainInput): Explainer {
     resource(change) {
       const place = placeOf(change, config);
       const schema = place && resourceSchema(schemas, place.block.provider, place.block)?.block;
-      const explaining: Explaining = { ...origins, config, change, rules, schema, ...(place && { place }) };
+      const explaining: Explaining = { config, change, rules, schema, ...origins, ...(place && { place }) };
       return {
         change,
         causes: [

@@ -39,11 +39,11 @@ export function contextAt(place: Place, { values }: OriginInput): UseContext {
 
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
 export function traceExpression(part: Part, place: Place, input: OriginInput): Written {
-  return follow(part, place, { ...input, seen: new Set(), depth: 0 });
+  return follow(part, place, { seen: new Set(), depth: 0, ...input });
 }
 
 export function traceUses(uses: readonly Use[], place: Place, input: OriginInput): readonly Origin[] {
-  const trace = { ...input, seen: new Set<string>(), depth: 0 };
+  const trace = { seen: new Set<string>(), depth: 0, ...input };
   return originsOfAll(uses, place, trace);
 }
 
@@ -53,7 +53,7 @@ export function findOrigins(
   input: OriginInput,
   seen: Set<string> = new Set(),
 ): readonly Origin[] {
-  return followAll(references, { ...input, seen, depth: 0 });
+  return followAll(references, { seen, depth: 0, ...input });
 }
 
 /** The full name of a part of `subject`, such as `module.a.local.sizes.small`. */

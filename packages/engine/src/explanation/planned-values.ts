@@ -88,7 +88,7 @@ export class PlannedValues {
   }
 
   scopeAt(place: Place): Scope {
-    return { ...this.#base, resolve: (reference) => this.#resolve(reference, place) };
+    return { resolve: (reference) => this.#resolve(reference, place), ...this.#base };
   }
 
   /** The value of `ROOT.NAME`, such as `var.size`. */

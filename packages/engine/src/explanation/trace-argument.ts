@@ -77,7 +77,7 @@ function traceInBody(
   if (found === undefined) return undefined;
   const context = contextAt(place, explaining);
   if (found.part !== undefined)
-    return { written: traceExpression(found.part, place, explaining), isNull: isNull({ ...found.part, context }) };
+    return { written: traceExpression(found.part, place, explaining), isNull: isNull({ context, ...found.part }) };
   const nested = usesInBlocks(body, names, context, "some");
   const written = { range: found.range, origins: traceUses(nested.uses, place, explaining) };
   return { written, isNull: nested.arguments.every(isNull) };

@@ -22,12 +22,16 @@ import { sourceExcerpt } from "./source-excerpt.js";
 /** An explanation as a tree of sentences: the root is the change, and its descendants are the causes. */
 export function causeSteps(explanation: Explanation | OutputExplanation, sources: SourceLookup): CauseStep {
   if (!("causes" in explanation)) return outputStep(explanation, sources);
-  const steps = explanation.causes.map((cause) => ({
-    ...causeStep(cause, sources),
-    ...(cause.kind === "attribute" && { attribute: escapeLine(attributeName(cause.path)) }),
-    ...(isDecisive(cause) && { isDecisive: true }),
-  }));
-  return { ...changeStep(explanation.change), steps };
+  const steps = explanation.causes.map((cause) =>
+    // A spread would give each of thousands of steps its own hidden class on Node 20.
+    Object.assign(
+      {},
+      causeStep(cause, sources),
+      cause.kind === "attribute" ? { attribute: escapeLine(attributeName(cause.path)) } : {},
+      isDecisive(cause) ? { isDecisive: true } : {},
+    ),
+  );
+  return { steps, ...changeStep(explanation.change) };
 }
 
 function step(text: string, steps: readonly CauseStep[] = []): CauseStep {
@@ -223,5 +227,5 @@ function settingStep(name: string, setBy: NonNullable<Origin["setBy"]>, declarat
 function sourceStep(range: SourceRange, sources: SourceLookup, hideStrings = false): CauseStep {
   const location = `${escapeLine(range.filename)}:${range.start.line}`;
   // Without the blanks that align the argument with its neighbours.
-  return { ...step(sourceExcerpt(range, sources, hideStrings).replace(/^(\S+) +=/, "$1 =")), location };
+  return { location, ...step(sourceExcerpt(range, sources, hideStrings).replace(/^(\S+) +=/, "$1 =")) };
 }
