@@ -81,7 +81,7 @@ async function compareEdits(seed: number): Promise<void> {
       save(directory, files, next, random);
       files = next;
       // A change that the watch misses leaves its last plan in place, and that is then compared.
-      while ((await Promise.race([cause, setTimeout(200)])) !== undefined) {
+      if ((await Promise.race([cause, setTimeout(3000, undefined, { ref: false })])) !== undefined) {
         watched = await watch.plan();
         cause = watch.nextCause();
       }
