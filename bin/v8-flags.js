@@ -14,8 +14,8 @@ const flagsByVersion = {
   13.6: { "invocation-count-for-maglev": [400, 1500], "invocation-count-for-turbofan": [10_000, 30_000] },
 };
 
-/** The commands that run the engine once. Servers and watchers run long enough for V8's defaults. */
-const tunedCommands = new Set(["apply", "destroy", "import", "plan", "refresh", "show", "validate"]);
+/** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
+const tunedCommands = new Set(["apply", "destroy", "import", "lint", "plan", "refresh", "show", "validate"]);
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
