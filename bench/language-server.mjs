@@ -99,8 +99,9 @@ async function session(name, directory) {
   await connection.sendRequest("textDocument/inlayHint", visible).catch(() => null);
   const memory = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))[1]) / 1024;
   await connection.sendRequest("shutdown");
-  await Promise.all([once(child, "exit"), connection.sendNotification("exit")]);
   connection.dispose();
+  child.stdin.end();
+  await once(child, "exit");
   return { completion, keystroke: median(keystrokes), memory };
 }
 
