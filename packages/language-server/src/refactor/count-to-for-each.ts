@@ -63,6 +63,6 @@ async function conversionOf(
 /** Another module that has this file through a link may have other values. */
 async function hasLinks({ file }: Document, files: readonly string[], workspace: Workspace): Promise<boolean> {
   const native = files.filter((each) => each.endsWith(".tf") || each.endsWith(".tofu"));
-  const [own, ...all] = await Promise.all([file.path, ...native].map((each) => workspace.files.realPath?.(each)));
+  const [own, ...all] = await Promise.all([file.path, ...native].map(async (each) => workspace.files.realPath?.(each)));
   return own !== undefined && all.filter((each) => each === own).length > 1;
 }
