@@ -15,7 +15,7 @@ it.each([
     const listed = withSharedOptions(command, name, dialect).usage.options.map(
       ({ flag }) => /[\w-]+/.exec(flag.slice(1))[0],
     );
-    const accepted = [...Object.keys(flags), "all", ...viewFlags, ...(id === "tofu" ? tofuFlags : [])];
+    const accepted = [...Object.keys(flags), "all", "lint", ...viewFlags, ...(id === "tofu" ? tofuFlags : [])];
     expect(listed.sort()).toEqual(accepted.sort());
   }
 });
