@@ -39,7 +39,10 @@ export async function buildOwnExecutable(root, scratch) {
   const filter = (file) => !/[\\/]dist[\\/](code-cache|release)$/.test(file);
   for (const name of ["package.json", "bin", "dist"])
     cpSync(path.join(root, name), path.join(installation, name), { recursive: true, filter });
-  const output = path.join(scratch, process.platform === "win32" ? "landform.exe" : "landform");
-  await buildExecutable({ installation, node, scratch, output });
-  return output;
+  const built = path.join(scratch, "built");
+  await buildExecutable({ installation, node, scratch, output: built });
+  // Linux maps a file that was just written in one piece in larger parts, which would add 20 MiB to its measured memory.
+  const installed = path.join(scratch, process.platform === "win32" ? "landform.exe" : "landform");
+  cpSync(built, installed);
+  return installed;
 }

@@ -1,7 +1,7 @@
 // Makes one executable from a Node.js binary and the built `dist` (docs/decisions/2026-12-27-one-executable.md).
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -20,12 +20,7 @@ export async function buildExecutable({ installation, node, scratch, output }) {
     external: [/^node:/],
     output: { file: main, format: "cjs", strict: true, minify: true },
   });
-  mkdirSync(path.join(scratch, "assets"));
-  const assets = {};
-  for (const [index, [name, content]] of [...assetsOf(installation)].entries()) {
-    assets[name] = path.join("assets", String(index));
-    writeFileSync(path.join(scratch, assets[name]), content);
-  }
+  const assets = writeAssets(assetsOf(installation), scratch);
   const settings = { main: "main.cjs", output: "blob", disableExperimentalSEAWarning: true, assets };
   writeFileSync(path.join(scratch, "sea.json"), JSON.stringify(settings));
   execFileSync(node.file, ["--experimental-sea-config", "sea.json"], { cwd: scratch, stdio: "pipe" });
@@ -37,6 +32,25 @@ export async function buildExecutable({ installation, node, scratch, output }) {
   await inject(output, "NODE_SEA_BLOB", blob, { sentinelFuse, machoSegmentName: "NODE_SEA" });
   // macOS on ARM runs no program without a signature, but accepts one that names nobody.
   if (node.platform === "darwin") execFileSync("codesign", ["--sign", "-", output]);
+}
+
+/**
+ * Join `contents` into one file with an index. At each start Node reads the header of every asset, and with a thousand
+ * assets that would bring most of them into memory.
+ */
+function writeAssets(contents, scratch) {
+  const index = {};
+  const parts = [];
+  let offset = 0;
+  for (const [name, content] of contents) {
+    const bytes = Buffer.from(content);
+    index[name] = [offset, bytes.length];
+    parts.push(bytes);
+    offset += bytes.length;
+  }
+  writeFileSync(path.join(scratch, "index"), JSON.stringify(index));
+  writeFileSync(path.join(scratch, "files"), Buffer.concat(parts));
+  return { index: "index", files: "files" };
 }
 
 /** The content of each asset by its name, as the scripts in `executable` expect them. */
