@@ -88,6 +88,17 @@ export const folderLayers = {
       ["index.ts"],
     ],
   },
+  "language-server": {
+    order: [
+      ["workspace", "log-bug.ts"],
+      ["feature.ts"],
+      ["assist", "diagnostics", "navigate", "plan", "values", "formatting.ts", "shared-requests.ts"],
+      ["refactor"],
+      ["features.ts"],
+      ["serve.ts"],
+      ["index.ts"],
+    ],
+  },
   cli: {
     order: [
       ["direct-writer.ts", "logging.ts", "version.ts", "arguments", "terragrunt-syntax"],

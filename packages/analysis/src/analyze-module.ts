@@ -2,6 +2,7 @@ import { cleanPath } from "@landform/addrs";
 import {
   type ConfigFiles,
   type InstalledModule,
+  isQueryFile,
   type LoadedConfig,
   type LoadProgram,
   loadConfig,
@@ -11,6 +12,7 @@ import {
   selectFiles,
 } from "@landform/config";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { isHclConfiguration } from "./configuration-files.js";
 import { readSourceFiles, type SourceFile } from "./source-file.js";
 
 /** A directory that was read as a root module, without `init`, and without running a provider or a program. */
@@ -70,11 +72,10 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
 }
 
 async function readOthers(directory: string, loaded: readonly string[], files: ConfigFiles): Promise<Uint8Array[]> {
-  const own = ((await files.list(directory)) ?? []).filter((name) =>
-    /\.(?:tf|tofu)(?:\.json)?$|\.tfquery\./.test(name),
-  );
+  const beside = (await files.list(directory)) ?? [];
+  const own = beside.filter((name) => isHclConfiguration(name) || isQueryFile(name));
   const below = ((await files.list(cleanPath(`${directory}/tests`))) ?? []).map((name) => `tests/${name}`);
-  const tests = [...((await files.list(directory)) ?? []), ...below].filter((name) => /\.(?:tf|tofu)test\./.test(name));
+  const tests = [...beside, ...below].filter((name) => /\.(?:tf|tofu)test\./.test(name));
   const names = [...own.filter((name) => !loaded.includes(name)), ...tests];
   const contents = await Promise.all(names.map((name) => files.read(cleanPath(`${directory}/${name}`))));
   return contents.filter((content) => content !== undefined);

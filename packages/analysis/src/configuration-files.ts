@@ -5,5 +5,10 @@ import { isProgramFile } from "@landform/config";
  * `@landform/config` chooses those that one dialect loads from a directory.
  */
 export function isConfigurationFile(name: string): boolean {
-  return /\.(?:tf|tofu)(?:\.json)?$/.test(name) || isProgramFile(name);
+  return isHclConfiguration(name) || isProgramFile(name);
+}
+
+/** The same without TypeScript. */
+export function isHclConfiguration(name: string): boolean {
+  return /\.(?:tf|tofu)(?:\.json)?$/.test(name);
 }

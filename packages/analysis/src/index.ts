@@ -1,13 +1,13 @@
 // What is known about a configuration without a plan. Nothing here imports from Node.
 
 export { type AnalyzedModule, analyzeModule } from "./analyze-module.js";
-export { isConfigurationFile } from "./configuration-files.js";
-export { KeptFiles } from "./kept-files.js";
+export { isConfigurationFile, isHclConfiguration } from "./configuration-files.js";
+export { KeptFiles, withSources } from "./kept-files.js";
 export { declaresBackend, moduleSourcesIn } from "./outline.js";
 export { callsFileFunction, readsOfModule } from "./reads/module-reads.js";
 export { quotedPaths, readsOfScript } from "./reads/script-reads.js";
 export { hole, stringsIn, withHoles } from "./reads/texts.js";
-export { childrenOf, contentOf, expressionsInBody, expressionsOf } from "./references/module-expressions.js";
+export { childrenOf, expressionsInBody, expressionsOf } from "./references/module-expressions.js";
 export { requiredNames } from "./references/required-names.js";
 export {
   type ConcealedParts,
@@ -17,7 +17,7 @@ export {
   receivedOrigin,
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
-export { readSourceFiles, type SourceFile, sourceFile } from "./source-file.js";
+export { readSourceFiles, type SourceFile, sourceFile, textAt } from "./source-file.js";
 export {
   isCallSetting,
   occurrencesInConfiguration,
@@ -25,8 +25,19 @@ export {
   occurrencesInVariables,
 } from "./symbols/module-occurrences.js";
 export { type ConfigSymbol, nameOf, type Occurrence, reportInto, sameSymbol } from "./symbols/occurrence.js";
-export { argumentOf, blocksOf, constantText, keysOf } from "./symbols/syntax.js";
 export { occurrencesInTest } from "./symbols/test-occurrences.js";
+export {
+  argumentOf,
+  blockAddress,
+  blocksOf,
+  constantText,
+  contentOf,
+  isConstant,
+  iteratorOf,
+  keyName,
+  keysOf,
+  nestedType,
+} from "./syntax.js";
 export { collectInstances, elementsOf, type Instance, type Names, noNames } from "./values/instances.js";
 export { ModuleValues, type ResourceValue } from "./values/module-values.js";
 export { automaticFiles, fileInputs, variablesIn } from "./values/variable-files.js";

@@ -32,3 +32,12 @@ export class KeptFiles implements ConfigFiles {
     this.#lists.clear();
   }
 }
+
+/** `files`, with other contents for the paths in `sources`. */
+export function withSources(files: ConfigFiles, sources: ReadonlyMap<string, Uint8Array>): ConfigFiles {
+  return {
+    list: (directory) => files.list(directory),
+    read: async (path) => sources.get(path) ?? files.read(path),
+    realPath: async (directory) => files.realPath?.(directory),
+  };
+}

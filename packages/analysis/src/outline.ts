@@ -1,5 +1,5 @@
 import type { Body } from "@landform/hcl";
-import { argumentOf, blocksOf, constantText } from "./symbols/syntax.js";
+import { argumentOf, blocksOf, constantText } from "./syntax.js";
 
 // What one parsed file declares, for callers that search many directories and cannot afford to load each module.
 

@@ -1,5 +1,5 @@
 import { type ConfigFiles, parseFile } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { Body } from "@landform/hcl";
 
 /** A parsed file. After syntax errors, `body` has what the parser recovered. */
@@ -15,6 +15,12 @@ export interface SourceFile {
 export function sourceFile(path: string, bytes: Uint8Array): SourceFile {
   const { value: body, source, diagnostics } = parseFile(bytes, path);
   return { path, source, body, syntaxProblems: diagnostics };
+}
+
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+
+export function textAt({ source }: Pick<SourceFile, "source">, { start, end }: SourceRange): string {
+  return decoder.decode(source.subarray(start.byte, end.byte));
 }
 
 /** Those of `paths` that can be read. */

@@ -36,6 +36,7 @@ export {
   builtinProvisionerTypes,
   connectionSchema,
 } from "./providers/provisioner-schemas.js";
+export { schemasByMode } from "./providers/schemas.js";
 export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";

@@ -1,4 +1,4 @@
-import { type AnalyzedModule, sourceFile } from "@landform/analysis";
+import { type AnalyzedModule, sourceFile, withSources } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
@@ -22,11 +22,7 @@ export interface FixOptions {
 export async function fixModule(options: FixOptions): Promise<ReadonlyMap<string, Uint8Array>> {
   const { files, settings, analyze, isShared } = options;
   const fixed = new Map<string, Uint8Array>();
-  const overlay: ConfigFiles = {
-    list: (directory) => files.list(directory),
-    read: async (path) => fixed.get(path) ?? files.read(path),
-    realPath: async (directory) => files.realPath?.(directory),
-  };
+  const overlay = withSources(files, fixed);
   const original = await analyze(files);
   for (let module = original, pass = 0; pass < mostPasses; module = await analyze(overlay), pass++) {
     const changed = fixOnce(module, lintModule(module, settings), isShared);

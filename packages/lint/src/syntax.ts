@@ -6,7 +6,7 @@ import { type Block, type Body, type Expression, walkExpressions } from "@landfo
 // What rules ask about the text of a module. Its decoded declarations are in `module.root.module`.
 
 /** The top-level blocks of one type in all files. Those of override files come last. */
-export function topBlocks({ files }: AnalyzedModule, type: string, labelCount = 0): readonly Block[] {
+export function topBlocks({ files }: AnalyzedModule, type: string, labelCount?: number): readonly Block[] {
   return files.flatMap(({ body }) => blocksOf(body, type, labelCount));
 }
 
@@ -30,10 +30,6 @@ export function nativeFiles({ files }: AnalyzedModule): readonly SourceFile[] {
 /** Whether all of the module was read, so that what seems to be missing from it is missing. */
 export function isComplete({ files, hasPrograms }: AnalyzedModule): boolean {
   return !hasPrograms && files.length > 0 && !files.some(({ syntaxProblems }) => hasErrors(syntaxProblems));
-}
-
-export function textAt({ source }: SourceFile, { start, end }: SourceRange): string {
-  return new TextDecoder().decode(source.subarray(start.byte, end.byte));
 }
 
 /** The place for a finding about the whole module: the start of the first of `names` that it has, or of its first file. */

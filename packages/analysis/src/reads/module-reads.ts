@@ -1,7 +1,8 @@
 import { allResources, type ResourceConfig } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, objectValue } from "@landform/cty";
 import { type Body, type Expression, type FunctionCallExpression, walkExpressions } from "@landform/hcl";
-import { childrenOf, contentOf, expressionsOf } from "../references/module-expressions.js";
+import { childrenOf, expressionsOf } from "../references/module-expressions.js";
+import { contentOf } from "../syntax.js";
 import { elementsOf, mostInstances, type Names, noNames } from "../values/instances.js";
 import type { ModuleValues } from "../values/module-values.js";
 import type { FoundReads } from "./found-reads.js";

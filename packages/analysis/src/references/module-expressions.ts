@@ -1,6 +1,6 @@
 import type { Module, ModuleCall, ResourceConfig } from "@landform/config";
-import { DiagnosticList } from "@landform/diagnostics";
-import { type Attribute, type Block, type Body, type Expression, justAttributes, walkExpressions } from "@landform/hcl";
+import { type Body, type Expression, walkExpressions } from "@landform/hcl";
+import { contentOf } from "../syntax.js";
 
 export interface PlacedExpression {
   readonly expression: Expression;
@@ -47,18 +47,6 @@ export function expressionsInBody(body: Body): readonly Expression[] {
     ...attributes.map(({ expression }) => expression),
     ...blocks.flatMap((block) => expressionsInBody(block.body)),
   ];
-}
-
-/** All that a body has, without a schema. Overridden arguments are included, and blocks in JSON syntax are arguments. */
-export function contentOf(body: Body): {
-  readonly attributes: readonly Attribute[];
-  readonly blocks: readonly Block[];
-} {
-  if (body.kind === "native") return { attributes: [...body.attributes.values()], blocks: body.blocks };
-  if (body.kind !== "merged" && body.kind !== "overridden")
-    return { attributes: [...justAttributes(body, new DiagnosticList()).values()], blocks: [] };
-  const parts = (body.kind === "merged" ? body.bodies : [body.base, body.override]).map(contentOf);
-  return { attributes: parts.flatMap(({ attributes }) => attributes), blocks: parts.flatMap(({ blocks }) => blocks) };
 }
 
 /** The expressions directly inside one. Those of JSON syntax are its templates. */

@@ -1,8 +1,9 @@
 import type { ModuleNode } from "@landform/config";
-import { type Attribute, type Body, type Expression, keywordOf, type TraversalStep } from "@landform/hcl";
+import type { Attribute, Body, Expression, TraversalStep } from "@landform/hcl";
+import { argumentOf, iteratorOf } from "../syntax.js";
 import { addressIn, type BoundNames, ReferenceFollower, under } from "./follow-references.js";
 import type { Report, Role } from "./occurrence.js";
-import { addressLists, argumentOf, type Visit, visitAddresses, visitJson } from "./syntax.js";
+import { addressLists, type Visit, visitAddresses, visitJson } from "./visit-strings.js";
 
 interface BodyRules {
   /** The argument whose value is followed to its readers. */
@@ -40,10 +41,8 @@ export class FileReader {
       else if (name === "for_each") this.#forEach(expression, outer);
       else if (name !== skipped) this.value(expression, names, name === followed);
     }
-    for (const { type, labels, body: inner } of body.kind === "native" ? body.blocks : []) {
-      const named = argumentOf(inner, "iterator");
-      this.body(inner, names, type === "dynamic" ? { iterator: (named && keywordOf(named)) ?? labels[0] ?? "" } : {});
-    }
+    for (const block of body.kind === "native" ? body.blocks : [])
+      this.body(block.body, names, block.type === "dynamic" ? { iterator: iteratorOf(block) } : {});
   }
 
   /** `isFollowed`: module instances in the value do not escape, because whatever reads them is read too. */

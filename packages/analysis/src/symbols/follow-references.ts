@@ -8,8 +8,8 @@ import {
   type SplatEach,
   type TraversalStep,
 } from "@landform/hcl";
+import { constantText, keyName } from "../syntax.js";
 import type { Report } from "./occurrence.js";
-import { constantText } from "./syntax.js";
 
 /**
  * Where a value holds module instances. `module.a` with `count` has one at the path `[any]`, and `module.a[0]` at the
@@ -60,12 +60,12 @@ export class ReferenceFollower {
       case "object":
         return expression.items.flatMap(({ key, value }) => {
           if (key.literalName === undefined) follow(key.expression);
-          return under(key.literalName ?? constantText(key.expression), follow(value));
+          return under(keyName(key), follow(value));
         });
       case "for": {
-        const { keyName, valueName, collection, key, value, condition, grouping } = expression;
+        const { valueName, collection, key, value, condition, grouping } = expression;
         const inner = new Map(names).set(valueName, this.elements(follow(collection), collection.range));
-        if (keyName !== undefined) inner.set(keyName, []);
+        if (expression.keyName !== undefined) inner.set(expression.keyName, []);
         for (const part of [key, condition]) if (part !== undefined) this.follow(part, inner);
         const result = under(any, this.follow(value, inner));
         return grouping ? under(any, result) : result;

@@ -1,9 +1,9 @@
 import { type ModuleNode, moduleCallSchema } from "@landform/config";
 import type { Block } from "@landform/hcl";
 import type { SourceFile } from "../source-file.js";
+import { argumentOf, blocksOf, constantText } from "../syntax.js";
 import { FileReader, membersOf } from "./file-reader.js";
 import { type Occurrence, reportInto } from "./occurrence.js";
-import { argumentOf, blocksOf, constantText } from "./syntax.js";
 
 const none = new Map();
 

@@ -1,9 +1,9 @@
 import type { ModuleNode } from "@landform/config";
 import type { Body } from "@landform/hcl";
 import type { SourceFile } from "../source-file.js";
+import { argumentOf, blocksOf, constantText, keysOf } from "../syntax.js";
 import { FileReader, membersOf } from "./file-reader.js";
 import { type Occurrence, type Report, reportInto } from "./occurrence.js";
-import { argumentOf, blocksOf, constantText, keysOf } from "./syntax.js";
 
 /**
  * The symbols that a test of the module `main` names. `load` gives the module at the `source` of a run. What is outside

@@ -20,7 +20,8 @@ import {
   withMark,
 } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
-import { type Body, type Expression, type FunctionTable, partialContentOf, type TraversalStep } from "@landform/hcl";
+import type { Body, Expression, FunctionTable, TraversalStep } from "@landform/hcl";
+import { argumentOf } from "../syntax.js";
 import { collectInstances, countedInstances, type Instance, keyedInstances, type Names, noNames } from "./instances.js";
 
 /** One instance of a module call. */
@@ -84,9 +85,8 @@ export class ModuleValues {
 
   /** The value of an argument, if `body` has it. */
   argument(body: Body, name: string, names: Names = noNames): Value | undefined {
-    const { content } = partialContentOf(body, { attributes: [{ name }], blocks: [] }, new DiagnosticList());
-    const attribute = content.attributes.get(name);
-    return attribute && this.evaluate(attribute.expression, names);
+    const expression = argumentOf(body, name);
+    return expression && this.evaluate(expression, names);
   }
 
   /** A required variable without a value is an unknown of its type. */

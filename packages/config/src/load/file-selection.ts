@@ -26,9 +26,14 @@ export function selectFiles(names: readonly string[], dialect: Pick<Dialect, "na
     if (dialect.name === "tofu" && extension.startsWith(".tf") && known.has(base + extension.replace(".tf", ".tofu"))) {
       continue;
     }
-    (base === "override" || base.endsWith("_override") ? overrides : primary).push(name);
+    (isOverrideFile(name) ? overrides : primary).push(name);
   }
   return { primary, overrides, programs };
+}
+
+/** `name` may be a path with slashes. */
+export function isOverrideFile(name: string): boolean {
+  return /(?:^|[/_])override\.(?:tf|tofu)(?:\.json)?$/.test(name);
 }
 
 export function isQueryFile(name: string): boolean {

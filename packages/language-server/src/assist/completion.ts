@@ -1,3 +1,4 @@
+import { blockAddress } from "@landform/analysis";
 import {
   type CompletionItem,
   CompletionItemKind,
@@ -94,7 +95,7 @@ function wholeReferences(member: Member): readonly Member[] {
 /** The reference that would make a cycle. */
 function ownAddress({ blocks: [block], cursor }: Site): string | undefined {
   if (block?.type === "locals") return `local.${cursor.frames[1]?.item[0]?.text}`;
-  return block && (block.type === "resource" ? block.labels : [block.type, ...block.labels]).join(".");
+  return block && blockAddress(block);
 }
 
 function described(member: Member): Partial<CompletionItem> {

@@ -1,5 +1,5 @@
 import { cleanPath, parseModuleSource } from "@landform/addrs";
-import type { AnalyzedModule } from "@landform/analysis";
+import { type AnalyzedModule, argumentOf, blocksOf, constantText, contentOf, keyName } from "@landform/analysis";
 import { selectFiles } from "@landform/config";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
@@ -8,7 +8,7 @@ import type { Feature } from "../feature.js";
 import { uriOf } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { modulePage, providerPage } from "./documentation-pages.js";
-import { argumentOf, blocksOf, moduleOf, providerNamed, textOf } from "./site.js";
+import { moduleOf, providerNamed } from "./site.js";
 import { repairedAt } from "./typing/repaired.js";
 
 /** Links module sources and providers. The page of a resource type is in its hover, where it underlines nothing. */
@@ -24,20 +24,16 @@ export const links: Feature = {
       const add = (range: SourceRange | undefined, target: string | undefined): void => {
         if (range && target) found.push({ range: document.rangeOf(range), target });
       };
-      for (const call of [body, ...blocksOf(body, "run").map((run) => run.body)].flatMap((each) =>
-        blocksOf(each, "module"),
-      ))
+      const bodies = [body, ...blocksOf(body, "run").map((run) => run.body)];
+      for (const call of bodies.flatMap((each) => blocksOf(each, "module")))
         add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));
       for (const { labels, labelRanges } of blocksOf(body, "provider"))
         add(labelRanges[0], labels[0] && providerPage(providerNamed(module, labels[0])));
-      for (const { body: entries } of blocksOf(body, "terraform").flatMap((each) =>
-        blocksOf(each.body, "required_providers"),
-      ))
-        for (const { name, nameRange, expression } of entries.kind === "native" ? entries.attributes.values() : []) {
-          const source =
-            expression.kind === "object" && expression.items.find(({ key }) => key.literalName === "source");
-          add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
-        }
+      const requirements = blocksOf(body, "terraform").flatMap((each) => blocksOf(each.body, "required_providers"));
+      for (const { name, nameRange, expression } of requirements.flatMap((each) => contentOf(each.body).attributes)) {
+        const source = expression.kind === "object" && expression.items.find(({ key }) => keyName(key) === "source");
+        add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
+      }
       return found;
     });
   },
@@ -49,7 +45,7 @@ async function moduleTarget(
   workspace: Workspace,
 ): Promise<string | undefined> {
   const { dialect } = module.surroundings;
-  const source = parseModuleSource(textOf(argumentOf(body, "source")) ?? "", dialect.registryHost);
+  const source = parseModuleSource(constantText(argumentOf(body, "source")) ?? "", dialect.registryHost);
   if (source.kind === "registry") return modulePage(source, module.root.children.get(labels[0] ?? "")?.version);
   if (source.kind === "remote") {
     const [, host, repository] =

@@ -1,10 +1,9 @@
-import { cleanPath, impliedLocalName, impliedProvider, type Provider } from "@landform/addrs";
-import type { AnalyzedModule } from "@landform/analysis";
-import { asString } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
-import { type Block, type Body, type Expression, evaluate, placeAt, traversalOf } from "@landform/hcl";
-import { directoryOfModule } from "../workspace/directory-of-module.js";
+import { impliedLocalName, impliedProvider, type Provider } from "@landform/addrs";
+import { type AnalyzedModule, argumentOf, blocksOf, constantText } from "@landform/analysis";
+import { type Block, placeAt, traversalOf } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
+import { localModule, ownerOf } from "../workspace/owners.js";
+import { sourceOfUnit } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type Cursor, cursorAt } from "./typing/cursor.js";
 import { repairedModule } from "./typing/repaired.js";
@@ -35,15 +34,11 @@ export async function moduleOf(
   run: Block | undefined,
   workspace: Workspace,
 ): Promise<AnalyzedModule> {
-  const { kind, directory, file } = document;
-  const called = (from: string, body: Body | undefined, type: string): string => {
-    const source = textOf(argumentOf(blocksOf(body, type)[0]?.body, "source"));
-    return source?.startsWith(".") ? cleanPath(`${from}/${source}`) : from;
-  };
-  if (kind === "terragrunt") return repairedModule(called(directory, file.body, "terraform"), workspace);
-  if (kind !== "test" && kind !== "variables") return repairedModule(directory, workspace);
-  const home = (await directoryOfModule(directory, workspace.files)) ?? directory;
-  return repairedModule(called(home, run?.body, "module"), workspace);
+  const { kind, directory } = document;
+  const owner = await (kind === "terragrunt" ? sourceOfUnit(document, workspace) : ownerOf(document, workspace));
+  const [other] = kind === "test" ? blocksOf(run?.body, "module") : [];
+  const home = owner ?? directory;
+  return repairedModule(localModule(home, constantText(argumentOf(other?.body, "source"))) ?? home, workspace);
 }
 
 /** The provider that a module means by a local name. */
@@ -55,18 +50,4 @@ export function providerNamed({ root, surroundings }: AnalyzedModule, name: stri
 export function providerOf(module: AnalyzedModule, { body, labels }: Block): Provider {
   const chosen = argumentOf(body, "provider");
   return providerNamed(module, (chosen && traversalOf(chosen)?.root) ?? impliedLocalName(labels[0] ?? ""));
-}
-
-export function argumentOf(body: Body | undefined, name: string): Expression | undefined {
-  return body?.kind === "native" ? body.attributes.get(name)?.expression : undefined;
-}
-
-export function blocksOf(body: Body | undefined, type: string): readonly Block[] {
-  return body?.kind === "native" ? body.blocks.filter((block) => block.type === type) : [];
-}
-
-/** The value of a constant string. */
-export function textOf(expression: Expression | undefined): string | undefined {
-  const value = expression && evaluate(expression, undefined, new DiagnosticList());
-  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
 }

@@ -1,10 +1,9 @@
-import { readdir } from "node:fs/promises";
+import { keyName } from "@landform/analysis";
 import { type Attribute, type Block, type Body, blockRange, type Expression, span } from "@landform/hcl";
 import { type DocumentSymbol, type SymbolInformation, SymbolKind } from "vscode-languageserver";
 import type { Feature } from "../feature.js";
 import { type Document, uriOf } from "../workspace/document.js";
-import type { Workspace } from "../workspace/workspace.js";
-import { textOf } from "./site.js";
+import { filesBelow } from "../workspace/files-below.js";
 import { repairedAt } from "./typing/repaired.js";
 
 export const symbols: Feature = {
@@ -21,8 +20,9 @@ export const symbols: Feature = {
       const words = query.toLowerCase().match(/[^\s."]+/g) ?? [];
       const matches = (text: string): boolean => words.every((word) => text.includes(word));
       const found: SymbolInformation[] = [];
-      for await (const path of filesIn(workspace)) {
+      for await (const path of filesBelow(workspace.folders)) {
         if (found.length >= mostResults || cancellation.isCancellationRequested) break;
+        if (!/\.(?:tf|tofu|hcl)$/.test(path)) continue;
         // Searching the text first spares most files the parser.
         const text = new TextDecoder().decode(await workspace.files.read(path)).toLowerCase();
         const document = matches(text) ? await repairedAt(uriOf(path), workspace) : undefined;
@@ -34,19 +34,6 @@ export const symbols: Feature = {
 };
 
 const mostResults = 500;
-const mostDirectories = 20_000;
-
-/** Nearer files come first. Hidden directories, which hold installed modules, are left out. */
-async function* filesIn({ folders }: Workspace): AsyncGenerator<string> {
-  const directories = new Set(folders);
-  for (const directory of directories) {
-    for (const entry of await readdir(directory, { withFileTypes: true }).catch(() => [])) {
-      if (/^\.|^node_modules$/.test(entry.name)) continue;
-      if (entry.isDirectory() && directories.size < mostDirectories) directories.add(`${directory}/${entry.name}`);
-      else if (/\.(?:tf|tofu|hcl)$/.test(entry.name)) yield `${directory}/${entry.name}`;
-    }
-  }
-}
 
 /** The top level of a file, with each local value in place of its `locals` block. */
 function declarations(document: Document): SymbolInformation[] {
@@ -83,7 +70,7 @@ function outline(body: Body, document: Document): DocumentSymbol[] {
 function entriesOf(expression: Expression): readonly Attribute[] {
   if (expression.kind !== "object") return [];
   return expression.items.flatMap(({ key, value }) => {
-    const name = key.literalName ?? textOf(key.expression);
+    const name = keyName(key);
     return name?.trim() ? [{ name, nameRange: key.range, expression: value, range: span(key.range, value.range) }] : [];
   });
 }

@@ -4,8 +4,9 @@ import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform
 import { type Diagnostic, DiagnosticList, groupBy, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
 import { unknownDialect } from "@landform/project";
-import { directoryOfModule } from "../workspace/directory-of-module.js";
 import { type Document, isCopy } from "../workspace/document.js";
+import { ownerOf } from "../workspace/owners.js";
+import { isInstalled } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { checkModule, firstSyntaxError } from "./check-module.js";
 import { checkVariablesFile } from "./check-variables-file.js";
@@ -16,7 +17,7 @@ export type Problem = Diagnostic & { readonly subject: SourceRange };
 export async function checkDocument(document: Document, workspace: Workspace): Promise<readonly Problem[]> {
   const { file, kind, directory } = document;
   // Editors send other tools' HCL too, and nobody edits a downloaded module.
-  if (kind === "other" || isCopy(file.path) || /\/\.(?:terraform|terragrunt-cache)\//.test(file.path)) return [];
+  if (kind === "other" || isCopy(file.path) || isInstalled(file.path, workspace)) return [];
   const syntax = firstSyntaxError(file);
   const found = syntax.length > 0 ? syntax : await checkByKind(document, workspace);
   const problems = found.flatMap((problem) => {
@@ -43,12 +44,12 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
     case "configuration":
       return checkModule(await workspace.module(directory), workspace);
     case "variables": {
-      const module = await moduleAround(directory, workspace);
+      const module = await moduleAround(document, workspace);
       const others = module?.directory === directory ? await checkModule(module, workspace) : [];
       return [...checkVariablesFile(file, module), ...others];
     }
     case "test":
-      return checkTests(directory, await moduleAround(directory, workspace), workspace);
+      return checkTests(directory, await moduleAround(document, workspace), workspace);
     case "landform": {
       const { value, diagnostics } = decodeLandformFile(file.source, file.path);
       const { dialect } = value;
@@ -72,8 +73,8 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
   }
 }
 
-async function moduleAround(directory: string, workspace: Workspace): Promise<AnalyzedModule | undefined> {
-  const found = await directoryOfModule(directory, workspace.files);
+async function moduleAround(document: Document, workspace: Workspace): Promise<AnalyzedModule | undefined> {
+  const found = await ownerOf(document, workspace);
   return found === undefined ? undefined : workspace.module(found);
 }
 

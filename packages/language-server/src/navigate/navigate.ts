@@ -3,10 +3,10 @@ import { placeAt, touches } from "@landform/hcl";
 import { DocumentHighlightKind, type Location, Range, type TextDocumentPositionParams } from "vscode-languageserver";
 import type { Feature } from "../feature.js";
 import { type Document, pathOf, uriOf } from "../workspace/document.js";
+import { configurationIn, nodeOf } from "../workspace/owners.js";
+import { pathIn } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { declarationsOf, type Found, filesAround, occurrencesAmong, occurrencesIn } from "./occurrences.js";
-import { configurationIn, nodeOf } from "./owners.js";
-import { pathIn } from "./terragrunt-paths.js";
 
 /** Definitions, references and highlights. */
 export const navigate: Feature = {

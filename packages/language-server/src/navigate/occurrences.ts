@@ -1,5 +1,3 @@
-import { readdir } from "node:fs/promises";
-import path from "node:path";
 import {
   type ConfigSymbol,
   nameOf,
@@ -15,8 +13,9 @@ import type { ModuleNode } from "@landform/config";
 import { memoize } from "@landform/diagnostics";
 import { decodeText } from "@landform/system";
 import type { Document } from "../workspace/document.js";
+import { filesBelow } from "../workspace/files-below.js";
+import { configurationIn, localModule, nodeOf, ownerOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { configurationIn, nodeOf, ownerOf } from "./owners.js";
 import { occurrencesInUnit } from "./terragrunt-occurrences.js";
 
 export interface Found extends Occurrence {
@@ -63,30 +62,16 @@ export async function* documentsWith(
 export async function filesAround(document: Document, scope: string, workspace: Workspace): Promise<readonly string[]> {
   const tops = [...workspace.folders, (await ownerOf(document, workspace)) ?? document.directory, scope];
   const outermost = [...new Set(tops)].filter((top) => !tops.some((other) => isBelow(top, other)));
-  const files = [document.file.path, ...(await filesBelow(outermost)), ...workspace.open.keys()];
-  return [...new Set(files)];
+  const files = [document.file.path];
+  for await (const file of filesBelow(outermost)) if (readable.test(file)) files.push(file);
+  return [...new Set([...files, ...workspace.open.keys()])];
 }
 
 function isBelow(directory: string, top: string): boolean {
   return directory.startsWith(`${top}/`) && !directory.slice(top.length).includes("/.");
 }
 
-/** A folder such as the home directory is not searched to its end. */
-const mostDirectories = 20_000;
 const readable = /\.(?:(?:tf|tofu|tfvars|tftest|tofutest)(?:\.json)?|hcl|tf\.ts)$/;
-
-async function filesBelow(tops: readonly string[]): Promise<readonly string[]> {
-  const [directories, files]: [string[], string[]] = [[...tops], []];
-  for (const directory of directories) {
-    for (const entry of await readdir(directory, { withFileTypes: true }).catch(() => [])) {
-      const file = path.posix.join(directory, entry.name);
-      if (/^\.|^node_modules$/.test(entry.name)) continue;
-      if (entry.isDirectory() && directories.length < mostDirectories) directories.push(file);
-      else if (readable.test(entry.name)) files.push(file);
-    }
-  }
-  return files;
-}
 
 /** Kept as long as the module and the file are unchanged. */
 const inConfiguration = memoize((node: ModuleNode) =>
@@ -103,7 +88,8 @@ async function read(document: Document, workspace: Workspace): Promise<readonly 
   if (kind === "variables") return occurrencesInVariables(file, node);
   if (kind === "landform") return occurrencesInRules(file, node);
   if (kind !== "test") return inConfiguration(node)(file);
-  return occurrencesInTest(file, node, async (source) =>
-    /^\.\.?(?:\/|$)/.test(source) ? nodeOf(path.posix.join(owner, source).replace(/\/$/, ""), workspace) : undefined,
-  );
+  return occurrencesInTest(file, node, async (source) => {
+    const directory = localModule(owner, source);
+    return directory === undefined ? undefined : nodeOf(directory, workspace);
+  });
 }

@@ -1,8 +1,16 @@
-import { argumentOf, blocksOf, expressionsInBody, keysOf, type Occurrence, reportInto } from "@landform/analysis";
+import {
+  argumentOf,
+  blocksOf,
+  contentOf,
+  expressionsInBody,
+  keysOf,
+  type Occurrence,
+  reportInto,
+} from "@landform/analysis";
 import { traversalsIn } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
+import { includesOf, pathIn, sourceOfUnit } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { includesOf, pathIn, sourceOfUnit } from "./terragrunt-paths.js";
 
 /** A Terragrunt file's own symbols, the variables that its `inputs` set, and the outputs that it reads. */
 export async function occurrencesInUnit(unit: Document, workspace: Workspace): Promise<readonly Occurrence[]> {
@@ -13,7 +21,7 @@ export async function occurrencesInUnit(unit: Document, workspace: Workspace): P
   for (const { name, nameRange } of keysOf(argumentOf(body, "inputs")))
     if (module) report({ scope: module, address: `var.${name}` }, "assignment", nameRange);
   for (const { body: locals } of blocksOf(body, "locals"))
-    for (const { name, nameRange } of locals.kind === "native" ? locals.attributes.values() : [])
+    for (const { name, nameRange } of contentOf(locals).attributes)
       report({ scope, address: `local.${name}` }, "declaration", nameRange);
 
   const targets = new Map([...includesOf(unit)].map(([name, file]) => [`include.${name}`, file]));

@@ -6,6 +6,7 @@ import { chooseDialect, unitFileIn, type VariableOption } from "@landform/projec
 import { PlanWatch } from "@landform/project/watch";
 import { withOtherStates } from "@landform/stacks/other-states";
 import { type CodeLens, CodeLensRefreshRequest, type Connection } from "vscode-languageserver";
+import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { planLenses } from "./plan-lenses.js";
@@ -90,7 +91,7 @@ export class EditorPlan {
     const running: Running = { directory, variableFiles: this.#workspace.settings.variableFiles.join("\n") };
     this.#running = running;
     this.#follow(running).catch(async (bug: unknown) => {
-      this.#connection.console.error(bug instanceof Error ? `${bug.stack}` : String(bug));
+      logBug(this.#connection, bug);
       if (this.#running !== running) return;
       this.#running = undefined;
       this.#show(running, { state: "failed", text: "Plan stopped by an internal error", detail: messageOf(bug) });

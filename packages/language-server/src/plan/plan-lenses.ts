@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Block } from "@landform/hcl";
+import { blockAddress, contentOf } from "@landform/analysis";
 import { withSlashes } from "@landform/system";
 import type { CodeLens, Range } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
@@ -20,11 +20,9 @@ export function planLenses(document: Document, shown: ShownPlan): CodeLens[] {
 
 /** Blocks are found by name in the editor's text, so that a lens stays with its block while the file is not saved. */
 function blockLenses(document: Document, prefixes: readonly string[], { outcomeOf }: ShownPlan): CodeLens[] {
-  const blocks = document.file.body.kind === "native" ? document.file.body.blocks : [];
-  return blocks.flatMap((block) => {
-    const address = addressOf(block);
-    if (address === undefined || outcomeOf === undefined) return [];
-    const outcome = outcomeOf(prefixes.map((prefix) => prefix + address));
+  return contentOf(document.file.body).blocks.flatMap((block) => {
+    if (outcomeOf === undefined || !/^(?:resource|data|module|output|action)$/.test(block.type)) return [];
+    const outcome = outcomeOf(prefixes.map((prefix) => prefix + blockAddress(block)));
     const title = outcome === "" && /^(?:resource|module)$/.test(block.type) ? "No changes" : outcome;
     return title === "" ? [] : [lens(document.rangeOf(block.headerRange), title)];
   });
@@ -38,11 +36,6 @@ function errorLenses(document: Document, { errors }: ShownPlan): CodeLens[] {
   );
   // Each instance of a block reports its error.
   return [...new Map(lenses.map((each) => [JSON.stringify(each), each])).values()];
-}
-
-function addressOf({ type, labels }: Block): string | undefined {
-  if (type === "resource") return labels.join(".");
-  return /^(?:data|module|output|action)$/.test(type) ? [type, ...labels].join(".") : undefined;
 }
 
 /** A lens with an empty command is only text. */

@@ -1,4 +1,4 @@
-import { argumentOf, expressionsInBody } from "@landform/analysis";
+import { argumentOf, expressionsInBody, textAt } from "@landform/analysis";
 import type { TextEdit } from "@landform/diagnostics";
 import {
   type Attribute,
@@ -12,7 +12,6 @@ import {
 } from "@landform/hcl";
 import type { Found } from "../navigate/occurrences.js";
 import type { Document } from "../workspace/document.js";
-import { textOf } from "./action.js";
 import type { Keys } from "./count-keys.js";
 
 /** `list` is the text of what is counted. A fixed number has none, and its keys are its indexes as strings. */
@@ -34,7 +33,7 @@ export function editBlock(block: Block, count: Attribute, conversion: Conversion
     .map(({ range }) => {
       const place = placeAt(document.file.body, range.start.byte + 1);
       const collection = indexedBy(place);
-      return { range, place, isElement: collection !== undefined && textOf(collection.range, document) === list };
+      return { range, place, isElement: collection !== undefined && textAt(document.file, collection.range) === list };
     });
   const needsIndex = uses.some(({ isElement }) => !isElement);
   const edits = [

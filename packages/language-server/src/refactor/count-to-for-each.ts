@@ -1,9 +1,9 @@
-import { nameOf, sameSymbol } from "@landform/analysis";
+import { nameOf, sameSymbol, textAt } from "@landform/analysis";
 import { type Expression, placeAt, touches } from "@landform/hcl";
 import { filesAround, occurrencesAmong, occurrencesIn } from "../navigate/occurrences.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { type Action, textOf } from "./action.js";
+import type { Action } from "./action.js";
 import { type Conversion, editBlock, editUse, quotedKey } from "./count-edits.js";
 import { keysOfLists } from "./count-keys.js";
 import { everyValueOf } from "./every-value.js";
@@ -45,19 +45,15 @@ async function conversionOf(
   files: readonly string[],
   workspace: Workspace,
 ): Promise<Conversion | undefined> {
-  const text = textOf(count.range, document);
+  const text = textAt(document.file, count.range);
   if (/^[1-9]\d?$/.test(text)) return { keys: Array.from({ length: Number(text) }, (_, index) => String(index)) };
   const [list] = count.kind === "call" && count.name === "length" && !count.expandLast ? count.args : [];
-  const keys = list && keysOfLists(await everyValueOf(list, document, files, workspace));
+  if (list === undefined) return undefined;
+  const keys = keysOfLists(await everyValueOf(list, document, files, workspace));
+  if (keys === undefined) return undefined;
+  const written = textAt(document.file, list.range);
   // The text must be safe to index.
-  return (
-    keys && {
-      ...keys,
-      list: ["conditional", "splat"].includes(list.kind)
-        ? `(${textOf(list.range, document)})`
-        : textOf(list.range, document),
-    }
-  );
+  return { ...keys, list: ["conditional", "splat"].includes(list.kind) ? `(${written})` : written };
 }
 
 /** Another module that has this file through a link may have other values. */

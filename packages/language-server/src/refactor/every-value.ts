@@ -1,9 +1,9 @@
 import { type AnalyzedModule, automaticFiles, fileInputs, ModuleValues, type SourceFile } from "@landform/analysis";
-import type { ModuleNode } from "@landform/config";
 import { dynamicUnknown, type Value } from "@landform/cty";
 import type { Expression } from "@landform/hcl";
-import { ownerOf } from "../navigate/owners.js";
+import { instancesAt } from "../values/module-instances.js";
 import type { Document } from "../workspace/document.js";
+import { ownerOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { mentionsElsewhere } from "./mentions.js";
 
@@ -20,17 +20,11 @@ export async function everyValueOf(
   const isRoot = callers.length === 0 || own.variableFiles.length > 0 || own.root.module.backend !== undefined;
   for (const { module, node } of isRoot ? [{ module: own, node: own.root }, ...callers] : callers) {
     for (const input of await inputsOf(module, files, workspace)) {
-      const root = new ModuleValues(module.root, module.surroundings, input);
-      for (const instance of instancesAt(root, node)) values.push(instance.evaluate(expression));
+      const root = { values: new ModuleValues(module.root, module.surroundings, input), root: module, label: "" };
+      for (const instance of instancesAt(node, root)) values.push(instance.values.evaluate(expression));
     }
   }
   return values;
-}
-
-function instancesAt(values: ModuleValues, target: ModuleNode): readonly ModuleValues[] {
-  const name = target.path[values.node.path.length];
-  const child = name === undefined ? undefined : values.node.children.get(name);
-  return child ? values.childrenAt(child).flatMap((instance) => instancesAt(instance.values, target)) : [values];
 }
 
 type Input = (name: string) => Value | undefined;

@@ -1,4 +1,4 @@
-import { argumentOf, blocksOf, isCallSetting } from "@landform/analysis";
+import { argumentOf, blocksOf, isCallSetting, isConstant, textAt } from "@landform/analysis";
 import { DiagnosticList, hasErrors, type TextEdit } from "@landform/diagnostics";
 import {
   appendBlockTo,
@@ -14,10 +14,9 @@ import {
   replaceRange,
   traversalsIn,
 } from "@landform/hcl";
-import { isConstant } from "../values/is-constant.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { type Action, textOf } from "./action.js";
+import type { Action } from "./action.js";
 
 /** Extract the selected expression or, without a selection, the value that the cursor is in. */
 export async function extractions(
@@ -35,12 +34,12 @@ export async function extractions(
     if (from === to)
       return parent === undefined || (parent.kind === "object" && parent.items.some(({ value }) => value === each));
     const isText = parent?.kind === "template" && each.kind === "literal";
-    return each.range.start.byte === start && textOf(each.range, document).trim() === selected.trim() && !isText;
+    return each.range.start.byte === start && textAt(document.file, each.range).trim() === selected.trim() && !isText;
   });
   const [top] = place.blocks;
   if (!expression || !top || hasErrors(syntaxProblems) || !canMove(expression, place)) return [];
   // An expression of several lines may need the parentheses that were around it.
-  const written = textOf(expression.range, document);
+  const written = textAt(document.file, expression.range);
   const text = [written, `(${written})`].find((each) => !hasErrors(parseConfig(`a = ${each}\n`, "").diagnostics));
   if (text === undefined || /^(?:var|local)\.[\w-]+$/.test(text)) return [];
 

@@ -8,8 +8,6 @@ import type { Workspace } from "../workspace/workspace.js";
 /** Whether the state knows objects by the name of this declaration. */
 export const hasObjects = ({ block }: Found): boolean => block?.type === "resource" || block?.type === "module";
 
-export const isOverrideFile = (path: string): boolean => /[/_]override\.(?:tf|tofu)(?:\.json)?$/.test(path);
-
 /** Write `moved` blocks behind a declaration, so that one save stores both. For one in JSON they go into `moved.tf`. */
 export async function writeMoves(
   { document, block }: Found,

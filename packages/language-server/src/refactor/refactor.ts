@@ -1,5 +1,5 @@
 import { nameOf } from "@landform/analysis";
-
+import { isOverrideFile } from "@landform/config";
 import {
   CodeActionKind,
   CodeActionTriggerKind,
@@ -10,12 +10,12 @@ import {
 } from "vscode-languageserver";
 import type { Feature } from "../feature.js";
 import { locationOf, symbolAt } from "../navigate/navigate.js";
+import { isInstalled } from "../workspace/paths.js";
 import type { Action } from "./action.js";
 import { countToForEach } from "./count-to-for-each.js";
 import { extractions } from "./extract.js";
 import { formattedEdit } from "./formatted-edit.js";
-import { isOverrideFile } from "./moves.js";
-import { checkDeclaration, isInstalled } from "./refusals.js";
+import { checkDeclaration } from "./refusals.js";
 import { rename } from "./rename.js";
 import { requiredArguments } from "./required-arguments.js";
 

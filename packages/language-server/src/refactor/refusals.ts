@@ -1,9 +1,9 @@
-import path from "node:path";
 import { type ConfigSymbol, isCallSetting, nameOf, sameSymbol } from "@landform/analysis";
 import { hasErrors } from "@landform/diagnostics";
 import { isValidIdentifier } from "@landform/hcl";
 import { declarationsOf, documentsWith, type Found } from "../navigate/occurrences.js";
-import { ownerOf } from "../navigate/owners.js";
+import { ownerOf } from "../workspace/owners.js";
+import { isInstalled, pathInFolder } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
 
 // Each check returns the message of a refusal, or undefined.
@@ -78,16 +78,11 @@ export async function checkSyntax(
   return undefined;
 }
 
-export function isInstalled(file: string, { env }: Workspace): boolean {
-  const data = path.basename(env.TF_DATA_DIR || ".terraform");
-  return ["/.terraform/", "/.terragrunt-cache/", `/${data}/modules/`].some((folder) => file.includes(folder));
-}
-
 /** The first few places as `file:line`. */
-export function placeList(places: readonly Pick<Found, "document" | "start">[], { folders }: Workspace): string {
+export function placeList(places: readonly Pick<Found, "document" | "start">[], workspace: Workspace): string {
   const texts = places.map(({ document, start }) => {
-    const folder = folders.find((each) => document.file.path.startsWith(`${each}/`));
-    return `${document.file.path.slice(folder ? folder.length + 1 : 0)}:${document.positionAt(start).line + 1}`;
+    const { path } = document.file;
+    return `${pathInFolder(path, workspace) ?? path}:${document.positionAt(start).line + 1}`;
   });
   const distinct = [...new Set(texts)];
   return distinct.slice(0, 3).join(", ") + (distinct.length > 3 ? ` and ${distinct.length - 3} more places` : "");

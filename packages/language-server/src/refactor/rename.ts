@@ -1,9 +1,10 @@
 import { type ConfigSymbol, nameOf, sameSymbol } from "@landform/analysis";
+import { isOverrideFile } from "@landform/config";
 import type { TextEdit } from "@landform/diagnostics";
 import { type Found, filesAround, occurrencesAmong } from "../navigate/occurrences.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { mentionsElsewhere } from "./mentions.js";
-import { hasObjects, isMovedTo, isOverrideFile, writeMoves } from "./moves.js";
+import { hasObjects, isMovedTo, writeMoves } from "./moves.js";
 import { checkDeclaration, checkEscapes, checkFree, checkName, checkSyntax, placeList } from "./refusals.js";
 
 export type Renaming = { readonly refusal: string } | { readonly edits: readonly TextEdit[]; readonly advice?: string };

@@ -1,16 +1,19 @@
+import { nestedType, textAt } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
 import type { Type } from "@landform/cty";
+import { schemasByMode } from "@landform/engine";
 import { appendLineTo, type Block, type NativeBody, placeAt } from "@landform/hcl";
 import { attributeType, type BlockSchema } from "@landform/schema";
-import { nodeOf } from "../navigate/owners.js";
+import { resourceOf } from "../values/sites.js";
 import type { Document } from "../workspace/document.js";
+import { nodeOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { type Action, textOf } from "./action.js";
+import type { Action } from "./action.js";
 
 /** Add what the resource, data source or module call at `byte` lacks, with empty values. */
 export async function requiredArguments(document: Document, byte: number, workspace: Workspace): Promise<Action[]> {
   const [block] = placeAt(document.file.body, byte).blocks;
-  if (block?.body.kind !== "native" || textOf(block.closeBraceRange, document) !== "}") return [];
+  if (block?.body.kind !== "native" || textAt(document.file, block.closeBraceRange) !== "}") return [];
   const lines =
     block.type === "module"
       ? missingInputs((await nodeOf(document.directory, workspace)).children.get(block.labels[0] ?? ""), block.body)
@@ -27,7 +30,7 @@ function missingInputs(called: ModuleNode | undefined, body: NativeBody): readon
 }
 
 function missingIn(schema: BlockSchema | undefined, body?: NativeBody): readonly string[] {
-  const written = new Set(body?.blocks.map(({ type, labels }) => (type === "dynamic" ? labels[0] : type)));
+  const written = new Set(body?.blocks.map(nestedType));
   const attributes = [...(schema?.attributes ?? [])]
     .filter(([name, { required }]) => required && !body?.attributes.has(name) && !written.has(name))
     .map(([name, attribute]) => `${name} = ${emptyText(attributeType(attribute))}`);
@@ -38,18 +41,11 @@ function missingIn(schema: BlockSchema | undefined, body?: NativeBody): readonly
   return [...attributes, ...blocks.map((text, at) => (isFirst && at === 0 ? text : `\n${text}`))];
 }
 
-async function schemaOf(
-  { type, labels }: Block,
-  document: Document,
-  workspace: Workspace,
-): Promise<BlockSchema | undefined> {
-  const analyzed = await workspace.module(document.directory);
-  const { managedResources, dataResources, ephemeralResources } = analyzed.root.module;
-  const address = (type === "resource" ? labels : [type, ...labels]).join(".");
-  const resource = managedResources.get(address) ?? dataResources.get(address) ?? ephemeralResources.get(address);
-  const schemas = resource && (await workspace.schemas(analyzed, resource.provider));
-  const table = type === "resource" ? "resourceTypes" : type === "data" ? "dataSources" : "ephemeralResourceTypes";
-  return schemas?.[table].get(labels[0] ?? "")?.block;
+async function schemaOf(block: Block, document: Document, workspace: Workspace): Promise<BlockSchema | undefined> {
+  const module = await workspace.module(document.directory);
+  const resource = resourceOf(block, module.root.module);
+  const schemas = resource && (await workspace.schemas(module, resource.provider));
+  return schemas && schemasByMode(schemas, resource.mode).get(resource.type)?.block;
 }
 
 const emptyTexts: Readonly<Partial<Record<Type["kind"], string>>> = {

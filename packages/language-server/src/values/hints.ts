@@ -1,4 +1,4 @@
-import { elementsOf } from "@landform/analysis";
+import { contentOf, elementsOf, isConstant } from "@landform/analysis";
 import { isWhollyKnown, rawEquals, tupleValue, type Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
@@ -6,11 +6,10 @@ import type { InlayHint, Range } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { documentValues, type Labelled } from "./document-values.js";
-import { isConstant } from "./is-constant.js";
 import { mostShown } from "./module-instances.js";
 import { isRepetition } from "./readings.js";
 import { isHidden, isTelling, showValue, unknownText } from "./show-value.js";
-import { blocksIn, type Site } from "./sites.js";
+import type { Site } from "./sites.js";
 
 const longestHint = 48;
 /** Editors ask for hints after each keystroke, which is too often to load hundreds of roots. */
@@ -29,7 +28,7 @@ export async function valueHints(document: Document, range: Range, workspace: Wo
       hints.push({ position: document.positionAt(end.byte), label: `= ${text}`, paddingLeft: true });
   };
   const { variables } = (await workspace.module(document.directory)).root.module;
-  for (const { type, labels, headerRange } of blocksIn(document.file.body)) {
+  for (const { type, labels, headerRange } of contentOf(document.file.body).blocks) {
     const [name = ""] = labels;
     if (type !== "variable" || !isVisible(headerRange)) continue;
     const preset = variables.get(name)?.default;

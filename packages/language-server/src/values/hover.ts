@@ -1,9 +1,9 @@
+import { isConstant } from "@landform/analysis";
 import { addToGroup, escapeLine } from "@landform/diagnostics";
 import { placeAt, touches } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type DocumentValues, documentValues, type Labelled } from "./document-values.js";
-import { isConstant } from "./is-constant.js";
 import { mostShown } from "./module-instances.js";
 import { showValue, unknownText } from "./show-value.js";
 

@@ -3,6 +3,7 @@ import { formatInstanceKey } from "@landform/addrs";
 import {
   type AnalyzedModule,
   automaticFiles,
+  contentOf,
   fileInputs,
   type Instance,
   ModuleValues,
@@ -12,8 +13,8 @@ import { type ModuleNode, parseInput, type ResourceConfig } from "@landform/conf
 import { dynamicUnknown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
+import { pathInFolder } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { blocksIn } from "./sites.js";
 
 export interface ModuleInstance {
   readonly values: ModuleValues;
@@ -40,7 +41,8 @@ export async function moduleInstances(
     if (await mayLoseMarks(module, workspace)) continue;
     const root = roots.get(module) ?? (await rootInstance(module, workspace));
     roots.set(module, root);
-    for (const instance of instancesAt(node, own ? root : { ...root, label: nameOf(module.directory, workspace) }))
+    const label = own ? "" : (pathInFolder(module.directory, workspace) ?? path.posix.basename(module.directory));
+    for (const instance of instancesAt(node, { ...root, label }))
       if (found.push(instance) > mostShown) return { instances: found, isComplete: false };
   }
   return { instances: found, isComplete: callers.length <= mostCalls };
@@ -52,7 +54,8 @@ export function keyLabel({ count, forEach }: Pick<ResourceConfig, "count" | "for
   return formatInstanceKey(count ? Number(key) : key);
 }
 
-function* instancesAt(target: ModuleNode, parent: ModuleInstance): Generator<ModuleInstance> {
+/** The instances of `target`, which is a module in the tree of `parent`. */
+export function* instancesAt(target: ModuleNode, parent: ModuleInstance): Generator<ModuleInstance> {
   const depth = parent.values.node.path.length;
   const node = parent.values.node.children.get(target.path[depth] ?? "");
   if (depth === target.path.length) yield parent;
@@ -83,15 +86,10 @@ async function mayLoseMarks({ diagnostics }: AnalyzedModule, workspace: Workspac
   for (const { severity, subject } of diagnostics) {
     const document = severity === "error" && subject && (await workspace.document(subject.filename));
     if (!document) continue;
-    const blocks = blocksIn(document.file.body);
+    const blocks = contentOf(document.file.body).blocks;
     const at = blocks.findLastIndex(({ typeRange }) => typeRange.start.byte <= subject.start.byte);
     const text = document.text(blocks[at]?.typeRange.start.byte, blocks[at + 1]?.typeRange.start.byte);
     if (blocks[at]?.type === "variable" && /sensitive|ephemeral/.test(text)) return true;
   }
   return false;
-}
-
-function nameOf(directory: string, { folders }: Workspace): string {
-  const folder = folders.find((each) => directory.startsWith(`${each}/`));
-  return folder === undefined ? path.posix.basename(directory) : directory.slice(folder.length + 1);
 }

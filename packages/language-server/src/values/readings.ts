@@ -1,8 +1,17 @@
-import { elementsOf, type ModuleValues, type Names, noNames } from "@landform/analysis";
+import {
+  argumentOf,
+  blockAddress,
+  elementsOf,
+  iteratorOf,
+  type ModuleValues,
+  type Names,
+  nestedType,
+  noNames,
+} from "@landform/analysis";
 import { dynamicUnknown, objectValue, type Value, withMarks } from "@landform/cty";
 import { type Block, type Expression, traversalsIn } from "@landform/hcl";
 import { keyLabel, type ModuleInstance } from "./module-instances.js";
-import { attributeIn, repeatedBlock, type Site, typeOf } from "./sites.js";
+import { repeatedBlock, type Site } from "./sites.js";
 
 /** One of the scopes in which a plan evaluates an expression. */
 export interface Reading {
@@ -23,7 +32,7 @@ export function* readingsOf(
   const loops = nested.slice(0, -1).filter(({ type }) => type === "dynamic");
   const roots = rootsIn(expression);
   for (const loop of loops.toReversed()) {
-    const collection = attributeIn(loop, "for_each")?.expression;
+    const collection = argumentOf(loop.body, "for_each");
     if (collection && roots.has(iteratorOf(loop))) for (const root of rootsIn(collection)) roots.add(root);
   }
   const differs = roots.has("each") || roots.has("count");
@@ -33,7 +42,7 @@ export function* readingsOf(
     const all = block ? values.instancesOf(block) : [{ names: noNames }];
     for (const instance of differs ? all : all.slice(0, 1)) {
       const key = block && differs ? keyLabel(block, instance) : "";
-      const own = key && `${top.type === "resource" ? "" : `${top.type}.`}${top.labels.join(".")}${key}`;
+      const own = key && blockAddress(top) + key;
       yield* inLoops(loops, roots, { label: joined(label, own), values, names: instance.names });
     }
   }
@@ -49,7 +58,7 @@ export function isRepetition({ attribute: { name }, top, nested }: Site): boolea
 function* inLoops([loop, ...inner]: readonly Block[], roots: ReadonlySet<string>, outer: Reading): Generator<Reading> {
   if (loop === undefined) return yield outer;
   const { values, names, label } = outer;
-  const expression = attributeIn(loop, "for_each")?.expression;
+  const expression = argumentOf(loop.body, "for_each");
   const collection = expression ? values.evaluate(expression, names) : dynamicUnknown;
   const iterator = iteratorOf(loop);
   const bound = (element: Value): Names => new Map(names).set(iterator, element);
@@ -57,14 +66,9 @@ function* inLoops([loop, ...inner]: readonly Block[], roots: ReadonlySet<string>
   if (elements === undefined || (elements.length > 0 && !roots.has(iterator)))
     return yield* inLoops(inner, roots, { ...outer, names: bound(withMarks(dynamicUnknown, collection.marks)) });
   for (const [index, [key, value]] of elements.entries()) {
-    const own = joined(label, `${typeOf(loop)}[${index}]`);
+    const own = joined(label, `${nestedType(loop)}[${index}]`);
     yield* inLoops(inner, roots, { label: own, values, names: bound(objectValue({ key, value })) });
   }
-}
-
-function iteratorOf(loop: Block): string {
-  const iterator = attributeIn(loop, "iterator")?.expression;
-  return iterator?.kind === "traversal" ? iterator.traversal.root : typeOf(loop);
 }
 
 const rootsIn = (expression: Expression): Set<string> => new Set(traversalsIn(expression).map(({ root }) => root));

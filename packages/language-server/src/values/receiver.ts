@@ -1,8 +1,10 @@
+import { nestedType } from "@landform/analysis";
 import type { Type } from "@landform/cty";
+import { schemasByMode } from "@landform/engine";
 import { type BlockSchema, hasSensitive, shapeOf } from "@landform/schema";
 import type { Workspace } from "../workspace/workspace.js";
 import type { ModuleInstance } from "./module-instances.js";
-import { repeatedBlock, type Site, typeOf } from "./sites.js";
+import { resourceOf, type Site } from "./sites.js";
 
 /** What the variable, output or provider that receives an argument says about it. */
 export interface Receiver {
@@ -39,24 +41,22 @@ async function schemaOf({ top, nested }: Site, instances: readonly ModuleInstanc
   const module = instances[0]?.values.node.module;
   if (block === undefined || module === undefined) return undefined;
   const [name = ""] = block.labels;
-  const declared = repeatedBlock(block, module);
-  const resource = declared && "provider" in declared ? declared : undefined;
+  const resource = resourceOf(block, module);
   const provider = block.type === "provider" ? module.configuredProviders.get(name) : resource?.provider;
   if (provider === undefined) return undefined;
   for (const root of new Set(instances.map((each) => each.root))) {
     const schemas = await workspace.schemas(root, provider);
     if (schemas === undefined) continue;
-    if (resource === undefined) return schemas.provider.block;
-    const types = { resource: schemas.resourceTypes, data: schemas.dataSources };
-    const ofMode = block.type === "resource" || block.type === "data" ? types[block.type] : undefined;
-    return (ofMode ?? schemas.ephemeralResourceTypes).get(name)?.block;
+    return resource ? schemasByMode(schemas, resource.mode).get(name)?.block : schemas.provider.block;
   }
   return undefined;
 }
 
 function inSchema({ attribute, top, nested }: Site, outermost: BlockSchema): Receiver {
   const blocks = nested.slice(top.type === "check" ? 1 : 0);
-  const path = blocks.filter((block, at) => block.type !== "content" || blocks[at - 1]?.type !== "dynamic").map(typeOf);
+  const path = blocks
+    .filter((block, at) => block.type !== "content" || blocks[at - 1]?.type !== "dynamic")
+    .map(nestedType);
   let schema = outermost;
   for (const [depth, name] of [...path, attribute.name].entries()) {
     const found = schema.attributes.get(name);

@@ -13,7 +13,7 @@ import {
 import { isValidIdentifier, quoteText } from "@landform/hcl";
 
 export const unknownText = "?";
-export const secretText = "(sensitive)";
+const secretText = "(sensitive)";
 
 /** A value in the syntax of the language, cut off after `limit` characters. With `width`, a longer collection takes several lines. */
 export function showValue(value: Value, limit: number, width = Number.POSITIVE_INFINITY): string {

@@ -1,5 +1,5 @@
-import type { AnalyzedModule } from "@landform/analysis";
-import type { Module, ModuleCall, ResourceConfig } from "@landform/config";
+import { type AnalyzedModule, blockAddress, contentOf, nestedType } from "@landform/analysis";
+import { isOverrideFile, type Module, type ModuleCall, type ResourceConfig } from "@landform/config";
 import type { Attribute, Block, Body } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
 
@@ -41,46 +41,37 @@ const staticArguments: Readonly<Record<string, readonly string[]>> = {
 /** The arguments of a configuration file that a plan evaluates. Those that another file overrides are left out. */
 export function sitesIn({ file }: Document, { files }: AnalyzedModule): readonly Site[] {
   const later = files.slice(files.findIndex(({ path }) => path === file.path) + 1);
-  const overrides = later.filter(({ path }) => /[/_]override\.\w+$/.test(path)).flatMap(({ body }) => sitesOf(body));
+  const overrides = later.filter(({ path }) => isOverrideFile(path)).flatMap(({ body }) => sitesOf(body));
   const overridden = new Set(overrides.map(overrideKey));
   return sitesOf(file.body).filter((site) => overridden.size === 0 || !overridden.has(overrideKey(site)));
 }
 
 /** The declaration of a top-level block that can have instances. */
-export function repeatedBlock({ type, labels }: Block, module: Module): ResourceConfig | ModuleCall | undefined {
-  const name = labels.join(".");
-  if (type === "module") return module.moduleCalls.get(name);
-  if (type === "resource") return module.managedResources.get(name);
-  return module.dataResources.get(`${type}.${name}`) ?? module.ephemeralResources.get(`${type}.${name}`);
+export function repeatedBlock(block: Block, module: Module): ResourceConfig | ModuleCall | undefined {
+  return block.type === "module" ? module.moduleCalls.get(block.labels[0] ?? "") : resourceOf(block, module);
 }
 
-/** The type of a nested block, or of those that a `dynamic` block makes. */
-export function typeOf({ type, labels }: Block): string {
-  return type === "dynamic" ? (labels[0] ?? "") : type;
-}
-
-export function blocksIn(body: Body): readonly Block[] {
-  return body.kind === "native" ? body.blocks : [];
-}
-
-export function attributeIn({ body }: Block, name: string): Attribute | undefined {
-  return body.kind === "native" ? body.attributes.get(name) : undefined;
+/** The declaration of a resource, a data source or an ephemeral resource. */
+export function resourceOf(block: Block, module: Module): ResourceConfig | undefined {
+  const address = blockAddress(block);
+  const { managedResources, dataResources, ephemeralResources } = module;
+  return managedResources.get(address) ?? dataResources.get(address) ?? ephemeralResources.get(address);
 }
 
 function sitesOf(file: Body): readonly Site[] {
   const inBlock = (top: Block, nested: readonly Block[]): readonly Site[] => {
     const { type, body } = nested.at(-1) ?? top;
-    const attributes = body.kind === "native" ? [...body.attributes.values()] : [];
+    const { attributes, blocks } = contentOf(body);
     const skipped = Object.hasOwn(staticArguments, type) ? staticArguments[type] : undefined;
     return [
       ...attributes.filter(({ name }) => !skipped?.includes(name)).map((attribute) => ({ attribute, top, nested })),
-      ...blocksIn(body).flatMap((block) => inBlock(top, [...nested, block])),
+      ...blocks.flatMap((block) => inBlock(top, [...nested, block])),
     ];
   };
-  return blocksIn(file).flatMap((top) => (evaluatedBlocks.has(top.type) ? inBlock(top, []) : []));
+  return contentOf(file).blocks.flatMap((top) => (evaluatedBlocks.has(top.type) ? inBlock(top, []) : []));
 }
 
 /** An override replaces an argument, or all nested blocks of one type. */
 function overrideKey({ attribute, top, nested: [outermost] }: Site): string {
-  return [top.type, ...top.labels, outermost ? typeOf(outermost) : attribute.name].join(" ");
+  return [top.type, ...top.labels, outermost ? nestedType(outermost) : attribute.name].join(" ");
 }

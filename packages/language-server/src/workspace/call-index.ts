@@ -1,18 +1,16 @@
-import { readdir } from "node:fs/promises";
 import { posix } from "node:path";
+import { isHclConfiguration } from "@landform/analysis";
 import { nodeConfigFiles } from "@landform/config";
 import { addToGroup } from "@landform/diagnostics";
 import { decodeText } from "@landform/system";
 import type { EditorFiles } from "./editor-files.js";
+import { filesBelow } from "./files-below.js";
 
-/** By file, the directories that it seems to call. */
-type Calls = ReadonlyMap<string, { readonly stamp: string; readonly called: readonly string[] }>;
+/** The directories that a file seems to call. */
+type FileCalls = { readonly stamp: string; readonly called: readonly string[] };
+type Calls = ReadonlyMap<string, FileCalls>;
 
-const isModuleFile = (name: string): boolean => /\.(?:tf|tofu)(?:\.json)?$/.test(name);
 const localSource = /\bsource"?\s*[=:]\s*"(\.\.?\/[^"\n]*)"/g;
-
-/** A folder such as the home directory is not searched to its end. */
-const mostDirectories = 20_000;
 
 /**
  * Finds the directories that may call a module. It searches the text of files, because parsing a whole repository would
@@ -42,7 +40,7 @@ export class CallIndex {
       for (const each of called) addToGroup(callers, each, posix.dirname(file));
     };
     for (const [file, { called }] of stored) if (!this.#files.open.has(file)) add(file, called);
-    for (const [file, { bytes }] of this.#files.open) if (isModuleFile(file)) add(file, calledBy(file, bytes));
+    for (const [file, { bytes }] of this.#files.open) if (isHclConfiguration(file)) add(file, calledBy(file, bytes));
     return (directory) => {
       const found = new Set([directory]);
       for (const called of found) for (const caller of callers.get(called)?.sort() ?? []) found.add(caller);
@@ -53,22 +51,14 @@ export class CallIndex {
   async #readFolders(folders: readonly string[]): Promise<Calls> {
     const start = performance.now();
     this.#usableUntil = Number.POSITIVE_INFINITY;
-    const calls = new Map(this.#last);
-    const gone = new Set(calls.keys());
-    const directories = new Set(folders);
-    for (const directory of directories) {
-      for (const entry of await readdir(directory, { withFileTypes: true }).catch(() => [])) {
-        const path = posix.join(directory, entry.name);
-        if (/^\.|^node_modules$/.test(entry.name)) continue;
-        if (entry.isDirectory() && directories.size < mostDirectories) directories.add(path);
-        if (!isModuleFile(entry.name)) continue;
-        gone.delete(path);
-        const stamp = this.#files.diskStamp(path);
-        if (calls.get(path)?.stamp !== stamp)
-          calls.set(path, { stamp, called: calledBy(path, await nodeConfigFiles.read(path)) });
-      }
+    const calls = new Map<string, FileCalls>();
+    for await (const path of filesBelow(folders)) {
+      if (!isHclConfiguration(path)) continue;
+      const stamp = this.#files.diskStamp(path);
+      const known = this.#last.get(path);
+      const called = known?.stamp === stamp ? known.called : calledBy(path, await nodeConfigFiles.read(path));
+      calls.set(path, { stamp, called });
     }
-    for (const path of gone) calls.delete(path);
     this.#last = calls;
     this.#usableUntil = start + 10 * (performance.now() - start);
     return calls;

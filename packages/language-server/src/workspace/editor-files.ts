@@ -102,9 +102,3 @@ function stampOf(path: string): string {
     return "";
   }
 }
-
-/** The directories above `directory`, the nearest first. */
-export function parentsOf(directory: string): readonly string[] {
-  const parent = posix.dirname(directory);
-  return parent === directory || parent === "." ? [] : [parent, ...parentsOf(parent)];
-}

@@ -6,11 +6,11 @@ import type { Dialect } from "@landform/dialect";
 import { dataDirectoryOf, lockFileName } from "@landform/installer";
 import { analyzeDirectory, chooseDialect, currentWorkspace, pinFiles } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import { type Environment, withSlashes } from "@landform/system";
+import { ancestorsOf, type Environment, withSlashes } from "@landform/system";
 import type { ClientCapabilities } from "vscode-languageserver";
 import { CallIndex } from "./call-index.js";
 import { Document } from "./document.js";
-import { EditorFiles, parentsOf, Reads } from "./editor-files.js";
+import { EditorFiles, Reads } from "./editor-files.js";
 import { Recent } from "./recent.js";
 import { SchemaFinder } from "./schemas.js";
 import { defaultSettings } from "./settings.js";
@@ -149,7 +149,7 @@ export class EditorWorkspace implements Workspace {
     const names = ((await nodeConfigFiles.list(directory)) ?? []).filter(isConfigurationFile);
     const evidence = [
       ...[...names, lockFileName].map((name) => `${directory}/${name}`),
-      ...[directory, ...parentsOf(directory)].flatMap((each) => pinFiles.map((name) => posix.join(each, name))),
+      ...ancestorsOf(directory).flatMap((each) => pinFiles.map((name) => posix.join(each, name))),
     ];
     const isTofuOpen = this.files.openIn(directory).some((name) => /\.tofu(?:test\.hcl|\.json)?$/.test(name));
     const stamp = [isTofuOpen, ...evidence.map((file) => this.files.diskStamp(reads.note(file)))].join();
@@ -181,7 +181,7 @@ export class EditorWorkspace implements Workspace {
   async *#rootsOf(directory: string, reads: Reads): AsyncGenerator<string> {
     const hasLock = (each: string): boolean => this.files.diskStamp(reads.note(`${each}/${lockFileName}`)) !== "";
     yield directory;
-    yield* parentsOf(directory).filter(hasLock);
+    yield* ancestorsOf(directory).slice(1).filter(hasLock);
     const callers = (await this.#calls.search(this.folders))(directory);
     for (const caller of callers) if (hasLock(caller)) yield caller;
     yield* callers.slice(-1);

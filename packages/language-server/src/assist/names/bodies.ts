@@ -1,5 +1,5 @@
 import path from "node:path";
-import { cleanPath } from "@landform/addrs";
+import { argumentOf, constantText } from "@landform/analysis";
 import { backendTypeNamed, backendTypeNames } from "@landform/backends";
 import type { Module, VariableConfig } from "@landform/config";
 import { hasFeature } from "@landform/dialect";
@@ -8,13 +8,14 @@ import { type Block, isValidIdentifier } from "@landform/hcl";
 import { rules } from "@landform/lint";
 import type { BlockSchema } from "@landform/schema";
 import { stackFileName } from "@landform/terragrunt";
+import { localModule } from "../../workspace/owners.js";
 import { configurationBlocks, dynamicBlock, providerRequirement, queryBlocks } from "../language/configuration.js";
 import { constant, value } from "../language/define.js";
 import { landformSettings, rootsSettings } from "../language/own-files.js";
 import { terragruntSettings } from "../language/terragrunt.js";
 import { mockBlocks, testBlocks } from "../language/tests.js";
 import { type Member, membersOfSchema } from "../member.js";
-import { argumentOf, providerNamed, providerOf, type Site, textOf } from "../site.js";
+import { providerNamed, providerOf, type Site } from "../site.js";
 import { repairedModule } from "../typing/repaired.js";
 import { providerNames, schemasOf, typeFacts, typeNames } from "./providers.js";
 
@@ -157,7 +158,6 @@ async function moduleInputs({ module, workspace }: Site, { labels, body }: Block
   const loaded = module.root.children.get(labels[0] ?? "");
   if (loaded !== undefined) return inputsOf(loaded.module);
   // A block with errors may be missing from the module.
-  const source = textOf(argumentOf(body, "source"));
-  if (!source?.startsWith(".")) return [];
-  return inputsOf((await repairedModule(cleanPath(`${module.directory}/${source}`), workspace)).root.module);
+  const directory = localModule(module.directory, constantText(argumentOf(body, "source")));
+  return directory === undefined ? [] : inputsOf((await repairedModule(directory, workspace)).root.module);
 }

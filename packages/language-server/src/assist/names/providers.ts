@@ -1,22 +1,22 @@
 import { formatProvider, formatProviderForDisplay, impliedLocalName, type Provider } from "@landform/addrs";
+import { argumentOf, blocksOf, constantText } from "@landform/analysis";
 import { allResources } from "@landform/config";
 import type { SourceRange } from "@landform/diagnostics";
+import { schemasByMode } from "@landform/engine";
 import { touches } from "@landform/hcl";
-import type { ProviderSchemas } from "@landform/provider-protocol";
+import type { ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
+import type { Schema } from "@landform/schema";
 import { providerPage } from "../documentation-pages.js";
 import { documentationOf, type Member, membersOfSchema, type TypedContent } from "../member.js";
-import { argumentOf, blocksOf, providerNamed, type Site, textOf } from "../site.js";
-
-const schemaMaps = {
-  managed: "resourceTypes",
-  data: "dataSources",
-  ephemeral: "ephemeralResourceTypes",
-  action: "actions",
-  list: "listResourceTypes",
-} as const satisfies Readonly<Record<TypedContent, keyof ProviderSchemas>>;
+import { providerNamed, type Site } from "../site.js";
 
 export async function schemasOf({ workspace, module }: Site, provider: Provider): Promise<ProviderSchemas | undefined> {
   return workspace.schemas(await workspace.module(module.directory), provider);
+}
+
+async function typesOf(site: Site, provider: Provider, mode: TypedContent): Promise<SchemaMap<Schema> | undefined> {
+  const schemas = await schemasOf(site, provider);
+  return schemas && (mode === "action" ? schemas.actions : schemasByMode(schemas, mode));
 }
 
 /** The members and the description of one resource type. This decodes its schema. */
@@ -26,7 +26,7 @@ export async function typeFacts(
   mode: TypedContent,
   type: string,
 ): Promise<Partial<Member>> {
-  const block = (await schemasOf(site, provider))?.[schemaMaps[mode]].get(type)?.block;
+  const block = (await typesOf(site, provider, mode))?.get(type)?.block;
   const url = providerPage(provider, { mode, type });
   if (block === undefined) return {};
   // The legacy SDK declares each resource's `id` as optional, and then refuses a value for it.
@@ -44,7 +44,7 @@ export async function typeNames(site: Site, mode: TypedContent): Promise<readonl
   const distinct = new Map(providers.map((provider) => [formatProvider(provider), provider]));
   const lists = [...distinct.values()].map(async (provider) => {
     const detail = formatProviderForDisplay(provider, provider.hostname);
-    const types = (await schemasOf(site, provider))?.[schemaMaps[mode]].keys() ?? [];
+    const types = (await typesOf(site, provider, mode))?.keys() ?? [];
     const member = (name: string): Member => ({
       name,
       kind: "label",
@@ -77,7 +77,7 @@ export function providerConfigurations(site: Site): readonly Member[] {
 function testProviders({ document }: Site): readonly string[] {
   return ["provider", "mock_provider"]
     .flatMap((type) => blocksOf(document.file.body, type))
-    .map(({ labels, body }) => [labels[0], textOf(argumentOf(body, "alias"))].filter(Boolean).join("."));
+    .map(({ labels, body }) => [labels[0], constantText(argumentOf(body, "alias"))].filter(Boolean).join("."));
 }
 
 function localProviderNames({ module: { root }, document, cursor }: Site): readonly string[] {

@@ -1,10 +1,18 @@
 import { cleanPath } from "@landform/addrs";
-import { type AnalyzedModule, ModuleValues } from "@landform/analysis";
+import {
+  type AnalyzedModule,
+  argumentOf,
+  blocksOf,
+  constantText,
+  contentOf,
+  iteratorOf,
+  ModuleValues,
+} from "@landform/analysis";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { bool, deepMarksOf, dynamic, listOf, mapOf, number, string, type Type, unknownValue } from "@landform/cty";
-import { type Block, type Expression, keywordOf } from "@landform/hcl";
+import type { Block, Expression } from "@landform/hcl";
 import { attributesOf, type Member, type Shape } from "../member.js";
-import { argumentOf, blocksOf, moduleOf, providerOf, type Site, textOf } from "../site.js";
+import { moduleOf, providerOf, type Site } from "../site.js";
 import { loopsIn } from "../typing/cursor.js";
 import { repaired, repairedModule } from "../typing/repaired.js";
 import { inputsOf } from "./bodies.js";
@@ -23,14 +31,12 @@ export function namesAt(site: Site): Names {
 function namesOfFile(site: Site, none: Names): Names {
   const { document, module } = site;
   const { body } = document.file;
-  const labelled = (type: string, facts: (block: Block) => Partial<Member>): Member =>
-    namespace(type, () => blocksOf(body, type).map((block) => ({ ...leaf(block.labels[0] ?? ""), ...facts(block) })));
+  const labelled = (type: string, facts?: (block: Block) => Partial<Member>): Member =>
+    namespace(type, () => blocksOf(body, type).map((block) => ({ ...leaf(block.labels[0] ?? ""), ...facts?.(block) })));
   const withLocals = (...members: readonly Member[]): Names => {
-    const attributes = blocksOf(body, "locals").flatMap(({ body }) =>
-      body.kind === "native" ? [...body.attributes] : [],
-    );
+    const attributes = blocksOf(body, "locals").flatMap((block) => contentOf(block.body).attributes);
     const local = namespace("local", () =>
-      attributes.map(([name, { expression }]) => namedValue(name, expression, () => names)),
+      attributes.map(({ name, expression }) => namedValue(name, expression, () => names)),
     );
     const names: Names = { ...none, members: [local, ...members] };
     return names;
@@ -46,16 +52,8 @@ function namesOfFile(site: Site, none: Names): Names {
         labelled("include", () => ({ nested: () => [leaf("locals"), leaf("inputs")] })),
         leaf("values", "The values that the stack file gives this unit."),
       );
-    case "query": {
-      const own = withLocals(
-        labelled("variable", () => ({})),
-        labelled("list", () => ({})),
-      );
-      return {
-        ...own,
-        members: own.members.map((each) => (each.name === "variable" ? { ...each, name: "var" } : each)),
-      };
-    }
+    case "query":
+      return withLocals({ ...labelled("variable"), name: "var" }, labelled("list"));
     case "test": {
       const names = namesOfModule(site, module, module.root, none);
       const outputs = (of: AnalyzedModule): readonly Member[] => outputsOf(site, of, of.root, none);
@@ -111,12 +109,7 @@ function namesOfModule(site: Site, analyzed: AnalyzedModule, node: ModuleNode, {
     ...byType(module.managedResources.values(), resource),
     namespace("data", () => byType(module.dataResources.values(), resource)),
     namespace("ephemeral", () => byType(module.ephemeralResources.values(), resource)),
-    namespace("action", () =>
-      byType(
-        [...module.actions.values()].map(({ type, name }) => ({ type, name })),
-        ({ name }) => leaf(name),
-      ),
-    ),
+    namespace("action", () => byType(module.actions.values(), ({ name }) => leaf(name))),
     namespace("path", () => [
       leaf("module", "The directory of this module.", string),
       leaf("root", "The directory of the root module.", string),
@@ -131,15 +124,13 @@ function namesOfModule(site: Site, analyzed: AnalyzedModule, node: ModuleNode, {
 
 /** The names that `block` defines for the cursor inside it. */
 function namesOfBlock(site: Site, block: Block, depth: number, names: Names): readonly Member[] {
-  const { type, labels, body } = block;
+  const { type, body } = block;
   const [top = block] = site.blocks;
   const argument = depth === site.blocks.length - 1 ? site.cursor.frames[depth + 1]?.item[0]?.text : undefined;
   const over = argumentOf(body, "for_each");
-  if (argument === "for_each" || argument === "count") if (depth === 0 || type === "dynamic") return [];
-  if (type === "dynamic") {
-    const iterator = argumentOf(body, "iterator");
-    return [namespace((iterator && keywordOf(iterator)) ?? labels[0] ?? "", () => iteration(names, over))];
-  }
+  const isRepetition = argument === "for_each" || argument === "count";
+  if (isRepetition && (depth === 0 || type === "dynamic")) return [];
+  if (type === "dynamic") return [namespace(iteratorOf(block), () => iteration(names, over))];
   if (type === "provisioner" || type === "connection" || type === "postcondition") {
     const mode = top.type === "data" || top.type === "ephemeral" ? top.type : "managed";
     const resolve = (): Promise<Partial<Member>> =>
@@ -174,7 +165,7 @@ function dependencyOutputs(site: Site, { body }: Block, names: Names): Member {
   const { document, workspace } = site;
   const resolve = async (): Promise<Shape> => {
     const mocked = attributesOf(await shapeOf(argumentOf(body, "mock_outputs"), names));
-    const path = textOf(argumentOf(body, "config_path"));
+    const path = constantText(argumentOf(body, "config_path"));
     if (path === undefined) return { nested: () => mocked };
     const directory = cleanPath(`${document.directory}/${path}`);
     const unit = await workspace.document(`${directory}/terragrunt.hcl`);

@@ -1,7 +1,7 @@
+import { keyName } from "@landform/analysis";
 import { dynamic, listOf, mapOf, string, type Type } from "@landform/cty";
 import type { Expression, SplatEach, TraversalStep } from "@landform/hcl";
 import { attributesOf, elementOf, type Member, memberOf, resolved, type Shape } from "../member.js";
-import { textOf } from "../site.js";
 
 /** The names that an expression can refer to. A later one hides an earlier one. */
 export interface Names {
@@ -42,14 +42,18 @@ export async function shapeOf(expression: Expression | undefined, names: Names):
       return expression.elements.length > 0 ? collection(listOf, await shapeOf(expression.elements[0], names)) : {};
     case "object": {
       const members = expression.items.flatMap(({ key, value }) => {
-        const name = key.literalName ?? textOf(key.expression);
+        const name = keyName(key);
         return name === undefined ? [] : [namedValue(name, value, () => names)];
       });
       return members.length > 0 ? { nested: () => members } : {};
     }
     case "for": {
-      const { keyName, valueName, key, value } = expression;
-      const inner = withLoop(names, keyName === undefined ? [valueName] : [keyName, valueName], expression.collection);
+      const { keyName: keyVariable, valueName, key, value } = expression;
+      const inner = withLoop(
+        names,
+        keyVariable === undefined ? [valueName] : [keyVariable, valueName],
+        expression.collection,
+      );
       return collection(key ? mapOf : listOf, await shapeOf(value, inner));
     }
     case "call": {
@@ -90,7 +94,7 @@ export function withLoop(names: Names, [first = "", second]: readonly string[], 
   return { ...names, members: [...names.members, ...own] };
 }
 
-export function collection(of: (element: Type) => Type, { type = dynamic, nested }: Shape): Shape {
+function collection(of: (element: Type) => Type, { type = dynamic, nested }: Shape): Shape {
   return { type: of(type), ...(nested && { nested }) };
 }
 

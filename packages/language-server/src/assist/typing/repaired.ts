@@ -1,5 +1,4 @@
-import { type AnalyzedModule, type SourceFile, sourceFile } from "@landform/analysis";
-import type { ConfigFiles } from "@landform/config";
+import { type AnalyzedModule, type SourceFile, sourceFile, withSources } from "@landform/analysis";
 import { analyzeDirectory } from "@landform/project";
 import type { Position } from "vscode-languageserver";
 import { Document, pathOf } from "../../workspace/document.js";
@@ -32,11 +31,7 @@ async function analyzeRepaired(module: AnalyzedModule, { files, env }: Workspace
   const changed = module.files.map((file) => repair(file)).filter(({ inserted }) => inserted.length > 0);
   if (changed.length === 0) return module;
   const sources = new Map(changed.map(({ file }) => [file.path, file.source]));
-  const overlay: ConfigFiles = {
-    list: (directory) => files.list(directory),
-    read: async (path) => sources.get(path) ?? files.read(path),
-    realPath: async (directory) => files.realPath?.(directory),
-  };
+  const overlay = withSources(files, sources);
   return analyzeDirectory(module.directory, { dialect: module.surroundings.dialect, files: overlay, env });
 }
 

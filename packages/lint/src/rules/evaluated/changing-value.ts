@@ -6,6 +6,7 @@ import {
   expressionsOf,
   fileInputs,
   ModuleValues,
+  nestedType,
 } from "@landform/analysis";
 import type { Module, ResourceConfig } from "@landform/config";
 import { isWhollyKnown } from "@landform/cty";
@@ -56,9 +57,7 @@ function* findingsIn(scope: Scope, unreported: Set<FunctionCallExpression>): Gen
     const { attributes, blocks } = contentOf(block.body);
     const members = [
       ...attributes.map(({ name, expression }) => [name, [expression]] as const),
-      ...blocks.map(
-        ({ type, labels: [label], body }) => [(type === "dynamic" && label) || type, expressionsInBody(body)] as const,
-      ),
+      ...blocks.map((nested) => [nestedType(nested), expressionsInBody(nested.body)] as const),
     ];
     for (const [name, expressions] of members) {
       if (exempt.test(name) || ignoreChanges.some(({ root }) => root === name)) continue;

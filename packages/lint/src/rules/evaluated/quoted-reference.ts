@@ -1,6 +1,5 @@
-import { expressionsOf } from "@landform/analysis";
+import { constantText, expressionsOf } from "@landform/analysis";
 import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
-import { asString } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
 import { type Expression, parseTraversal, replaceRange, walkExpressions } from "@landform/hcl";
 import type { Finding, Rule } from "../../rule.js";
@@ -17,7 +16,7 @@ export const quotedReference: Rule = {
       const keys = new Set<Expression>();
       walkExpressions(expression, (inner) => {
         if (inner.kind === "object") for (const { key } of inner.items) keys.add(key.expression);
-        const text = textOf(inner);
+        const text = inner.kind === "template" && inner.parts.length === 1 ? constantText(inner) : undefined;
         if (text === undefined || keys.has(inner) || !namesSomething(text, root, block)) return;
         const { range } = inner;
         const fix = { title: "Remove the quotes", edits: [replaceRange(range, text)], isSafe: false };
@@ -27,12 +26,6 @@ export const quotedReference: Rule = {
     return findings;
   },
 };
-
-function textOf(expression: Expression): string | undefined {
-  const [part, other] = expression.kind === "template" ? expression.parts : [];
-  const value = part?.kind === "literal" && other === undefined ? part.value : undefined;
-  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
-}
 
 /** The address of a whole resource or module call is a plausible label, so those count only with an attribute. */
 function namesSomething(text: string, node: ModuleNode, block: ResourceConfig | ModuleCall | undefined): boolean {

@@ -1,8 +1,8 @@
-import type { SourceFile } from "@landform/analysis";
+import { type SourceFile, textAt } from "@landform/analysis";
 import type { Fix, SourceRange, TextEdit } from "@landform/diagnostics";
 import { replaceRange, type SplatEach, type TraversalStep } from "@landform/hcl";
 import type { Finding, Rule } from "../../rule.js";
-import { expressionsInFile, operandOfStep, textAt } from "../../syntax.js";
+import { expressionsInFile, operandOfStep } from "../../syntax.js";
 
 export const deprecatedIndex: Rule = {
   id: "terraform_deprecated_index",

@@ -1,10 +1,10 @@
 import { isBuiltInProvider } from "@landform/addrs";
-import type { AnalyzedModule } from "@landform/analysis";
+import { type AnalyzedModule, textAt } from "@landform/analysis";
 import type { RequiredProvider } from "@landform/config";
 import type { Fix } from "@landform/diagnostics";
 import { placeAt, replaceRange } from "@landform/hcl";
 import type { Check, Rule } from "../../rule.js";
-import { isComplete, textAt } from "../../syntax.js";
+import { isComplete } from "../../syntax.js";
 import { providerUses } from "./provider-uses.js";
 
 export const requiredProviders: Rule = {

@@ -1,27 +1,36 @@
 import path from "node:path";
+import { cleanPath } from "@landform/addrs";
+import { isConfigurationFile, isHclConfiguration } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
-import type { Document } from "../workspace/document.js";
-import type { Workspace } from "../workspace/workspace.js";
+import type { Document } from "./document.js";
 import { sourceOfUnit } from "./terragrunt-paths.js";
+import type { Workspace } from "./workspace.js";
 
 const { basename, dirname } = path.posix;
 
 /** The configuration files of a directory in any dialect, so also a `.tf` file that a `.tofu` file hides. */
 export async function configurationIn(directory: string, workspace: Workspace): Promise<readonly string[]> {
   const names = (await workspace.files.list(directory)) ?? [];
-  return names.filter((name) => /^[^.].*\.(?:tf|tofu)(?:\.json)?$/.test(name)).map((name) => `${directory}/${name}`);
+  return names
+    .filter((name) => !name.startsWith(".") && isHclConfiguration(name))
+    .map((name) => `${directory}/${name}`);
 }
 
-/** The module that a file belongs to: the nearest one in its directory or above it. */
+/** The module that a file belongs to: the nearest one in its directory or above it. A Terragrunt unit stands for its source. */
 export async function ownerOf({ kind, directory }: Document, workspace: Workspace): Promise<string | undefined> {
   if (kind === "configuration" || kind === "query") return directory;
   let at = kind === "test" && basename(directory) === "tests" ? dirname(directory) : directory;
   for (; ; at = dirname(at)) {
     const unit = await workspace.document(`${at}/terragrunt.hcl`);
     if (unit !== undefined) return sourceOfUnit(unit, workspace);
-    if ((await configurationIn(at, workspace)).length > 0) return at;
+    if ((await workspace.files.list(at))?.some(isConfigurationFile)) return at;
     if (kind === "landform" || workspace.folders.includes(at) || at === dirname(at)) return undefined;
   }
+}
+
+/** The directory that a module's `source` names, if it is a local path. */
+export function localModule(caller: string, source: string | undefined): string | undefined {
+  return source !== undefined && /^\.\.?(?:\/|$)/.test(source) ? cleanPath(`${caller}/${source}`) : undefined;
 }
 
 /** The module in a directory. If it calls one that only a root's `init` installs, it is taken from that root's tree. */

@@ -2,8 +2,9 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { argumentOf, blocksOf, constantText, isConfigurationFile } from "@landform/analysis";
 import type { Expression } from "@landform/hcl";
-import type { Document } from "../workspace/document.js";
-import type { Workspace } from "../workspace/workspace.js";
+import { ancestorsOf } from "@landform/system";
+import type { Document } from "./document.js";
+import type { Workspace } from "./workspace.js";
 
 // Terragrunt's reader runs commands and reads states. An editor only follows the usual ways to write a path.
 
@@ -23,13 +24,12 @@ export async function sourceOfUnit(unit: Document, workspace: Workspace): Promis
 
 /** The included files, by the label of their block. */
 export function includesOf(unit: Document): ReadonlyMap<string, string> {
-  const blocks = unit.file.body.kind === "native" ? unit.file.body.blocks : [];
-  return new Map(
-    blocks.flatMap(({ type, labels, body }) => {
-      const file = type === "include" ? pathIn(unit, argumentOf(body, "path")) : undefined;
-      return file === undefined ? [] : [[labels[0] ?? "", file] as const];
-    }),
-  );
+  const files = new Map<string, string>();
+  for (const { labels, body } of blocksOf(unit.file.body, "include")) {
+    const file = pathIn(unit, argumentOf(body, "path"));
+    if (file !== undefined) files.set(labels[0] ?? "", file);
+  }
+  return files;
 }
 
 /** The absolute path that an expression of `unit` gives. */
@@ -52,6 +52,7 @@ function textOf(expression: Expression | undefined, directory: string): string |
 }
 
 function findAbove(directory: string, name: string): string | undefined {
-  if (existsSync(join(directory, name))) return join(directory, name);
-  return directory === dirname(directory) ? undefined : findAbove(dirname(directory), name);
+  return ancestorsOf(directory)
+    .map((each) => join(each, name))
+    .find((file) => existsSync(file));
 }

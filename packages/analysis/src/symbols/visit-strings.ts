@@ -1,43 +1,9 @@
-import { asString } from "@landform/cty";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
-import {
-  asStaticList,
-  type Block,
-  type Body,
-  type Expression,
-  evaluate,
-  type JsonNode,
-  parseExpression,
-  parseTemplate,
-  partialContentOf,
-} from "@landform/hcl";
+import { asStaticList, type Expression, type JsonNode, parseExpression, parseTemplate } from "@landform/hcl";
+import { constantText } from "../syntax.js";
 import type { Report } from "./occurrence.js";
 
-// Reads native and JSON syntax alike, without a schema.
-
-export function blocksOf(body: Body, type: string, labelCount = 0): readonly Block[] {
-  const labels = Array.from({ length: labelCount }, () => "name");
-  return partialContentOf(body, { attributes: [], blocks: [{ type, labels }] }, new DiagnosticList()).content.blocks;
-}
-
-export function argumentOf(body: Body, name: string): Expression | undefined {
-  const { content } = partialContentOf(body, { attributes: [{ name }], blocks: [] }, new DiagnosticList());
-  return content.attributes.get(name)?.expression;
-}
-
-export function constantText(expression: Expression | undefined): string | undefined {
-  const value = expression && evaluate(expression, undefined, new DiagnosticList());
-  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
-}
-
-/** The constant keys of an object that is written out. */
-export function keysOf(object: Expression | undefined): readonly { name: string; nameRange: SourceRange }[] {
-  if (object?.kind === "json") return object.json.kind === "object" ? object.json.members : [];
-  return (object?.kind === "object" ? object.items : []).flatMap(({ key }) => {
-    const name = key.literalName ?? constantText(key.expression);
-    return name === undefined ? [] : [{ name, nameRange: key.range }];
-  });
-}
+// Visits the expressions and addresses that are written inside strings.
 
 /** An expression in native syntax, with a `Report` that corrects its ranges if it was parsed from a string. */
 export type Visit = (expression: Expression, report: Report) => void;
