@@ -106,6 +106,10 @@ export type DiagnosticExtra =
   | { readonly kind: "unexpectedName"; readonly name: string }
   /** An expression refers to a variable where only constants are allowed, or overflows the stack. */
   | { readonly kind: "variablesNotAllowed" | "nestedTooDeeply" }
+  /** A value, resource, module call, provider or function is used but not declared. */
+  | { readonly kind: "undeclared" }
+  /** The source or version of a module call depends on a value that is not known. */
+  | { readonly kind: "unknownModuleSource" }
   /** A required variable of the root module has no value. */
   | { readonly kind: "missingInput" }
   /** The value of a variable does not fit its type. `filename` is where the value is written. */

@@ -6,6 +6,11 @@ export function errorAt(subject: SourceRange | undefined, summary: string, detai
   return problem("error", subject, summary, detail);
 }
 
+/** An error that a further declaration would end. */
+export function undeclaredAt(subject: SourceRange | undefined, summary: string, detail: string): Diagnostic {
+  return { ...errorAt(subject, summary, detail), extra: { kind: "undeclared" } };
+}
+
 export function warningAt(subject: SourceRange | undefined, summary: string, detail: string): Diagnostic {
   return problem("warning", subject, summary, detail);
 }

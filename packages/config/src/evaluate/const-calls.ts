@@ -63,10 +63,10 @@ export class ConstCalls implements CallEvaluator {
       return fail("Incorrect value type", `Invalid expression value: ${conversionErrorMessage(text)}.`);
     }
     if (text.kind !== "unknown") return text;
-    return fail(
-      `Unknown module ${name}`,
-      `The module's ${name} is not known during init. Build it from literals and variables with const = true.`,
-    );
+    const detail = `The module's ${name} is not known during init. Build it from literals and variables with const = true.`;
+    const extra = { kind: "unknownModuleSource" } as const;
+    diags.add({ severity: "error", summary: `Unknown module ${name}`, detail, subject: expression.range, extra });
+    return undefined;
   }
 
   inputsFromCall(callName: string, body: Body): StaticModule["inputs"] {

@@ -3,7 +3,7 @@ import type { Module as ModuleConfig, ModuleNode } from "@landform/config";
 import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Dialect, featureNote, hasFeature } from "@landform/dialect";
 import { didYouMean, nearestName } from "@landform/hcl";
-import { errorAt } from "../diagnostics.js";
+import { errorAt, undeclaredAt } from "../diagnostics.js";
 import { resourceConfig, resourcesOf } from "./resource-config.js";
 
 /** References to names that stand for nothing where they are used. */
@@ -11,7 +11,7 @@ import { resourceConfig, resourcesOf } from "./resource-config.js";
 export function undeclaredModule(node: ModuleNode, name: string, range: SourceRange): Diagnostic {
   const suggestion = didYouMean(name, sortedCallNames(node.module));
   const detail = `No module call named "${name}" is declared in ${moduleWords(node.path)}.${suggestion}`;
-  return errorAt(range, "Reference to undeclared module", detail);
+  return undeclaredAt(range, "Reference to undeclared module", detail);
 }
 
 const sortedCallNames = memoize((module: ModuleConfig): readonly string[] => [...module.moduleCalls.keys()].sort());
@@ -30,7 +30,7 @@ export function undeclaredResource(
     prefix === undefined
       ? otherMode(node.module, resource, dialect) || similarResource(node.module, resource)
       : ` Did you mean ${prefix}.${name}?`;
-  const problem = errorAt(range, "Reference to undeclared resource", statement + suggestion);
+  const problem = undeclaredAt(range, "Reference to undeclared resource", statement + suggestion);
   if (mode === "managed" && type === "caller" && !hasFeature(dialect, "actionCaller")) {
     return { ...problem, note: featureNote("actionCaller", '"caller" in actions', dialect) };
   }

@@ -1,6 +1,6 @@
 import type { AbsProviderConfig } from "@landform/addrs";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
-import { errorAt } from "../diagnostics.js";
+import { undeclaredAt } from "../diagnostics.js";
 import { type CalledFunction, functionConfig } from "../providers/function-config.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { referencesOf } from "./references-of.js";
@@ -24,7 +24,7 @@ export function functionCallsOf(
       const provider = module.module.requiredProviders.get(subject.localName)?.source;
       if (provider === undefined) {
         const detail = `No provider has the local name ${quoted(subject.localName)} in this module. Add it to required_providers to call its functions.`;
-        diags?.add(errorAt(range, "Unknown function provider", detail));
+        diags?.add(undeclaredAt(range, "Unknown function provider", detail));
         continue;
       }
       const called = { ...subject, provider };

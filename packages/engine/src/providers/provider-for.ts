@@ -13,7 +13,7 @@ import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { callerOf, formatActionBlock, moduleAt } from "../config-tree.js";
-import { errorAt } from "../diagnostics.js";
+import { errorAt, undeclaredAt } from "../diagnostics.js";
 import { explainMissingConfig } from "./missing-config.js";
 
 /** Where provider configurations are looked up. */
@@ -39,7 +39,7 @@ export function providerFor(
         : formatActionBlock({ module, config });
     const detail = explainMissingConfig(resource, module, config.providerLocal);
     diags.add({
-      ...errorAt(undefined, notPresent, detail),
+      ...undeclaredAt(undefined, notPresent, detail),
       related: config.providerRef ? [config.providerRef.range] : [],
     });
   }

@@ -44,7 +44,7 @@ export function missingImportTargets(
   isSelected: (target: ConfigResource) => boolean = () => true,
 ): readonly Diagnostic[] {
   const blocks = undeclaredTargets(config).filter(({ target }) => isSelected(target));
-  return blocks.map((block) => missingTarget(block, dialect));
+  return blocks.map((block) => ({ ...missingTarget(block, dialect), extra: { kind: "undeclared" } }));
 }
 
 /** Report `import` blocks whose target a `moved` block gives another address. */

@@ -117,7 +117,7 @@ function unknownName(traversal: Traversal, seesNames: boolean, scope: Scope | un
   const nearest = nearestName(traversal.root, names);
   const suggestion = nearest === undefined ? "" : ` Did you mean ${quoted(nearest)}?`;
   const detail = `There is no variable named ${quoted(traversal.root)}.${suggestion}`;
-  return { summary: "Unknown variable", detail, subject };
+  return { summary: "Unknown variable", detail, subject, extra: { kind: "undeclared" } };
 }
 
 /** Evaluate keys up to the first that a resolver can't use; what they report is kept for their turn. */

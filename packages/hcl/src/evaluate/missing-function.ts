@@ -3,8 +3,8 @@ import { quoted } from "@landform/diagnostics";
 import { nearestName } from "../suggestions.js";
 import type { FunctionCallExpression } from "../syntax/expression.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
-import { expressionError } from "./expression-error.js";
-import type { MissingFunction, Scope } from "./scope.js";
+import { type ExpressionProblem, expressionError } from "./expression-error.js";
+import type { Scope } from "./scope.js";
 import { scopesFrom } from "./scope-lookup.js";
 
 export function reportMissingFunction(
@@ -12,7 +12,7 @@ export function reportMissingFunction(
   scope: Scope | undefined,
   diags: EvaluationSink,
 ): void {
-  const report = (words: MissingFunction, subject: SourceRange) => {
+  const report = (words: Omit<ExpressionProblem, "subject">, subject: SourceRange) => {
     diags.add(expressionError({ ...words, subject, context: expression.range }, expression, scope));
   };
   const tables = [...scopesFrom(scope)].flatMap(({ functions }) => functions ?? []);
@@ -27,7 +27,8 @@ export function reportMissingFunction(
   const { name } = expression;
   const explained = tables.map((table) => table.explainMissing?.(name)).find((words) => words !== undefined);
   const names = tables.flatMap((table) => [...table.names()]);
-  report(explained ?? { summary: "Call to unknown function", detail: whyMissing(name, names) }, expression.nameRange);
+  const words = explained ?? { summary: "Call to unknown function", detail: whyMissing(name, names) };
+  report({ ...words, extra: { kind: "undeclared" } }, expression.nameRange);
 }
 
 function whyMissing(name: string, names: readonly string[]): string {

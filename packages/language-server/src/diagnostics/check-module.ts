@@ -45,20 +45,17 @@ async function check(module: AnalyzedModule, workspace: Workspace): Promise<read
   const isGenerated = module.hasPrograms || (await files.list(module.directory))?.includes("terragrunt.hcl") === true;
   const isIncomplete = isGenerated || hasErrors(loading.filter(isOwn));
   const found = [...loading, ...(await validate(module, workspace, read))];
-  const problems = isIncomplete ? found.filter(({ summary }) => !missingDeclaration.test(summary)) : found;
+  // The declaration may be in a program, in a generated file, or in a block that failed to load.
+  const problems = isIncomplete ? found.filter(({ extra }) => extra?.kind !== "undeclared") : found;
   const settings = await readLintSettings(module.directory, files);
   const places = new Set(problems.map(placeOf));
   const findings = lintModule(module, settings.value).filter((finding) => !places.has(placeOf(finding)));
   return [...problems, ...settings.diagnostics, ...findings];
 }
 
-/** The summaries of errors that a declaration would end, which may be in a program or in a block that failed to load. */
-const missingDeclaration =
-  /^(?:Reference to undeclared|Undeclared resource|Unknown variable|Provider configuration not present|missing provider|Unknown (?:function provider|provider function)|Call to unknown function|Configuration for import target)/;
-
 /** The values of variables are not given here, not even those that the source of a module needs. */
-function needsInput({ summary, extra }: Diagnostic, { root }: AnalyzedModule): boolean {
-  if (summary.startsWith("Unknown module "))
+function needsInput({ extra }: Diagnostic, { root }: AnalyzedModule): boolean {
+  if (extra?.kind === "unknownModuleSource")
     return [...root.module.variables.values()].some((each) => each.constant === true && each.default === undefined);
   return extra?.kind === "missingInput" || (extra?.kind === "expression" && extra.causedByUnknown === true);
 }

@@ -3,7 +3,7 @@ import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { callerOf, modulesIn } from "../../config-tree.js";
-import { errorAt } from "../../diagnostics.js";
+import { undeclaredAt } from "../../diagnostics.js";
 import { explainMissingConfig } from "../../providers/missing-config.js";
 import { providerNamed } from "../../providers/provider-for.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
@@ -35,7 +35,7 @@ export function checkPassedProviders(
       const wanted = { module: node.path.slice(0, -1), provider, ...aliasOf(inParent) };
       if (!present.has(formatAbsProviderConfig(wanted))) {
         const detail = explainMissingConfig(formatModule(node.path), callerOf(root, node) ?? root, inParent);
-        const problem = errorAt(undefined, `missing provider ${formatAbsProviderConfig(wanted)}`, detail);
+        const problem = undeclaredAt(undefined, `missing provider ${formatAbsProviderConfig(wanted)}`, detail);
         diags.add({ ...problem, related: [inParent.range] });
         return;
       }

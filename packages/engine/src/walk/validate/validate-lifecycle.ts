@@ -5,7 +5,7 @@ import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
 import { evaluate } from "@landform/hcl";
 import { checkSteps, referencesIn } from "@landform/lang";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
-import { errorAt, warningAt } from "../../diagnostics.js";
+import { errorAt, undeclaredAt, warningAt } from "../../diagnostics.js";
 import { reportIgnoredDeprecated } from "../../evaluate/deprecated-attributes.js";
 import { resourceConfig } from "../../evaluate/resource-config.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
@@ -79,7 +79,7 @@ function checkTrigger(
   const config = resourceConfig(vertex.module.module, subject.resource);
   if (config === undefined) {
     const detail = `The replace_triggered_by of ${formatConfigResource(vertex.address)} names ${formatResource(subject.resource)}, which this module does not declare. Correct the name, or remove it.`;
-    diags.add(errorAt(range, "Undeclared resource in replace_triggered_by", detail));
+    diags.add(undeclaredAt(range, "Undeclared resource in replace_triggered_by", detail));
     return;
   }
   const schema = resourceSchema(run.schemas, config.provider, config);
