@@ -12,8 +12,9 @@ export const formatting: Feature = {
       if (document?.file.body.kind !== "native") return [];
       const onlySpacing = !["configuration", "variables", "test", "query"].includes(document.kind);
       const formatted = formatSource(document.text(), { onlySpacing });
-      const [before, after] = [document.text(), formatted].map((text) => text.split(/\r?\n/));
-      if (before === undefined || before.length !== after?.length) {
+      const before = document.text().split(/\r?\n/);
+      const after = formatted.split(/\r?\n/);
+      if (before.length !== after.length) {
         const end = document.positionAt(document.file.source.length);
         return [TextEdit.replace({ start: document.positionAt(0), end }, formatted)];
       }

@@ -182,6 +182,16 @@ provider "aws" { region = local.nothing }`,
       text: 'dialect = "x"\nother = 1',
       want: ["1: Unknown dialect", "2: Unsupported argument"],
     },
+    {
+      title: "a variable file of a unit",
+      files: {
+        "m/main.tf": 'variable "size" { type = number }',
+        "live/terragrunt.hcl": 'terraform { source = "${get_terragrunt_dir()}/../m" }',
+      },
+      name: "live/a.tfvars",
+      text: 'size = "large"',
+      want: ["1: Invalid value for input variable"],
+    },
     { title: "the roots file", name: "landform.roots.hcl", text: "exclud = []", want: ["1: Unsupported argument"] },
     {
       title: "a unit",

@@ -18,10 +18,8 @@ function suggestedName({ detail, subject }: Problem, document: Document): QuickF
   const text = document.text(subject.start.byte, subject.end.byte);
   const pattern = name.includes(".") ? /^(?:data\.|ephemeral\.)?[\w-]+\.[\w-]+/g : /[\w-]+(?:::[\w-]+)*/g;
   const words = [...text.matchAll(pattern)].filter(([word]) => word !== name);
-  const nearest = nearestName(
-    name,
-    words.map(([word]) => word),
-  );
+  const texts = words.map(([word]) => word);
+  const nearest = nearestName(name, texts);
   const wrong = words.length === 1 ? words[0] : words.findLast(([word]) => word === nearest);
   if (wrong === undefined) return undefined;
   const start = subject.start.byte + Buffer.byteLength(text.slice(0, wrong.index));
@@ -33,8 +31,8 @@ function ignoreComment({ code, subject }: Problem, document: Document): QuickFix
   const { body, source } = document.file;
   if (code === undefined || body.kind !== "native") return undefined;
   const { line } = document.positionAt(subject.start.byte);
-  const [above, own] = [Math.max(line - 1, 0), line].map((each) => document.byteAt({ line: each, character: 0 }));
-  if (above === undefined || own === undefined) return undefined;
+  const above = document.byteAt({ line: Math.max(line - 1, 0), character: 0 });
+  const own = document.byteAt({ line, character: 0 });
   // In a heredoc, a comment would be part of the text.
   const isTemplate = ({ kind, range }: Expression): boolean => kind.startsWith("template") && range.start.byte < own;
   if (placeAt(body, own).expressions.some(isTemplate)) return undefined;

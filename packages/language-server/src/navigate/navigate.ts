@@ -70,12 +70,13 @@ async function fileNamedAt(document: Document, byte: number, workspace: Workspac
   const { blocks, attribute } = placeAt(document.file.body, byte);
   if (attribute === undefined || !touches(attribute.expression.range, byte)) return undefined;
   const place = `${blocks.map(({ type }) => type).join(".")}.${attribute.name}`;
+  if (!["module.source", "include.path", "dependency.config_path", "terraform.source"].includes(place))
+    return undefined;
   const target =
     place === "module.source"
       ? (await nodeOf(document.directory, workspace)).children.get(blocks[0]?.labels[0] ?? "")?.module.directory
-      : ["include.path", "dependency.config_path", "terraform.source"].includes(place) &&
-        pathIn(document, attribute.expression);
-  if (!target) return undefined;
+      : pathIn(document, attribute.expression);
+  if (target === undefined) return undefined;
   const candidates = [target, `${target}/terragrunt.hcl`, `${target}/main.tf`];
   for (const file of [...candidates, ...(await configurationIn(target, workspace))])
     if (await workspace.files.read(file)) return file;

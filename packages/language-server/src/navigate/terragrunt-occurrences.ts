@@ -42,8 +42,10 @@ export async function occurrencesInUnit(unit: Document, workspace: Workspace): P
     if (first === undefined) continue;
     report({ scope, address: `${root}.${first.name}` }, "reference", first.range);
     const target = targets.get(`${root}.${first.name}`);
-    if (target && member && (part?.name === "outputs" || part?.name === "locals"))
-      report({ scope: target, address: `${part.name.slice(0, -1)}.${member.name}` }, "reference", member.range);
+    if (!target || !member) continue;
+    if (part?.name === "outputs")
+      report({ scope: target, address: `output.${member.name}` }, "reference", member.range);
+    if (part?.name === "locals") report({ scope: target, address: `local.${member.name}` }, "reference", member.range);
   }
   return found;
 }

@@ -84,7 +84,8 @@ export function editUse({ role, document, filename, start, end }: Found, { keys,
   const isAddress = role === "address" || ["depends_on", "replace_triggered_by"].includes(argument?.name ?? "");
   const put = (from: number, to: number, text: string): TextEdit => ({ filename, start: from, end: to, text });
   const suffix = attribute ? `.${attribute}` : "";
-  const [step, index] = /^\[\s*"?(\d+)"?\s*\]|^\.(\d+)/.exec(after)?.filter(Boolean) ?? [];
+  const [step, inBrackets, afterDot] = /^\[\s*"?(\d+)"?\s*\]|^\.(\d+)/.exec(after) ?? [];
+  const index = inBrackets ?? afterDot;
   if (step !== undefined) {
     const key = list === undefined ? index : keys[Number(index)];
     // A test may have a list of its own.

@@ -36,7 +36,8 @@ async function inputsOf(
   workspace: Workspace,
 ): Promise<readonly Input[]> {
   const automatic = automaticFiles(module);
-  const [chosen, others]: [SourceFile[], string[]] = [[], []];
+  const chosen: SourceFile[] = [];
+  const others: string[] = [];
   for (const file of files.filter((each) => /\.(?:tfvars(?:\.json)?|hcl)$/.test(each))) {
     const document = file.endsWith(".hcl") ? undefined : await workspace.document(file);
     const owner = document && (await ownerOf(document, workspace));
@@ -49,10 +50,12 @@ async function inputsOf(
     const mentions = await mentionsElsewhere(`var.${name}`, others, [], workspace);
     if (mentions.length > 0 || workspace.env[`TF_VAR_${name}`] !== undefined) unknown.add(name);
   }
-  const [alone = () => undefined, ...combined] = [[], ...chosen.map((file) => [file])].map((more): Input => {
+  const inputWith = (...more: readonly SourceFile[]): Input => {
     const input = fileInputs([...automatic, ...more]);
     return (name) => (unknown.has(name) ? dynamicUnknown : input(name));
-  });
+  };
+  const alone = inputWith();
+  const combined = chosen.map((file) => inputWith(file));
   // Nobody plans without a file that has the values of required variables.
   const isComplete = (input: Input): boolean => variables.every((variable) => variable.default ?? input(variable.name));
   return !isComplete(alone) && combined.some(isComplete) ? combined.filter(isComplete) : [alone, ...combined];

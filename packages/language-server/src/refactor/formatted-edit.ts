@@ -60,9 +60,9 @@ function piecesOf(document: Document, edits: readonly TextEdit[]): readonly Piec
       waiting.pop();
     }
     const old = document.text(start, end);
-    const bytes = own.length > 0 && applyEdits(source.subarray(start, end), own);
+    const bytes = applyEdits(source.subarray(start, end), own);
     invariant(bytes !== undefined, "the edits of a refactoring do not overlap");
-    pieces.push({ start, old, text: bytes ? Buffer.from(bytes).toString() : old });
+    pieces.push({ start, old, text: Buffer.from(bytes).toString() });
   }
   return pieces;
 }

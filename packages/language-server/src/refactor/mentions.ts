@@ -25,8 +25,9 @@ export async function mentionsElsewhere(
   const tied = new Set(known.map(({ filename, end }) => `${filename}:${end}`));
   const each = files.map(async (file) => {
     const patterns = rules.flatMap(([applies, text]) => (text && applies.test(file) ? [text] : []));
-    const text = patterns.length > 0 ? Buffer.from((await workspace.files.read(file)) ?? []).toString() : "";
-    const ends = [...text.matchAll(new RegExp(patterns.join("|") || "$.", "gm"))]
+    if (patterns.length === 0) return [];
+    const text = Buffer.from((await workspace.files.read(file)) ?? []).toString();
+    const ends = [...text.matchAll(new RegExp(patterns.join("|"), "gm"))]
       .map((match) => Buffer.byteLength(text.slice(0, match.index + match[0].length)))
       .filter((end) => !tied.has(`${file}:${end}`));
     const document = ends.length > 0 && (await workspace.document(file));

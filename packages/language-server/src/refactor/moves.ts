@@ -18,13 +18,10 @@ export async function writeMoves(
   const isBeside = document.file.body.kind === "native" && block !== undefined;
   const filename = isBeside ? document.file.path : `${document.directory}/moved.tf`;
   const source = (await workspace.document(filename))?.file.source ?? new Uint8Array();
-  const start = (isBeside && source.indexOf(0x0a, blockRange(block).end.byte) + 1) || source.length;
-  return {
-    filename,
-    start,
-    end: start,
-    text: start === 0 ? text.slice(1) : source[start - 1] === 0x0a ? text : `\n${text}`,
-  };
+  const lineEnd = isBeside ? source.indexOf(0x0a, blockRange(block).end.byte) : -1;
+  const start = lineEnd < 0 ? source.length : lineEnd + 1;
+  if (start === 0) return { filename, start, end: start, text: text.trimStart() };
+  return { filename, start, end: start, text: source[start - 1] === 0x0a ? text : `\n${text}` };
 }
 
 /** Whether the module's `moved` blocks lead from one whole resource or call to another. */

@@ -37,12 +37,11 @@ export function checkFree(
   workspace: Workspace,
 ): string | undefined {
   const rivals = all.filter((found) => sameSymbol(found, renamed));
-  const [declared, assigned, moved] = [["declaration"], ["assignment"], ["move", "partOfMove"]].map((roles) =>
-    placeList(
-      rivals.filter(({ role }) => roles.includes(role)),
-      workspace,
-    ),
-  );
+  const placesAs = (...roles: readonly Found["role"][]): string => {
+    const found = rivals.filter(({ role }) => roles.includes(role));
+    return placeList(found, workspace);
+  };
+  const [declared, assigned, moved] = [placesAs("declaration"), placesAs("assignment"), placesAs("move", "partOfMove")];
   if (declared) return `${renamed.address} is already declared at ${declared}.`;
   if (assigned) return `${renamed.address} already gets a value at ${assigned}. Remove that, or choose another name.`;
   return moved && !isBack

@@ -52,7 +52,7 @@ export function* readingsOf(
 export function isRepetition({ attribute: { name }, top, nested }: Site): boolean {
   const innermost = nested.at(-1)?.type;
   if (innermost === undefined) return top.type !== "locals" && (name === "count" || name === "for_each");
-  return name === (innermost === "dynamic" ? "for_each" : innermost === "lifecycle" && "enabled");
+  return (innermost === "dynamic" && name === "for_each") || (innermost === "lifecycle" && name === "enabled");
 }
 
 function* inLoops([loop, ...inner]: readonly Block[], roots: ReadonlySet<string>, outer: Reading): Generator<Reading> {

@@ -76,15 +76,13 @@ export class SchemaFinder {
     const identity = [formatProvider(lock.provider), lock.version, lock.hashes.join() || directory];
     const key = `editor-${createHash("sha256").update(identity.join()).digest("hex")}`;
     // The commands cache schemas by the hash of the package, which the lock file has, so nothing is hashed here.
-    const cached = () =>
-      this.#once(key, async () => {
-        for (const each of [key, ...lock.hashes.filter((hash) => hash.startsWith("h1:"))]) {
-          const schemas = await readCachedSchemas(this.#cache, each);
-          if (schemas !== undefined) return schemas;
-        }
-        return undefined;
-      });
-    const schemas = await cached();
+    const schemas = await this.#once(key, async () => {
+      for (const each of [key, ...lock.hashes.filter((hash) => hash.startsWith("h1:"))]) {
+        const cached = await readCachedSchemas(this.#cache, each);
+        if (cached !== undefined) return cached;
+      }
+      return undefined;
+    });
     if (schemas !== undefined || !mayStart) return schemas;
     const executable = await findExecutable(directory, lock.provider);
     if (executable.kind === "missing") return undefined;

@@ -72,11 +72,8 @@ function addLintBlocks(draft: Draft, blocks: readonly Block[], diags: Diagnostic
     for (const { id } of rules) draft.enabled.set(id, isOn);
     draft.silenced.clear();
   }
-  for (const {
-    labels: [id = ""],
-    body,
-    headerRange,
-  } of blocks) {
+  for (const { labels, body, headerRange } of blocks) {
+    const [id = ""] = labels;
     const rule = rules.find((each) => each.id === id);
     if (rule !== undefined) addRule(draft, rule, body, diags).refuseOthers();
     else if (id !== "all") diags.add({ ...unknownRule(id), severity: "error", subject: headerRange });
@@ -103,25 +100,15 @@ function addTflintFile(draft: Draft, file: Body, diags: DiagnosticSink): void {
     const isInAll = id !== "terraform_module_shallow_clone";
     draft.enabled.set(id, preset === "all" ? isInAll : preset === "recommended" && isDefault);
   }
-  for (const {
-    type,
-    labels: [id = ""],
-    body,
-    headerRange,
-  } of isOff ? [] : blocks) {
-    if (type !== "rule") continue;
+  if (isOff) return;
+  const ids = own.map(({ id }) => id);
+  for (const { labels, body, headerRange } of blocks.filter(({ type }) => type === "rule")) {
+    const [id = ""] = labels;
     const rule = own.find((each) => each.id === id);
     const options = rule && addRule(draft, rule, body, diags);
     // tflint itself accepts any argument for a rule without options.
     if (rule?.configure) options?.refuseOthers();
-    if (
-      rule === undefined &&
-      didYouMean(
-        id,
-        own.map((each) => each.id),
-      ) !== ""
-    )
-      diags.add({ ...unknownRule(id), subject: headerRange });
+    if (rule === undefined && didYouMean(id, ids) !== "") diags.add({ ...unknownRule(id), subject: headerRange });
   }
 }
 
