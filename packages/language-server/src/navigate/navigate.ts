@@ -13,12 +13,10 @@ export const navigate: Feature = {
   capabilities: { definitionProvider: true, referencesProvider: true, documentHighlightProvider: true },
   register(connection, workspace) {
     connection.onDefinition(async ({ textDocument, position }) => {
-      const document = await workspace.document(pathOf(textDocument.uri));
-      if (document === undefined) return [];
-      const byte = document.byteAt(position);
       const symbol = await symbolAt({ textDocument, position }, workspace);
       if (symbol !== undefined) return (await declarationsOf(symbol, workspace)).map(locationOf);
-      const file = await fileNamedAt(document, byte, workspace);
+      const document = await workspace.document(pathOf(textDocument.uri));
+      const file = document && (await fileNamedAt(document, document.byteAt(position), workspace));
       return file === undefined ? [] : [{ uri: uriOf(file), range: Range.create(0, 0, 0, 0) }];
     });
 
