@@ -40,7 +40,7 @@ function cacheIn(directory, command, hasCommand, env) {
   return {
     read(name) {
       try {
-        return fs.readFileSync(path.join(directory, name));
+        return readBriefly(path.join(directory, name));
       } catch {
         return undefined;
       }
@@ -59,6 +59,27 @@ function cacheIn(directory, command, hasCommand, env) {
       }
     },
   };
+}
+
+/**
+ * Memory that a process touches for the first time costs more than the read that fills it. V8 copies each source and
+ * each cache, so all are read into this buffer. Only the part that is used takes memory.
+ */
+const sharedBuffer = Buffer.allocUnsafeSlow(4 * 1024 * 1024);
+
+/** The bytes of `file` between the ASCII texts `before` and `after`. They are valid only until the next call. */
+function readBriefly(file, before = "", after = "") {
+  const descriptor = fs.openSync(file, "r");
+  try {
+    const size = before.length + fs.fstatSync(descriptor).size + after.length;
+    const bytes = size <= sharedBuffer.length ? sharedBuffer : Buffer.allocUnsafeSlow(size);
+    let end = bytes.write(before);
+    for (let count = -1; count !== 0 && end < size - after.length; end += count)
+      count = fs.readSync(descriptor, bytes, end, size - after.length - end);
+    return bytes.subarray(0, end + bytes.write(after, end));
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
 
 function replaceFile(file, script) {
@@ -103,4 +124,4 @@ function hash(text) {
   return (value >>> 0).toString(36);
 }
 
-module.exports = { openCodeCache, openUserCodeCache, userCacheDirectory };
+module.exports = { openCodeCache, openUserCodeCache, readBriefly, userCacheDirectory };

@@ -1,11 +1,12 @@
 "use strict";
 // Runs the CommonJS bundles with V8's compiled code from earlier runs (docs/decisions/2026-11-30-commonjs-bundle.md).
 // The package reads them from `dist`, and the executable from itself.
+const { isAscii } = require("node:buffer");
 const fs = require("node:fs");
 const path = require("node:path");
 const { inspect, promisify } = require("node:util");
 const vm = require("node:vm");
-const { gainsFromTuning, tuneV8, withDefaultFlags } = require("./v8-flags.js");
+const { gainsFromTuning, tuneV8For, withDefaultFlags } = require("./v8-flags.js");
 
 /** Modules that are slow to load and that few commands use. They load when one of their members is first read. */
 const lazyModules = new Set([
@@ -30,6 +31,13 @@ const lazyModules = new Set([
 /** The one bundle that calls `import()`, for users' packages. A script from a code cache cannot. */
 const importingBundle = "vendor.jiti.cjs";
 
+/** What makes a function of a bundle. It is joined to the bytes, because joining strings would copy the source again. */
+const wrapper = { start: "(function (exports, require, module, __filename, __dirname) {", end: "\n})" };
+
+function wrap(bytes) {
+  return Buffer.concat([Buffer.from(wrapper.start), bytes, Buffer.from(wrapper.end)]);
+}
+
 /** Run the command in `process.argv`, and exit. `openCodeCache` takes the command's name. */
 function runCommandLine(bundles, openCodeCache) {
   // Node's warnings, such as a library's deprecations, are nothing that a user can act on.
@@ -37,7 +45,7 @@ function runCommandLine(bundles, openCodeCache) {
   const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]{0,19}$/.test(word)) ?? "help";
   const codeCache = openCodeCache(process.argv.includes("-all") ? `${command}-all` : command);
   const { load, scripts } = createBundleLoader(bundles, codeCache);
-  if (gainsFromTuning(command, process.argv)) tuneV8();
+  if (gainsFromTuning(command, process.argv)) tuneV8For(command);
   load("main.cjs")
     .main(process.argv, process.env)
     .then((code) => {
@@ -73,7 +81,7 @@ function describeExitFailure(error) {
   return `\nError: Exit listener failed\n\n${place}A listener for "exit" of a program, a policy or a provider threw an error: ${message}\n\nIt ran after the command had done its work, so it has prevented nothing. Move a test to the end of the file or into the hook, and catch the errors of a cleanup.\n`;
 }
 
-/** `read` gives the text of a bundle by its name, and `dist` is the directory that bundles see as their own. */
+/** `read` gives the bytes of a bundle inside `wrapper`, and `dist` is the directory that bundles see as their own. */
 function createBundleLoader({ dist, read }, codeCache) {
   const modules = new Map();
   const scripts = new Map();
@@ -82,7 +90,8 @@ function createBundleLoader({ dist, read }, codeCache) {
     const known = modules.get(name);
     if (known !== undefined) return known.exports;
     const filename = path.join(dist, name);
-    const module = { exports: {} };
+    // A group gives its chunks hundreds of exports, and an object without a prototype takes them faster.
+    const module = { exports: name.split(".").length === 2 ? Object.create(null) : {} };
     modules.set(name, module);
     // Vendors' code extends and calls the modules themselves, so it cannot be given lazy ones.
     const resolve = name.startsWith("vendor.") ? requireNow : requireLazily;
@@ -91,7 +100,9 @@ function createBundleLoader({ dist, read }, codeCache) {
   }
 
   function compile(name, filename) {
-    const source = `(function (exports, require, module, __filename, __dirname) {${read(name)}\n})`;
+    const bytes = read(name);
+    // Our own bundles are ASCII, which needs no decoding.
+    const source = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");
     if (name === importingBundle)
       return new vm.Script(source, { filename, importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER });
     const script = withDefaultFlags(() => new vm.Script(source, { filename, cachedData: codeCache?.read(name) }));
@@ -150,4 +161,4 @@ function lazy(load, ready = {}) {
   );
 }
 
-module.exports = { createBundleLoader, runCommandLine };
+module.exports = { createBundleLoader, runCommandLine, wrap, wrapper };

@@ -22,6 +22,15 @@ function gainsFromTuning(command, argv) {
   return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
 }
 
+/** These commands can do all of their work before a timer gets a turn. */
+const tunedAtOnce = new Set(["lint", "show", "validate"]);
+
+/** Tuning loads modules, which takes milliseconds, so it waits until a command has proved not to be a short one. */
+function tuneV8For(command) {
+  if (tunedAtOnce.has(command)) tuneV8();
+  else setTimeout(tuneV8, 100).unref();
+}
+
 let setFlags;
 
 /** Does nothing on other versions of V8, or if Node was started with options, which may set the same flags. */
@@ -50,4 +59,4 @@ function withDefaultFlags(compile) {
   }
 }
 
-module.exports = { gainsFromTuning, tuneV8, withDefaultFlags };
+module.exports = { gainsFromTuning, tuneV8, tuneV8For, withDefaultFlags };

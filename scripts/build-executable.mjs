@@ -7,8 +7,12 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { inject } from "postject";
 import { build } from "rolldown";
+import { wrap } from "../bin/launcher.js";
 import { sentinelFuse } from "./executable-node.mjs";
 import { warmCodeCache } from "./warm-code-cache.mjs";
+
+/** V8 copies a code cache whose address is not a multiple of this. */
+const alignment = 8;
 
 /** Write `output`. `installation` is an unpacked package, and `scratch` an empty directory: both are changed. */
 export async function buildExecutable({ installation, node, scratch, output }) {
@@ -30,6 +34,7 @@ export async function buildExecutable({ installation, node, scratch, output }) {
   if (node.platform === "darwin") execFileSync("codesign", ["--remove-signature", output]);
   const blob = readFileSync(path.join(scratch, "blob"));
   await inject(output, "NODE_SEA_BLOB", blob, { sentinelFuse, machoSegmentName: "NODE_SEA" });
+  alignFiles(output, readFileSync(path.join(scratch, "files")));
   // macOS on ARM runs no program without a signature, but accepts one that names nobody.
   if (node.platform === "darwin") execFileSync("codesign", ["--sign", "-", output]);
 }
@@ -45,12 +50,24 @@ function writeAssets(contents, scratch) {
   for (const [name, content] of contents) {
     const bytes = Buffer.from(content);
     index[name] = [offset, bytes.length];
-    parts.push(bytes);
-    offset += bytes.length;
+    const padding = Buffer.alloc(alignment - (bytes.length % alignment));
+    parts.push(bytes, padding);
+    offset += bytes.length + padding.length;
   }
   writeFileSync(path.join(scratch, "index"), JSON.stringify(index));
-  writeFileSync(path.join(scratch, "files"), Buffer.concat(parts));
+  writeFileSync(path.join(scratch, "files"), Buffer.concat([...parts, Buffer.alloc(alignment)]));
   return { index: "index", files: "files" };
+}
+
+/** Node puts an asset at any address. Move the content of `files` into its spare end, and store the distance in its first byte. */
+function alignFiles(output, files) {
+  const bytes = readFileSync(output);
+  const start = bytes.indexOf(files);
+  if (start === -1) throw new Error("The executable does not contain its files.");
+  const distance = alignment - (start % alignment);
+  files.copy(bytes, start + distance, 0, files.length - alignment);
+  bytes[start] = distance;
+  writeFileSync(output, bytes);
 }
 
 /** The content of each asset by its name, as the scripts in `executable` expect them. */
@@ -62,16 +79,17 @@ function assetsOf(installation) {
   const assets = new Map(caches.map((name) => [`code-cache/${path.posix.basename(name)}`, read(name)]));
 
   const files = ["package.json", ...built.filter((name) => !caches.includes(name))];
+  const library = files.filter((name) =>
+    /^(package\.json|dist\/(lib\/|types\/|vendor\.(jiti|typescript|esbuild\.)))/.test(name),
+  );
   const digest = createHash("sha256");
   for (const name of files) {
     const content = read(name);
     digest.update(`${name} ${content.length}\n`).update(content);
-    if (assets.has(name.replace("dist/", "code-cache/"))) assets.set(name, content);
+    const isEveryday = assets.has(name.replace("dist/", "code-cache/")) && !library.includes(name);
+    if (isEveryday) assets.set(`wrapped/${name}`, wrap(content));
     else assets.set(`${name}.gz`, gzipSync(content));
   }
-  const library = files.filter((name) =>
-    /^(package\.json|dist\/(lib\/|types\/|vendor\.(jiti|typescript|esbuild\.)))/.test(name),
-  );
   const { version } = JSON.parse(read("package.json"));
   return assets
     .set("library.json", JSON.stringify(library))

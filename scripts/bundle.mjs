@@ -95,7 +95,13 @@ export async function bundleCommandLine(root, outdir) {
     ["bundle-function", path.join(root, "packages", "program", "src", "api", "bundle", "bundle-function.ts")],
   ];
   const imported = new Set();
-  const plugins = [vendorBundles(imported), plainDefaultImports, plainGroupImports(groups), typeScriptFromBundle];
+  const plugins = [
+    vendorBundles(imported),
+    plainDefaultImports,
+    uptimeClock,
+    plainGroupImports(groups),
+    typeScriptFromBundle,
+  ];
   const own = await Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir, plugins })));
   const theirs = Object.entries(vendors).map(([vendor, pattern]) =>
     bundleVendor(vendor, [...imported].filter((specifier) => pattern.test(specifier)).sort(), { root, outdir }),
@@ -222,6 +228,17 @@ const plainDefaultImports = {
   },
   resolveId: { filter: { id: /^whole:/ }, handler: (id) => id },
   load: { filter: { id: /^whole:/ }, handler: (id) => `export default require("${id.replace("whole:", "node:")}");` },
+};
+
+/** The first use of `performance` loads a dozen of Node's modules. Our code only compares readings of this clock. */
+const uptimeClock = {
+  name: "uptime-clock",
+  transform: {
+    // Before scripts for browsers are inlined, which have no `process`.
+    order: "pre",
+    filter: { id: /\.ts$/, code: "performance.now()" },
+    handler: (code) => ({ code: code.replaceAll("performance.now()", "(process.uptime() * 1000)"), map: null }),
+  },
 };
 
 /** For `import()`, the bundler would copy the hundreds of exports of a group's bundle. It needs no default export. */

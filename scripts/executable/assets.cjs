@@ -1,14 +1,19 @@
 "use strict";
-// The files inside the executable. Those that everyday commands need are stored as they are, and the others as NAME.gz.
+// The files inside the executable. The bundles of everyday commands are stored as wrapped/NAME, ready to compile, and the
+// other files of the package as NAME.gz.
 const { getRawAsset } = require("node:sea");
 
 /** The offset and length of each file in the asset `files`. */
 const index = JSON.parse(Buffer.from(getRawAsset("index")).toString());
 const files = getRawAsset("files");
+/** The offsets count from here, which aligns the code caches. */
+const [start] = new Uint8Array(files, 0, 1);
 
 /** A view of the executable's own bytes, which must not be changed. */
 function storedAsset(name) {
-  return Object.hasOwn(index, name) ? Buffer.from(files, ...index[name]) : undefined;
+  if (!Object.hasOwn(index, name)) return undefined;
+  const [offset, length] = index[name];
+  return Buffer.from(files, start + offset, length);
 }
 
 function readAsset(name) {

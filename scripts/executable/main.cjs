@@ -3,13 +3,14 @@
 const fs = require("node:fs");
 const path = require("node:path");
 const { openUserCodeCache } = require("../../bin/code-cache.js");
-const { createBundleLoader, runCommandLine } = require("../../bin/launcher.js");
+const { createBundleLoader, runCommandLine, wrap } = require("../../bin/launcher.js");
 const { readAsset, storedAsset } = require("./assets.cjs");
 const { unpackLibrary } = require("./unpack-library.cjs");
 
 const build = readAsset("build").toString();
+const read = (name) => storedAsset(`wrapped/dist/${name}`) ?? wrap(readAsset(`dist/${name}`));
 // No directory has this path, so nothing beside the executable is mistaken for a part of it.
-const bundles = { dist: path.join(process.execPath, "dist"), read: (name) => readAsset(`dist/${name}`).toString() };
+const bundles = { dist: path.join(process.execPath, "dist"), read };
 
 let unpacked;
 // packages/system/src/installation.ts and scripts/copy-tools.mjs read this.

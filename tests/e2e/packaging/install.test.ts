@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createBundleLoader } from "../../../bin/launcher.js";
+import { createBundleLoader, wrap } from "../../../bin/launcher.js";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
 import { itWorksWhenInstalled, s3Configuration, stateBucket } from "../../support/installed-command.js";
 import { isOnPath } from "../../support/loopback-service.js";
@@ -202,7 +202,8 @@ describe("the installed package", () => {
       .flatMap((folder) => readdirSync(path.join(root, folder)).map((name) => path.join(folder, name)))
       .filter((file) => /^bin|\.cjs$/.test(file));
     expect(code.filter((file) => read(file) !== readFileSync(path.join(root, file), "utf8"))).toEqual([]);
-    const { load } = createBundleLoader({ dist: path.join(root, "dist"), read: () => 'require("pg");' });
+    const bundle = wrap(Buffer.from('require("pg");'));
+    const { load } = createBundleLoader({ dist: path.join(root, "dist"), read: () => bundle });
     for (const name of ["plan.cjs", "vendor.openpgp.cjs"]) expect(() => load(name)).toThrow("Cannot find module 'pg'");
   });
 

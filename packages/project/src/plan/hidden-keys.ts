@@ -10,13 +10,12 @@ import type { Project } from "../project.js";
 
 type KeyedProject = Pick<Project, "root" | "otherStates">;
 
-/** A string key in brackets, and the `TYPE.NAME` or `module.NAME` before it. */
-const keyAfterBlock = /((?<![\p{L}\d_-])[\p{L}\d_-]+\.[\p{L}\d_-]+)?\[("(?:[^"\\\n]|\\.)*")\]/gu;
-
 /** Replace the secret keys of the addresses in a text. */
 export function hideKeys(text: string, { root, otherStates }: KeyedProject): string {
   const marks = otherStates?.marks;
   if (marks === undefined || !text.includes('["')) return text;
+  // A string key in brackets, and the `TYPE.NAME` or `module.NAME` before it. Too slow to create at start-up.
+  const keyAfterBlock = /((?<![\p{L}\d_-])[\p{L}\d_-]+\.[\p{L}\d_-]+)?\[("(?:[^"\\\n]|\\.)*")\]/gu;
   return text.replace(keyAfterBlock, (whole, block: string | undefined, quoted: string) => {
     const key = unquote(quoted);
     const shown = marks.shownKey(key, block ?? "", root);
