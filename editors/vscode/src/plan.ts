@@ -36,7 +36,7 @@ export function registerPlan(server: LanguageServer): Disposable[] {
 
 async function startPlan(server: LanguageServer): Promise<void> {
   const file = await fileToRun();
-  if (file !== undefined) await server.execute("landform.plan.start", file.toString());
+  if (file !== undefined) await server.execute("landform.plan.start", file.toString(), "quiet");
 }
 
 async function choosePlanAction(): Promise<void> {

@@ -3,3 +3,4 @@
 export { totalsOf } from "./review/totals.js";
 export { type BlockOutcomes, blockOutcomes } from "./watch/block-outcomes.js";
 export { type PlanLines, planLines, renderPlanComparison } from "./watch/compare-plans.js";
+export { withoutIdleDrift } from "./watch/without-idle-drift.js";

@@ -59,11 +59,11 @@ describe("-watch", () => {
   });
 
   it("lints a module that is added below", async () => {
-    const box = sandbox(web("1"));
+    const box = sandbox({ "main.tf": 'terraform {\n  required_version = ">= 1.6"\n}\n' });
     const watch = start(box, ["lint", "-watch", "-recursive"]);
-    expect(await watch.next()).not.toContain("idle");
+    expect(await watch.next()).toContain("No findings.");
     box.write({ "modules/new/main.tf": "locals {\n  idle = 1\n}\n" });
-    expect(await watch.next()).toContain("idle");
+    expect(await watch.next()).toMatch(/^(?!.*No findings).*idle/s);
     expect(await watch.interrupt()).toBe(0);
   });
 

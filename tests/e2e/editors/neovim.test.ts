@@ -21,6 +21,7 @@ locals {
   name = upper("web")
 }
 `,
+    "app/main.tf": 'resource "terraform_data" "web" {\n  count = 1\n}\n',
     "outputs.tf": 'output "name" {\n  value = random_pet.old.id\n}\n',
   });
   const home = path.join(box.directory, ".home");
@@ -34,6 +35,7 @@ locals {
     diagnostics: [[3, 3, expect.stringMatching(/^Unsupported argument: .*Did you mean "length"\?/)]],
     completion: expect.arrayContaining(["separator", "keepers"]),
     hover: expect.stringContaining('"WEB"'),
+    lenses: "2 will be created | Plan: 2 to add, 0 to change, 0 to destroy",
     exit: 0,
   });
   expect(box.read("main.tf")).toContain('resource "random_pet" "new" {\n  prefix = "é-${local.name}"\n  length = 2\n');

@@ -48,7 +48,9 @@ export const lint: Command = {
       return watchCommand(context, async (disk) => {
         for (const path of paths) disk.watched.existence(path);
         const onDirectory = (directory: string): void => disk.watchForModules(directory, recursive);
-        showText(context, await lintPass(context, { ...request, onDirectory }, disk.files));
+        const result = await lintPass(context, { ...request, onDirectory }, disk.files);
+        showText(context, result);
+        if (result.findings.length === 0 && !hasErrors(result.problems)) context.terminal.out("\nNo findings.\n");
       });
     }
     const result = await lintPass(context, request);

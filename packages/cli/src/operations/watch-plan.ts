@@ -1,6 +1,6 @@
 import process from "node:process";
 import { type Diagnostic, hasErrors, withoutRepeats } from "@landform/diagnostics";
-import { type PlanLines, planLines, renderPlanComparison, totalsOf } from "@landform/plan-view/watch";
+import { type PlanLines, planLines, renderPlanComparison, totalsOf, withoutIdleDrift } from "@landform/plan-view/watch";
 import { loadReviewViews, type PlanRequest, type Project } from "@landform/project";
 import { PlanWatch, type WatchCause, type WatchedPlan } from "@landform/project/watch";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
@@ -87,7 +87,7 @@ async function showPlan(
   // Warnings come first, because they are the same each time and the end of the output stays in view.
   show([...diagnostics, ...((await context.lint?.(project)) ?? [])]);
   const { reviewedPlan, renderSummary } = await loadReviewViews();
-  const reviewed = await reviewedPlan({ project, plan }, { view: "summary", findings });
+  const reviewed = withoutIdleDrift(await reviewedPlan({ project, plan }, { view: "summary", findings }));
   terminal.out(renderSummary([reviewed], terminal));
   if (explains) await showExplanations(context, { project, plan });
   const lines = reviewed.details && planLines(reviewed.details);

@@ -5,7 +5,13 @@ import { dataDirectoryOf, loadCliConfig } from "@landform/installer";
 import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
 import { PlanWatch } from "@landform/project/watch";
 import { withOtherStates } from "@landform/stacks/other-states";
-import { type CodeLens, CodeLensRefreshRequest, type Connection } from "vscode-languageserver";
+import {
+  type CodeLens,
+  CodeLensRefreshRequest,
+  type Connection,
+  MessageType,
+  ShowMessageNotification,
+} from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
@@ -22,6 +28,8 @@ interface PlanStatus {
 interface Running {
   readonly directory: string;
   readonly variableFiles: string;
+  /** A failure is also shown as a message. True only until the first result. */
+  announcesFailure: boolean;
   watch?: PlanWatch;
   shown?: ShownPlan;
 }
@@ -47,12 +55,12 @@ export class EditorPlan {
   }
 
   /** Start to plan the root module of `file`, in place of any other. Returns the reason if it cannot be planned. */
-  async start(file: string): Promise<string | undefined> {
+  async start(file: string, announcesFailure: boolean): Promise<string | undefined> {
     const directory = await this.#rootOf(path.posix.dirname(file));
     if (directory === undefined) return undefined;
     if (unitFileIn(directory, this.#workspace.env) !== undefined)
       return 'A Terragrunt unit cannot be planned in the editor. Run "landform plan" there.';
-    this.#run(directory);
+    this.#run(directory, announcesFailure);
     return undefined;
   }
 
@@ -86,9 +94,13 @@ export class EditorPlan {
     return choices.find(({ title }) => title === answer?.title)?.root;
   }
 
-  #run(directory: string): void {
+  #run(directory: string, announcesFailure = false): void {
     void this.#running?.watch?.close();
-    const running: Running = { directory, variableFiles: this.#workspace.settings.variableFiles.join("\n") };
+    const running: Running = {
+      directory,
+      announcesFailure,
+      variableFiles: this.#workspace.settings.variableFiles.join("\n"),
+    };
     this.#running = running;
     this.#follow(running).catch(async (bug: unknown) => {
       logBug(this.#connection, bug);
@@ -111,14 +123,19 @@ export class EditorPlan {
       if (this.#running !== running) return;
       running.shown = shown;
       this.#show(running, shown);
+      running.announcesFailure = false;
       if ((await watch.nextCause()) !== undefined) planning();
     }
   }
 
-  #show({ directory }: Running, { state, text, detail }: PlanStatus): void {
+  #show({ directory, announcesFailure }: Running, { state, text, detail }: PlanStatus): void {
     // The editor may be gone.
     const ignore = (): void => {};
     this.#connection.sendNotification("landform/plan", { state, directory, text, detail }).catch(ignore);
+    if (state === "failed" && announcesFailure)
+      this.#connection
+        .sendNotification(ShowMessageNotification.type, { type: MessageType.Error, message: text })
+        .catch(ignore);
     if (state !== "planning" && this.#workspace.client.workspace?.codeLens?.refreshSupport === true)
       this.#connection.sendRequest(CodeLensRefreshRequest.type).catch(ignore);
   }

@@ -1,7 +1,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { CodeActionRequest, CodeLensRequest, ExecuteCommandRequest } from "vscode-languageserver";
+import {
+  CodeActionRequest,
+  CodeLensRequest,
+  ExecuteCommandRequest,
+  ShowMessageNotification,
+} from "vscode-languageserver";
 import { openEditor, type TestEditor } from "../testdata/open-editor.js";
 
 const main = `variable "size" { default = "small" }
@@ -45,8 +50,8 @@ const files = {
   }),
 };
 
-function command({ connection, uri }: TestEditor, name: string): Promise<unknown> {
-  return connection.sendRequest(ExecuteCommandRequest.type, { command: name, arguments: [uri("main.tf")] });
+function command({ connection, uri }: TestEditor, name: string, ...more: string[]): Promise<unknown> {
+  return connection.sendRequest(ExecuteCommandRequest.type, { command: name, arguments: [uri("main.tf"), ...more] });
 }
 
 /** Each as `LINE: TITLE`, with lines from 1. */
@@ -117,6 +122,23 @@ describe("the plan in the editor", () => {
     await command(editor, "landform.plan.start");
     expect(await next()).toBe("planned: Plan: 4 to add, 0 to change, 2 to destroy");
     expect(await lenses(editor, "main.tf")).toContain("3: No changes");
+  });
+
+  it.each([
+    { more: [], count: 1 },
+    { more: ["quiet"], count: 0 },
+  ])("names a missing variable, in $count message with the arguments $more", async ({ more, count }) => {
+    const editor = await openEditor({ "main.tf": '\nvariable "size" {}\n' });
+    const next = statuses(editor);
+    const messages: string[] = [];
+    editor.connection.onNotification(ShowMessageNotification.type, ({ message }) => void messages.push(message));
+    await command(editor, "landform.plan.start", ...more);
+    await next();
+    await command(editor, "landform.plan.refresh");
+    await next();
+    const problem = 'No value for required variable "size"';
+    expect(await lenses(editor, "main.tf")).toEqual([`2: Error: ${problem}`, `1: Plan failed: ${problem}`]);
+    expect(messages).toEqual(Array(count).fill(`Plan failed: ${problem}`));
   });
 
   it("is refused in a folder that is not trusted", async () => {

@@ -53,7 +53,8 @@ export const planFeature: Feature = {
   },
 
   commands: {
-    async [planCommands.start]([uri], workspace) {
+    /** An editor that shows the notification `landform/plan` adds the argument "quiet", and gets no message. */
+    async [planCommands.start]([uri, mode], workspace) {
       const session = sessions.get(workspace);
       if (!workspace.settings.trusted)
         return refusal("A plan runs providers and programs with your credentials. Trust this folder first.");
@@ -62,7 +63,7 @@ export const planFeature: Feature = {
       session.loading ??= import("./editor-plan.js").then(
         ({ EditorPlan }) => new EditorPlan(session.connection, workspace),
       );
-      const problem = await (await session.loading).start(pathOf(uri));
+      const problem = await (await session.loading).start(pathOf(uri), mode !== "quiet");
       return problem === undefined ? undefined : refusal(problem);
     },
     [planCommands.stop]: async (_, workspace) => (await loadedPlan(workspace))?.stop(),

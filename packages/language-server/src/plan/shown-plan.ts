@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { ModuleNode } from "@landform/config";
 import { addToGroup, type Diagnostic, hasErrors, plain, renderDiagnostic } from "@landform/diagnostics";
-import { blockOutcomes, totalsOf } from "@landform/plan-view/watch";
+import { blockOutcomes, totalsOf, withoutIdleDrift } from "@landform/plan-view/watch";
 import { loadReviewViews } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
@@ -27,14 +27,16 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
   const prefixes = new Map<string, string[]>();
   addCalls(project.root, "", prefixes);
   if (plan === undefined || hasErrors(diagnostics)) {
-    const errors = diagnostics.filter(({ severity }) => severity === "error");
+    const errors = diagnostics
+      .filter(({ severity }) => severity === "error")
+      .map((error) => namingVariable(error, project.root));
     const texts = errors.slice(0, mostErrors).map((error) => renderDiagnostic(error, { sources, style: plain, width }));
     const text = `Plan failed: ${errors[0]?.summary}`;
     return { state: "failed", text, detail: texts.join("").trim(), prefixes, outcomeOf: undefined, errors };
   }
   const { reviewedPlan, renderSummary } = await loadReviewViews();
   const reviewed = await reviewedPlan({ project, plan }, { view: "summary" });
-  const summary = renderSummary([reviewed], { style: plain, width }).trim();
+  const summary = renderSummary([withoutIdleDrift(reviewed)], { style: plain, width }).trim();
   return {
     state: "planned",
     text: `Plan: ${totalsOf([reviewed]).replace(/\.$/, "")}`,
@@ -43,6 +45,13 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
     outcomeOf: reviewed.details && blockOutcomes(reviewed.details),
     errors: [],
   };
+}
+
+/** A lens has room only for the summary, and that of a missing variable does not name it. */
+function namingVariable(error: Diagnostic, { module }: ModuleNode): Diagnostic {
+  if (error.extra?.kind !== "missingInput") return error;
+  const variable = [...module.variables.values()].find(({ range }) => range === error.subject);
+  return variable === undefined ? error : { ...error, summary: `${error.summary} "${variable.name}"` };
 }
 
 function addCalls({ module, children }: ModuleNode, prefix: string, prefixes: Map<string, string[]>): void {

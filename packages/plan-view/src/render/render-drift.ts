@@ -12,14 +12,17 @@ interface DriftOptions extends PlanRenderOptions {
   readonly resources: ResourceRenderOptions;
 }
 
-/**
- * The note about objects that changed outside. In a normal plan only what contributed to a planned change is told;
- * a refresh-only plan tells all of it. Empty when there is nothing to tell.
- */
-export function renderDrift(plan: PlanDocument, options: DriftOptions): string {
+/** A normal plan shows only the drift that contributed to a planned change. A refresh-only plan shows all of it. */
+export function shownDrift(plan: PlanDocument, mode: PlanRenderOptions["mode"]): readonly ResourceChangeDocument[] {
   const all = plan.resource_drift ?? [];
-  const shown = options.mode === "refresh-only" ? all : all.filter((change) => isRelevant(change, plan));
-  if (shown.length === 0 || (options.mode === "normal" && !hasOtherChanges(plan))) return "";
+  if (mode === "refresh-only") return all;
+  return mode === "normal" && !hasOtherChanges(plan) ? [] : all.filter((change) => isRelevant(change, plan));
+}
+
+/** The note about objects that changed outside. Empty when there is nothing to tell. */
+export function renderDrift(plan: PlanDocument, options: DriftOptions): string {
+  const shown = shownDrift(plan, options.mode);
+  if (shown.length === 0) return "";
   const product = productName(options.dialect);
   const { command = options.dialect } = options;
   const self = options.command ?? product;

@@ -5,6 +5,8 @@ import { renderNode } from "../render/render-node.js";
 
 export interface ChangedLine {
   readonly path: string;
+  /** Of a line in a long text or a JSON document: what stands once above all of its lines, such as `~ policy`. */
+  readonly heading?: string;
   /** Such as `~ tags["Name"] = "a" -> "b"`. */
   readonly text: string;
   readonly forcesReplacement: boolean;
@@ -31,8 +33,11 @@ export function changedLines(node: DiffNode, path = "", isForced = false): reado
   if (parts.length > 0 || (node.kind === "block" && path === "")) return parts;
   const isUnknown = node.kind === "unknown";
   const note = forcesReplacement ? " # forces replacement" : "";
-  const texts = leafTexts(node).map((text) => (path === "" ? text : `${path} = ${text}`));
-  return texts.map((text) => ({ path, text: `${symbols[node.action]} ${text}${note}`, forcesReplacement, isUnknown }));
+  const symbol = symbols[node.action];
+  const line = { path, forcesReplacement, isUnknown };
+  const leaf = leafText(node);
+  if (typeof leaf === "string") return [{ ...line, text: `${symbol} ${path && `${path} = `}${leaf}${note}` }];
+  return leaf.map((text) => ({ ...line, heading: `${symbol} ${path || "value"}${note}`, text }));
 }
 
 /** The elements of sequences get no index, so that one more element does not make all later ones differ. */
@@ -58,12 +63,12 @@ function partsOf(node: DiffNode, path: string): readonly (readonly [string, Diff
   }
 }
 
-/** A long text or a JSON document gives one entry for each of its lines that changes. */
-function leafTexts(node: DiffNode): readonly string[] {
-  if (node.kind === "unknown") return ["(known after apply)"];
-  if (node.kind === "sensitiveBlock") return ["(sensitive value)"];
+/** A long text or a JSON document gives a list of its lines that change. */
+function leafText(node: DiffNode): string | readonly string[] {
+  if (node.kind === "unknown") return "(known after apply)";
+  if (node.kind === "sensitiveBlock") return "(sensitive value)";
   const lines = renderNode(node, context).split("\n");
-  if (lines.length === 1) return lines;
+  if (lines.length === 1) return lines.join("");
   const marked = lines.filter((line) => /^\s*[-+~] /.test(line) && !/[{[(]$/.test(line));
-  return (marked.length > 0 ? marked : lines.slice(1, -1)).map((line) => `… ${line.trim().replace(/ +=/, " =")}`);
+  return (marked.length > 0 ? marked : lines.slice(1, -1)).map((line) => line.trim().replace(/ +=/, " ="));
 }

@@ -41,7 +41,9 @@ export function planLines(details: PlanDetails): PlanLines {
 export function renderPlanComparison(before: PlanLines, now: PlanLines, style: TextStyle): string {
   const differences = [
     ...[...now].flatMap(([key, item]) => differenceOf(before.get(key), item) ?? []),
-    ...[...before].flatMap(([key, item]) => (now.has(key) ? [] : { ...item, remark: "no longer planned", lines: [] })),
+    ...[...before].flatMap(([key, item]) =>
+      now.has(key) || item.kind === "drift" ? [] : { ...item, remark: "no longer planned", lines: [] },
+    ),
   ];
   if (differences.length === 0) return "\nSame as the previous plan.\n";
   const groups = [...groupBy(differences, ({ kind, remark, lines }) => JSON.stringify([kind, remark, lines])).values()];
@@ -57,14 +59,21 @@ export function renderPlanComparison(before: PlanLines, now: PlanLines, style: T
 function differenceOf(before: ItemLines | undefined, now: ItemLines): Difference | undefined {
   if (before?.kind !== now.kind) {
     const remark = before === undefined ? "new in the plan" : `was: ${itemKinds[before.kind].title.toLowerCase()}`;
-    return { ...now, remark, lines: decisiveLines(now).map(({ text }) => text) };
+    return { ...now, remark, lines: withHeadings(decisiveLines(now)) };
   }
   const differing = [
-    ...without(before.lines, now.lines).map(({ path, text }) => ({ path, text: `was: ${text}` })),
-    ...without(now.lines, before.lines).map(({ path, text }) => ({ path, text: `now: ${text}` })),
+    ...without(before.lines, now.lines).map((line) => ({ ...line, text: `was: ${line.text}` })),
+    ...without(now.lines, before.lines).map((line) => ({ ...line, text: `now: ${line.text}` })),
   ];
-  const lines = [...groupBy(differing, ({ path }) => path).values()].flat().map(({ text }) => text);
+  const lines = withHeadings([...groupBy(differing, ({ path }) => path).values()].flat());
   return lines.length === 0 ? undefined : { ...now, remark: "", lines };
+}
+
+function withHeadings(lines: readonly ChangedLine[]): readonly string[] {
+  return lines.flatMap(({ heading, text }, at) => {
+    if (heading === undefined) return text;
+    return heading === lines[at - 1]?.heading ? `    ${text}` : [heading, `    ${text}`];
+  });
 }
 
 /** Of a change that is new: the lines that tell why it is there. */
@@ -76,8 +85,9 @@ function decisiveLines({ kind, lines }: ItemLines): readonly ChangedLine[] {
 
 /** Each line of `others` cancels one equal line. */
 function without(lines: readonly ChangedLine[], others: readonly ChangedLine[]): readonly ChangedLine[] {
-  const equal = groupBy(others, ({ text }) => text);
-  return lines.filter(({ text }) => equal.get(text)?.pop() === undefined);
+  const keyOf = ({ heading = "", text }: ChangedLine): string => `${heading}\n${text}`;
+  const equal = groupBy(others, keyOf);
+  return lines.filter((line) => equal.get(keyOf(line))?.pop() === undefined);
 }
 
 function groupLines([first, ...others]: readonly Difference[], style: TextStyle): readonly string[] {

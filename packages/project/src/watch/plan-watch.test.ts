@@ -4,7 +4,7 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { plain } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
-import { type PlanLines, planLines, renderPlanComparison } from "@landform/plan-view/watch";
+import { type PlanLines, planLines, renderPlanComparison, withoutIdleDrift } from "@landform/plan-view/watch";
 import type { Provider } from "@landform/provider-protocol";
 import { attr, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -48,7 +48,7 @@ function watching(files: Files, options: Partial<WatchOptions> = {}, env: Files 
     }
   };
   write(files);
-  const world = { calls: [] as string[], running: 0, isDown: false };
+  const world = { calls: [] as string[], running: 0, isDown: false, drift: {} };
   const item = defineResource({
     type: "acme_item",
     schema: { name: attr.string({ required: true, onChange: "replace" }), size: attr.string({ optional: true }) },
@@ -58,7 +58,7 @@ function watching(files: Files, options: Partial<WatchOptions> = {}, env: Files 
     read({ prior }) {
       world.calls.push(`read ${prior.name}`);
       if (world.isDown) throw new Error("down");
-      return prior;
+      return { ...prior, ...world.drift };
     },
   });
   const look = defineDataSource({
@@ -101,7 +101,9 @@ function watching(files: Files, options: Partial<WatchOptions> = {}, env: Files 
     const calls = world.calls.splice(0).sort();
     const errors = [...(planned?.diagnostics ?? []), ...(planned?.findings ?? [])].map(({ summary }) => summary);
     if (planned?.plan === undefined || errors.length > 0) return { calls, text: errors.join() };
-    const { details } = await reviewedPlan({ project: planned.project, plan: planned.plan }, { view: "summary" });
+    const { details } = withoutIdleDrift(
+      await reviewedPlan({ project: planned.project, plan: planned.plan }, { view: "summary" }),
+    );
     const [before, now] = [previous, details ? planLines(details) : new Map()];
     previous = now;
     return { calls, text: renderPlanComparison(before, now, plain).replace("Since the previous plan", "").trim() };
@@ -138,6 +140,29 @@ describe("a watched plan", () => {
     expect(world.running).toBe(1);
     await watch.close();
     expect(world.running).toBe(0);
+  });
+
+  it("shows the changed lines of a long text under one heading", async () => {
+    const text = (level: string): string => JSON.stringify(`port=80\nlevel=${level}\n`);
+    const { plan, save } = watching({
+      "main.tf": items(text("info")),
+      "terraform.tfstate": state(1, ["a"]).replace('"1"', text("info")),
+    });
+    await plan();
+    expect((await save({ "main.tf": items(text("debug")) })).text).toBe(
+      "~ acme_item.a (new in the plan)\n      ~ size\n          - level=info\n          + level=debug",
+    );
+    expect((await save({ "main.tf": items(text("warn")) })).text).toBe(
+      "~ acme_item.a\n      ~ size\n          was: + level=debug\n          now: + level=warn",
+    );
+  });
+
+  it("mentions drift only while a planned change depends on it", async () => {
+    const { plan, save, world } = watching({ ...stored, "main.tf": items("2") });
+    world.drift = { size: "2" };
+    expect((await plan()).text).toBe("Same as the previous plan.");
+    expect((await save({ "o.tf": 'output "o" { value = acme_item.a.size }' })).text).toContain("! acme_item.a");
+    expect((await save({ "o.tf": "" })).text).toBe("= output.o (no longer planned)");
   });
 
   it("reads again when asked, when the state changes, and with another provider configuration", async () => {

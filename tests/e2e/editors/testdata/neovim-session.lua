@@ -9,6 +9,21 @@ local function errors()
   return vim.diagnostic.get(0, { severity = vim.diagnostic.severity.ERROR })
 end
 
+-- Waits until the lenses that are drawn in the buffer are `titles`.
+local function wait_for_lenses(titles)
+  wait("the lenses " .. titles, function()
+    vim.cmd("redraw!")
+    local drawn = {}
+    for _, mark in ipairs(vim.api.nvim_buf_get_extmarks(0, -1, 0, -1, { details = true, type = "virt_lines" })) do
+      for _, chunk in ipairs(mark[4].virt_lines[1]) do
+        table.insert(drawn, chunk[1])
+      end
+    end
+    seen.lenses = table.concat(drawn)
+    return seen.lenses == titles
+  end)
+end
+
 local function session()
   vim.cmd.edit("main.tf")
   wait("a diagnostic", function() return #errors() > 0 end)
@@ -34,6 +49,16 @@ local function session()
   wait("the rename", function() return vim.fn.search('"new"', "n") > 0 end)
   vim.lsp.buf.format({ timeout_ms = 60000 })
   vim.cmd("silent wall")
+
+  vim.cmd.edit("app/main.tf")
+  wait("the server", function() return #vim.lsp.get_clients({ bufnr = 0 }) > 0 end)
+  vim.lsp.buf.code_action({ apply = true, context = { only = { "source.plan" }, diagnostics = {} } })
+  wait_for_lenses("1 will be created | Plan: 1 to add, 0 to change, 0 to destroy")
+  vim.cmd("%substitute/count = 1/count = 2/")
+  -- Neovim asks for lenses 200 ms after an edit. The save has to come later than that.
+  vim.wait(500)
+  vim.cmd("silent write")
+  wait_for_lenses("2 will be created | Plan: 2 to add, 0 to change, 0 to destroy")
 
   vim.lsp.get_clients()[1]:stop()
   wait("the server's exit", function() return seen.exit ~= nil end)
