@@ -52,7 +52,7 @@ export const folderLayers = {
       ["dialect-choice"],
       ["plan"],
       ["run-operation.ts", "remote"],
-      ["moves", "run", "test-runner"],
+      ["draw-project.ts", "moves", "run", "test-runner"],
       ["init", "views", "watch"],
       ["index.ts"],
     ],

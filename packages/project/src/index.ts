@@ -16,6 +16,7 @@ export { type DetectDialectOptions, detectDialect } from "./dialect-choice/detec
 export { pinFiles, unknownDialect } from "./dialect-choice/find-pins.js";
 export type { StateReach } from "./dialect-choice/find-writer.js";
 export { commonChoice } from "./dialect-choice/other-roots.js";
+export { drawProject } from "./draw-project.js";
 export { encryptionOfDirectory } from "./encryption-of-directory.js";
 export { hasExperiment } from "./experiments.js";
 export { type ExtraFlags, type FlagCommand, type FlagProblem, readExtraFlags } from "./flags/extra-flags.js";
@@ -80,9 +81,10 @@ export {
   withSecrets,
 } from "./plain-values.js";
 export { discardedPlanDetail, discardSavedPlan, isDiscardedPlan } from "./plan/discard-plan.js";
-export { type Explainer, explainPlan, planExplainer } from "./plan/explain-plan.js";
+export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges } from "./plan/hidden-keys.js";
+export { planExplainer } from "./plan/plan-explainer.js";
 export {
   encodeProjectPlan,
   type OpenedPlan,
@@ -153,7 +155,6 @@ export { runImport } from "./run/run-import.js";
 export { runPlan } from "./run/run-plan.js";
 export {
   applyPlan,
-  drawProject,
   importIntoState,
   openConsole,
   operationContext,

@@ -1,14 +1,10 @@
 import path from "node:path";
 import type { AbsResourceInstance } from "@landform/addrs";
-import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { hasFeature } from "@landform/dialect";
 import {
   apply,
-  type DrawnVertex,
-  type DrawRequest,
-  drawGraph,
   type EngineEvent,
   evaluationScope,
   type InputValues,
@@ -275,16 +271,6 @@ export function openConsole<T>(
     options.variables,
     use,
   );
-}
-
-/** Build the dependency graph that the `graph` command prints. */
-export async function drawProject(
-  project: Project,
-  request: DrawRequest,
-): Promise<WithDiagnostics<Graph<DrawnVertex> | undefined>> {
-  const problems = await selectionProblems(project);
-  if (problems.length > 0) return { value: undefined, diagnostics: problems };
-  return drawGraph(operationContext(project, {}), { ...request, state: translateProviders(project, request.state) });
 }
 
 export function operationContext(project: Project, options: RunOptions): OperationContext {

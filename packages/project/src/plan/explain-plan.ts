@@ -1,5 +1,5 @@
-import { createExplainer, type Explainer } from "@landform/engine";
-import { hideConcealed, type Plan } from "@landform/plan";
+import type { Explainer } from "@landform/engine";
+import type { Plan } from "@landform/plan";
 import type { Project } from "../project.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { planSchemas } from "./plan-schemas.js";
@@ -8,9 +8,6 @@ export type { Explainer };
 
 /** Trace a plan's changes to their causes. Works on plans saved by Terraform and OpenTofu too. */
 export async function explainPlan(project: Project, plan: Plan, loaded?: SchemaCatalog): Promise<Explainer> {
+  const { planExplainer } = await import("./plan-explainer.js");
   return planExplainer(project, plan, loaded ?? (await planSchemas(project, plan)));
-}
-
-export function planExplainer(project: Project, plan: Plan, schemas: SchemaCatalog): Explainer {
-  return createExplainer({ ...project, plan: hideConcealed(plan), config: project.root, schemas });
 }

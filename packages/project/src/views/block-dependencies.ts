@@ -2,8 +2,8 @@ import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { contract, reduceTransitively } from "@landform/dag";
 import { resourceGraph } from "@landform/engine";
 import type { Plan } from "@landform/plan";
+import { drawProject } from "../draw-project.js";
 import type { Project } from "../project.js";
-import { drawProject } from "../run-operation.js";
 
 /** The direct dependencies of each resource block that has instances. Undefined if the graph cannot be built. */
 export async function blockDependencies(

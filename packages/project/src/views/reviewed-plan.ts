@@ -15,9 +15,9 @@ import {
 } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { movesHint } from "../moves/moves-hint.js";
-import { planExplainer } from "../plan/explain-plan.js";
 import { hasHiddenKeys, hideKeysInReview } from "../plan/hidden-keys.js";
 import { knownAddresses } from "../plan/known-addresses.js";
+import { planExplainer } from "../plan/plan-explainer.js";
 import { planSchemas } from "../plan/plan-schemas.js";
 import type { Project } from "../project.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
