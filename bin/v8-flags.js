@@ -28,7 +28,7 @@ const tunedAtOnce = new Set(["lint", "show", "validate"]);
 /** Tuning loads modules, which takes milliseconds, so it waits until a command has proved not to be a short one. */
 function tuneV8For(command) {
   if (tunedAtOnce.has(command)) tuneV8();
-  else setTimeout(tuneV8, 100).unref();
+  else setTimeout(tuneV8, 150).unref();
 }
 
 let setFlags;
