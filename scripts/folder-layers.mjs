@@ -92,7 +92,7 @@ export const folderLayers = {
     order: [
       ["workspace", "log-bug.ts"],
       ["feature.ts"],
-      ["assist", "diagnostics", "navigate", "plan", "values", "formatting.ts", "shared-requests.ts"],
+      ["assist", "diagnostics", "initialize", "navigate", "plan", "values", "formatting.ts", "shared-requests.ts"],
       ["refactor"],
       ["features.ts"],
       ["serve.ts"],

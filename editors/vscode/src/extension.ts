@@ -11,7 +11,7 @@ export async function activate(context: ExtensionContext): Promise<void> {
   context.subscriptions.push(
     ...registerPlan(server),
     ...registerVariableFiles(),
-    commands.registerCommand("landform.initialize", initialize),
+    commands.registerCommand("landform.initialize", () => initialize(server)),
     commands.registerCommand("landform.restart", () => server.restart()),
     workspace.onDidGrantWorkspaceTrust(() => server.restart()),
     workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("landform.path") && server.restart()),

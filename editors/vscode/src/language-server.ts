@@ -34,11 +34,11 @@ export class LanguageServer {
   }
 
   /** Run one of the server's commands. */
-  async execute(command: string, ...args: string[]): Promise<void> {
+  async execute<Result = void>(command: string, ...args: string[]): Promise<Result> {
     const client = await this.#client;
     if (!client?.isRunning())
       throw new Error('The language server is not running. Run "Landform: Restart Language Server".');
-    await client.sendRequest(ExecuteCommandRequest.type, { command, arguments: args });
+    return client.sendRequest(ExecuteCommandRequest.type, { command, arguments: args });
   }
 
   async #start(): Promise<LanguageClient> {

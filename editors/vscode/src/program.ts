@@ -9,10 +9,10 @@ export interface CommandLine {
 }
 
 /** How to run a command of landform: the user's own, or the one in the extension on the editor's Node. */
-export function commandLine(name: string): CommandLine {
-  if (configuredProgram() !== "") return { command: configuredProgram(), args: [name], env: {} };
+export function commandLine(...args: string[]): CommandLine {
+  if (configuredProgram() !== "") return { command: configuredProgram(), args, env: {} };
   const script = path.join(import.meta.dirname, "server", "bin", "landform");
-  return { command: process.execPath, args: [script, name], env: { ELECTRON_RUN_AS_NODE: "1" } };
+  return { command: process.execPath, args: [script, ...args], env: { ELECTRON_RUN_AS_NODE: "1" } };
 }
 
 /** The setting has the scope `machine`, so VS Code ignores it in a folder's settings. */

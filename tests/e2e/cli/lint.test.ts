@@ -48,6 +48,21 @@ describe("lint", () => {
     expect([code, stdout.trimEnd().split("\n").at(-1)]).toEqual([2, "1 finding."]);
   });
 
+  it("shows the lines of a variable file but for secrets, and counts many findings by rule", async () => {
+    const unused = [..."abcdefghi"].map((name) => `variable "${name}" { type = number }\n`).join("");
+    const box = sandbox({
+      "main.tf": `${versions}${unused}variable "pin" {\n  type = number\n  sensitive = true\n}\n`,
+      "prod.tfvars": 'pin = "hunter2"\na = "many"\n',
+    });
+    const { code, stdout } = await box.run(["lint", "-no-color"]);
+    expect(code).toBe(2);
+    expect(stdout).toContain('2: a = "many"');
+    expect(stdout).not.toContain("hunter2");
+    expect(stdout).toContain(
+      "\n   10  terraform_unused_declarations\n    2  landform_unusable_value\n\n12 findings.\n",
+    );
+  });
+
   it("adds warnings to validate and plan with -lint", async () => {
     const box = sandbox({ "main.tf": 'variable "a" {\n  default = 1\n}\n' });
     const validated = await box.run(["validate", "-json", "-lint=all,!core:unused-variable"]);

@@ -38,6 +38,8 @@ it.skipIf(codeServer === undefined || !haveBrowser)(
     const files = { "terraform-provider-demo": leavesTrace("provider-ran") };
     await writeMirror(at("mirror"), [{ provider: "example.test/acme/demo", version: "1.0.0", files }]);
     box.write({
+      "fresh/.git/HEAD": "",
+      "fresh/new.tf": "locals {}\n",
       program: leavesTrace("program-ran"),
       ".vscode/settings.json": JSON.stringify({ "landform.path": at("program") }),
     });
@@ -84,6 +86,12 @@ it.skipIf(codeServer === undefined || !haveBrowser)(
     await sees(editor.statusBar, /Plan: .*1 to destroy/);
     await editor.command("Landform: Stop Plan");
     await expect.poll(() => editor.lenses()).toEqual([]);
+
+    // In a repository of its own, nothing names a tool.
+    await editor.open("fresh/new.tf");
+    await editor.command("Landform: Initialize Directory");
+    await editor.page.locator(".quick-input-list").getByText("Terraform", { exact: true }).click();
+    await sees(() => editor.texts(".xterm-rows"), /Using.the.dialect.terraform/);
 
     // Even a trusted folder cannot name the program.
     expect(existsSync(at("program-ran"))).toBe(false);

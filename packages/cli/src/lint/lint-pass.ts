@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import path from "node:path";
-import { type AnalyzedModule, KeptFiles } from "@landform/analysis";
+import { type AnalyzedModule, KeptFiles, type SourceFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import {
   type Diagnostic,
@@ -13,7 +13,7 @@ import {
 } from "@landform/diagnostics";
 import { type Dialect, dialects, hasFeature } from "@landform/dialect";
 import { sourceLookup, touches } from "@landform/hcl";
-import { fixModule, type LintSettings, lintModule, readLintSettings } from "@landform/lint";
+import { fixModule, type LintSettings, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
 import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
@@ -45,9 +45,12 @@ export async function lintPass(
   const findings: Diagnostic[] = [];
   for (const directory of directories) findings.push(...(await pass.check(directory)));
   const lookup = sourceLookup(pass.sources);
-  // A variable file may have a secret on any line: one rule looks for exactly that.
-  const hasSecret: SourceLookup["hasSecret"] = (file, first, last) =>
-    /\.tfvars(?:\.json)?$/.test(file) || lookup.hasSecret?.(file, first, last) === true;
+  const hasSecret: SourceLookup["hasSecret"] = (name, first, last) => {
+    const found = pass.variableFiles.get(name);
+    return found
+      ? mayShowSecret(found.module, found.file, first, last)
+      : lookup.hasSecret?.(name, first, last) === true;
+  };
   return {
     findings: withoutRepeats(findings),
     problems: withoutRepeats(pass.problems.items),
@@ -66,6 +69,7 @@ interface OpenModule {
 class Pass {
   readonly problems = new DiagnosticList();
   readonly sources = new Map<string, Uint8Array>();
+  readonly variableFiles = new Map<string, { readonly module: AnalyzedModule; readonly file: SourceFile }>();
   readonly fixed: string[] = [];
   readonly #context: CommandContext;
   readonly #files: KeptFiles;
@@ -83,7 +87,10 @@ class Pass {
     const { module, settings, problems } = opened;
     this.problems.addAll(problems);
     for (const [name, source] of module.sources) this.sources.set(name, source);
-    for (const file of module.variableFiles) this.sources.set(file.path, file.source);
+    for (const file of module.variableFiles) {
+      this.sources.set(file.path, file.source);
+      this.variableFiles.set(file.path, { module, file });
+    }
     return module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems)) ? [] : lintModule(module, settings);
   }
 

@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeLine, renderDiagnostic } from "@landform/diagnostics";
+import { type Diagnostic, escapeLine, groupBy, renderDiagnostic } from "@landform/diagnostics";
 import { diagnosticDocument, formatJson } from "@landform/json-output";
 import { report } from "../views/report.js";
 import type { ViewContext } from "../views/view-context.js";
@@ -10,9 +10,16 @@ export function showText(context: ViewContext, { findings, problems, fixed, sour
   out(findings.map((finding) => renderDiagnostic(withId(finding), { sources, style, width })).join(""));
   report(context, problems, { sources });
   if (findings.length === 0) return;
+  if (findings.length > 10) out(`\n${countsByRule(findings)}`);
   const fixable = fixed === undefined ? findings.filter(({ fix }) => fix?.isSafe).length : 0;
   const advice = fixable === 0 ? "" : ` Add -fix to correct ${findings.length === 1 ? "it" : `${fixable} of them`}.`;
   out(`\n${style.bold(`${findings.length} ${findings.length === 1 ? "finding" : "findings"}.`)}${advice}\n`);
+}
+
+/** One line for each rule, the most frequent first. */
+function countsByRule(findings: readonly Diagnostic[]): string {
+  const groups = [...groupBy(findings, ({ code }) => code)].sort(([, a], [, b]) => b.length - a.length);
+  return groups.map(([code, { length }]) => `${String(length).padStart(5)}  ${code}\n`).join("");
 }
 
 /** The diagnostics have the form of `validate -json`, and a finding has the ID of its rule as `code`. */

@@ -3,15 +3,20 @@ import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
 import { type Diagnostic, DiagnosticList, groupBy, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
+import { checkVariablesFile } from "@landform/lint";
 import { unknownDialect } from "@landform/project";
 import { type Document, isCopy } from "../workspace/document.js";
 import { ownerOf } from "../workspace/owners.js";
 import { isInstalled } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { checkModule, firstSyntaxError } from "./check-module.js";
-import { checkVariablesFile } from "./check-variables-file.js";
+import { checkModule, firstSyntaxError, placeOf } from "./check-module.js";
+import { missingModules } from "./missing-modules.js";
 
-export type Problem = Diagnostic & { readonly subject: SourceRange };
+export type Problem = Diagnostic & {
+  readonly subject: SourceRange;
+  /** Nothing is wrong with the text, so the editor shows it as information. */
+  readonly isInformation?: boolean;
+};
 
 /** The problems of a document, and of the files beside it that belong to the same module. */
 export async function checkDocument(document: Document, workspace: Workspace): Promise<readonly Problem[]> {
@@ -42,11 +47,14 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
   const { file, directory } = document;
   switch (document.kind) {
     case "configuration":
-      return checkModule(await workspace.module(directory), workspace);
+      return checkDirectory(directory, workspace);
     case "variables": {
       const module = await moduleAround(document, workspace);
-      const others = module?.directory === directory ? await checkModule(module, workspace) : [];
-      return [...checkVariablesFile(file, module), ...others];
+      const others = module?.directory === directory ? await checkDirectory(directory, workspace) : [];
+      // Lint finds some of these too.
+      const own = checkVariablesFile(file, module);
+      const places = new Set(own.map(placeOf));
+      return [...own, ...others.filter((other) => !places.has(placeOf(other)))];
     }
     case "test":
       return checkTests(directory, await moduleAround(document, workspace), workspace);
@@ -55,7 +63,7 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
       const { dialect } = value;
       const unknown =
         dialect && !dialectNamed(dialect.name) ? [{ ...unknownDialect(dialect.name), subject: dialect.range }] : [];
-      return [...diagnostics, ...unknown, ...(await checkModule(await workspace.module(directory), workspace))];
+      return [...diagnostics, ...unknown, ...(await checkDirectory(directory, workspace))];
     }
     case "roots": {
       const diags = new DiagnosticList();
@@ -71,6 +79,11 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
     case "other":
       return [];
   }
+}
+
+async function checkDirectory(directory: string, workspace: Workspace): Promise<readonly Diagnostic[]> {
+  const module = await workspace.module(directory);
+  return [...(await checkModule(module, workspace)), ...(await missingModules(module, workspace))];
 }
 
 async function moduleAround(document: Document, workspace: Workspace): Promise<AnalyzedModule | undefined> {

@@ -60,7 +60,8 @@ function needsInput({ extra }: Diagnostic, { root }: AnalyzedModule): boolean {
   return extra?.kind === "missingInput" || (extra?.kind === "expression" && extra.causedByUnknown === true);
 }
 
-const placeOf = ({ subject }: Diagnostic): string => `${subject?.filename}:${subject?.start.byte}-${subject?.end.byte}`;
+export const placeOf = ({ subject }: Diagnostic): string =>
+  `${subject?.filename}:${subject?.start.byte}-${subject?.end.byte}`;
 
 /** `read` is told of each file that a function reads. */
 async function validate(module: AnalyzedModule, workspace: Workspace, read: (path: string) => string) {

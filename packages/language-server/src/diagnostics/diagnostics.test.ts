@@ -90,7 +90,7 @@ provider "aws" { region = local.nothing }`,
     {
       title: "a module that is not installed",
       text: 'module "m" {\n  source = "a/b/c"\n  for_each = toset(["a"])\n  a = each.key\n  b = var.nothing\n}\noutput "o" { value = module.m["a"].any }',
-      want: ["5: Reference to undeclared input variable"],
+      want: ["2: Module not installed", "5: Reference to undeclared input variable"],
     },
     { title: "a called module's own errors", files: child, text: call("size = 2"), want: [] },
     {
@@ -211,6 +211,31 @@ provider "aws" { region = local.nothing }`,
     await editor.type(name, text);
     await editor.expectIn(name, want);
     await expect(readFile(path.join(editor.folder, "ran"))).rejects.toThrow();
+  });
+
+  it("says where to run init, unless a caller has installed the module", async () => {
+    const remote = (name: string) => `module "${name}" {\n  source = "git::https://example.test/m.git?ref=v1.0.0"\n}\n`;
+    const Modules = [
+      { Key: "c.a", Source: "git::https://example.test/m.git?ref=v1.0.0", Dir: ".terraform/modules/c.a" },
+    ];
+    const editor = await openWith({
+      "main.tf": call(""),
+      ".terraform/modules/modules.json": JSON.stringify({ Modules }),
+      ".terraform/modules/c.a/main.tf": "",
+      "child/main.tf": remote("a"),
+    });
+    await editor.type("child/main.tf", remote("a") + remote("renamed"));
+    await editor.expectIn("child/main.tf", ["5: Module not installed"]);
+    expect(editor.shown.get(editor.uri("child/main.tf"))?.filter(({ code }) => code === undefined)).toMatchObject([
+      { severity: 3, message: expect.stringContaining('run "landform init" in the root module "..".') },
+    ]);
+  });
+
+  it("shows a mistake in a variable file once, although lint finds it too", async () => {
+    const editor = await openWith({ "main.tf": `${variables["main.tf"]}variable "name" {}` });
+    await editor.type("prod.tfvars", 'size = "x"\nnane = 1');
+    await editor.expectIn("prod.tfvars", ["1: Invalid value for input variable", "2: Value for undeclared variable"]);
+    expect(editor.shown.get(editor.uri("prod.tfvars"))).toHaveLength(2);
   });
 
   it("keeps secrets out of messages", async () => {

@@ -92,10 +92,12 @@ async function publishAll({ connection, workspace, published, isOutdated }: Roun
 }
 
 /** The values that a diagnostic lists are left out, so a marker has no more than its text says. */
-function markerOf({ severity, summary, detail, note, subject, code }: Problem, document: Document): Marker {
+function markerOf(problem: Problem, document: Document): Marker {
+  const { severity, summary, detail, note, subject, code, isInformation } = problem;
+  const lesser = isInformation ? DiagnosticSeverity.Information : DiagnosticSeverity.Warning;
   return {
     range: document.rangeOf(subject),
-    severity: severity === "error" ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning,
+    severity: severity === "error" ? DiagnosticSeverity.Error : lesser,
     source: "landform",
     message: [[summary, detail].filter(Boolean).join(": "), note].filter(Boolean).join("\n\n"),
     ...(code !== undefined && { code }),

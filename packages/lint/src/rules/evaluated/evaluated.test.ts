@@ -1,12 +1,13 @@
 import { applyEdits } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
-import { findingsOf } from "../../testdata/lint-text.js";
+import { analyzeText, findingsOf } from "../../testdata/lint-text.js";
 import { changingValue } from "./changing-value.js";
 import { impossibleComparison } from "./impossible-comparison.js";
 import { quotedReference } from "./quoted-reference.js";
 import { rejectedValue } from "./rejected-value.js";
 import { unknownInstances } from "./unknown-instances.js";
-import { unmarkedSecret } from "./unmarked-secret.js";
+import { mayShowSecret, unmarkedSecret } from "./unmarked-secret.js";
+import { unusableValue } from "./unusable-value.js";
 
 // tests/conformance/evaluated-rules.test.ts compares the first two rules with Terraform.
 
@@ -160,5 +161,39 @@ describe("a secret that is not marked", () => {
   it("is fixed in the declaration", async () => {
     const texts = { "main.tf": 'variable "token" {}\n', "a.auto.tfvars.json": '{ "token": "x" }' };
     expect(await fixed(unmarkedSecret, texts)).toBe('variable "token" {\n  sensitive = true\n}\n');
+  });
+});
+
+describe("a variable file", () => {
+  const main = `variable "topics" { type = list(string) }
+variable "retention" {}
+variable "regions" {}
+variable "pin" { sensitive = true }
+variable "db_password" {}
+`;
+  it.each([
+    ["prod.tfvars", 'topics = "a"', ["does not fit the type of var.topics"]],
+    ["prod.tfvars.json", '{"retension": 5}', ['Did you mean "retention"?']],
+    ["prod.tfvars", "topics = [\n", [""]],
+    ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
+    ["prod.tfvars", "topics = []\ndays = 5", ['no variable "days"']],
+    ["prod.backend.tfvars", 'region = "a"', []],
+  ])("%s with %j", async (name, text, want) => {
+    const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });
+    expect(details).toEqual(want.map((part) => expect.stringContaining(part)));
+  });
+
+  it.each([
+    ['topics = "a"\npin = 1', false],
+    ["retension = 5", false],
+    ["pin = 1", true],
+    ["pim = 1", true],
+    ['db_pasword = "a"', true],
+    ["db_password = unquoted", true],
+    ['topics = {\n token = "a"\n}', true],
+    ['topics = "a', true],
+  ])("hides the first line of %j: %s", async (text, want) => {
+    const module = await analyzeText({ "main.tf": main, "a.tfvars": text });
+    expect(module.variableFiles.map((file) => mayShowSecret(module, file, 1, 1))).toEqual([want]);
   });
 });

@@ -5,6 +5,7 @@ import { quotedReference } from "./quoted-reference.js";
 import { rejectedValue } from "./rejected-value.js";
 import { unknownInstances } from "./unknown-instances.js";
 import { unmarkedSecret } from "./unmarked-secret.js";
+import { unusableValue } from "./unusable-value.js";
 
 /** The rules that need values or types. */
 export const evaluatedRules: readonly Rule[] = [
@@ -13,5 +14,6 @@ export const evaluatedRules: readonly Rule[] = [
   changingValue,
   quotedReference,
   rejectedValue,
+  unusableValue,
   unmarkedSecret,
 ];

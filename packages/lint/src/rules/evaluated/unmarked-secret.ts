@@ -1,6 +1,6 @@
-import { elementsOf, fileInputs, variablesIn } from "@landform/analysis";
+import { type AnalyzedModule, elementsOf, fileInputs, type SourceFile, variablesIn } from "@landform/analysis";
 import { asString, type Value } from "@landform/cty";
-import { appendLineTo } from "@landform/hcl";
+import { appendLineTo, nearestName } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
 import { argumentsIn, topBlocks } from "../../syntax.js";
 
@@ -32,6 +32,25 @@ export const unmarkedSecret: Rule = {
     }
   },
 };
+
+/** Whether a snippet must hide these lines of a variable file. A misspelled name counts as the variable that it is close to. */
+export function mayShowSecret({ root }: AnalyzedModule, file: SourceFile, first: number, last: number): boolean {
+  const { variables } = root.module;
+  const shown = [...variablesIn(file).values()].filter(
+    ({ range }) => range.start.line <= last && range.end.line >= first,
+  );
+  const isSecret = (name: string): boolean => {
+    const variable = variables.get(nearestName(name, variables) ?? name);
+    const value = fileInputs([file])(name);
+    return (
+      value?.kind === "unknown" ||
+      variable?.sensitive ||
+      variable?.ephemeral ||
+      hasSecret(variable?.name ?? name, value)
+    );
+  };
+  return shown.length === 0 || file.syntaxProblems.length > 0 || shown.some(({ name }) => isSecret(name));
+}
 
 const secretName = /(?:^|[_-])(?:password|passwd|passphrase|secret|token|(?:api|private|secret|secret_access)_?key)$/i;
 /** A switch, or the address or path of a secret. */

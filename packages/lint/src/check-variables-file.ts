@@ -4,18 +4,31 @@ import { isConversionError, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
 import { type Attribute, didYouMean, evaluate, justAttributes } from "@landform/hcl";
 
-/** Without `module`, only the values themselves are checked. */
-export function checkVariablesFile(file: SourceFile, module: AnalyzedModule | undefined): readonly Diagnostic[] {
+/**
+ * Without `module`, only the values themselves are checked. With `onlyTypos`, an undeclared name is reported only if it is
+ * close to a variable that the file does not set, or is the only one among declared names.
+ */
+export function checkVariablesFile(
+  file: SourceFile,
+  module: AnalyzedModule | undefined,
+  { onlyTypos = false } = {},
+): readonly Diagnostic[] {
   const diags = new DiagnosticList();
   parseVariablesFile(file.source, file.path, diags);
-  if (diags.hasErrors) return diags.items;
+  if (diags.hasErrors) return diags.items.slice(0, 1);
   const variables = module?.root.module.variables;
   const isComplete = module?.hasPrograms === false && !hasErrors(module.diagnostics);
-  return [...justAttributes(file.body, diags).values()].flatMap((attribute): readonly Diagnostic[] => {
+  const attributes = justAttributes(file.body, diags);
+  const unset = [...(variables?.keys() ?? [])].filter((name) => !attributes.has(name));
+  const isLoneStray =
+    attributes.size > 1 && [...attributes.keys()].filter((name) => !variables?.has(name)).length === 1;
+  return [...attributes.values()].flatMap((attribute): readonly Diagnostic[] => {
     const { name, nameRange } = attribute;
     const variable = variables?.get(name);
     if (variables === undefined || variable !== undefined || !isComplete) return checkValue(attribute, variable);
-    const advice = didYouMean(name, variables) || " Declare it, or remove it from the file.";
+    const suggestion = didYouMean(name, unset);
+    if (onlyTypos && suggestion === "" && !isLoneStray) return [];
+    const advice = suggestion || " Declare it, or remove it from the file.";
     const detail = `The module has no variable ${quoted(name)}, so the value is ignored.${advice}`;
     return [{ severity: "warning", summary: "Value for undeclared variable", detail, subject: nameRange }];
   });
