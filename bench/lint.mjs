@@ -18,7 +18,10 @@ function timeMs(program, args) {
 const median = (numbers) => Math.round(numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]);
 
 for (const [name, options] of Object.entries({ "one module": [], recursive: ["--recursive"] })) {
-  const pair = () => [timeMs(landform, ["lint", ...options.map((option) => option.slice(1))]), timeMs("tflint", options)];
+  const pair = () => [
+    timeMs(landform, ["lint", ...options.map((option) => option.slice(1))]),
+    timeMs("tflint", options),
+  ];
   // The first pair fills the caches.
   const [, ...pairs] = Array.from({ length: Number(runs) + 1 }, pair);
   const [ours, theirs] = [0, 1].map((side) => median(pairs.map((times) => times[side])));

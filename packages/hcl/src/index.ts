@@ -1,5 +1,5 @@
-export { blockRange, type Place, placeAt, touches } from "./analyze/place-at.js";
 export { type Comment, commentsIn } from "./analyze/comments.js";
+export { blockRange, type Place, placeAt, touches } from "./analyze/place-at.js";
 export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticCall,

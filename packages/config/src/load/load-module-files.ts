@@ -139,7 +139,9 @@ function decodeOnce(body: Body, path: string, given: DecodeContext): Decoding {
   if (known !== undefined) return known;
   const problems = new DiagnosticList();
   const context = { ...given, deferred: new DiagnosticList() };
-  const decoded = isQueryFile(path) ? decodeQueryFile(body, context, problems) : decodeFile(body, path, context, problems);
+  const decoded = isQueryFile(path)
+    ? decodeQueryFile(body, context, problems)
+    : decodeFile(body, path, context, problems);
   const decoding = { ...context, decoded, problems };
   decodings.set(body, [...earlier, decoding]);
   return decoding;

@@ -20,7 +20,8 @@ function openFolder(files: Readonly<Record<string, string>>) {
   for (const [name, text] of Object.entries(files)) void write(name, text);
   const workspace = new EditorWorkspace({ HOME: folder, XDG_CACHE_HOME: at(".cache") }, new AbortController().signal);
   workspace.folders = [folder];
-  const type = (name: string, text: string): void => workspace.edit(at(name), { uri: uriOf(at(name)), version: 1, text });
+  const type = (name: string, text: string): void =>
+    workspace.edit(at(name), { uri: uriOf(at(name)), version: 1, text });
   return { workspace, at, write, type };
 }
 
@@ -28,7 +29,12 @@ const calls = (source: string, name = "m"): string => `module "${name}" {\n  sou
 
 describe("modules", () => {
   it("loads again only those that read a changed file", async () => {
-    const { workspace, at, write, type } = openFolder({ ".git/HEAD": "", "a/main.tf": calls("../m"), "b/main.tf": "", "m/main.tf": "" });
+    const { workspace, at, write, type } = openFolder({
+      ".git/HEAD": "",
+      "a/main.tf": calls("../m"),
+      "b/main.tf": "",
+      "m/main.tf": "",
+    });
     const names = ["a", "b", "m"];
     const load = () => Promise.all(names.map((name) => workspace.module(at(name))));
     let before = await load();
@@ -82,21 +88,31 @@ describe("schemas", () => {
     const schemas = Uint8Array.of(0x0a, 0);
     await createDiskSchemaStore(at(".cache/landform/provider-schemas"), "h1:own", { OTHER: "1" }).save({ schemas });
     const find = () =>
-      Promise.all(["a", "m", "newer"].map(async (name) => !!(await workspace.schemas(await workspace.module(at(name)), provider))));
+      Promise.all(
+        ["a", "m", "newer"].map(
+          async (name) => !!(await workspace.schemas(await workspace.module(at(name)), provider)),
+        ),
+      );
     expect(await find()).toEqual([false, false, false]);
     await write("a/.terraform.lock.hcl", lock);
     expect(await find()).toEqual([true, true, false]);
   });
 
-  it.skipIf(process.platform === "win32").each([true, false])("start a broken provider once if trusted is %s", async (trusted) => {
-    const executable = `.terraform/providers/${address}/1.0.0/${platformOf(process)}/terraform-provider-x_v1.0.0`;
-    const { workspace, at, type } = openFolder({ ".terraform.lock.hcl": lock, [executable]: "#!/bin/sh\necho >>starts\n" });
-    chmodSync(at(executable), 0o755);
-    workspace.settings = { ...workspace.settings, trusted };
-    for (const text of ["", "locals {}"]) {
-      type("main.tf", text);
-      expect(await workspace.schemas(await workspace.module(at("")), provider)).toBeUndefined();
-    }
-    expect(existsSync(at("starts")) && readFileSync(at("starts"), "utf8")).toBe(trusted && "\n");
-  });
+  it.skipIf(process.platform === "win32").each([true, false])(
+    "start a broken provider once if trusted is %s",
+    async (trusted) => {
+      const executable = `.terraform/providers/${address}/1.0.0/${platformOf(process)}/terraform-provider-x_v1.0.0`;
+      const { workspace, at, type } = openFolder({
+        ".terraform.lock.hcl": lock,
+        [executable]: "#!/bin/sh\necho >>starts\n",
+      });
+      chmodSync(at(executable), 0o755);
+      workspace.settings = { ...workspace.settings, trusted };
+      for (const text of ["", "locals {}"]) {
+        type("main.tf", text);
+        expect(await workspace.schemas(await workspace.module(at("")), provider)).toBeUndefined();
+      }
+      expect(existsSync(at("starts")) && readFileSync(at("starts"), "utf8")).toBe(trusted && "\n");
+    },
+  );
 });

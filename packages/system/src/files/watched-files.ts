@@ -41,7 +41,10 @@ export class WatchedFiles {
 
   /** Watch the names in a directory: all of them, or those that match `pattern`. */
   names(directory: string, pattern = /^/): void {
-    const stamp = (at: string): string => namesIn(at)?.filter((name) => pattern.test(name)).join("/") ?? missing;
+    const stamp = (at: string): string =>
+      namesIn(at)
+        ?.filter((name) => pattern.test(name))
+        .join("/") ?? missing;
     this.#add("names", directory, stamp, (at) => [at], pattern.source);
   }
 
@@ -88,7 +91,13 @@ export class WatchedFiles {
     }
   }
 
-  #add(kind: Watched["kind"], given: string, stamp: typeof fileStamp, directories: typeof parentsOf, variant = ""): Watched {
+  #add(
+    kind: Watched["kind"],
+    given: string,
+    stamp: typeof fileStamp,
+    directories: typeof parentsOf,
+    variant = "",
+  ): Watched {
     const at = path.resolve(given);
     const key = `${kind}${variant} ${at}`;
     const watched = this.#watched.get(key) ?? {
