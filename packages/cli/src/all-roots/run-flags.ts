@@ -19,6 +19,7 @@ const singleRootFlags: Readonly<Record<RunCommand, Readonly<Record<string, strin
     backup: ownState,
     "json-into": noLog,
     "generate-config-out": "Generated configuration belongs in the directory of one root.",
+    watch: "A watch follows the files of one root.",
   },
   apply: { ...addressFiles, state: ownState, "state-out": ownState, backup: ownState, "json-into": noLog, json: noLog },
 };
@@ -27,7 +28,7 @@ const singleRootFlags: Readonly<Record<RunCommand, Readonly<Record<string, strin
 export function rootsRunFlags(command: RunCommand): FlagSet {
   const refused = Object.keys(singleRootFlags[command]).map((name) => [
     name,
-    name === "json" ? flag.bool() : flag.string(),
+    name === "json" || name === "watch" ? flag.bool() : flag.string(),
   ]);
   return { ...(command === "plan" ? planRequestFlags : applyRequestFlags), ...Object.fromEntries(refused) };
 }
