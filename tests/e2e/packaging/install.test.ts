@@ -114,7 +114,8 @@ const hasGo = isOnPath("go");
 const goEnv = (name: string) => execFileSync("go", ["env", name], { encoding: "utf8" }).trim();
 const git = (cwd: string, ...argv: string[]) => execFileSync("git", argv, { cwd, encoding: "utf8" }).trim();
 
-const withoutGit = !existsSync(path.join(root, ".git"));
+/** npm installs every development dependency for this, which takes minutes. */
+const withoutGit = !process.env.LANDFORM_INSTALL_FROM_GIT || !existsSync(path.join(root, ".git"));
 
 /** The last commit, for npm to clone. Its build only copies ours, since these tests are about what npm does around it. */
 function gitUrl(): string {
@@ -173,7 +174,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
 
 for (const { name, source, skip = false } of [
   { name: "a tarball, with -g", source: tarball },
-  { name: "a Git URL, with -g (needs a Git checkout)", source: gitUrl, skip: withoutGit },
+  { name: "a Git URL, with -g (needs LANDFORM_INSTALL_FROM_GIT and a Git checkout)", source: gitUrl, skip: withoutGit },
 ]) {
   it.skipIf(skip)(`installs from ${name}`, { timeout: 900_000 }, () => {
     const other = install(source(), true);

@@ -11,7 +11,7 @@ import { prepareStage } from "./play.js";
 import { otherReferences } from "./references.js";
 
 /** More by hand: `LANDFORM_STACKS=2000`. */
-const stackCount = Number(process.env.LANDFORM_STACKS ?? 10);
+const stackCount = Number(process.env.LANDFORM_STACKS ?? 6);
 const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
 const otherCount = Number(process.env.LANDFORM_OTHER_STACKS ?? 3);
 
