@@ -46,7 +46,7 @@ describe.skipIf(fixtures === "" || !haveSameTerraform())(title, () => {
       const editor = await openEditor({}, { variableFiles: ["chosen.tfvars"], trusted: false });
       writeFiles(editor.folder, stage, files);
       const plan = await planOf(editor.folder);
-      if (plan === undefined) return test.skip("the stack has an error on purpose");
+      if (plan === undefined) return test.skip("Terraform cannot plan this random stack");
       totals.plans++;
       for (const [name, text] of Object.entries(files).filter(([each]) => each.endsWith(".tf")))
         for (const { position, planned } of placesIn(name, text, plan)) {
