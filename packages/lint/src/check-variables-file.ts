@@ -6,7 +6,7 @@ import { type Attribute, didYouMean, evaluate, justAttributes } from "@landform/
 
 /**
  * Without `module`, only the values themselves are checked. With `onlyTypos`, an undeclared name is reported only if it is
- * close to a variable that the file does not set, or is the only one among declared names.
+ * close to a variable that the file does not set.
  */
 export function checkVariablesFile(
   file: SourceFile,
@@ -20,14 +20,12 @@ export function checkVariablesFile(
   const isComplete = module?.hasPrograms === false && !hasErrors(module.diagnostics);
   const attributes = justAttributes(file.body, diags);
   const unset = [...(variables?.keys() ?? [])].filter((name) => !attributes.has(name));
-  const isLoneStray =
-    attributes.size > 1 && [...attributes.keys()].filter((name) => !variables?.has(name)).length === 1;
   return [...attributes.values()].flatMap((attribute): readonly Diagnostic[] => {
     const { name, nameRange } = attribute;
     const variable = variables?.get(name);
     if (variables === undefined || variable !== undefined || !isComplete) return checkValue(attribute, variable);
     const suggestion = didYouMean(name, unset);
-    if (onlyTypos && suggestion === "" && !isLoneStray) return [];
+    if (onlyTypos && suggestion === "") return [];
     const advice = suggestion || " Declare it, or remove it from the file.";
     const detail = `The module has no variable ${quoted(name)}, so the value is ignored.${advice}`;
     return [{ severity: "warning", summary: "Value for undeclared variable", detail, subject: nameRange }];

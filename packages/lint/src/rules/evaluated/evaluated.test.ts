@@ -176,7 +176,7 @@ variable "db_password" {}
     ["prod.tfvars.json", '{"retension": 5}', ['Did you mean "retention"?']],
     ["prod.tfvars", "topics = [\n", [""]],
     ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
-    ["prod.tfvars", "topics = []\ndays = 5", ['no variable "days"']],
+    ["prod.tfvars", "topics = []\ndays = 5", []],
     ["prod.backend.tfvars", 'region = "a"', []],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });

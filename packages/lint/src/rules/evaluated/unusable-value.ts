@@ -5,7 +5,7 @@ export const unusableValue: Rule = {
   id: "landform_unusable_value",
   summary: "Unusable value in a variable file",
   description:
-    "A variable file in the directory has invalid syntax, a value that does not fit its variable's type, or a misspelled name. Roots may share a file, so an undeclared name is reported only if it is close to a variable's name, or is the only one among declared names. Files with `backend` in their names are skipped.",
+    "A variable file in the directory has invalid syntax, a value that does not fit its variable's type, or a misspelled name. Roots may share a file, so an undeclared name is reported only if it is close to a variable's name. Files with `backend` in their names are skipped.",
   isDefault: true,
   example: {
     "main.tf": `variable "topics" {\n  type = list(string)\n}\n`,
