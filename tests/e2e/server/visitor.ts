@@ -20,10 +20,13 @@ export class Visitor {
     this.page.on("dialog", (dialog) => dialog.accept());
   }
 
-  /** Resolves to the page's HTML. */
+  /** Resolves to the page's HTML. A run's page reloads itself when the run changes, which can interrupt leaving it. */
   async open(path: string): Promise<string> {
-    await this.page.goto(`${this.#url}/app/${path}`);
-    return this.page.content();
+    const load = async (): Promise<string> => {
+      await this.page.goto(`${this.#url}/app/${path}`);
+      return this.page.content();
+    };
+    return until(() => load().catch(() => ""), `the page ${path}`);
   }
 
   /** Empty while the page reloads itself. */
