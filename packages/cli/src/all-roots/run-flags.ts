@@ -8,6 +8,7 @@ import { requestHelp } from "../arguments/request-flags.js";
 const ownState = "Each root has its own state.";
 const noLog = "The streaming log describes one root.";
 const noRoots = "The addresses in such a file do not say which root they are in.";
+const lint = '"landform lint -recursive" checks every root.';
 const addressFiles = { "target-file": noRoots, "exclude-file": noRoots };
 
 /** The flags of a single root's commands that are not usable with `-all`, with the reasons. A declared option has its own. */
@@ -19,9 +20,18 @@ const singleRootFlags: Readonly<Record<RunCommand, Readonly<Record<string, strin
     backup: ownState,
     "json-into": noLog,
     "generate-config-out": "Generated configuration belongs in the directory of one root.",
+    lint,
     watch: "A watch follows the files of one root.",
   },
-  apply: { ...addressFiles, state: ownState, "state-out": ownState, backup: ownState, "json-into": noLog, json: noLog },
+  apply: {
+    ...addressFiles,
+    state: ownState,
+    "state-out": ownState,
+    backup: ownState,
+    "json-into": noLog,
+    json: noLog,
+    lint,
+  },
 };
 
 /** The flags of a single root's command, so that those that do not work with `-all` are refused by name. */
