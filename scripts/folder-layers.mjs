@@ -91,10 +91,10 @@ export const folderLayers = {
   "language-server": {
     order: [
       ["workspace", "log-bug.ts"],
-      ["feature.ts"],
-      ["assist", "diagnostics", "initialize", "navigate", "plan", "values", "formatting.ts", "shared-requests.ts"],
+      ["assist", "initialize", "navigate", "plan", "formatting.ts"],
+      ["diagnostics", "values"],
       ["refactor"],
-      ["features.ts"],
+      ["requests.ts"],
       ["serve.ts"],
       ["index.ts"],
     ],

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { expect, inject, it } from "vitest";
-import { EditorWorkspace } from "../../packages/language-server/src/workspace/editor-workspace.js";
+import { Workspace } from "../../packages/language-server/src/workspace/workspace.js";
 import { platform } from "../support/provider-mirror.js";
 import { sandbox } from "../support/sandbox.js";
 
@@ -16,7 +16,7 @@ it.skipIf(fixtures === "")("an editor caches the schemas of an installed provide
   mkdirSync(installed, { recursive: true });
   copyFileSync(path.join(fixtures, "sdk"), path.join(installed, "terraform-provider-sdk_v1.0.0"));
   const typesIn = async (trusted: boolean): Promise<readonly string[]> => {
-    const workspace = new EditorWorkspace({ HOME: directory }, new AbortController().signal);
+    const workspace = new Workspace({ HOME: directory }, new AbortController().signal);
     workspace.settings = { ...workspace.settings, trusted };
     const schemas = await workspace.schemas(await workspace.module(directory), provider);
     return [...(schemas?.resourceTypes.keys() ?? [])];

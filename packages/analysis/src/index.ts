@@ -2,7 +2,6 @@
 
 export { type AnalyzedModule, analyzeModule } from "./analyze-module.js";
 export { isConfigurationFile, isHclConfiguration } from "./configuration-files.js";
-export { KeptFiles, withSources } from "./kept-files.js";
 export { declaresBackend, moduleSourcesIn } from "./outline.js";
 export { callsFileFunction, readsOfModule } from "./reads/module-reads.js";
 export { quotedPaths, readsOfScript } from "./reads/script-reads.js";
@@ -18,6 +17,7 @@ export {
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
 export { readSourceFiles, type SourceFile, sourceFile, textAt } from "./source-file.js";
+export { addressIn } from "./symbols/follow-references.js";
 export {
   isCallSetting,
   occurrencesInConfiguration,

@@ -1,8 +1,8 @@
 import { type ConfigFiles, parseFile } from "@landform/config";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
-import type { Body } from "@landform/hcl";
+import { type Body, completeBody } from "@landform/hcl";
 
-/** A parsed file. After syntax errors, `body` has what the parser recovered. */
+/** A parsed file. After syntax errors, `body` is that of `completeBody`. */
 export interface SourceFile {
   /** As in source ranges. */
   readonly path: string;
@@ -13,8 +13,8 @@ export interface SourceFile {
 }
 
 export function sourceFile(path: string, bytes: Uint8Array): SourceFile {
-  const { value: body, source, diagnostics } = parseFile(bytes, path);
-  return { path, source, body, syntaxProblems: diagnostics };
+  const { value, source, diagnostics } = parseFile(bytes, path);
+  return { path, source, body: diagnostics.length > 0 ? completeBody(value) : value, syntaxProblems: diagnostics };
 }
 
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -1,4 +1,3 @@
-export { type Comment, commentsIn } from "./analyze/comments.js";
 export { blockRange, type Place, placeAt, touches } from "./analyze/place-at.js";
 export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
@@ -14,6 +13,7 @@ export {
   staticMap,
   traversalOf,
 } from "./analyze/static.js";
+export { type Token, tokensIn } from "./analyze/tokens-in.js";
 export { functionCallsIn, traversalsIn } from "./analyze/traversals.js";
 export { applyTypeDefaults, type TypeDefaults } from "./analyze/type-defaults.js";
 export { parseTypeConstraint, type TypeConstraint } from "./analyze/type-expression.js";
@@ -66,6 +66,7 @@ export { formatValue } from "./format/format-value.js";
 export { quoteText } from "./format/quote-text.js";
 export { redactSource } from "./format/redact-source.js";
 export { jsonBody, parseJson, parseJsonExpression } from "./json/parse-json.js";
+export { completeBody } from "./parse/complete-body.js";
 export { expressionsOnLines, PendingInput } from "./parse/needs-more-input.js";
 export {
   type ParseOptions,
@@ -77,7 +78,6 @@ export {
 } from "./parse/parse.js";
 export { savedTextError } from "./parse/saved-text-error.js";
 export { isValidIdentifier } from "./scan/characters.js";
-export { type Token, tokensIn } from "./scan/tokens-in.js";
 export { didYouMean, nearbyName, nearestName } from "./suggestions.js";
 export type {
   Attribute,

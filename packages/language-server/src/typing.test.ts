@@ -37,7 +37,6 @@ const methods: Partial<Record<keyof ServerCapabilities, readonly string[]>> = {
   documentLinkProvider: ["documentLink"],
   documentRangeFormattingProvider: ["rangeFormatting"],
   documentSymbolProvider: ["documentSymbol"],
-  foldingRangeProvider: ["foldingRange"],
   hoverProvider: ["hover"],
   inlayHintProvider: ["inlayHint"],
   referencesProvider: ["references"],

@@ -1,8 +1,10 @@
 import type { SourceFile } from "@landform/analysis";
 import { memoize, type SourceRange, type TextEdit } from "@landform/diagnostics";
-import { type Comment, commentsIn } from "@landform/hcl";
+import { type Token, tokensIn } from "@landform/hcl";
 
-export const commentsOf = memoize(({ body }: SourceFile): readonly Comment[] => commentsIn(body));
+type Comment = Omit<Token, "kind">;
+
+export const commentsOf = memoize(({ body }: SourceFile) => tokensIn(body, ["comment", "lineComment"]));
 
 /** The comments that an edit of this range would remove. */
 export function commentsWithin(file: SourceFile, { start, end }: Pick<TextEdit, "start" | "end">): readonly Comment[] {

@@ -1,10 +1,9 @@
-import { type AnalyzedModule, sourceFile, withSources } from "@landform/analysis";
+import { type AnalyzedModule, sourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import { lintModule } from "./lint-module.js";
-import { unusedDeclarations } from "./rules/declarations/unused-declarations.js";
-import { unusedLocal } from "./rules/declarations/unused-local.js";
+import { unusedDeclarations, unusedLocal } from "./rules/declarations/unused-declarations.js";
 import type { LintSettings } from "./settings/lint-settings.js";
 
 export interface FixOptions {
@@ -22,7 +21,7 @@ export interface FixOptions {
 export async function fixModule(options: FixOptions): Promise<ReadonlyMap<string, Uint8Array>> {
   const { files, settings, analyze, isShared } = options;
   const fixed = new Map<string, Uint8Array>();
-  const overlay = withSources(files, fixed);
+  const overlay = { ...files, read: async (path: string) => fixed.get(path) ?? files.read(path) };
   const original = await analyze(files);
   for (let module = original, pass = 0; pass < mostPasses; module = await analyze(overlay), pass++) {
     const changed = fixOnce(module, lintModule(module, settings), isShared);

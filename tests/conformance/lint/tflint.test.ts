@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { isConfigurationFile, KeptFiles } from "@landform/analysis";
+import { isConfigurationFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { dialects } from "@landform/dialect";
 import { fixModule, type LintSettings, lintModule, readLintSettings } from "@landform/lint";
@@ -87,10 +87,9 @@ function analyze(directory: string, files: ConfigFiles = nodeConfigFiles) {
 
 async function byLandform(top: string, settings: LintSettings): Promise<readonly Found[]> {
   const names = readdirSync(top, { recursive: true, encoding: "utf8" }).filter((name) => !/(^|\/)\./.test(name));
-  const files = new KeptFiles(nodeConfigFiles);
   const found: Found[] = [];
   for (const directory of new Set(names.filter(isConfigurationFile).map((name) => path.join(top, name, "..")))) {
-    for (const { code = "", subject } of lintModule(await analyze(directory, files), settings))
+    for (const { code = "", subject } of lintModule(await analyze(directory), settings))
       if (subject) found.push({ rule: code, file: path.relative(top, subject.filename), line: subject.start.line });
   }
   return found.filter(({ rule }) => rule.startsWith("terraform_"));

@@ -60,7 +60,7 @@ export class FileReader {
       let steps = stepsOf(expression, (key) => this.#visit(new Map(), true)(key, report));
       for (let node: ModuleNode | undefined = this.#node; node !== undefined; ) {
         const [first, ...others] = steps;
-        const found = first?.kind === "attribute" ? addressIn(first.name, others) : undefined;
+        const found = first?.kind === "attribute" ? addressIn({ root: first.name, steps: others }) : undefined;
         if (first?.kind !== "attribute" || found === undefined) return;
         const { address, range, rest } = found;
         report({ scope: node.module.directory, address }, rest.length === 0 ? lastRole : role, range);

@@ -6,6 +6,7 @@ import {
   type FunctionCallExpression,
   parseTemplate,
   type SplatEach,
+  type Traversal,
   type TraversalStep,
 } from "@landform/hcl";
 import { constantText, keyName } from "../syntax.js";
@@ -39,7 +40,7 @@ export class ReferenceFollower {
         const { root, steps } = expression.traversal;
         const bound = names.get(root);
         if (bound !== undefined) return this.#steps(bound, steps);
-        const found = addressIn(root, steps);
+        const found = addressIn(expression.traversal);
         if (found === undefined) return [];
         this.#report({ scope: this.#node.module.directory, address: found.address }, "reference", found.range);
         return this.#steps(instancesIn(this.#node, found.address), found.rest);
@@ -195,10 +196,12 @@ const twoNames = new Set(["data", "ephemeral", "action", "resource"]);
 const builtIn = new Set(["each", "count", "self", "path", "terraform", "tofu"]);
 
 /** The symbol that a traversal starts with. `range` is that of its last name. */
-export function addressIn(
-  root: string,
-  steps: readonly TraversalStep[],
-): { address: string; range: SourceRange; rest: readonly TraversalStep[] } | undefined {
+export function addressIn({
+  root,
+  steps,
+}: Pick<Traversal, "root" | "steps">):
+  | { address: string; range: SourceRange; rest: readonly TraversalStep[] }
+  | undefined {
   const length = twoNames.has(root) ? 2 : 1;
   const names = steps.slice(0, length).flatMap((step) => (step.kind === "attribute" ? [step.name] : []));
   const last = steps[length - 1];

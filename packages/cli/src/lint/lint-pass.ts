@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import path from "node:path";
-import { type AnalyzedModule, KeptFiles, type SourceFile } from "@landform/analysis";
+import type { AnalyzedModule, SourceFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import {
   type Diagnostic,
@@ -11,13 +11,14 @@ import {
   type SourceRange,
   withoutRepeats,
 } from "@landform/diagnostics";
-import { type Dialect, dialects, hasFeature } from "@landform/dialect";
+import { dialects, hasFeature } from "@landform/dialect";
 import { sourceLookup, touches } from "@landform/hcl";
-import { fixModule, type LintSettings, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
+import { fixModule, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
 import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { findModules, linkedFiles, type ModuleSearch, repositoryOf } from "./find-modules.js";
+import { keptFiles } from "./kept-files.js";
 
 export interface LintRequest extends ModuleSearch {
   readonly fix: boolean;
@@ -38,111 +39,81 @@ export async function lintPass(
   request: LintRequest,
   files = nodeConfigFiles,
 ): Promise<LintResult> {
-  const pass = new Pass(context, files);
-  const directories = findModules(request, pass.problems);
+  const problems = new DiagnosticList();
+  const directories = findModules(request, problems);
+  const pass: Pass = { context, problems, files: keptFiles(files), sources: new Map(), searches: new Map() };
   // All fixes come first, because a module's findings may depend on the files of others.
-  for (const directory of request.fix ? directories : []) await pass.fix(directory);
+  const fixed = request.fix ? await fixModules(directories, pass, files) : undefined;
   const findings: Diagnostic[] = [];
-  for (const directory of directories) findings.push(...(await pass.check(directory)));
+  const variableFiles = new Map<string, readonly [AnalyzedModule, SourceFile]>();
+  for (const directory of directories) {
+    const { module, settings } = (await open(directory, pass)) ?? {};
+    if (module === undefined || settings === undefined) continue;
+    problems.addAll(ownProblems(module));
+    for (const [name, source] of module.sources) pass.sources.set(name, source);
+    for (const file of module.variableFiles) {
+      pass.sources.set(file.path, file.source);
+      variableFiles.set(file.path, [module, file]);
+    }
+    if (!module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems)))
+      findings.push(...lintModule(module, settings));
+  }
   const lookup = sourceLookup(pass.sources);
   const hasSecret: SourceLookup["hasSecret"] = (name, first, last) => {
-    const found = pass.variableFiles.get(name);
-    return found
-      ? mayShowSecret(found.module, found.file, first, last)
-      : lookup.hasSecret?.(name, first, last) === true;
+    const found = variableFiles.get(name);
+    return found ? mayShowSecret(...found, first, last) : lookup.hasSecret?.(name, first, last) === true;
   };
-  return {
-    findings: withoutRepeats(findings),
-    problems: withoutRepeats(pass.problems.items),
-    fixed: request.fix ? pass.fixed : undefined,
-    sources: { ...lookup, hasSecret },
-  };
+  const sources = { ...lookup, hasSecret };
+  return { findings: withoutRepeats(findings), problems: withoutRepeats(problems.items), fixed, sources };
 }
 
-interface OpenModule {
-  readonly module: AnalyzedModule;
-  readonly settings: LintSettings;
-  readonly problems: readonly Diagnostic[];
+/** What the modules of one pass share. */
+interface Pass {
+  readonly context: CommandContext;
+  readonly problems: DiagnosticList;
+  readonly sources: Map<string, Uint8Array>;
+  readonly searches: NonNullable<ChooseDialectOptions["searches"]>;
+  files: ConfigFiles;
 }
 
-/** What the modules of one pass share, so that each file is read and parsed once. */
-class Pass {
-  readonly problems = new DiagnosticList();
-  readonly sources = new Map<string, Uint8Array>();
-  readonly variableFiles = new Map<string, { readonly module: AnalyzedModule; readonly file: SourceFile }>();
-  readonly fixed: string[] = [];
-  readonly #context: CommandContext;
-  readonly #files: KeptFiles;
-  readonly #searches: ChooseDialectOptions["searches"] = new Map();
-  readonly #links = new Map<string, ReadonlySet<string>>();
-
-  constructor(context: CommandContext, files: ConfigFiles) {
-    this.#files = new KeptFiles(files);
-    this.#context = context;
-  }
-
-  async check(directory: string): Promise<readonly Diagnostic[]> {
-    const opened = await this.#open(directory);
-    if (opened === undefined) return [];
-    const { module, settings, problems } = opened;
-    this.problems.addAll(problems);
-    for (const [name, source] of module.sources) this.sources.set(name, source);
-    for (const file of module.variableFiles) {
-      this.sources.set(file.path, file.source);
-      this.variableFiles.set(file.path, { module, file });
-    }
-    return module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems)) ? [] : lintModule(module, settings);
-  }
-
-  async fix(directory: string): Promise<void> {
-    const opened = await this.#open(directory);
-    if (opened === undefined || opened.problems.length > 0) return;
-    const { module, settings } = opened;
-    const files = this.#files;
-    const analyze = async (given: ConfigFiles) =>
-      given === files ? module : this.#analyze(directory, module.surroundings.dialect, given);
-    const isShared = (file: string): boolean => this.#isShared(file, directory);
-    for (const [file, text] of await fixModule({ files, settings, analyze, isShared })) {
+/** Returns the files that were changed. */
+async function fixModules(directories: readonly string[], pass: Pass, disk: ConfigFiles): Promise<readonly string[]> {
+  const fixed: string[] = [];
+  const links = new Map<string, ReadonlySet<string>>();
+  for (const directory of directories) {
+    const opened = await open(directory, pass);
+    if (opened === undefined || ownProblems(opened.module).length > 0) continue;
+    const isShared = (file: string): boolean => {
+      const top = repositoryOf(directory) ?? ".";
+      if (!links.has(top)) links.set(top, linkedFiles(top));
+      return links.get(top)?.has(realpathSync(file)) === true;
+    };
+    for (const [file, text] of await fixModule({ ...opened, files: pass.files, isShared })) {
       try {
-        await replaceFile(file, encodeLike((await files.read(file)) ?? text, text));
-        this.fixed.push(file);
+        await replaceFile(file, encodeLike((await disk.read(file)) ?? text, text));
+        fixed.push(file);
       } catch (error) {
-        this.problems.add({ severity: "error", summary: `Failed to write ${file}`, detail: fileProblem(error, file) });
+        pass.problems.add({ severity: "error", summary: `Failed to write ${file}`, detail: fileProblem(error, file) });
       }
-      files.forget(file);
+      pass.files = keptFiles(disk);
     }
   }
+  return fixed;
+}
 
-  #isShared(file: string, directory: string): boolean {
-    const top = repositoryOf(directory) ?? ".";
-    const links = this.#links.get(top) ?? linkedFiles(top);
-    this.#links.set(top, links);
-    return links.has(realpathSync(file));
-  }
-
-  async #open(directory: string): Promise<OpenModule | undefined> {
-    const { value: settings, diagnostics, sources } = await readLintSettings(directory, this.#files);
-    this.problems.addAll(diagnostics);
-    for (const [name, source] of sources) this.sources.set(name, source);
-    if (hasErrors(diagnostics)) return undefined;
-    const module = await this.#analyze(directory, await this.#dialectOf(directory), this.#files);
-    return { module, settings, problems: ownProblems(module) };
-  }
-
-  #analyze(directory: string, dialect: Dialect, files: ConfigFiles): Promise<AnalyzedModule> {
-    return analyzeDirectory(directory, { dialect, files, env: this.#context.env });
-  }
-
-  /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
-  async #dialectOf(directory: string): Promise<Dialect> {
-    const { asked, choose } = this.#context.dialectChooser;
-    const { dialect } =
-      directory === "."
-        ? this.#context
-        : await choose({ directory: path.resolve(directory), searches: this.#searches });
-    const hasTofuFiles = (await this.#files.list(directory))?.some((name) => /\.tofu(?:\.json)?$/.test(name));
-    return hasTofuFiles && dialect.name !== "tofu" && asked === undefined ? dialects.tofu : dialect;
-  }
+/** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
+async function open(directory: string, { context, problems, files, sources, searches }: Pass) {
+  const { value: settings, diagnostics, sources: own } = await readLintSettings(directory, files);
+  problems.addAll(diagnostics);
+  for (const [name, source] of own) sources.set(name, source);
+  if (hasErrors(diagnostics)) return undefined;
+  const { asked, choose } = context.dialectChooser;
+  const chosen = directory === "." ? context : await choose({ directory: path.resolve(directory), searches });
+  const hasTofuFiles = (await files.list(directory))?.some((name) => /\.tofu(?:\.json)?$/.test(name));
+  const dialect =
+    hasTofuFiles && chosen.dialect.name !== "tofu" && asked === undefined ? dialects.tofu : chosen.dialect;
+  const analyze = (given: ConfigFiles) => analyzeDirectory(directory, { dialect, files: given, env: context.env });
+  return { settings, analyze, module: await analyze(files) };
 }
 
 /**

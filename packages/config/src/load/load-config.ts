@@ -36,7 +36,7 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forInstalling?: boolean;
   /** OpenTofu: for planning and the like. Called modules are looked at although the source of one can't be evaluated. */
   readonly forOperation?: boolean;
-  /** For lint and editors. Called modules are looked at whatever errors there are. */
+  /** For lint and editors. Half-typed files are completed, and called modules are loaded whatever errors there are. */
   readonly forAnalysis?: boolean;
   /** Read the query files of the root module too, in a dialect that has them. */
   readonly queryFiles?: boolean;
@@ -279,9 +279,9 @@ class TreeLoader {
     role = { isRoot: false, queryFiles: false },
   ): Promise<ModuleDraft | undefined> {
     const known = this.#directories.get(directory);
-    const { files, loadProgram } = this.#options;
-    const loading =
-      known ?? loadModuleFiles(directory, files, { ...this.context, ...role, loadProgram, download }, this.sources);
+    const { files, loadProgram, forAnalysis } = this.#options;
+    const options = { ...this.context, ...role, loadProgram, download, forAnalysis };
+    const loading = known ?? loadModuleFiles(directory, files, options, this.sources);
     this.#directories.set(directory, loading);
     const loaded = await loading;
     if (loaded === undefined) return undefined;

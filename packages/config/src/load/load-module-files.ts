@@ -1,7 +1,7 @@
 import { cleanPath } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Body } from "@landform/hcl";
+import { type Body, completeBody } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { type DecodedFile, decodeFile, decodeQueryFile } from "../decode/decode-file.js";
 import { addFile, addRequiredProviders } from "../merge/add-file.js";
@@ -40,19 +40,28 @@ interface FileOptions extends Pick<DecodeContext, "dialect" | "stateStores"> {
   readonly queryFiles?: boolean;
   readonly loadProgram?: LoadProgram | undefined;
   readonly download?: ModuleDownload | undefined;
+  readonly forAnalysis?: boolean | undefined;
 }
 
 /** Read and decode all configuration files of `directory`; `undefined` when it can't be read. */
 export async function loadModuleFiles(
   directory: string,
   files: ConfigFiles,
-  { dialect, isRoot, queryFiles, stateStores = false, loadProgram = refusePrograms, download }: FileOptions,
+  {
+    dialect,
+    isRoot,
+    queryFiles,
+    stateStores = false,
+    loadProgram = refusePrograms,
+    download,
+    forAnalysis,
+  }: FileOptions,
   sources: Sources,
 ): Promise<LoadedFiles | undefined> {
   const names = await files.list(directory);
   if (names === undefined) return undefined;
   const deferred = new DiagnosticList();
-  const context = { dialect, stateStores, isOverride: false, deferred };
+  const context = { dialect, stateStores, isOverride: false, deferred, forAnalysis };
   const selected = selectFiles(names, dialect);
   const problems = new DiagnosticList();
   const readAll = (chosen: readonly string[], isOverride: boolean) =>
@@ -108,7 +117,9 @@ interface ReadFile {
   readonly problems: DiagnosticList;
 }
 
-async function readFile(path: string, files: ConfigFiles, context: DecodeContext, sources: Sources): Promise<ReadFile> {
+type FileContext = DecodeContext & Pick<FileOptions, "forAnalysis">;
+
+async function readFile(path: string, files: ConfigFiles, context: FileContext, sources: Sources): Promise<ReadFile> {
   const problems = new DiagnosticList();
   const bytes = await files.read(path);
   if (bytes === undefined) {
@@ -119,7 +130,7 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
   const { value, diagnostics, source } = parseFile(bytes, path);
   sources.set(path, source);
   // What the parser recovered is decoded in spite of syntax errors.
-  const once = decodeOnce(value, path, context);
+  const once = decodeOnce(context.forAnalysis && diagnostics.length > 0 ? completeBody(value) : value, path, context);
   for (const problem of once.deferred.items) context.deferred.add(problem);
   return { decoded: once.decoded, syntaxProblems: diagnostics, problems: once.problems };
 }

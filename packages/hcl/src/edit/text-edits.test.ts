@@ -1,6 +1,6 @@
 import { invariant, type TextEdit } from "@landform/diagnostics";
 import { describe, expect, it } from "vitest";
-import { commentsIn } from "../analyze/comments.js";
+import { tokensIn } from "../analyze/tokens-in.js";
 import { parseConfig } from "../parse/parse.js";
 import type { Block, NativeBody } from "../syntax/body.js";
 import { appendBlockTo, appendLineTo, applyEdits, removeItem, replaceRange } from "./text-edits.js";
@@ -42,6 +42,10 @@ describe("edits as ranges", () => {
 
   it("lists comments, but not strings that look like them", () => {
     const { value } = parseConfig('# one\na = "# no" /* two */ // three', "main.tf");
-    expect(commentsIn(value).map(({ text }) => text)).toEqual(["# one\n", "/* two */", "// three"]);
+    expect(tokensIn(value, ["comment", "lineComment"]).map(({ text }) => text)).toEqual([
+      "# one\n",
+      "/* two */",
+      "// three",
+    ]);
   });
 });

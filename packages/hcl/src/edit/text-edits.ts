@@ -7,7 +7,7 @@ import { span } from "../syntax/span.js";
 import { appendItem } from "./edit-append.js";
 import { removeLines } from "./edit-remove.js";
 import { appendBlock, removeAttribute } from "./edit-splices.js";
-import type { EditTarget, Splice } from "./splice.js";
+import type { Splice } from "./splice.js";
 
 // Edits of parsed nodes as ranges of bytes. Only `replaceRange` and `applyEdits` accept nodes of JSON syntax.
 
@@ -22,18 +22,17 @@ export function removeItem(item: Block | Attribute, parent?: Block): TextEdit {
   return asTextEdit(tokens, "expression" in item ? removeAttribute(tokens, parent, item) : removeLines(tokens, range));
 }
 
-/** Format the block in `source`, and add it at the end of a file's body or of a block that is `depth` blocks deep. */
-export function appendBlockTo(place: NativeBody | Block, source: string, depth = "kind" in place ? 0 : 1): TextEdit {
-  const target = targetOf(place, depth);
-  const tokens = tokensOf(target.block?.typeRange ?? target.body.range);
-  return asTextEdit(tokens, appendBlock(tokens, target, source));
+/** Format the block in `source`, and add it at the end of a file. */
+export function appendBlockTo(body: NativeBody, source: string): TextEdit {
+  const tokens = tokensOf(body.range);
+  return asTextEdit(tokens, appendBlock(tokens, { body, block: undefined, depth: 0 }, source));
 }
 
-/** Add a line such as `a = 1` at the end of a file's body or of a block. Further lines must be indented already. */
-export function appendLineTo(place: NativeBody | Block, line: string): TextEdit {
-  const target = targetOf(place, 0);
-  const tokens = tokensOf(target.block?.typeRange ?? target.body.range);
-  return asTextEdit(tokens, appendItem(tokens, target, line, { blankLineBefore: false }));
+/** Add a line such as `a = 1` at the end of a block. Further lines must be indented already. */
+export function appendLineTo(block: Block, line: string): TextEdit {
+  const [{ body }, tokens] = [block, tokensOf(block.typeRange)];
+  invariant(body.kind === "native", "only native syntax can be edited");
+  return asTextEdit(tokens, appendItem(tokens, { body, block, depth: 0 }, line, { blankLineBefore: false }));
 }
 
 /** `edits` all refer to `source`. Undefined if two of them overlap. */
@@ -53,12 +52,6 @@ export function applyEdits(source: Uint8Array, edits: readonly TextEdit[]): Uint
     offset += part.length;
   }
   return result;
-}
-
-function targetOf(place: NativeBody | Block, depth: number): EditTarget {
-  const [body, block] = "kind" in place ? [place, undefined] : [place.body, place];
-  invariant(body.kind === "native", "only native syntax can be edited");
-  return { body, block, depth };
 }
 
 function tokensOf(range: SourceRange): TokenList {

@@ -3,7 +3,6 @@ import {
   DocumentLinkRequest,
   type DocumentSymbol,
   DocumentSymbolRequest,
-  FoldingRangeRequest,
   HoverRequest,
   type MarkupContent,
   SemanticTokensRequest,
@@ -70,7 +69,7 @@ module "n" {
 }
 `;
 
-it("outlines and folds a half-typed file", async () => {
+it("outlines a half-typed file", async () => {
   const client = { textDocument: { documentSymbol: { hierarchicalDocumentSymbolSupport: true } } };
   const editor = await openEditor(files, {}, client);
   const at = await editor.type("main.tf", halfTyped);
@@ -78,11 +77,6 @@ it("outlines and folds a half-typed file", async () => {
     `${name}@${range.start.line}-${range.end.line}(${children.map(brief).join(" ")})`;
   const outline = (await editor.connection.sendRequest(DocumentSymbolRequest.type, at)) as DocumentSymbol[];
   expect(outline.map(brief)).toEqual(["locals@2-5(é@3-3(k@3-3()) b@4-4())", 'module "n"@7-9(source@8-8())']);
-  expect(await editor.connection.sendRequest(FoldingRangeRequest.type, at)).toEqual([
-    { startLine: 0, endLine: 1, kind: "comment" },
-    { startLine: 2, endLine: 4 },
-    { startLine: 7, endLine: 8 },
-  ]);
 });
 
 it("classifies the names of a half-typed file", async () => {
@@ -98,8 +92,8 @@ it("classifies the names of a half-typed file", async () => {
     found.push(`${halfTyped.split("\n")[line]?.slice(column, column + length)}:${tokenTypes[type]}`);
   }
   expect(found.join(" ")).toBe(
-    "locals:keyword é:property k:property open:string b:property var:variable y:variable f:function x:parameter " +
-      'z:variable 1:number module:keyword "n":enumMember source:property ./net:string',
+    "locals:keyword é:property k:property open:string b:property for:keyword x:variable in:keyword var:variable y:variable " +
+      "f:function x:variable z:variable 1:number module:keyword n:enumMember source:property ./net:string",
   );
 });
 

@@ -3,53 +3,50 @@ import {
   type CompletionItem,
   CompletionItemKind,
   CompletionItemTag,
+  type CompletionParams,
   InsertTextFormat,
   MarkupKind,
 } from "vscode-languageserver";
-import type { Feature } from "../feature.js";
+import type { Document } from "../workspace/document.js";
+import type { Workspace } from "../workspace/workspace.js";
 import { documentationText, summaryOf } from "./describe.js";
 import { type Member, resolved } from "./member.js";
 import { candidatesAt } from "./names/candidates.js";
 import { type Site, siteAt } from "./site.js";
-import { repairedAt } from "./typing/repaired.js";
 
-export const completion: Feature = {
-  capabilities: { completionProvider: { triggerCharacters: [".", '"', "/", ":"], resolveProvider: true } },
-  register(connection, workspace) {
-    /** The members of the last list, by label. The editor asks for the description of the one that it shows. */
-    let offered = new Map<string, Member>();
+/** The members of the last list, by label. The editor asks for the description of the one that it shows. */
+const lastOffered = new WeakMap<Workspace, ReadonlyMap<string, Member>>();
 
-    connection.onCompletion(async ({ textDocument, position, context }) => {
-      const document = await repairedAt(textDocument.uri, workspace);
-      const site = document && (await siteAt(document, document.byteAt(position), workspace));
-      if (site === undefined || !isWanted(site, context?.triggerCharacter)) return [];
-      const { start, end } = site.cursor;
-      const range = {
-        start: site.document.positionAt(start),
-        end: isInString(site) ? site.document.positionAt(end) : position,
-      };
-      const members = await offersAt(site);
-      offered = new Map(members.map((member) => [member.name, member]));
-      const hasSnippets = workspace.client.textDocument?.completion?.completionItem?.snippetSupport === true;
-      return [...offered.values()].map((member, index): CompletionItem => {
-        const snippet = hasSnippets ? snippetOf(member, site) : undefined;
-        return {
-          ...described(member),
-          label: member.name,
-          kind: kinds[member.kind],
-          sortText: String(index).padStart(5, "0"),
-          textEdit: { range, newText: snippet ?? plainText(member, site) },
-          ...(snippet !== undefined && { insertTextFormat: InsertTextFormat.Snippet }),
-        };
-      });
-    });
+export async function completionsAt(
+  document: Document,
+  byte: number,
+  workspace: Workspace,
+  { position, context }: CompletionParams,
+): Promise<CompletionItem[]> {
+  const site = await siteAt(document, byte, workspace);
+  if (site === undefined || !isWanted(site, context?.triggerCharacter)) return [];
+  const { start, end } = site.cursor;
+  const range = { start: document.positionAt(start), end: isInString(site) ? document.positionAt(end) : position };
+  const offered = new Map((await offersAt(site)).map((member) => [member.name, member]));
+  lastOffered.set(workspace, offered);
+  const hasSnippets = workspace.client.textDocument?.completion?.completionItem?.snippetSupport === true;
+  return [...offered.values()].map((member, index): CompletionItem => {
+    const snippet = hasSnippets ? snippetOf(member, site) : undefined;
+    return {
+      ...described(member),
+      label: member.name,
+      kind: kinds[member.kind],
+      sortText: String(index).padStart(5, "0"),
+      textEdit: { range, newText: snippet ?? plainText(member, site) },
+      ...(snippet !== undefined && { insertTextFormat: InsertTextFormat.Snippet }),
+    };
+  });
+}
 
-    connection.onCompletionResolve(async (item) => {
-      const member = offered.get(item.label);
-      return member ? { ...item, ...described(await resolved(member)) } : item;
-    });
-  },
-};
+export async function resolveCompletion(item: CompletionItem, workspace: Workspace): Promise<CompletionItem> {
+  const member = lastOffered.get(workspace)?.get(item.label);
+  return member ? { ...item, ...described(await resolved(member)) } : item;
+}
 
 const kinds: Readonly<Record<Member["kind"], CompletionItemKind>> = {
   argument: CompletionItemKind.Property,

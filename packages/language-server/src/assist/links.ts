@@ -1,43 +1,35 @@
 import { cleanPath, parseModuleSource } from "@landform/addrs";
 import { type AnalyzedModule, argumentOf, blocksOf, constantText, contentOf, keyName } from "@landform/analysis";
-import { selectFiles } from "@landform/config";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
 import type { DocumentLink } from "vscode-languageserver";
-import type { Feature } from "../feature.js";
-import { uriOf } from "../workspace/document.js";
+import { type Document, uriOf } from "../workspace/document.js";
+import { fileAt } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { modulePage, providerPage } from "./documentation-pages.js";
 import { moduleOf, providerNamed } from "./site.js";
-import { repairedAt } from "./typing/repaired.js";
 
 /** Links module sources and providers. The page of a resource type is in its hover, where it underlines nothing. */
-export const links: Feature = {
-  capabilities: { documentLinkProvider: {} },
-  register(connection, workspace) {
-    connection.onDocumentLinks(async ({ textDocument }) => {
-      const document = await repairedAt(textDocument.uri, workspace);
-      if (document?.kind !== "configuration" && document?.kind !== "test") return [];
-      const { body } = document.file;
-      const module = await moduleOf(document, undefined, workspace);
-      const found: DocumentLink[] = [];
-      const add = (range: SourceRange | undefined, target: string | undefined): void => {
-        if (range && target) found.push({ range: document.rangeOf(range), target });
-      };
-      const bodies = [body, ...blocksOf(body, "run").map((run) => run.body)];
-      for (const call of bodies.flatMap((each) => blocksOf(each, "module")))
-        add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));
-      for (const { labels, labelRanges } of blocksOf(body, "provider"))
-        add(labelRanges[0], labels[0] && providerPage(providerNamed(module, labels[0])));
-      const requirements = blocksOf(body, "terraform").flatMap((each) => blocksOf(each.body, "required_providers"));
-      for (const { name, nameRange, expression } of requirements.flatMap((each) => contentOf(each.body).attributes)) {
-        const source = expression.kind === "object" && expression.items.find(({ key }) => keyName(key) === "source");
-        add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
-      }
-      return found;
-    });
-  },
-};
+export async function linksIn(document: Document, workspace: Workspace): Promise<DocumentLink[]> {
+  if (document.file.body.kind !== "native" || !/^(?:configuration|test)$/.test(document.kind)) return [];
+  const { body } = document.file;
+  const module = await moduleOf(document, undefined, workspace);
+  const found: DocumentLink[] = [];
+  const add = (range: SourceRange | undefined, target: string | undefined): void => {
+    if (range && target) found.push({ range: document.rangeOf(range), target });
+  };
+  const bodies = [body, ...blocksOf(body, "run").map((run) => run.body)];
+  for (const call of bodies.flatMap((each) => blocksOf(each, "module")))
+    add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));
+  for (const { labels, labelRanges } of blocksOf(body, "provider"))
+    add(labelRanges[0], labels[0] && providerPage(providerNamed(module, labels[0])));
+  const requirements = blocksOf(body, "terraform").flatMap((each) => blocksOf(each.body, "required_providers"));
+  for (const { name, nameRange, expression } of requirements.flatMap((each) => contentOf(each.body).attributes)) {
+    const source = expression.kind === "object" && expression.items.find(({ key }) => keyName(key) === "source");
+    add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
+  }
+  return found;
+}
 
 async function moduleTarget(
   { body, labels }: Block,
@@ -52,9 +44,7 @@ async function moduleTarget(
       /^git::(?:https:\/\/|ssh:\/\/git@)([\w.-]+)\/([\w./-]+?)(?:\.git)?(?:\?|$)/.exec(source.address) ?? [];
     return host && `https://${host}/${repository}`;
   }
-  if (source.kind !== "local") return undefined;
-  const directory = cleanPath(`${module.directory}/${source.path}`);
-  const { primary } = selectFiles((await workspace.files.list(directory)) ?? [], dialect);
-  const file = primary.find((name) => name.startsWith("main.")) ?? primary[0];
-  return file && uriOf(`${directory}/${file}`);
+  const file =
+    source.kind === "local" ? await fileAt(cleanPath(`${module.directory}/${source.path}`), workspace) : undefined;
+  return file && uriOf(file);
 }

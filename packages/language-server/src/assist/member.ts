@@ -1,7 +1,13 @@
 import { dynamic, listOf, mapOf, setOf, type Type } from "@landform/cty";
 import type { Feature } from "@landform/dialect";
 import { ambiguousAttributesOf } from "@landform/lang";
-import { type AttributeSchema, attributeType, type BlockSchema, type NestedBlockSchema } from "@landform/schema";
+import {
+  type AttributeSchema,
+  attributeType,
+  type BlockSchema,
+  type NestedBlockSchema,
+  shapeOf,
+} from "@landform/schema";
 
 /** What is known about a value: its type, and more about the objects in it. */
 export interface Shape {
@@ -23,6 +29,8 @@ export interface Member extends Shape {
   readonly detail?: string;
   readonly required?: boolean | undefined;
   readonly sensitive?: boolean | undefined;
+  /** The value or a part of it is sensitive, ephemeral or write-only. */
+  readonly hasSecret?: boolean | undefined;
   /** Only the provider sets it. */
   readonly readOnly?: boolean;
   /** The advice, which may be empty. */
@@ -90,12 +98,13 @@ export async function memberOf(shape: Shape, name: string): Promise<Shape> {
 }
 
 /** The members of a block of a provider, a backend or a provisioner. Nested blocks are converted on demand. */
-export function membersOfSchema(schema: BlockSchema): readonly Member[] {
+export function membersOfSchema(schema: BlockSchema, isInSecret = false): readonly Member[] {
   const asBlocks = ambiguousAttributesOf(schema);
   const attributes = [...schema.attributes].map(([name, attribute]): Member => {
-    const member = attributeMember(name, attribute);
+    const member = attributeMember(name, isInSecret ? { ...attribute, sensitive: true } : attribute);
     const element = asBlocks.get(name)?.element;
-    return element ? { ...member, kind: "block", repeats: true, nested: () => membersOfSchema(element) } : member;
+    const nested = element && (() => membersOfSchema(element, member.hasSecret));
+    return nested ? { ...member, kind: "block", repeats: true, nested } : member;
   });
   return [...attributes, ...[...schema.blockTypes].map(([name, nested]) => blockMember(name, nested))];
 }
@@ -111,13 +120,14 @@ export function documentationOf(schema: BlockSchema | AttributeSchema): Partial<
 }
 
 function attributeMember(name: string, attribute: AttributeSchema): Member {
-  const { nestedType, required, optional, sensitive } = attribute;
+  const { nestedType, required, optional, sensitive, writeOnly } = attribute;
   return {
     name,
     kind: "argument",
     type: attributeType(attribute),
     required,
     sensitive,
+    hasSecret: sensitive || writeOnly || (nestedType && hasSecret(nestedType)),
     readOnly: !required && !optional,
     ...documentationOf(attribute),
     ...(nestedType && { nested: () => [...nestedType.attributes].map((entry) => attributeMember(...entry)) }),
@@ -131,9 +141,14 @@ function blockMember(name: string, { nesting, block, minItems, maxItems }: Neste
     kind: "block",
     type: collectionOf?.(dynamic) ?? dynamic,
     required: minItems > 0,
+    hasSecret: hasSecret(block),
     repeats: collectionOf !== undefined && maxItems !== 1,
     labels: nesting === "map" ? ["key"] : [],
     nested: () => membersOfSchema(block),
     ...documentationOf(block),
   };
+}
+
+function hasSecret(schema: Parameters<typeof shapeOf>[0]): boolean {
+  return shapeOf(schema).hasSensitive || shapeOf(schema).hasWriteOnly;
 }

@@ -5,18 +5,20 @@ import type { Document } from "../workspace/document.js";
 import { localModule, ownerOf } from "../workspace/owners.js";
 import { sourceOfUnit } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { type Cursor, cursorAt } from "./typing/cursor.js";
-import { repairedModule } from "./typing/repaired.js";
+import { type Cursor, cursorAt } from "./cursor.js";
 
-/** A position in a document, with all that decides which names can be written there. */
-export interface Site {
+export interface FileInModule {
   readonly workspace: Workspace;
   readonly document: Document;
+  /** The module that the document belongs to, tests, or has the inputs of. */
+  readonly module: AnalyzedModule;
+}
+
+/** A position in a document, with all that decides which names can be written there. */
+export interface Site extends FileInModule {
   readonly cursor: Cursor;
   /** The blocks whose braces are around the cursor, outermost first. */
   readonly blocks: readonly Block[];
-  /** The module that the document belongs to, tests, or has the inputs of. */
-  readonly module: AnalyzedModule;
 }
 
 export async function siteAt(document: Document, byte: number, workspace: Workspace): Promise<Site | undefined> {
@@ -38,7 +40,7 @@ export async function moduleOf(
   const owner = await (kind === "terragrunt" ? sourceOfUnit(document, workspace) : ownerOf(document, workspace));
   const [other] = kind === "test" ? blocksOf(run?.body, "module") : [];
   const home = owner ?? directory;
-  return repairedModule(localModule(home, constantText(argumentOf(other?.body, "source"))) ?? home, workspace);
+  return workspace.module(localModule(home, constantText(argumentOf(other?.body, "source"))) ?? home);
 }
 
 /** The provider that a module means by a local name. */

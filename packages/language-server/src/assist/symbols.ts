@@ -1,37 +1,33 @@
 import { keyName } from "@landform/analysis";
 import { type Attribute, type Block, type Body, blockRange, type Expression, span } from "@landform/hcl";
-import { type DocumentSymbol, type SymbolInformation, SymbolKind } from "vscode-languageserver";
-import type { Feature } from "../feature.js";
-import { type Document, uriOf } from "../workspace/document.js";
+import { type CancellationToken, type DocumentSymbol, type SymbolInformation, SymbolKind } from "vscode-languageserver";
+import type { Document } from "../workspace/document.js";
 import { filesBelow } from "../workspace/files-below.js";
-import { repairedAt } from "./typing/repaired.js";
+import type { Workspace } from "../workspace/workspace.js";
 
-export const symbols: Feature = {
-  capabilities: { documentSymbolProvider: true, workspaceSymbolProvider: true },
-  register(connection, workspace) {
-    connection.onDocumentSymbol(async ({ textDocument }) => {
-      const document = await repairedAt(textDocument.uri, workspace);
-      if (document === undefined) return [];
-      const isTree = workspace.client.textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true;
-      return isTree ? outline(document.file.body, document) : declarations(document);
-    });
+export function symbolsIn(document: Document, workspace: Workspace): DocumentSymbol[] | SymbolInformation[] {
+  const isTree = workspace.client.textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true;
+  return isTree ? outline(document.file.body, document) : declarations(document);
+}
 
-    connection.onWorkspaceSymbol(async ({ query }, cancellation) => {
-      const words = query.toLowerCase().match(/[^\s."]+/g) ?? [];
-      const matches = (text: string): boolean => words.every((word) => text.includes(word));
-      const found: SymbolInformation[] = [];
-      for await (const path of filesBelow(workspace.folders)) {
-        if (found.length >= mostResults || cancellation.isCancellationRequested) break;
-        if (!/\.(?:tf|tofu|hcl)$/.test(path)) continue;
-        // Searching the text first spares most files the parser.
-        const text = new TextDecoder().decode(await workspace.files.read(path)).toLowerCase();
-        const document = matches(text) ? await repairedAt(uriOf(path), workspace) : undefined;
-        if (document) found.push(...declarations(document).filter(({ name }) => matches(name.toLowerCase())));
-      }
-      return found;
-    });
-  },
-};
+export async function searchSymbols(
+  query: string,
+  workspace: Workspace,
+  cancellation: CancellationToken,
+): Promise<SymbolInformation[]> {
+  const words = query.toLowerCase().match(/[^\s."]+/g) ?? [];
+  const matches = (text: string): boolean => words.every((word) => text.includes(word));
+  const found: SymbolInformation[] = [];
+  for await (const path of filesBelow(workspace.folders)) {
+    if (found.length >= mostResults || cancellation.isCancellationRequested) break;
+    if (!/\.(?:tf|tofu|hcl)$/.test(path)) continue;
+    // Searching the text first spares most files the parser.
+    const text = new TextDecoder().decode(await workspace.files.read(path)).toLowerCase();
+    const document = matches(text) ? await workspace.document(path) : undefined;
+    if (document) found.push(...declarations(document).filter(({ name }) => matches(name.toLowerCase())));
+  }
+  return found;
+}
 
 const mostResults = 500;
 

@@ -9,7 +9,7 @@ import { type Document, isCopy } from "../workspace/document.js";
 import { ownerOf } from "../workspace/owners.js";
 import { isInstalled } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { checkModule, firstSyntaxError, placeOf } from "./check-module.js";
+import { checkModule, firstSyntaxError } from "./check-module.js";
 import { missingModules } from "./missing-modules.js";
 
 export type Problem = Diagnostic & {
@@ -35,10 +35,12 @@ export async function checkDocument(document: Document, workspace: Workspace): P
   );
 }
 
-/** Whether `later` says the same as `earlier`, or is another kind of error about the same text. */
+/** Whether `later` says the same as `earlier`, or is a lint finding or another kind of error about the same text. */
 function repeats(later: Problem, earlier: Problem): boolean {
   const [a, b] = [later.subject, earlier.subject];
   if (later.summary === earlier.summary) return later.detail === earlier.detail && a.start.byte === b.start.byte;
+  if (later.code !== undefined)
+    return earlier.code === undefined && a.start.byte === b.start.byte && a.end.byte === b.end.byte;
   const areErrors = later.severity === "error" && earlier.severity === "error";
   return areErrors && a.start.byte < b.end.byte && b.start.byte < a.end.byte;
 }
@@ -51,10 +53,7 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
     case "variables": {
       const module = await moduleAround(document, workspace);
       const others = module?.directory === directory ? await checkDirectory(directory, workspace) : [];
-      // Lint finds some of these too.
-      const own = checkVariablesFile(file, module);
-      const places = new Set(own.map(placeOf));
-      return [...own, ...others.filter((other) => !places.has(placeOf(other)))];
+      return [...checkVariablesFile(file, module), ...others];
     }
     case "test":
       return checkTests(directory, await moduleAround(document, workspace), workspace);

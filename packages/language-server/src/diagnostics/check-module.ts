@@ -48,9 +48,7 @@ async function check(module: AnalyzedModule, workspace: Workspace): Promise<read
   // The declaration may be in a program, in a generated file, or in a block that failed to load.
   const problems = isIncomplete ? found.filter(({ extra }) => extra?.kind !== "undeclared") : found;
   const settings = await readLintSettings(module.directory, files);
-  const places = new Set(problems.map(placeOf));
-  const findings = lintModule(module, settings.value).filter((finding) => !places.has(placeOf(finding)));
-  return [...problems, ...settings.diagnostics, ...findings];
+  return [...problems, ...settings.diagnostics, ...lintModule(module, settings.value)];
 }
 
 /** The values of variables are not given here, not even those that the source of a module needs. */
@@ -59,9 +57,6 @@ function needsInput({ extra }: Diagnostic, { root }: AnalyzedModule): boolean {
     return [...root.module.variables.values()].some((each) => each.constant === true && each.default === undefined);
   return extra?.kind === "missingInput" || (extra?.kind === "expression" && extra.causedByUnknown === true);
 }
-
-export const placeOf = ({ subject }: Diagnostic): string =>
-  `${subject?.filename}:${subject?.start.byte}-${subject?.end.byte}`;
 
 /** `read` is told of each file that a function reads. */
 async function validate(module: AnalyzedModule, workspace: Workspace, read: (path: string) => string) {

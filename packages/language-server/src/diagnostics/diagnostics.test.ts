@@ -287,7 +287,7 @@ describe("edits", () => {
     },
     {
       line: 'output "o" { value = random_id.mian.hex }',
-      title: "Change to random_id.main",
+      title: "Change to main",
       want: 'output "o" { value = random_id.main.hex }',
     },
     { line: 'output "o" { value = uper("a") }', title: "Change to upper", want: 'output "o" { value = upper("a") }' },

@@ -1,57 +1,25 @@
 import { groupBy } from "@landform/diagnostics";
-import {
-  CodeActionKind,
-  type Connection,
-  DiagnosticSeverity,
-  DiagnosticTag,
-  type Diagnostic as Marker,
-} from "vscode-languageserver";
-import type { Feature } from "../feature.js";
+import { type Connection, DiagnosticSeverity, DiagnosticTag, type Diagnostic as Marker } from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { workspaceEdit } from "../workspace/workspace-edit.js";
 import { checkDocument, type Problem } from "./check-document.js";
-import { fixesFor } from "./quick-fixes.js";
 
 /** Changes that arrive together are checked once. */
 const delayMs = 20;
 
-/** The diagnostics of the open files, and of the other files of their modules. */
-export const diagnostics: Feature = {
-  register(connection, workspace) {
-    const published = new Map<string, { readonly uri: string; readonly text: string }>();
-    let timer: NodeJS.Timeout | undefined;
-    workspace.onChange(() => {
-      clearTimeout(timer);
-      const own = setTimeout(() => {
-        const isOutdated = (): boolean => timer !== own || workspace.signal.aborted;
-        publishAll({ connection, workspace, published, isOutdated }).catch((bug) => logBug(connection, bug));
-      }, delayMs);
-      timer = own;
-    });
-  },
-
-  async codeActions(document, { range }, workspace) {
-    const [start, end] = [document.byteAt({ ...range.start, character: 0 }), document.byteAt(range.end)];
-    const here = (await checkDocument(document, workspace)).filter(
-      ({ subject }) =>
-        subject.filename === document.file.path &&
-        subject.end.byte >= start &&
-        (subject.start.byte <= end || document.positionAt(subject.start.byte).line === range.end.line),
-    );
-    const actions = here.flatMap((problem) =>
-      fixesFor(problem, document).map(async ({ title, edits }, index, all) => ({
-        title,
-        kind: CodeActionKind.QuickFix,
-        diagnostics: [markerOf(problem, document)],
-        isPreferred: index === 0 && (problem.code === undefined || all.length > 1),
-        edit: await workspaceEdit(edits, workspace),
-      })),
-    );
-    return Promise.all(actions);
-  },
-};
+/** Publish the diagnostics of the open files, and of the other files of their modules, after each change. */
+export function publishDiagnostics(connection: Connection, workspace: Workspace): void {
+  const published: Round["published"] = new Map();
+  let timer: NodeJS.Timeout | undefined;
+  workspace.onChange(() => {
+    clearTimeout(timer);
+    const isOutdated = (): boolean => timer !== own || workspace.signal.aborted;
+    const round = { connection, workspace, published, isOutdated };
+    const own = setTimeout(() => publishAll(round).catch((bug) => logBug(connection, bug)), delayMs);
+    timer = own;
+  });
+}
 
 interface Round {
   readonly connection: Connection;
@@ -92,7 +60,7 @@ async function publishAll({ connection, workspace, published, isOutdated }: Roun
 }
 
 /** The values that a diagnostic lists are left out, so a marker has no more than its text says. */
-function markerOf(problem: Problem, document: Document): Marker {
+export function markerOf(problem: Problem, document: Document): Marker {
   const { severity, summary, detail, note, subject, code, isInformation } = problem;
   const lesser = isInformation ? DiagnosticSeverity.Information : DiagnosticSeverity.Warning;
   return {

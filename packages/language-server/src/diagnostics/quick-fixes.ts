@@ -1,33 +1,61 @@
-import type { Fix } from "@landform/diagnostics";
-import { type Expression, nearestName, placeAt } from "@landform/hcl";
+import { textAt } from "@landform/analysis";
+import { type Expression, nearestName, placeAt, replaceRange, tokensIn, touches } from "@landform/hcl";
+import { type CodeAction, CodeActionKind, type CodeActionParams } from "vscode-languageserver";
+import { candidatesAt } from "../assist/names/candidates.js";
+import { siteAt } from "../assist/site.js";
 import type { Document } from "../workspace/document.js";
-import type { Problem } from "./check-document.js";
+import type { Workspace } from "../workspace/workspace.js";
+import { type Action, workspaceEdit } from "../workspace/workspace-edit.js";
+import { checkDocument, type Problem } from "./check-document.js";
+import { markerOf } from "./diagnostics.js";
 
-type QuickFix = Omit<Fix, "isSafe">;
-
-/** The likeliest fix comes first. */
-export function fixesFor(problem: Problem, document: Document): readonly QuickFix[] {
-  const solution = problem.fix ?? suggestedName(problem, document);
-  return [solution, ignoreComment(problem, document)].filter((fix) => fix !== undefined);
+/** The fixes for the problems on the lines of `range`. */
+export async function quickFixes(
+  document: Document,
+  workspace: Workspace,
+  { range }: CodeActionParams,
+): Promise<CodeAction[]> {
+  const actions: CodeAction[] = [];
+  for (const problem of await checkDocument(document, workspace)) {
+    const { start, end } = document.rangeOf(problem.subject);
+    if (problem.subject.filename !== document.file.path || end.line < range.start.line || start.line > range.end.line)
+      continue;
+    const solution = problem.fix ?? (await correctName(problem, document, workspace));
+    for (const fix of [solution, ignoreComment(problem, document)].filter((each) => each !== undefined)) {
+      const [diagnostics, edit] = [[markerOf(problem, document)], await workspaceEdit(fix.edits, workspace)];
+      actions.push({
+        title: fix.title,
+        kind: CodeActionKind.QuickFix,
+        diagnostics,
+        isPreferred: fix === solution,
+        edit,
+      });
+    }
+  }
+  return actions;
 }
 
-/** Write the name that the message suggests over the part of the subject that is most like it. */
-function suggestedName({ detail, subject }: Problem, document: Document): QuickFix | undefined {
-  const name = /Did you mean (?:the \w+ resource )?"?([\w.:-]+)"?\?/.exec(detail)?.[1];
-  if (name === undefined) return undefined;
-  const text = document.text(subject.start.byte, subject.end.byte);
-  const pattern = name.includes(".") ? /^(?:data\.|ephemeral\.)?[\w-]+\.[\w-]+/g : /[\w-]+(?:::[\w-]+)*/g;
-  const words = [...text.matchAll(pattern)].filter(([word]) => word !== name);
-  const texts = words.map(([word]) => word);
-  const nearest = nearestName(name, texts);
-  const wrong = words.length === 1 ? words[0] : words.findLast(([word]) => word === nearest);
-  if (wrong === undefined) return undefined;
-  const start = subject.start.byte + Buffer.byteLength(text.slice(0, wrong.index));
-  const edit = { filename: subject.filename, start, end: start + wrong[0].length, text: name };
-  return { title: `Change to ${name}`, edits: [edit] };
+/** In a name or a reference, replace the first word that completion does not offer with the nearest one that it does. */
+async function correctName(
+  { subject }: Problem,
+  document: Document,
+  workspace: Workspace,
+): Promise<Action | undefined> {
+  if (/[\s(]/.test(textAt(document.file, subject))) return undefined;
+  for (const { text, range } of tokensIn(document.file.body, ["identifier", "quotedText"])) {
+    const site = touches(subject, range.start.byte) && (await siteAt(document, range.start.byte, workspace));
+    const name =
+      site &&
+      nearestName(
+        text,
+        (await candidatesAt(site)).map((member) => member.name),
+      );
+    if (name && name !== text) return { title: `Change to ${name}`, edits: [replaceRange(range, name)] };
+  }
+  return undefined;
 }
 
-function ignoreComment({ code, subject }: Problem, document: Document): QuickFix | undefined {
+function ignoreComment({ code, subject }: Problem, document: Document): Action | undefined {
   const { body, source } = document.file;
   if (code === undefined || body.kind !== "native") return undefined;
   const { line } = document.positionAt(subject.start.byte);
@@ -36,7 +64,7 @@ function ignoreComment({ code, subject }: Problem, document: Document): QuickFix
   // In a heredoc, a comment would be part of the text.
   const isTemplate = ({ kind, range }: Expression): boolean => kind.startsWith("template") && range.start.byte < own;
   if (placeAt(body, own).expressions.some(isTemplate)) return undefined;
-  const insert = (start: number, text: string): QuickFix => ({
+  const insert = (start: number, text: string): Action => ({
     title: `Ignore ${code} on this line`,
     edits: [{ filename: subject.filename, start, end: start, text }],
   });

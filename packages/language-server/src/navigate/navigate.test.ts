@@ -28,6 +28,7 @@ describe("navigation", () => {
     ["a.tf", `module "b" {\n  source = "./‸m"\n}`, "m/main.tf:1"],
     ["a.tf", `resource "aws_vpc" "a" {\n  provider = aws.‸west\n}`, "variables.tf:3"],
     ["a.tf", "locals {\n  a = var.‸missing\n}", undefined],
+    ["a.tf", 'locals {\n  a = "${local.‸b\n}\nlocals {\n  b = 1\n}', "a.tf:5"],
     ["env/a.tfvars", "‸size = 1", "variables.tf:1"],
     ["m/tests/a.tftest.hcl", `run "a" {\n  assert {\n    condition = output.‸id\n  }\n}`, "m/main.tf:2"],
     ["live/a/terragrunt.hcl", `${unit}inputs = { a = local.‸a }`, "live/a/terragrunt.hcl:8"],

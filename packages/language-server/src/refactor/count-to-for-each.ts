@@ -3,7 +3,7 @@ import { type Expression, placeAt, touches } from "@landform/hcl";
 import { filesAround, occurrencesAmong, occurrencesIn } from "../navigate/occurrences.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import type { Action } from "./action.js";
+import type { Action } from "../workspace/workspace-edit.js";
 import { type Conversion, editBlock, editUse, quotedKey } from "./count-edits.js";
 import { keysOfLists } from "./count-keys.js";
 import { everyValueOf } from "./every-value.js";

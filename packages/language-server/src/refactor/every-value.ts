@@ -20,7 +20,7 @@ export async function everyValueOf(
   const isRoot = callers.length === 0 || own.variableFiles.length > 0 || own.root.module.backend !== undefined;
   for (const { module, node } of isRoot ? [{ module: own, node: own.root }, ...callers] : callers) {
     for (const input of await inputsOf(module, files, workspace)) {
-      const root = { values: new ModuleValues(module.root, module.surroundings, input), root: module, label: "" };
+      const root = { values: new ModuleValues(module.root, module.surroundings, input), label: "" };
       for (const instance of instancesAt(node, root)) values.push(instance.values.evaluate(expression));
     }
   }

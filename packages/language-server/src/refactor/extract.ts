@@ -16,7 +16,7 @@ import {
 } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import type { Action } from "./action.js";
+import type { Action } from "../workspace/workspace-edit.js";
 
 /** Extract the selected expression or, without a selection, the value that the cursor is in. */
 export async function extractions(

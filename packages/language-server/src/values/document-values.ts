@@ -37,10 +37,13 @@ export async function documentValues(
     sites: sitesIn(document, module),
     variable: (name) => instances.map(({ label, values }) => ({ label, value: values.variable(name) })),
     async at(site, part = site.attribute.expression, loopNames?: LocalNames) {
-      const { isSecret, type } = await receiverOf(site, instances, workspace);
-      if (isSecret) return [{ label: "", value: withMark(dynamicUnknown, "sensitive") }];
+      const { hasSecret, expects, type, nested } = await receiverOf(site, { document, module, workspace });
+      // Addresses, keywords and types are no values.
+      if (expects !== undefined) return [];
+      if (hasSecret) return [{ label: "", value: withMark(dynamicUnknown, "sensitive") }];
       const unknowns = namesIn(loopNames).map((name) => [name, dynamicUnknown] as const);
-      return evaluated(site, part, instances, unknowns, type);
+      // The type of a variable or a nested object has optional attributes, which a conversion would add.
+      return evaluated(site, part, instances, unknowns, nested || site.top.type === "module" ? undefined : type);
     },
   };
 }

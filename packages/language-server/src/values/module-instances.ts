@@ -18,8 +18,6 @@ import type { Workspace } from "../workspace/workspace.js";
 
 export interface ModuleInstance {
   readonly values: ModuleValues;
-  /** The root module that it belongs to. */
-  readonly root: AnalyzedModule;
   /** Such as `envs/prod module.app["a"]`. Empty for a root module. */
   readonly label: string;
 }
@@ -35,14 +33,14 @@ export async function moduleInstances(
 ): Promise<{ readonly instances: readonly ModuleInstance[]; readonly isComplete: boolean }> {
   const callers = await workspace.callers(directory, mostCalls + 1);
   const own = callers.length === 0 ? await workspace.module(directory) : undefined;
-  const roots = new Map<AnalyzedModule, ModuleInstance>();
+  const roots = new Map<AnalyzedModule, ModuleValues>();
   const found: ModuleInstance[] = [];
   for (const { module, node } of own ? [{ module: own, node: own.root }] : callers.slice(0, mostCalls)) {
     if (await mayLoseMarks(module, workspace)) continue;
-    const root = roots.get(module) ?? (await rootInstance(module, workspace));
-    roots.set(module, root);
+    const values = roots.get(module) ?? (await rootValues(module, workspace));
+    roots.set(module, values);
     const label = own ? "" : (pathInFolder(module.directory, workspace) ?? path.posix.basename(module.directory));
-    for (const instance of instancesAt(node, { ...root, label }))
+    for (const instance of instancesAt(node, { values, label }))
       if (found.push(instance) > mostShown) return { instances: found, isComplete: false };
   }
   return { instances: found, isComplete: callers.length <= mostCalls };
@@ -62,12 +60,12 @@ export function* instancesAt(target: ModuleNode, parent: ModuleInstance): Genera
   if (node?.call === undefined) return;
   for (const child of parent.values.childrenAt(node)) {
     const label = `${parent.label}${depth === 0 ? " " : "."}module.${node.call.name}${keyLabel(node.call, child)}`;
-    yield* instancesAt(target, { values: child.values, root: parent.root, label });
+    yield* instancesAt(target, { values: child.values, label });
   }
 }
 
 /** Variables have the values of a plan with `-var-file` for each file in the settings. */
-async function rootInstance(root: AnalyzedModule, workspace: Workspace): Promise<ModuleInstance> {
+async function rootValues(root: AnalyzedModule, workspace: Workspace): Promise<ModuleValues> {
   const paths = workspace.settings.variableFiles.map((name) => withSlashes(path.resolve(root.directory, name)));
   const chosen = await readSourceFiles(paths, workspace.files);
   const fromFiles = fileInputs([...automaticFiles(root), ...chosen]);
@@ -77,8 +75,7 @@ async function rootInstance(root: AnalyzedModule, workspace: Workspace): Promise
     const input = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
     return input?.value ?? dynamicUnknown;
   };
-  const values = new ModuleValues(root.root, root.surroundings, (name) => fromFiles(name) ?? fromEnvironment(name));
-  return { values, root, label: "" };
+  return new ModuleValues(root.root, root.surroundings, (name) => fromFiles(name) ?? fromEnvironment(name));
 }
 
 /** Whether the block of a secret variable has an error, as while it is typed. The loader may then miss its `sensitive`. */

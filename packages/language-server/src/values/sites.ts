@@ -12,33 +12,7 @@ export interface Site {
   readonly nested: readonly Block[];
 }
 
-const evaluatedBlocks = new Set([
-  "locals",
-  "output",
-  "variable",
-  "resource",
-  "data",
-  "ephemeral",
-  "module",
-  "provider",
-  "check",
-  "import",
-]);
-
-/** Where the values of these arguments would be, there are addresses, keywords or types. */
-const staticArguments: Readonly<Record<string, readonly string[]>> = {
-  resource: ["depends_on", "provider"],
-  data: ["depends_on", "provider"],
-  ephemeral: ["depends_on", "provider"],
-  module: ["depends_on", "providers"],
-  output: ["depends_on", "type"],
-  variable: ["default", "type"],
-  import: ["provider", "to"],
-  lifecycle: ["ignore_changes", "replace_triggered_by"],
-  dynamic: ["iterator"],
-};
-
-/** The arguments of a configuration file that a plan evaluates. Those that another file overrides are left out. */
+/** The arguments of a configuration file outside of `terraform` blocks. Those that another file overrides are left out. */
 export function sitesIn({ file }: Document, { files }: AnalyzedModule): readonly Site[] {
   const later = files.slice(files.findIndex(({ path }) => path === file.path) + 1);
   const overrides = later.filter(({ path }) => isOverrideFile(path)).flatMap(({ body }) => sitesOf(body));
@@ -48,11 +22,7 @@ export function sitesIn({ file }: Document, { files }: AnalyzedModule): readonly
 
 /** The declaration of a top-level block that can have instances. */
 export function repeatedBlock(block: Block, module: Module): ResourceConfig | ModuleCall | undefined {
-  return block.type === "module" ? module.moduleCalls.get(block.labels[0] ?? "") : resourceOf(block, module);
-}
-
-/** The declaration of a resource, a data source or an ephemeral resource. */
-export function resourceOf(block: Block, module: Module): ResourceConfig | undefined {
+  if (block.type === "module") return module.moduleCalls.get(block.labels[0] ?? "");
   const address = blockAddress(block);
   const { managedResources, dataResources, ephemeralResources } = module;
   return managedResources.get(address) ?? dataResources.get(address) ?? ephemeralResources.get(address);
@@ -60,15 +30,11 @@ export function resourceOf(block: Block, module: Module): ResourceConfig | undef
 
 function sitesOf(file: Body): readonly Site[] {
   const inBlock = (top: Block, nested: readonly Block[]): readonly Site[] => {
-    const { type, body } = nested.at(-1) ?? top;
-    const { attributes, blocks } = contentOf(body);
-    const skipped = Object.hasOwn(staticArguments, type) ? staticArguments[type] : undefined;
-    return [
-      ...attributes.filter(({ name }) => !skipped?.includes(name)).map((attribute) => ({ attribute, top, nested })),
-      ...blocks.flatMap((block) => inBlock(top, [...nested, block])),
-    ];
+    const { attributes, blocks } = contentOf((nested.at(-1) ?? top).body);
+    const own = attributes.map((attribute) => ({ attribute, top, nested }));
+    return [...own, ...blocks.flatMap((block) => inBlock(top, [...nested, block]))];
   };
-  return contentOf(file).blocks.flatMap((top) => (evaluatedBlocks.has(top.type) ? inBlock(top, []) : []));
+  return contentOf(file).blocks.flatMap((top) => (top.type === "terraform" ? [] : inBlock(top, [])));
 }
 
 /** An override replaces an argument, or all nested blocks of one type. */

@@ -100,6 +100,9 @@ resource "a_b" "many" {
   it("stay while another line is half typed", () =>
     expectHints({ "main.tf": 'variable "a" { default = 1 }\nlocals {\nb = var.a«= 1»\nc = var.\n}\n' }));
 
+  it("stay below an open quote", () =>
+    expectHints({ "main.tf": 'locals {\n  c = "open\n  b = var.a«= 1»\n}\nvariable "a" { default = 1 }\n' }));
+
   it("can be turned off", () => expectHints({ "main.tf": "locals { a = abs(1) }" }, "main.tf", { inlayHints: false }));
 
   it("leave out what another file overrides", () =>

@@ -2,15 +2,23 @@ import { statSync } from "node:fs";
 import { posix } from "node:path";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { Recent } from "./recent.js";
-import type { OpenFile } from "./workspace.js";
+
+export interface OpenFile {
+  /** As the editor spells it. */
+  readonly uri: string;
+  readonly version: number;
+  /** It has changed since it was opened. */
+  readonly isEdited: boolean;
+}
 
 /**
  * The files on disk, with the editor's open documents over them. Not every editor reports changes on disk, so each file
  * has a stamp that changes with it. `read` returns the same bytes for the same stamp, which are then parsed once.
  */
 export class EditorFiles implements ConfigFiles {
+  /** By path. The one that was edited last comes last. */
   readonly open = new Map<string, OpenFile & { readonly bytes: Uint8Array; readonly edit: number }>();
-  readonly contents = new Recent<{ readonly stamp: string; readonly bytes: Promise<Uint8Array | undefined> }>(5000);
+  readonly #contents = new Recent<{ readonly stamp: string; readonly bytes: Promise<Uint8Array | undefined> }>(5000);
   /** Kept for one turn of the event loop, in which many modules ask for the same files. */
   readonly #diskStamps = new Map<string, string>();
   #edits = 0;
@@ -34,7 +42,7 @@ export class EditorFiles implements ConfigFiles {
     if (open !== undefined) return open.bytes;
     const stamp = this.diskStamp(path);
     const read = () => ({ stamp, bytes: nodeConfigFiles.read(path) });
-    return this.contents.get(path, read, (known) => known.stamp === stamp).bytes;
+    return this.#contents.use(path, read, (known) => known.stamp === stamp).bytes;
   }
 
   async realPath(directory: string): Promise<string | undefined> {

@@ -2,26 +2,18 @@ import {
   type Connection,
   DidChangeWorkspaceFoldersNotification,
   type InitializeParams,
-  TextDocumentSyncKind,
   TextDocuments,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import { pathOf } from "./document.js";
-import type { EditorWorkspace } from "./editor-workspace.js";
-import { readSettings } from "./settings.js";
-
-export const workspaceCapabilities = {
-  textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
-  workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
-};
+import type { Settings, Workspace } from "./workspace.js";
 
 const checkDiskEveryMs = 1000;
-const ageEveryMs = 5 * 60_000;
 
 /** Keep `workspace` in step with the editor and the disk, until its signal is aborted. */
-export function followEditor(connection: Connection, workspace: EditorWorkspace, start: InitializeParams): void {
+export function followEditor(connection: Connection, workspace: Workspace, start: InitializeParams): void {
   const { workspaceFolders, rootUri, capabilities } = start;
-  const initial = readSettings(start.initializationOptions);
+  const initial = readSettings(start.initializationOptions, workspace.settings);
   workspace.client = capabilities;
   workspace.settings = initial;
   workspace.folders = (workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : [])).map(pathOf);
@@ -59,9 +51,16 @@ export function followEditor(connection: Connection, workspace: EditorWorkspace,
     refresh();
   });
 
-  const timers = [
-    setInterval(() => workspace.checkDisk() && workspace.notify(), checkDiskEveryMs).unref(),
-    setInterval(() => workspace.age(), ageEveryMs).unref(),
-  ];
-  workspace.signal.addEventListener("abort", () => timers.forEach(clearInterval));
+  const timer = setInterval(() => workspace.checkDisk() && workspace.notify(), checkDiskEveryMs).unref();
+  workspace.signal.addEventListener("abort", () => clearInterval(timer));
+}
+
+/** What `given` does not set, or sets to a value of the wrong type, comes from `base`. */
+function readSettings(given: unknown, base: Settings): Settings {
+  const { trusted, variableFiles, inlayHints }: Record<string, unknown> = typeof given === "object" ? { ...given } : {};
+  return {
+    trusted: base.trusted && trusted !== false,
+    variableFiles: Array.isArray(variableFiles) ? variableFiles.map(String) : base.variableFiles,
+    inlayHints: typeof inlayHints === "boolean" ? inlayHints : base.inlayHints,
+  };
 }

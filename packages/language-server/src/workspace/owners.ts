@@ -16,6 +16,14 @@ export async function configurationIn(directory: string, workspace: Workspace): 
     .map((name) => `${directory}/${name}`);
 }
 
+/** The file to open for a path, which may be that of a module or a unit. */
+export async function fileAt(target: string, workspace: Workspace): Promise<string | undefined> {
+  const usual = [target, `${target}/terragrunt.hcl`, `${target}/main.tf`];
+  for (const file of [...usual, ...(await configurationIn(target, workspace))])
+    if (await workspace.files.read(file)) return file;
+  return undefined;
+}
+
 /** The module that a file belongs to: the nearest one in its directory or above it. A Terragrunt unit stands for its source. */
 export async function ownerOf({ kind, directory }: Document, workspace: Workspace): Promise<string | undefined> {
   if (kind === "configuration" || kind === "query") return directory;

@@ -42,7 +42,7 @@ type Found = Promise<ProviderSchemas | undefined>;
 
 /** Finds the schemas of providers. All roots that lock the same package share one copy. */
 export class SchemaFinder {
-  readonly known = new Recent<{ readonly schemas: Found; isMissing: boolean }>(32);
+  readonly #known = new Recent<Found>(32);
   readonly #env: Environment;
   readonly #cache: string;
 
@@ -67,7 +67,7 @@ export class SchemaFinder {
       if (schemas !== undefined) return schemas;
       if (isOwn) break;
     }
-    return embedded && this.#once(formatProvider(provider), async () => (await embedded.create()).schemas());
+    return embedded && this.#known.use(formatProvider(provider), async () => (await embedded.create()).schemas());
   }
 
   async #ofLock(lock: ProviderLock, root: string, { reads, mayStart }: SchemaRequest): Found {
@@ -76,20 +76,22 @@ export class SchemaFinder {
     const identity = [formatProvider(lock.provider), lock.version, lock.hashes.join() || directory];
     const key = `editor-${createHash("sha256").update(identity.join()).digest("hex")}`;
     // The commands cache schemas by the hash of the package, which the lock file has, so nothing is hashed here.
-    const schemas = await this.#once(key, async () => {
+    const schemas = await this.#known.use(key, async () => {
       for (const each of [key, ...lock.hashes.filter((hash) => hash.startsWith("h1:"))]) {
         const cached = await readCachedSchemas(this.#cache, each);
         if (cached !== undefined) return cached;
       }
       return undefined;
     });
-    if (schemas !== undefined || !mayStart) return schemas;
+    if (schemas !== undefined) return schemas;
+    // A command may fill the cache later.
+    this.#known.delete(key);
+    if (!mayStart) return undefined;
     const executable = await findExecutable(directory, lock.provider);
     if (executable.kind === "missing") return undefined;
     // A provider that fails is started again only after its file has changed.
     const attempt = `${key} ${reads.stamps.get(reads.note(executable.path))}`;
-    const start = () => ({ schemas: this.#start(lock, executable.path, root, key), isMissing: false });
-    return this.known.get(attempt, start).schemas;
+    return this.#known.use(attempt, () => this.#start(lock, executable.path, root, key));
   }
 
   /** The editor's entry has a key of its own, so it never replaces one that a plan relies on. */
@@ -101,18 +103,6 @@ export class SchemaFinder {
     const schemas = await running.schemas();
     void running.close();
     return hasErrors(schemas.diagnostics) ? undefined : schemas;
-  }
-
-  #once(key: string, load: () => Found): Found {
-    const create = () => {
-      const entry = { isMissing: false, schemas: load() };
-      void entry.schemas.then(
-        (schemas) => Object.assign(entry, { isMissing: schemas === undefined }),
-        () => Object.assign(entry, { isMissing: true }),
-      );
-      return entry;
-    };
-    return this.known.get(key, create, ({ isMissing }) => !isMissing).schemas;
   }
 }
 

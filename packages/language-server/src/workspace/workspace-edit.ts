@@ -1,7 +1,10 @@
-import { groupBy, type TextEdit } from "@landform/diagnostics";
+import { type Fix, groupBy, type TextEdit } from "@landform/diagnostics";
 import { CreateFile, Range, TextDocumentEdit, type WorkspaceEdit } from "vscode-languageserver";
 import { uriOf } from "./document.js";
 import type { Workspace } from "./workspace.js";
+
+/** A change that the editor offers at the cursor. */
+export type Action = Pick<Fix, "title" | "edits">;
 
 /** Convert edits of bytes for the editor. A file that does not exist is created, with the texts of its edits. */
 export async function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {

@@ -1,10 +1,14 @@
 import type { Rule } from "../rule.js";
 import { countInsteadEnabled } from "./declarations/count-instead-enabled.js";
 import { noTypeVariable, typedVariables } from "./declarations/typed-variables.js";
-import { unusedDeclarations } from "./declarations/unused-declarations.js";
-import { unusedLocal } from "./declarations/unused-local.js";
-import { unusedVariable } from "./declarations/unused-variable.js";
-import { evaluatedRules } from "./evaluated/index.js";
+import { unusedDeclarations, unusedLocal, unusedVariable } from "./declarations/unused-declarations.js";
+import { changingValue } from "./evaluated/changing-value.js";
+import { impossibleComparison } from "./evaluated/impossible-comparison.js";
+import { quotedReference } from "./evaluated/quoted-reference.js";
+import { rejectedValue } from "./evaluated/rejected-value.js";
+import { unknownInstances } from "./evaluated/unknown-instances.js";
+import { unmarkedSecret } from "./evaluated/unmarked-secret.js";
+import { unusableValue } from "./evaluated/unusable-value.js";
 import { deprecatedIndex } from "./expressions/deprecated-index.js";
 import { deprecatedInterpolation } from "./expressions/deprecated-interpolation.js";
 import { deprecatedLookup } from "./expressions/deprecated-lookup.js";
@@ -26,7 +30,13 @@ import { standardModuleStructure } from "./style/standard-module-structure.js";
 
 /** Every rule, in the order of the manual. Of two rules with the same finding, the first reports it. */
 export const rules: readonly Rule[] = [
-  ...evaluatedRules,
+  impossibleComparison,
+  unknownInstances,
+  changingValue,
+  quotedReference,
+  rejectedValue,
+  unusableValue,
+  unmarkedSecret,
   typedVariables,
   unusedDeclarations,
   requiredVersion,

@@ -8,19 +8,18 @@ import { type Block, isValidIdentifier } from "@landform/hcl";
 import { rules } from "@landform/lint";
 import type { BlockSchema } from "@landform/schema";
 import { stackFileName } from "@landform/terragrunt";
-import { localModule } from "../../workspace/owners.js";
-import { configurationBlocks, dynamicBlock, providerRequirement, queryBlocks } from "../language/configuration.js";
+import { localModule, nodeOf } from "../../workspace/owners.js";
+import { configurationBlocks, dynamicBlock, queryBlocks } from "../language/configuration.js";
 import { constant, value } from "../language/define.js";
 import { landformSettings, rootsSettings } from "../language/own-files.js";
 import { terragruntSettings } from "../language/terragrunt.js";
 import { mockBlocks, testBlocks } from "../language/tests.js";
 import { type Member, membersOfSchema } from "../member.js";
-import { providerNamed, providerOf, type Site } from "../site.js";
-import { repairedModule } from "../typing/repaired.js";
-import { providerNames, schemasOf, typeFacts, typeNames } from "./providers.js";
+import { type FileInModule, providerNamed, providerOf, type Site } from "../site.js";
+import { providerNames, typeFacts, typeNames } from "./providers.js";
 
 /** The arguments and blocks of the body inside `blocks`, whether or not they are written already. */
-export async function bodyMembers(site: Site, blocks: readonly Block[]): Promise<readonly Member[]> {
+export async function bodyMembers(site: FileInModule, blocks: readonly Block[]): Promise<readonly Member[]> {
   const { dialect } = site.module.surroundings;
   const inDialect = ({ feature }: Member): boolean => feature === undefined || hasFeature(dialect, feature);
   let members = topLevel(site).filter(inDialect);
@@ -69,14 +68,15 @@ export function inputsOf({ variables }: Module): readonly Member[] {
 
 function variableMember(variable: VariableConfig): Member {
   const { name, constraint: type, description, sensitive, deprecated } = variable;
-  return { name, kind: "argument", type, description, sensitive, deprecated, required: variable.default === undefined };
+  const [required, hasSecret] = [variable.default === undefined, sensitive || variable.ephemeral];
+  return { name, kind: "argument", type, description, sensitive, deprecated, required, hasSecret };
 }
 
 /** The language's own blocks have no type. */
 const isFromProvider = ({ kind, type, readOnly }: Member): boolean =>
   kind === "block" && type !== undefined && !readOnly;
 
-function topLevel({ document, module }: Site): readonly Member[] {
+function topLevel({ document, module }: FileInModule): readonly Member[] {
   const name = path.posix.basename(document.file.path);
   switch (document.kind) {
     case "configuration":
@@ -102,7 +102,7 @@ function topLevel({ document, module }: Site): readonly Member[] {
 
 /** The members of `block` that depend on its labels or arguments. They replace those of the language's table. */
 async function contentOf(
-  site: Site,
+  site: FileInModule,
   member: Member,
   block: Block,
   siblings: readonly Member[],
@@ -116,11 +116,10 @@ async function contentOf(
     case undefined:
     case "mock": {
       const variable = block.type === "variable" && site.module.root.module.variables.get(label);
-      if (variable) return fill("default", { type: variable.constraint });
-      return block.type === "required_providers" ? requirements(site) : [];
+      return variable ? fill("default", { type: variable.constraint }) : [];
     }
     case "provider":
-      return of((await schemasOf(site, providerNamed(site.module, label)))?.provider.block);
+      return of((await site.workspace.schemas(site.module, providerNamed(site.module, label)))?.provider.block);
     case "provisioner":
       return of(builtinProvisionerSchema(label));
     case "backend": {
@@ -135,8 +134,10 @@ async function contentOf(
       return inputsOf(site.module.root.module);
     case "module":
       return moduleInputs(site, block);
-    case "dynamic":
-      return fill("content", { nested: siblings.find(({ name }) => name === label)?.nested ?? (() => []) });
+    case "dynamic": {
+      const { nested = () => [], hasSecret } = siblings.find(({ name }) => name === label) ?? {};
+      return [...fill("for_each", { hasSecret }), ...fill("content", { nested })];
+    }
     default: {
       const { nested = () => [] } = await typeFacts(site, providerOf(site.module, block), member.content, label);
       if (member.content === "action" || member.content === "list") return fill("config", { nested });
@@ -148,16 +149,11 @@ async function contentOf(
   }
 }
 
-function requirements(site: Site): readonly Member[] {
-  const written = site.cursor.frames.findLast(({ kind }) => kind === "body")?.written ?? [];
-  const names = new Set([...written.map(({ text }) => text), ...providerNames(site).map(({ name }) => name)]);
-  return [...names].map(providerRequirement);
-}
-
-async function moduleInputs({ module, workspace }: Site, { labels, body }: Block): Promise<readonly Member[]> {
-  const loaded = module.root.children.get(labels[0] ?? "");
+async function moduleInputs({ module, workspace }: FileInModule, { labels, body }: Block): Promise<readonly Member[]> {
+  const [name = ""] = labels;
+  const loaded = module.root.children.get(name) ?? (await nodeOf(module.directory, workspace)).children.get(name);
   if (loaded !== undefined) return inputsOf(loaded.module);
   // A block with errors may be missing from the module.
   const directory = localModule(module.directory, constantText(argumentOf(body, "source")));
-  return directory === undefined ? [] : inputsOf((await repairedModule(directory, workspace)).root.module);
+  return directory === undefined ? [] : inputsOf((await workspace.module(directory)).root.module);
 }

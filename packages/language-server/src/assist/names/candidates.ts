@@ -1,12 +1,13 @@
 import { readdir } from "node:fs/promises";
 import { cleanPath } from "@landform/addrs";
 import { isValidIdentifier, type Token } from "@landform/hcl";
+import { endsOperand, type Frame, isLoop, sourceBeforeDot } from "../cursor.js";
+import { providerRequirement } from "../language/configuration.js";
 import { attributesOf, elementOf, type Member, memberOf, type Shape } from "../member.js";
 import { providerOf, type Site } from "../site.js";
-import { endsOperand, type Frame, isLoop, sourceBeforeDot } from "../typing/cursor.js";
 import { bodyMembers, firstLabels } from "./bodies.js";
 import { functionsAt } from "./functions.js";
-import { providerConfigurations, typeFacts } from "./providers.js";
+import { providerConfigurations, providerNames, typeFacts } from "./providers.js";
 import { namesAt } from "./references.js";
 import { likeFirstArgument, shapeOf } from "./shapes.js";
 
@@ -16,7 +17,8 @@ export async function candidatesAt(site: Site): Promise<readonly Member[]> {
   const depth = site.blocks.length;
   const [first, second] = frames[depth]?.item ?? [];
   const inner = frames.slice(depth + 1);
-  const members = await bodyMembers(site, site.blocks);
+  const isRequirement = site.blocks.at(-1)?.type === "required_providers";
+  const members = isRequirement ? requirements(site) : await bodyMembers(site, site.blocks);
   if (first === undefined) return members;
   if (second?.kind !== "equal") {
     const isFirstLabel = frames[depth]?.item.length === 1 + inner.length && inner.length <= 1;
@@ -24,6 +26,12 @@ export async function candidatesAt(site: Site): Promise<readonly Member[]> {
   }
   const argument = members.find(({ name }) => name === first.text) ?? { name: first.text, kind: "argument" };
   return valueCandidates(site, argument, inner);
+}
+
+function requirements(site: Site): readonly Member[] {
+  const written = site.cursor.frames[site.blocks.length]?.written ?? [];
+  const names = new Set([...written.map(({ text }) => text), ...providerNames(site).map(({ name }) => name)]);
+  return [...names].map(providerRequirement);
 }
 
 /** `inner` are the frames inside the value of `argument`. */

@@ -1,4 +1,4 @@
-import { dynamic, type Type } from "@landform/cty";
+import { type CtyFunction, dynamic, type Parameter, type Type } from "@landform/cty";
 import { type Language, languageOf } from "@landform/dialect";
 import { functionSignatures } from "@landform/lang";
 import { languageRelease, laterFunctions } from "@landform/terragrunt";
@@ -6,7 +6,6 @@ import { typeName } from "../describe.js";
 import { terragruntFunctions } from "../language/terragrunt.js";
 import type { Member } from "../member.js";
 import type { Site } from "../site.js";
-import { schemasOf } from "./providers.js";
 
 export interface FunctionMember extends Member {
   /** The whole signature, which contains each parameter's label. */
@@ -14,15 +13,8 @@ export interface FunctionMember extends Member {
   readonly parameters: readonly { readonly label: string; readonly description?: string | undefined }[];
 }
 
-interface Parameter {
-  readonly name: string;
-  readonly type: Type;
-  readonly description?: string;
-}
-
 /** The functions that can be called at the cursor. */
-export async function functionsAt(site: Site): Promise<readonly FunctionMember[]> {
-  const { document, module } = site;
+export async function functionsAt({ document, module, workspace }: Site): Promise<readonly FunctionMember[]> {
   if (document.kind === "terragrunt") {
     const own = Object.entries(terragruntFunctions).map(([name, [names, description]]) => {
       const parameters = names.split(" ").flatMap((each) => (each === "" ? [] : [{ name: each, type: dynamic }]));
@@ -32,7 +24,7 @@ export async function functionsAt(site: Site): Promise<readonly FunctionMember[]
   }
   const providers = document.kind === "roots" ? [] : [...module.root.module.requiredProviders.values()];
   const provided = providers.map(async ({ localName, source }) =>
-    [...((await schemasOf(site, source))?.functions ?? [])].map(([name, signature]) => ({
+    [...((await workspace.schemas(module, source))?.functions ?? [])].map(([name, signature]) => ({
       ...functionMember(`provider::${localName}::${name}`, signature),
       description: signature.description || signature.summary,
       isMarkdown: true,
@@ -41,24 +33,16 @@ export async function functionsAt(site: Site): Promise<readonly FunctionMember[]
   return [...builtIn(languageOf(module.surroundings.dialect)), ...(await Promise.all(provided)).flat()];
 }
 
-const builtIns = new Map<Language, readonly FunctionMember[]>();
-
 function builtIn(language: Language): readonly FunctionMember[] {
-  const members =
-    builtIns.get(language) ??
-    functionSignatures(language)
-      .filter(({ name }) => !name.startsWith("core::"))
-      .map((signature) => functionMember(signature.name, { ...signature, variadic: signature.variadicParameter }));
-  builtIns.set(language, members);
-  return members;
+  return functionSignatures(language)
+    .filter(({ name }) => !name.startsWith("core::"))
+    .map((signature) => functionMember(signature.name, { ...signature, variadic: signature.variadicParameter }));
 }
 
-interface Signature {
-  readonly description: string;
-  readonly parameters: readonly Parameter[];
+type Signature = Pick<CtyFunction, "description" | "parameters"> & {
   readonly variadic?: Parameter | undefined;
   readonly returnType: Type;
-}
+};
 
 function functionMember(
   name: string,

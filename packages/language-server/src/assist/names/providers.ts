@@ -4,24 +4,24 @@ import { allResources } from "@landform/config";
 import type { SourceRange } from "@landform/diagnostics";
 import { schemasByMode } from "@landform/engine";
 import { touches } from "@landform/hcl";
-import type { ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
+import type { SchemaMap } from "@landform/provider-protocol";
 import type { Schema } from "@landform/schema";
 import { providerPage } from "../documentation-pages.js";
 import { documentationOf, type Member, membersOfSchema, type TypedContent } from "../member.js";
-import { providerNamed, type Site } from "../site.js";
+import { type FileInModule, providerNamed, type Site } from "../site.js";
 
-export async function schemasOf({ workspace, module }: Site, provider: Provider): Promise<ProviderSchemas | undefined> {
-  return workspace.schemas(await workspace.module(module.directory), provider);
-}
-
-async function typesOf(site: Site, provider: Provider, mode: TypedContent): Promise<SchemaMap<Schema> | undefined> {
-  const schemas = await schemasOf(site, provider);
+async function typesOf(
+  { workspace, module }: FileInModule,
+  provider: Provider,
+  mode: TypedContent,
+): Promise<SchemaMap<Schema> | undefined> {
+  const schemas = await workspace.schemas(module, provider);
   return schemas && (mode === "action" ? schemas.actions : schemasByMode(schemas, mode));
 }
 
 /** The members and the description of one resource type. This decodes its schema. */
 export async function typeFacts(
-  site: Site,
+  site: FileInModule,
   provider: Provider,
   mode: TypedContent,
   type: string,

@@ -11,10 +11,9 @@ import {
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { bool, deepMarksOf, dynamic, listOf, mapOf, number, string, type Type, unknownValue } from "@landform/cty";
 import type { Block, Expression } from "@landform/hcl";
+import { loopsIn } from "../cursor.js";
 import { attributesOf, type Member, type Shape } from "../member.js";
 import { moduleOf, providerOf, type Site } from "../site.js";
-import { loopsIn } from "../typing/cursor.js";
-import { repaired, repairedModule } from "../typing/repaired.js";
 import { inputsOf } from "./bodies.js";
 import { typeFacts } from "./providers.js";
 import { iteration, type Names, namedValue, shapeOf, withLoop } from "./shapes.js";
@@ -169,7 +168,7 @@ function dependencyOutputs(site: Site, { body }: Block, names: Names): Member {
     if (path === undefined) return { nested: () => mocked };
     const directory = cleanPath(`${document.directory}/${path}`);
     const unit = await workspace.document(`${directory}/terragrunt.hcl`);
-    const module = await (unit ? moduleOf(repaired(unit), undefined, workspace) : repairedModule(directory, workspace));
+    const module = await (unit ? moduleOf(unit, undefined, workspace) : workspace.module(directory));
     return { nested: () => [...mocked, ...outputsOf(site, module, module.root, names)] };
   };
   return { ...leaf("outputs", "The outputs of that unit."), resolve };

@@ -1,8 +1,6 @@
-import type { Finding, Rule } from "../../rule.js";
+import type { Check, Finding, Rule } from "../../rule.js";
 import { isComplete } from "../../syntax.js";
-import { removeBlock } from "./removals.js";
-import { unusedLocal } from "./unused-local.js";
-import { unusedVariable } from "./unused-variable.js";
+import { removeBlock, removeLocal } from "./removals.js";
 import { usedNames } from "./used-names.js";
 
 export const unusedDeclarations: Rule = {
@@ -14,18 +12,40 @@ export const unusedDeclarations: Rule = {
   example: `locals {\n  region = "eu-west-1"\n}\n`,
   *check(module): Iterable<Finding> {
     if (!isComplete(module)) return;
-    yield* unusedVariable.check(module);
-    yield* unusedLocal.check(module);
-    const { dataResources, providerConfigs } = module.root.module;
+    const used = usedNames(module);
+    const { variables, locals, dataResources, providerConfigs } = module.root.module;
+    for (const { name, range } of variables.values()) {
+      if (used.has(`var.${name}`)) continue;
+      const detail = `Nothing refers to var.${name}, so setting it has no effect. Use it, or remove it here and wherever it is set.`;
+      const ids = [unusedDeclarations.id, unusedVariable.id];
+      yield { range, detail, fix: removeBlock(module, range, `var.${name}`), ids };
+    }
+    for (const { name, range } of locals.values()) {
+      if (used.has(`local.${name}`)) continue;
+      const detail = `Nothing refers to local.${name}. Use it or remove it.`;
+      yield { range, detail, fix: removeLocal(module, name), ids: [unusedDeclarations.id, unusedLocal.id] };
+    }
     for (const [address, { range, preconditions, postconditions }] of dataResources) {
-      if (usedNames(module).has(address) || preconditions.length + postconditions.length > 0) continue;
+      if (used.has(address) || preconditions.length + postconditions.length > 0) continue;
       const detail = `Nothing refers to ${address}, but each plan reads it. Use it or remove it.`;
       yield { range, detail, fix: removeBlock(module, range, address) };
     }
     for (const [name, { alias, range }] of providerConfigs) {
-      if (alias === undefined || usedNames(module).has(name)) continue;
+      if (alias === undefined || used.has(name)) continue;
       const detail = `No block selects the provider configuration ${name}. Remove it once its objects are gone from the state.`;
       yield { range, detail, fix: removeBlock(module, range, name) };
     }
   },
 };
+
+export const unusedLocal = partOfRule("core:unused-local", "Local value not used", "local values");
+export const unusedVariable: Rule = {
+  ...partOfRule("core:unused-variable", "Input variable not used", "variables"),
+  example: `variable "name" {\n  type = string\n}\n`,
+};
+
+function partOfRule(id: string, summary: string, subject: string): Rule {
+  const description = `The part of \`terraform_unused_declarations\` that is about ${subject}.`;
+  const check: Check = (module) => [...unusedDeclarations.check(module)].filter(({ ids }) => ids?.includes(id));
+  return { ...unusedDeclarations, id, summary, description, isDefault: false, check };
+}

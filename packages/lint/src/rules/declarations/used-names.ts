@@ -1,8 +1,8 @@
 import { formatLocalProviderConfig, formatReferenceable } from "@landform/addrs";
-import type { AnalyzedModule } from "@landform/analysis";
+import { type AnalyzedModule, addressIn } from "@landform/analysis";
 import { allResources } from "@landform/config";
 import { memoize } from "@landform/diagnostics";
-import { blockRange, type Traversal, touches } from "@landform/hcl";
+import { blockRange, touches } from "@landform/hcl";
 import { allExpressions, topBlocks } from "../../syntax.js";
 
 /**
@@ -14,7 +14,7 @@ export const usedNames = memoize((module: AnalyzedModule): ReadonlySet<string> =
   const used = new Set<string>();
   for (const expression of allExpressions(module)) {
     if (expression.kind !== "traversal") continue;
-    const name = nameOf(expression.traversal);
+    const name = addressIn(expression.traversal)?.address ?? "";
     const own = used.has(name) ? undefined : variables.get(name);
     const { range } = expression;
     if (own?.headerRange.filename !== range.filename || !touches(blockRange(own), range.start.byte)) used.add(name);
@@ -33,8 +33,3 @@ export const usedNames = memoize((module: AnalyzedModule): ReadonlySet<string> =
 });
 
 const mention = /\b(?:var|local|data\.[\w-]+)\.[\p{ID_Continue}-]+/gu;
-
-function nameOf({ root, steps }: Traversal): string {
-  const names = steps.slice(0, root === "data" ? 2 : 1).map((step) => (step.kind === "attribute" ? step.name : ""));
-  return [root, ...names].join(".");
-}

@@ -1,4 +1,6 @@
 import {
+  addressIn,
+  argumentOf,
   automaticFiles,
   childrenOf,
   contentOf,
@@ -39,9 +41,6 @@ const replacements = new Map([
 /** Arguments and keys that exist in order to cause a change, and write-only arguments, which cause none. */
 const exempt = /trigger|keepers|redeploy|force|_wo$/i;
 
-/** Ends the search in local values that refer to each other. */
-const longestChain = 20;
-
 interface Scope {
   readonly values: ModuleValues;
   readonly caller?: Scope;
@@ -79,13 +78,13 @@ function isTrigger({ type, name, provisioners, lifecycle }: ResourceConfig, modu
   if (type !== "terraform_data") return false;
   const watched = [...module.managedResources.values()]
     .flatMap((each) => each.lifecycle.replaceTriggeredBy.flatMap((expression) => traversalsIn(expression)))
-    .some(({ root, steps: [step] }) => root === type && step?.kind === "attribute" && step.name === name);
+    .some((traversal) => addressIn(traversal)?.address === `${type}.${name}`);
   return watched || provisioners.length > 0 || (lifecycle.actionTriggers ?? []).length > 0;
 }
 
 /** The calls whose results certainly reach the value of `expression`, also through local values and variables. */
 function callsBehind(expression: Expression, scope: Scope): readonly FunctionCallExpression[] {
-  const { values, seen } = scope;
+  const { values, seen, caller } = scope;
   if (seen.has(expression)) return [];
   seen.add(expression);
   if (isWhollyKnown(values.evaluate(expression))) return [];
@@ -109,37 +108,15 @@ function callsBehind(expression: Expression, scope: Scope): readonly FunctionCal
       return [];
     case "for":
       return behind([expression.value]);
-    case "traversal":
-      return callsInMember(expression, [], scope);
+    case "traversal": {
+      const { address = "", rest = [] } = addressIn(expression.traversal) ?? {};
+      const [kind, name = ""] = rest.length === 0 ? address.split(".") : [];
+      const { module, call } = values.node;
+      const source = kind === "local" ? module.locals.get(name)?.expression : undefined;
+      const argument = kind === "var" ? argumentOf(call?.body, name) : undefined;
+      return argument && caller ? callsBehind(argument, caller) : behind(source ? [source] : []);
+    }
     default:
       return behind(childrenOf(expression));
   }
-}
-
-/** The same for the member of the value that `keys` lead to. */
-function callsInMember(
-  expression: Expression,
-  keys: readonly string[],
-  scope: Scope,
-  depth = 0,
-): readonly FunctionCallExpression[] {
-  const { values, caller } = scope;
-  if (expression.kind === "traversal") {
-    const { root, steps } = expression.traversal;
-    const [name = "", ...rest] = steps.map((step) => (step.kind === "attribute" ? step.name : ""));
-    const { module, call } = values.node;
-    const argument =
-      root === "var" && call ? contentOf(call.body).attributes.findLast((each) => each.name === name) : undefined;
-    const source = root === "local" ? module.locals.get(name) : argument;
-    const [outer, all] = [(argument && caller) ?? scope, [...rest, ...keys]];
-    if (source === undefined || depth > longestChain) return [];
-    return all.length === 0
-      ? callsBehind(source.expression, outer)
-      : callsInMember(source.expression, all, outer, depth + 1);
-  }
-  const [key, ...rest] = keys;
-  const item =
-    expression.kind === "object" ? expression.items.findLast((each) => each.key.literalName === key) : undefined;
-  if (item === undefined) return [];
-  return rest.length === 0 ? callsBehind(item.value, scope) : callsInMember(item.value, rest, scope, depth);
 }

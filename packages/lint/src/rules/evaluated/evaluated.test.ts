@@ -87,7 +87,7 @@ describe("a value that changes in every plan", () => {
     [call("unused = uuid()"), 0],
     ['output "o" { value = timestamp() }', 0],
   ])("%j has %d", async (text, count) => {
-    const child = `variable "given" { default = {} }\nvariable "unused" { default = "" }\n${resource("x = var.given.stamp")}`;
+    const child = `variable "given" { default = {} }\nvariable "unused" { default = "" }\n${resource("x = var.given")}`;
     expect(await findingsOf(changingValue, { "main.tf": locals + text, "m/main.tf": child })).toHaveLength(count);
   });
 });

@@ -1,5 +1,6 @@
 import { formatModule, formatResource, type Resource } from "@landform/addrs";
 import {
+  addressIn,
   collectInstances,
   contentOf,
   expressionsInBody,
@@ -68,7 +69,7 @@ export function firstPlan(root: ModuleNode, pending: "unknown" | "placeholder"):
 function isReadLater({ body, dependsOn }: ResourceConfig, values: ModuleValues): boolean {
   const named = expressionsInBody(body)
     .flatMap((expression) => traversalsIn(expression))
-    .map(({ root, steps: [step] }) => (step?.kind === "attribute" ? `${root}.${step.name}` : ""));
+    .map((traversal) => addressIn(traversal)?.address ?? "");
   const awaited = dependsOn.map(({ subject }) => ("resource" in subject ? formatResource(subject.resource) : ""));
   return [...named, ...awaited].some((address) => {
     const resource = values.node.module.managedResources.get(address);

@@ -1,4 +1,4 @@
-import { constantText, expressionsOf } from "@landform/analysis";
+import { addressIn, constantText, expressionsOf } from "@landform/analysis";
 import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
 import { type Expression, parseTraversal, replaceRange, walkExpressions } from "@landform/hcl";
@@ -32,22 +32,14 @@ function namesSomething(text: string, node: ModuleNode, block: ResourceConfig | 
   if (!/^[a-z][\w-]*\.\S+$/.test(text)) return false;
   const { value: traversal, diagnostics } = parseTraversal(text, "");
   if (traversal === undefined || hasErrors(diagnostics)) return false;
-  const [name = "", ...rest] = traversal.steps.flatMap((step) => (step.kind === "attribute" ? step.name : []));
+  if (/^each\.(?:key|value)\b/.test(text)) return block?.forEach !== undefined;
+  if (text === "count.index") return block?.count !== undefined;
+  const { address = "", rest = [] } = addressIn(traversal) ?? {};
+  const [kind, name = ""] = address.split(".");
+  const [attribute] = rest.flatMap((step) => (step.kind === "attribute" ? step.name : []));
   const { variables, locals, moduleCalls, managedResources, dataResources } = node.module;
-  switch (traversal.root) {
-    case "var":
-      return variables.has(name);
-    case "local":
-      return locals.has(name);
-    case "each":
-      return block?.forEach !== undefined && (name === "key" || name === "value");
-    case "count":
-      return block?.count !== undefined && name === "index";
-    case "module":
-      return rest[0] !== undefined && (node.children.get(name)?.module.outputs.has(rest[0]) ?? moduleCalls.has(name));
-    case "data":
-      return rest.length > 1 && dataResources.has(`data.${name}.${rest[0]}`);
-    default:
-      return rest.length > 0 && managedResources.has(`${traversal.root}.${name}`);
-  }
+  if (kind === "var" || kind === "local") return (kind === "var" ? variables : locals).has(name);
+  if (attribute === undefined) return false;
+  if (kind === "module") return node.children.get(name)?.module.outputs.has(attribute) ?? moduleCalls.has(name);
+  return managedResources.has(address) || dataResources.has(address);
 }

@@ -1,3 +1,4 @@
+import { addressIn } from "@landform/analysis";
 import type { Module } from "@landform/config";
 import { type Expression, traversalsIn } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
@@ -30,7 +31,8 @@ export const deprecatedLookup: Rule = {
 function isInResource(expression: Expression, { managedResources }: Module): boolean {
   if (expression.kind === "templateWrap") return true;
   if (expression.kind !== "traversal") return false;
-  const { root, steps } = expression.traversal;
-  const name = steps[0]?.kind === "attribute" ? steps[0].name : "";
-  return ["data", "ephemeral", "module", "resource", "self"].includes(root) || managedResources.has(`${root}.${name}`);
+  const { traversal } = expression;
+  return (
+    /^(?:data|ephemeral|module|self)$/.test(traversal.root) || managedResources.has(addressIn(traversal)?.address ?? "")
+  );
 }

@@ -6,7 +6,7 @@ import { platformOf } from "@landform/installer";
 import { createDiskSchemaStore } from "@landform/provider-protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { uriOf } from "./document.js";
-import { EditorWorkspace } from "./editor-workspace.js";
+import { Workspace } from "./workspace.js";
 
 function openFolder(files: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(path.join(tmpdir(), "landform-workspace-"));
@@ -18,7 +18,7 @@ function openFolder(files: Readonly<Record<string, string>>) {
     return nextTurn();
   };
   for (const [name, text] of Object.entries(files)) void write(name, text);
-  const workspace = new EditorWorkspace({ HOME: folder, XDG_CACHE_HOME: at(".cache") }, new AbortController().signal);
+  const workspace = new Workspace({ HOME: folder, XDG_CACHE_HOME: at(".cache") }, new AbortController().signal);
   workspace.folders = [folder];
   const type = (name: string, text: string): void =>
     workspace.edit(at(name), { uri: uriOf(at(name)), version: 1, text });

@@ -1,6 +1,5 @@
 import { type Expression, parseExpression, type Token, tokensIn } from "@landform/hcl";
-import type { Document } from "../../workspace/document.js";
-import { closerOf, isCloser } from "./repair.js";
+import type { Document } from "../workspace/document.js";
 
 /** A body, bracket or string that is open at the cursor. */
 export interface Frame {
@@ -28,12 +27,12 @@ export interface Cursor {
   readonly next: Token | undefined;
 }
 
-/** Undefined in a comment. */
+/** Undefined in a comment, and in JSON syntax. */
 export function cursorAt(document: Document, byte: number): Cursor | undefined {
-  const tokens = tokensIn(document.file.source, document.file.path);
-  let first = tokens.findIndex(({ range }) => range.end.byte > byte);
-  if (first < 0) first = tokens.length - 1;
-  if (isInComment(tokens[first], byte) || isInComment(tokens[first - 1], byte)) return undefined;
+  const tokens = tokensIn(document.file.body);
+  // A closer that is not typed yet is an empty token, which comes after the cursor.
+  let first = tokens.findIndex(({ range }) => range.end.byte > byte || range.start.byte === byte);
+  if (first < 0 || isInComment(tokens[first], byte) || isInComment(tokens[first - 1], byte)) return undefined;
   let after = first;
   const edge = (index: number, side: "start" | "end"): number => tokens[index]?.range[side].byte ?? byte;
   let [start, end] = [Math.min(byte, edge(first, "start")), byte];
@@ -57,11 +56,15 @@ function isInWord(token: Token | undefined): boolean {
   return token?.kind === "identifier" || token?.kind === "doubleColon" || token?.kind === "quotedText";
 }
 
-function newFrame(kind: Frame["kind"], callee = ""): Frame {
+const isOpener = ({ kind }: Token): boolean => /^(?:open|interpolation|directive)/.test(kind);
+const isCloser = ({ kind }: Token): boolean => kind.startsWith("close") || kind === "templateEnd";
+
+export function newFrame(kind: Frame["kind"], callee = ""): Frame {
   return { kind, item: [], commas: 0, callee, directives: [], written: [] };
 }
 
-function advance(stack: Frame[], token: Token): void {
+/** Update the open frames for the next token of a file. */
+export function advance(stack: Frame[], token: Token): void {
   const frame = stack.at(-1);
   if (frame === undefined || token.kind === "comment") return;
   const { kind } = token;
@@ -74,7 +77,7 @@ function advance(stack: Frame[], token: Token): void {
     frame.commas++;
   } else if (isCloser(token)) close(stack, token);
   else {
-    const opened = closerOf[kind] && frameAfter(frame, token);
+    const opened = isOpener(token) ? frameAfter(frame, token) : undefined;
     const isKeyEnd = (kind === "equal" || kind === "colon") && frame.item.length === 1;
     if (first && (isKeyEnd || opened?.kind === "body")) frame.written.push(first);
     if (opened) stack.push(opened);
