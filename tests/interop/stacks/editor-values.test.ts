@@ -9,7 +9,7 @@ import { evaluate, parseConfig, parseExpression } from "@landform/hcl";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import type { Hover } from "vscode-languageserver";
 import { openEditor } from "../../../packages/language-server/src/testdata/open-editor.js";
-import { createRandom } from "../../conformance/differential/random.js";
+import { createRandom, type Random } from "../../conformance/differential/random.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
@@ -38,32 +38,36 @@ describe.skipIf(fixtures === "" || !haveSameTerraform())(title, () => {
     expect(totals.values).toBeGreaterThan(5 * stackCount);
   });
 
-  it.for(Array.from({ length: stackCount }, (_, seed) => seed))(
-    "equal the planned ones in stack %d",
-    async (seed, test) => {
-      const random = createRandom(seed);
-      const files = { ...render(randomStack(random)), ...randomValues(random) };
-      const editor = await openEditor({}, { variableFiles: ["chosen.tfvars"], trusted: false });
-      writeFiles(editor.folder, stage, files);
-      const plan = await planOf(editor.folder);
-      if (plan === undefined) return test.skip("Terraform cannot plan this random stack");
-      totals.plans++;
-      for (const [name, text] of Object.entries(files).filter(([each]) => each.endsWith(".tf")))
-        for (const { position, planned } of placesIn(name, text, plan)) {
-          const request = { textDocument: { uri: editor.uri(name) }, position };
-          const hover = await editor.connection.sendRequest<Hover | null>("textDocument/hover", request);
-          expect(JSON.stringify(hover)).not.toMatch(/hush/i);
-          for (const { label, value } of shownIn(hover)) {
-            const matching = planned.filter(({ address }) => address === label || isPartOf(address, label));
-            const where = `${name}:${position.line + 1} ${label}\n${text}`;
-            if (!label.includes("[?]")) expect(matching.length, where).toBeGreaterThan(0);
-            for (const each of matching) expect(value, where).toEqual(masked(each.value, value, each.converts));
-            if (value !== notShown) totals.values += matching.length;
-          }
+  it.for(Array.from({ length: stackCount }, (_, seed) => seed))("equal the planned ones in stack %d", async (seed) => {
+    const { files, editor, plan } = await plannedStack(createRandom(seed), stage);
+    totals.plans++;
+    for (const [name, text] of Object.entries(files).filter(([each]) => each.endsWith(".tf")))
+      for (const { position, planned } of placesIn(name, text, plan)) {
+        const request = { textDocument: { uri: editor.uri(name) }, position };
+        const hover = await editor.connection.sendRequest<Hover | null>("textDocument/hover", request);
+        expect(JSON.stringify(hover)).not.toMatch(/hush/i);
+        for (const { label, value } of shownIn(hover)) {
+          const matching = planned.filter(({ address }) => address === label || isPartOf(address, label));
+          const where = `${name}:${position.line + 1} ${label}\n${text}`;
+          if (!label.includes("[?]")) expect(matching.length, where).toBeGreaterThan(0);
+          for (const each of matching) expect(value, where).toEqual(masked(each.value, value, each.converts));
+          if (value !== notShown) totals.values += matching.length;
         }
-    },
-  );
+      }
+  });
 });
+
+/** A quarter of the random stacks have an error on purpose, so this draws until Terraform can plan one. */
+async function plannedStack(random: Random, stage: string) {
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const files = { ...render(randomStack(random)), ...randomValues(random) };
+    const editor = await openEditor({}, { variableFiles: ["chosen.tfvars"], trusted: false });
+    writeFiles(editor.folder, stage, files);
+    const plan = await planOf(editor.folder);
+    if (plan !== undefined) return { files, editor, plan };
+  }
+  throw new Error("Terraform cannot plan any stack");
+}
 
 async function planOf(cwd: string) {
   const terraform = (...argv: string[]) =>
