@@ -260,7 +260,8 @@ class TreeLoader {
     const draft = await this.#loadDirectory(resolved.directory, download, diags);
     if (draft === undefined) {
       const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
-      const detail = `Cannot list this module's files in ${resolved.directory}. Run "${command}" to install it.`;
+      const advice = download ? `Run "${command}" to install it.` : 'Correct the path in "source".';
+      const detail = `Cannot list this module's files in ${resolved.directory}. ${advice}`;
       diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range });
       return undefined;
     }
