@@ -2,9 +2,9 @@ import { cleanPath } from "@landform/addrs";
 import { type ConfigFiles, decodeLandformFile, landformFileName, parseFile } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { type Block, type Body, didYouMean, partialContentOf } from "@landform/hcl";
-import type { Check, Rule } from "../rule.js";
+import type { Rule } from "../rule.js";
 import { rules } from "../rules/index.js";
-import type { LintSettings } from "./lint-settings.js";
+import { defaultSettings, type LintSettings } from "./lint-settings.js";
 import { RuleOptions } from "./rule-options.js";
 import { unknownRule } from "./select-rules.js";
 
@@ -13,18 +13,12 @@ export interface ReadSettings extends WithDiagnostics<LintSettings> {
   readonly sources: ReadonlyMap<string, Uint8Array>;
 }
 
-interface Draft extends LintSettings {
-  readonly enabled: Map<string, boolean>;
-  readonly silenced: Set<string>;
-  readonly checks: Map<string, Check>;
-}
-
 /**
  * The settings for the module in `directory`, from the files between it and the root of its repository. Only the nearest
  * file of tflint counts. Each `landform.hcl` overrides it, and those that are further up.
  */
 export async function readLintSettings(directory: string, files: ConfigFiles): Promise<ReadSettings> {
-  const draft: Draft = { enabled: new Map(), silenced: new Set(), checks: new Map() };
+  const draft = defaultSettings();
   const diags = new DiagnosticList();
   const sources = new Map<string, Uint8Array>();
   const paths = await settingsPaths(directory, files);
@@ -64,7 +58,7 @@ async function settingsPaths(start: string, files: ConfigFiles): Promise<readonl
   }
 }
 
-function addLintBlocks(draft: Draft, blocks: readonly Block[], diags: DiagnosticSink): void {
+function addLintBlocks(draft: LintSettings, blocks: readonly Block[], diags: DiagnosticSink): void {
   for (const { body } of blocks.filter(({ labels }) => labels[0] === "all")) {
     const options = new RuleOptions(body, diags);
     const isOn = options.bool("enabled") ?? true;
@@ -81,7 +75,7 @@ function addLintBlocks(draft: Draft, blocks: readonly Block[], diags: Diagnostic
 }
 
 /** The plugins of providers, their rules, and the settings of tflint's command line are passed over. */
-function addTflintFile(draft: Draft, file: Body, diags: DiagnosticSink): void {
+function addTflintFile(draft: LintSettings, file: Body, diags: DiagnosticSink): void {
   const types = [
     { type: "config", labels: [] },
     { type: "plugin", labels: ["name"] },
@@ -112,7 +106,7 @@ function addTflintFile(draft: Draft, file: Body, diags: DiagnosticSink): void {
   }
 }
 
-function addRule(draft: Draft, { id, configure }: Rule, body: Body, diags: DiagnosticSink): RuleOptions {
+function addRule(draft: LintSettings, { id, configure }: Rule, body: Body, diags: DiagnosticSink): RuleOptions {
   const options = new RuleOptions(body, diags);
   const isOn = options.bool("enabled") ?? true;
   draft.enabled.set(id, isOn);

@@ -25,7 +25,7 @@ export function selectRules(list: string): WithDiagnostics<LintSettings> {
   });
   const known = new Set(["", "all", ...rules.map(({ id }) => id), ...[...groups.values()].flat()]);
   const unknown = [...names].map((name) => name.replace(/^!/, "")).filter((name) => !known.has(name));
-  return { value: { ...defaultSettings, enabled: new Map(enabled) }, diagnostics: unknown.map(unknownRule) };
+  return { value: { ...defaultSettings(), enabled: new Map(enabled) }, diagnostics: unknown.map(unknownRule) };
 }
 
 export function unknownRule(id: string): Diagnostic {

@@ -117,8 +117,8 @@ describe("a value that a validation rejects", () => {
     [{ "main.tf": size("", "can(provider::p::f(var.size))"), "a.tfvars": "size = 7" }, []],
     [{ "main.tf": call("count = 9\nsize = count.index") }, ["main.tf:4"]],
     [{ "main.tf": call("count = 0\nsize = 7") }, []],
-    [{ "main.tf": passing("default = 7") }, ["main.tf:4"]],
-    [{ "main.tf": passing("default = 7"), "a.tfvars": "n = 1" }, []],
+    [{ "main.tf": passing("default = 7") }, []],
+    [{ "main.tf": passing("") + call("size = var.n").replace('"m"', '"n"'), "a.tfvars": "n = 7" }, ["main.tf:4"]],
     [{ "main.tf": passing("") }, []],
   ])("%j", async (texts, want) => {
     expect(await placesOf(rejectedValue, { "m/main.tf": size(), ...texts })).toEqual(want);
@@ -148,18 +148,28 @@ describe("a secret that is not marked", () => {
     ["db_password", '"hunter2"', "sensitive = true", false],
     ["db_password", '"hunter2"', "sensitive = false", false],
     ["db_password", '""', "", false],
+    ["client_secret", '"hunter2"', "", true],
+    ["client_secret", '"replace with your own"', "", false],
+    ["db_secret", '"dev-app-db"', "", false],
     ["create_password", "true", "", false],
     ["password_policy", '"strict"', "", false],
     ["private_key", '"~/.ssh/id_rsa"', "", false],
     ["db_secret", '"arn:aws:secretsmanager:us-east-1:1:secret:db"', "", false],
   ])("%s = %s %s", async (name, value, argument, isFound) => {
-    const texts = { "main.tf": `variable "${name}" {\n  ${argument}\n}\n`, "prod.tfvars": `${name} = ${value}` };
+    const texts = {
+      "main.tf": `variable "${name}" {\n  ${argument}\n}\nlocals { a = var.${name} }`,
+      "prod.tfvars": `${name} = ${value}`,
+    };
     expect(await placesOf(unmarkedSecret, texts)).toEqual(isFound ? ["main.tf:1"] : []);
     expect(JSON.stringify(await findingsOf(unmarkedSecret, texts))).not.toContain("hunter2");
   });
 
   it("is fixed in the declaration", async () => {
-    const texts = { "main.tf": 'variable "token" {}\n', "a.auto.tfvars.json": '{ "token": "x" }' };
+    const texts = {
+      "main.tf": 'variable "token" {}\n',
+      "use.tf": "locals { a = var.token }",
+      "a.auto.tfvars.json": '{ "token": "x" }',
+    };
     expect(await fixed(unmarkedSecret, texts)).toBe('variable "token" {\n  sensitive = true\n}\n');
   });
 });
@@ -177,6 +187,7 @@ variable "db_password" {}
     ["prod.tfvars", "topics = [\n", [""]],
     ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
     ["prod.tfvars", "topics = []\ndays = 5", []],
+    ["expected.tfvars", "locals {}", []],
     ["prod.backend.tfvars", 'region = "a"', []],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });
@@ -188,6 +199,7 @@ variable "db_password" {}
     ["retension = 5", false],
     ["pin = 1", true],
     ["pim = 1", true],
+    ['db_password = "two words"', true],
     ['db_pasword = "a"', true],
     ["db_password = unquoted", true],
     ['topics = {\n token = "a"\n}', true],

@@ -10,7 +10,7 @@ export const rejectedValue: Rule = {
   id: "landform_rejected_value",
   summary: "Value fails validation",
   description:
-    "A variable file or a module call gives a variable a value that its `validation` rejects. Each variable file in the directory is tried, so one run checks every environment.",
+    "A variable file or a module call gives a variable a value that its `validation` rejects. Each variable file in the directory is tried, so one run checks every environment. The defaults of the module itself are not tried.",
   isDefault: true,
   example: {
     "main.tf": `variable "size" {\n  type = number\n\n  validation {\n    condition     = var.size <= 10\n    error_message = "At most 10 nodes are supported."\n  }\n}\n`,
@@ -23,10 +23,8 @@ export const rejectedValue: Rule = {
     for (const chosen of [undefined, ...variableFiles.filter((file) => !automatic.includes(file))]) {
       const files = chosen ? [...automatic, chosen] : automatic;
       const given = fileInputs(files);
-      // Files are often used together, so a default counts only if none of them replaces it.
-      const unset = (name: string) =>
-        variableFiles.some((file) => variablesIn(file).has(name)) ? dynamicUnknown : undefined;
-      const values = new ModuleValues(root, surroundings, (name) => given(name) ?? unset(name));
+      // A default may be replaced from anywhere, so it is not tried.
+      const values = new ModuleValues(root, surroundings, (name) => given(name) ?? dynamicUnknown);
       const using = chosen ? ` with ${chosen.path.replace(/.*\//, "")}` : "";
       for (const [key, finding] of [...inFiles(values, files), ...inCalls(values, using)])
         if (!findings.has(key)) findings.set(key, finding);
@@ -67,7 +65,8 @@ function* inCalls(caller: ModuleValues, using: string, top?: ModuleCall): Genera
         const isShown = top === undefined && !containsMarked(values.variable(variable.name));
         const range = (isShown ? argument?.expression.range : undefined) ?? (top ?? call).range;
         const detail = `var.${variable.name} of ${formatModule(node.path)} rejects its value${using}. ${messageOf(rule, values)}`;
-        yield [`${formatModule(node.path)} ${formatRange(rule.range)}`, { range, detail }];
+        // A wrong value that reaches many calls is one mistake.
+        yield [formatRange(rule.range), { range, detail }];
       }
       if (exists) yield* inCalls(values, using, top ?? call);
     }

@@ -3,22 +3,24 @@ import { asString, type Value } from "@landform/cty";
 import { appendLineTo, nearestName } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
 import { argumentsIn, topBlocks } from "../../syntax.js";
+import { usedNames } from "../declarations/used-names.js";
 
 export const unmarkedSecret: Rule = {
   id: "landform_unmarked_secret",
   summary: "Secret that is not marked sensitive",
   description:
-    "A variable file gives a password, token or private key to a variable that is not `sensitive`, so plans and logs can show it. A secret is recognized by the end of its name, or by a well-known format.",
+    "A variable file gives a password, token or private key to a variable that is not `sensitive`, so nothing keeps it out of plans, outputs and logs. A secret is recognized by the end of its name, or by a well-known format.",
   isDefault: true,
   example: {
-    "main.tf": `variable "db_password" {\n  type = string\n}\n`,
-    "terraform.tfvars": `db_password = "correct horse"\n`,
+    "main.tf": `variable "db_password" {\n  type = string\n}\n\noutput "url" {\n  value = "postgres://app:\${var.db_password}@db"\n}\n`,
+    "terraform.tfvars": `db_password = "correct-horse"\n`,
   },
   *check(module) {
     for (const block of topBlocks(module, "variable", 1)) {
       const [name = ""] = block.labels;
       const variable = module.root.module.variables.get(name);
-      if (variable === undefined || variable.sensitive || variable.ephemeral) continue;
+      if (variable === undefined || variable.sensitive || variable.ephemeral || !usedNames(module).has(`var.${name}`))
+        continue;
       const file = module.variableFiles.find((each) => hasSecret(name, fileInputs([each])(name)));
       const line = file && variablesIn(file).get(name)?.range.start.line;
       if (file === undefined || argumentsIn([block], "sensitive").length > 0) continue;
@@ -26,7 +28,7 @@ export const unmarkedSecret: Rule = {
       yield {
         // The snippet of the variable file would show the secret.
         range: block.headerRange,
-        detail: `Line ${line} of ${file.path.replace(/.*\//, "")} gives var.${name} what looks like a secret, and plans would show it. Add sensitive = true.`,
+        detail: `Line ${line} of ${file.path.replace(/.*\//, "")} gives var.${name} what looks like a secret. Add sensitive = true to keep it out of plans and logs.`,
         fix: edits.length > 0 ? { title: "Mark the variable as sensitive", edits, isSafe: false } : undefined,
       };
     }
@@ -46,15 +48,17 @@ export function mayShowSecret({ root }: AnalyzedModule, file: SourceFile, first:
       value?.kind === "unknown" ||
       variable?.sensitive ||
       variable?.ephemeral ||
-      hasSecret(variable?.name ?? name, value)
+      /(?:password|passphrase|secret)$/i.test(variable?.name ?? name) ||
+      hasSecret(name, value)
     );
   };
   return shown.length === 0 || file.syntaxProblems.length > 0 || shown.some(({ name }) => isSecret(name));
 }
 
-const secretName = /(?:^|[_-])(?:password|passwd|passphrase|secret|token|(?:api|private|secret|secret_access)_?key)$/i;
-/** A switch, or the address or path of a secret. */
-const notSecret = /^(?:$|true$|false$|arn:|projects\/|https?:\/\/|[~.]*\/)|\.(?:pem|key|json|txt)$/;
+const secretName =
+  /(?:^|[_-])(?:password|passwd|passphrase|token|(?:client|app|api|jwt|webhook)_?secret|(?:api|private|secret|secret_access)_?key)$/i;
+/** A switch, a placeholder, or the address or path of a secret. */
+const notSecret = /^(?:$|true$|false$|arn:|projects\/|https?:\/\/|[~.]*\/|<)|\s|\.(?:pem|key|json|txt)$/;
 const secretFormat =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----|\b(?:gh[pousr]_\w{36}|github_pat_\w{22}|glpat-[\w-]{20}|xox[abprs]-[\w-]{10}|[sr]k_live_\w{16})|\.atlasv1\.\w{20}|:\/\/[^\s/:@]*:[^\s/@$]+@/;
 

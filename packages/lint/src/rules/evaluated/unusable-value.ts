@@ -1,3 +1,4 @@
+import { variablesIn } from "@landform/analysis";
 import { checkVariablesFile } from "../../check-variables-file.js";
 import type { Rule } from "../../rule.js";
 
@@ -13,7 +14,7 @@ export const unusableValue: Rule = {
   },
   check: (module) =>
     module.variableFiles
-      .filter(({ path }) => !/backend[^/]*$/.test(path))
+      .filter((file) => !/backend[^/]*$/.test(file.path) && variablesIn(file).size + file.syntaxProblems.length > 0)
       .flatMap((file) => checkVariablesFile(file, module, { onlyTypos: true }))
       .flatMap(({ subject, detail }) => (subject ? [{ range: subject, detail }] : [])),
 };
