@@ -10,27 +10,28 @@ const delayMs = 20;
 
 /** Publish the diagnostics of the open files, and of the other files of their modules, after each change. */
 export function publishDiagnostics(connection: Connection, workspace: Workspace): void {
-  const published: Round["published"] = new Map();
+  const published: Published = new Map();
   let timer: NodeJS.Timeout | undefined;
   workspace.onChange(() => {
     clearTimeout(timer);
     const isOutdated = (): boolean => timer !== own || workspace.signal.aborted;
-    const round = { connection, workspace, published, isOutdated };
-    const own = setTimeout(() => publishAll(round).catch((bug) => logBug(connection, bug)), delayMs);
+    const round = () =>
+      publishAll(connection, workspace, published, isOutdated).catch((bug) => logBug(connection, bug));
+    const own = setTimeout(round, delayMs);
     timer = own;
   });
 }
 
-interface Round {
-  readonly connection: Connection;
-  readonly workspace: Workspace;
-  /** What the editor shows, by path. */
-  readonly published: Map<string, { readonly uri: string; readonly text: string }>;
-  /** A later change has started another round. */
-  readonly isOutdated: () => boolean;
-}
+/** What the editor shows, by path. */
+type Published = Map<string, { readonly uri: string; readonly text: string }>;
 
-async function publishAll({ connection, workspace, published, isOutdated }: Round): Promise<void> {
+/** Stops when a later change has started another round. */
+async function publishAll(
+  connection: Connection,
+  workspace: Workspace,
+  published: Published,
+  isOutdated: () => boolean,
+) {
   const shown = new Set<string>();
   const publish = async (path: string, problems: readonly Problem[]): Promise<void> => {
     const document = await workspace.document(path);

@@ -62,19 +62,6 @@ export function configurationBlocks(): readonly Member[] {
   ];
 }
 
-/** The top level of a `.tfquery.hcl` file. */
-export function queryBlocks(): readonly Member[] {
-  const members = [
-    ...repetition(),
-    { ...provider(), required: true },
-    flag("include_resource", "Also fetches all attributes of each object."),
-    argument("limit", number, "The greatest number of results."),
-    config(),
-  ];
-  const list = block("list type name*", "Searches for existing objects.", members, { content: "list" });
-  return [list, providerBlock(), variable(), locals()];
-}
-
 /** The `dynamic` block of a body that has nested blocks. */
 export function dynamicBlock(): Member {
   const members = [

@@ -6,7 +6,7 @@ import { parseRootsFile } from "@landform/stacks";
 import { ownFunctionNames } from "@landform/terragrunt";
 import { expect, it } from "vitest";
 import type { Member } from "../member.js";
-import { configurationBlocks, queryBlocks } from "./configuration.js";
+import { configurationBlocks } from "./configuration.js";
 import { landformSettings, rootsSettings } from "./own-files.js";
 import { terragruntFunctions } from "./terragrunt.js";
 import { testBlocks } from "./tests.js";
@@ -51,10 +51,7 @@ async function decode(name: string, text: string, dialect: Dialect): Promise<rea
     diags.addAll(decodeLandformFile(bytes, name).diagnostics);
     diags.addAll((await loadConfig(".", { dialect, files, resolveModule: () => undefined })).diagnostics);
   } else if (name.endsWith(".tftest.hcl")) diags.addAll((await loadTestFiles(".", { dialect, files })).diagnostics);
-  else
-    diags.addAll(
-      (await loadConfig(".", { dialect, files, queryFiles: true, resolveModule: () => undefined })).diagnostics,
-    );
+  else diags.addAll((await loadConfig(".", { dialect, files, resolveModule: () => undefined })).diagnostics);
   return diags.items;
 }
 
@@ -93,7 +90,6 @@ const dialects = ["terraform-1.11", "terraform-1.16", "tofu-1.12"];
 it.each([
   ...dialects.map((dialect) => ["main.tf", dialect, configurationBlocks, 30] as const),
   ...dialects.map((dialect) => ["a.tftest.hcl", dialect, testBlocks, 20] as const),
-  ["a.tfquery.hcl", "terraform-1.16", queryBlocks, 4] as const,
   ["landform.hcl", "tofu", landformSettings, 4] as const,
   ["landform.roots.hcl", "tofu", rootsSettings, 8] as const,
 ])("has the names that the decoders of %s accept in %s", async (name, dialect, table, leastClosed) => {

@@ -9,7 +9,7 @@ import { rules } from "@landform/lint";
 import type { BlockSchema } from "@landform/schema";
 import { stackFileName } from "@landform/terragrunt";
 import { localModule, nodeOf } from "../../workspace/owners.js";
-import { configurationBlocks, dynamicBlock, queryBlocks } from "../language/configuration.js";
+import { configurationBlocks, dynamicBlock } from "../language/configuration.js";
 import { constant, value } from "../language/define.js";
 import { landformSettings, rootsSettings } from "../language/own-files.js";
 import { terragruntSettings } from "../language/terragrunt.js";
@@ -81,8 +81,6 @@ function topLevel({ document, module }: FileInModule): readonly Member[] {
   switch (document.kind) {
     case "configuration":
       return configurationBlocks();
-    case "query":
-      return queryBlocks();
     case "test":
       return name.endsWith("mock.hcl") ? mockBlocks() : testBlocks();
     case "variables":
@@ -140,7 +138,7 @@ async function contentOf(
     }
     default: {
       const { nested = () => [] } = await typeFacts(site, providerOf(site.module, block), member.content, label);
-      if (member.content === "action" || member.content === "list") return fill("config", { nested });
+      if (member.content === "action") return fill("config", { nested });
       if (!block.type.startsWith("mock_")) return nested();
       return fill("defaults", {
         nested: () => nested().map((each) => ({ ...each, readOnly: false, required: false })),

@@ -42,6 +42,7 @@ function namesOfFile(site: Site, none: Names): Names {
   };
   switch (document.kind) {
     case "roots":
+    case "query":
     case "other":
       return withLocals();
     case "terragrunt":
@@ -51,8 +52,6 @@ function namesOfFile(site: Site, none: Names): Names {
         labelled("include", () => ({ nested: () => [leaf("locals"), leaf("inputs")] })),
         leaf("values", "The values that the stack file gives this unit."),
       );
-    case "query":
-      return withLocals({ ...labelled("variable"), name: "var" }, labelled("list"));
     case "test": {
       const names = namesOfModule(site, module, module.root, none);
       const outputs = (of: AnalyzedModule): readonly Member[] => outputsOf(site, of, of.root, none);
