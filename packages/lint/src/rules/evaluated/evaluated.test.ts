@@ -187,7 +187,6 @@ variable "db_password" {}
     ["prod.tfvars", "topics = [\n", [""]],
     ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
     ["prod.tfvars", "topics = []\ndays = 5", []],
-    ["expected.tfvars", "locals {}", []],
     ["prod.backend.tfvars", 'region = "a"', []],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });

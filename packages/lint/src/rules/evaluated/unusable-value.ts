@@ -1,4 +1,3 @@
-import { variablesIn } from "@landform/analysis";
 import { checkVariablesFile } from "../../check-variables-file.js";
 import type { Rule } from "../../rule.js";
 
@@ -14,7 +13,7 @@ export const unusableValue: Rule = {
   },
   check: (module) =>
     module.variableFiles
-      .filter((file) => !/backend[^/]*$/.test(file.path) && variablesIn(file).size + file.syntaxProblems.length > 0)
+      .filter(({ path }) => !/backend[^/]*$/.test(path))
       .flatMap((file) => checkVariablesFile(file, module, { onlyTypos: true }))
       .flatMap(({ subject, detail }) => (subject ? [{ range: subject, detail }] : [])),
 };
