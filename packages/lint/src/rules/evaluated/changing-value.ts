@@ -20,7 +20,7 @@ export const changingValue: Rule = {
   id: "landform_changing_value",
   summary: "Value changes in every plan",
   description:
-    "`timestamp()`, `uuid()` and `bcrypt()` give a new result in every run, so an argument that uses them never stops changing. Provisioners, triggers and arguments in `ignore_changes` are not reported.",
+    "`timestamp()`, `uuid()` and `bcrypt()` give a new result in every run, so an argument that uses them never stops changing. Provisioners, triggers, deployments and arguments in `ignore_changes` are not reported.",
   isDefault: true,
   example: `resource "aws_s3_bucket" "logs" {\n  tags = {\n    Created = timestamp()\n  }\n}\n`,
   *check(module) {
@@ -73,9 +73,9 @@ function* findingsIn(scope: Scope, unreported: Set<FunctionCallExpression>): Gen
       yield* findingsIn({ values, caller: scope, seen: new Set() }, unreported);
 }
 
-/** Whether the block stores a value only so that its changes run or replace something else. */
+/** Whether the block is likely to change on purpose, in order to run, replace or deploy something. */
 function isTrigger({ type, name, provisioners, lifecycle }: ResourceConfig, module: Module): boolean {
-  if (type !== "terraform_data") return false;
+  if (type !== "terraform_data") return type.endsWith("_deployment");
   const watched = [...module.managedResources.values()]
     .flatMap((each) => each.lifecycle.replaceTriggeredBy.flatMap((expression) => traversalsIn(expression)))
     .some((traversal) => addressIn(traversal)?.address === `${type}.${name}`);

@@ -84,6 +84,7 @@ describe("a value that changes in every plan", () => {
     [resource('provisioner "local-exec" { command = timestamp() }'), 0],
     [resource("triggers = { always = timestamp() }\nkeepers = local.now\npassword_wo = uuid()"), 0],
     [data("input = uuid()") + resource("lifecycle { replace_triggered_by = [terraform_data.t] }"), 0],
+    [resource("stage_description = timestamp()", '"aws_api_gateway_deployment" "d"'), 0],
     [call("unused = uuid()"), 0],
     ['output "o" { value = timestamp() }', 0],
   ])("%j has %d", async (text, count) => {
@@ -150,6 +151,7 @@ describe("a secret that is not marked", () => {
     ["db_password", '""', "", false],
     ["client_secret", '"hunter2"', "", true],
     ["client_secret", '"replace with your own"', "", false],
+    ["efs", '{ creation_token = "app" }', "", false],
     ["db_secret", '"dev-app-db"', "", false],
     ["create_password", "true", "", false],
     ["password_policy", '"strict"', "", false],
@@ -187,6 +189,7 @@ variable "db_password" {}
     ["prod.tfvars", "topics = [\n", [""]],
     ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
     ["prod.tfvars", "topics = []\ndays = 5", []],
+    ["prod.tfvars", 'topics = ["${_CUSTOMER}-orders"]', []],
     ["prod.backend.tfvars", 'region = "a"', []],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });

@@ -56,7 +56,7 @@ export function mayShowSecret({ root }: AnalyzedModule, file: SourceFile, first:
 }
 
 const secretName =
-  /(?:^|[_-])(?:password|passwd|passphrase|token|(?:client|app|api|jwt|webhook)_?secret|(?:api|private|secret|secret_access)_?key)$/i;
+  /(?:^|[_-])(?:password|passwd|passphrase|(?<!creation_)token|(?:client|app|api|jwt|webhook)_?secret|(?:api|private|secret|secret_access)_?key)$/i;
 /** A switch, a placeholder, or the address or path of a secret. */
 const notSecret = /^(?:$|true$|false$|arn:|projects\/|https?:\/\/|[~.]*\/|<)|\s|\.(?:pem|key|json|txt)$/;
 const secretFormat =

@@ -1,11 +1,13 @@
 import { checkVariablesFile } from "../../check-variables-file.js";
 import type { Rule } from "../../rule.js";
 
+const placeholder = /\$\{[A-Z_][A-Z\d_]*\}/;
+
 export const unusableValue: Rule = {
   id: "landform_unusable_value",
   summary: "Unusable value in a variable file",
   description:
-    "A variable file in the directory has invalid syntax, a value that does not fit its variable's type, or a misspelled name. Roots may share a file, so an undeclared name is reported only if it is close to a variable's name. Files with `backend` in their names are skipped.",
+    "A variable file in the directory has invalid syntax, a value that does not fit its variable's type, or a misspelled name. Roots may share a file, so an undeclared name is reported only if it is close to a variable's name. Files with `backend` in their names are skipped, and so are templates with placeholders such as `${REGION}`.",
   isDefault: true,
   example: {
     "main.tf": `variable "topics" {\n  type = list(string)\n}\n`,
@@ -13,7 +15,7 @@ export const unusableValue: Rule = {
   },
   check: (module) =>
     module.variableFiles
-      .filter(({ path }) => !/backend[^/]*$/.test(path))
+      .filter(({ path, source }) => !/backend[^/]*$/.test(path) && !placeholder.test(new TextDecoder().decode(source)))
       .flatMap((file) => checkVariablesFile(file, module, { onlyTypos: true }))
       .flatMap(({ subject, detail }) => (subject ? [{ range: subject, detail }] : [])),
 };
