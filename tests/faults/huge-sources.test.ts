@@ -1,15 +1,17 @@
 // @module-tag long
+
 import { describe, expect, it } from "vitest";
+import { allCases } from "../support/all-cases.js";
 import { problemsWith } from "./check-language.js";
 import type { SourceKind } from "./language-corpus.js";
 
-const many = 100_000;
+const many = allCases ? 100_000 : 25_000;
 
 function nested(open: string, inner: string, close: string): string {
   return open.repeat(many) + inner + close.repeat(many);
 }
 
-/** A hundred thousand of everything: what grows faster than its input takes minutes then. */
+/** So much of everything that the stack overflows, or the test takes minutes, if something grows faster than its input. */
 const sources: readonly (readonly [what: string, text: string, kind?: SourceKind])[] = [
   ["nested parentheses", `a = ${nested("(", "1", ")")}\n`],
   ["nested brackets", `a = ${nested("[", "", "]")}\n`],

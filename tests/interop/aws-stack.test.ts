@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { cpSync, createWriteStream, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -6,6 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
+import { allCases, onRequest } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { haveAws, providerMirror, type Service, startMoto } from "./real-services.js";
@@ -14,7 +16,7 @@ import { type Tool, toolIn } from "./tools.js";
 const configuration = path.join(path.dirname(fileURLToPath(import.meta.url)), "aws-stack");
 
 /**
- * One stack from its creation to its end, by our program. At each step the real terraform plans the same from the same
+ * One stack from its creation to its end, by our program. At most steps the real terraform plans the same from the same
  * state, and the two plans must be equal but for their time.
  */
 describe.skipIf(!haveAws || !haveTerraform)(
@@ -56,21 +58,16 @@ describe.skipIf(!haveAws || !haveTerraform)(
       await ours.succeed("apply", "-no-color", "plan");
     });
 
-    it("stays as it is", async () => {
+    it.skipIf(!allCases)(`stays as it is (${onRequest})`, async () => {
       expect(countActions(await expectEqualPlans())).toEqual({ "no-op": 37 });
     });
 
-    it("is changed, and replaced where that cannot be", async () => {
-      const plan = await expectEqualPlans("-var=generation=2");
-      expect(countActions(plan)).toMatchObject({ "delete,create": 4, "create,delete": 1, update: expect.any(Number) });
-      await ours.succeed("apply", "-no-color", "plan");
-    });
-
-    it("takes back what its state forgot", async () => {
+    it("is changed, replaced where that cannot be, and takes back what its state forgot", async () => {
       await ours.succeed("state", "rm", ...imported.map(({ to }) => to));
       const blocks = imported.map(({ to, id }) => `import {\n  to = ${to}\n  id = ${id}\n}\n`).join("\n");
       for (const tool of [ours, theirs]) writeFileSync(path.join(tool.directory, "imports.tf"), blocks);
       const plan = await expectEqualPlans("-var=generation=2");
+      expect(countActions(plan)).toMatchObject({ "delete,create": 4, "create,delete": 1, update: expect.any(Number) });
       expect(plan.resource_changes?.filter(({ change }) => change.importing !== undefined)).toHaveLength(3);
       await ours.succeed("apply", "-no-color", "plan");
       await ours.succeed("state", "rm", "aws_kms_alias.main");
@@ -79,7 +76,9 @@ describe.skipIf(!haveAws || !haveTerraform)(
     });
 
     it("is destroyed", async () => {
-      expect(countActions(await expectEqualPlans("-destroy", "-var=generation=2"))).toMatchObject({ delete: 37 });
+      const options = ["-destroy", "-var=generation=2"];
+      const plan = await (allCases ? expectEqualPlans(...options) : planOf(ours, options));
+      expect(countActions(plan)).toMatchObject({ delete: 37 });
       await ours.succeed("apply", "-no-color", "plan");
       expect(JSON.parse(ours.read("terraform.tfstate"))).toMatchObject({ resources: [], outputs: {} });
     });

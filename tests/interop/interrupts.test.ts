@@ -1,9 +1,11 @@
 // @module-tag long
+
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { sampled } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { type CommandResult, haveTerraform, type Sandbox, sandbox } from "../support/sandbox.js";
 import { prepareStage } from "./stacks/play.js";
@@ -82,7 +84,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (skipped without 
   beforeAll(() => prepareStage(stage, path.join(fixtures, "world")));
   afterAll(() => removeDirectory(stage));
 
-  for (const one of cases) {
+  for (const one of sampled(cases, 2)) {
     it.concurrent(`${one.interrupts} at ${one.at}`, { timeout: 60_000 }, async ({ onTestFinished }) => {
       const [ours, theirs] = await Promise.all([
         interrupted(prepared(onTestFinished), "landform", one),

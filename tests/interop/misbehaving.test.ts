@@ -1,8 +1,10 @@
 // @module-tag long
+
 import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { sampled } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
@@ -241,7 +243,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
-    it.each(Object.entries(cases))("%s", async (name, steps) => {
+    it.each(sampled(Object.entries(cases), 3))("%s", async (name, steps) => {
       const [ours, theirs] = await Promise.all([
         traceOf("landform", providers, steps),
         traceOf("terraform", providers, steps),

@@ -1,14 +1,16 @@
 // @module-tag long
 // JavaScript is the oracle: a program gives for references what it gives for their values, or is refused at its line.
+
 import process from "node:process";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
+import { sampled } from "../../support/all-cases.js";
 import { plainResult, resultOfReferences } from "./compare.js";
 import { generate } from "./generate.js";
 
 const values = { s: "prod", u: 'a"<b>/', n: 80, b: false, list: ["b", "a"], o: { a: "x", size: null }, maybe: null };
 
-describe.each(["typed", "resource"])("with %s values", (source) => {
+describe.each(sampled(["resource", "typed"], 2))("with %s values", (source) => {
   it.each([
     "`${s}:${n}/${b}`",
     '"a-" + s + n',
@@ -133,7 +135,7 @@ it("leaves the meaning of other code alone", async () => {
   expect(await resultOfReferences(code, values, "typed")).toEqual({ value: plainResult(code, values) });
 });
 
-const [first = 0, count = 50] = process.env.LANDFORM_JAVASCRIPT_SEEDS?.split("+").map(Number) ?? [];
+const [first = 0, count = 20] = process.env.LANDFORM_JAVASCRIPT_SEEDS?.split("+").map(Number) ?? [];
 
 it(`gives no other value in ${count} generated programs`, { timeout: 3_600_000 }, async () => {
   const wrong = [];

@@ -1,8 +1,10 @@
 // @module-tag long
 // tsc is the oracle for the syntax of TypeScript that has an effect.
+
 import { spawnSync } from "node:child_process";
 import process from "node:process";
 import { describe, expect, it } from "vitest";
+import { sampled } from "../../support/all-cases.js";
 import { folderWith, inNode, tsc, ways } from "./run-modules.js";
 
 const others = {
@@ -60,7 +62,7 @@ const cases = [
   ['import * as all from "./barrel";', "Object.entries(all)"],
 ];
 
-describe.each(["es2020", "es2022"])("for %s", (target) => {
+describe.each(sampled(["es2020", "es2022"], 2))("for %s", (target) => {
   const compilerOptions = { module: "commonjs", target, experimentalDecorators: true, noCheck: true };
   const filesFor = (code, value) => ({
     ...others,

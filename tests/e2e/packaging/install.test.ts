@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -16,6 +17,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createBundleLoader, wrap } from "../../../bin/launcher.js";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
+import { allCases, onRequest } from "../../support/all-cases.js";
 import { itWorksWhenInstalled, s3Configuration, stateBucket } from "../../support/installed-command.js";
 import { isOnPath } from "../../support/loopback-service.js";
 import { haveMoto } from "../../support/moto-server.js";
@@ -115,7 +117,7 @@ const goEnv = (name: string) => execFileSync("go", ["env", name], { encoding: "u
 const git = (cwd: string, ...argv: string[]) => execFileSync("git", argv, { cwd, encoding: "utf8" }).trim();
 
 /** npm installs every development dependency for this, which takes minutes. */
-const withoutGit = !process.env.LANDFORM_INSTALL_FROM_GIT || !existsSync(path.join(root, ".git"));
+const withoutGit = !allCases || !existsSync(path.join(root, ".git"));
 
 /** The last commit, for npm to clone. Its build only copies ours, since these tests are about what npm does around it. */
 function gitUrl(): string {
@@ -174,7 +176,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
 
 for (const { name, source, skip = false } of [
   { name: "a tarball, with -g", source: tarball },
-  { name: "a Git URL, with -g (needs LANDFORM_INSTALL_FROM_GIT and a Git checkout)", source: gitUrl, skip: withoutGit },
+  { name: `a Git URL, with -g (needs a Git checkout; ${onRequest})`, source: gitUrl, skip: withoutGit },
 ]) {
   it.skipIf(skip)(`installs from ${name}`, { timeout: 900_000 }, () => {
     const other = install(source(), true);
@@ -242,7 +244,8 @@ for (const [name, node] of [
     const runProgram = (source: string) =>
       runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
 
-    itWorksWhenInstalled(() => [node, installed.command]);
+    // release.test.ts runs these on Node 24, in the executable.
+    if (node === process.execPath || allCases) itWorksWhenInstalled(() => [node, installed.command]);
 
     it("runs the library, with its files in the project's directory, and the command, with a code cache", () => {
       expectLibraryAndCommand(installed, node);

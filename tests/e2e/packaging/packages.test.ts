@@ -1,10 +1,22 @@
 // @module-tag long
-import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+
+import { execFileSync, spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { allCases } from "../../support/all-cases.js";
 import { npm } from "../../support/npm.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
@@ -30,7 +42,9 @@ describe("packages in a project elsewhere", () => {
     const built = node(path.join(root, "scripts", "build-packages.mjs"), packs);
     expect(built.status, built.stdout + built.stderr).toBe(0);
     writeFileSync(path.join(project, "package.json"), '{ "type": "module" }\n');
-    npm(project, "install", "--ignore-scripts", ...readdirSync(packs).map((file) => path.join(packs, file)));
+    const tarballs = readdirSync(packs).map((file) => path.join(packs, file));
+    if (allCases) npm(project, "install", "--ignore-scripts", ...tarballs);
+    else unpackBesideOurLibraries(project, tarballs);
     cpSync(path.join(root, "tests", "released"), path.join(project, "released"), { recursive: true });
     writeFileSync(path.join(project, "library.ts"), exampleOf("landform"));
     writeFileSync(path.join(project, "provider.ts"), exampleOf("provider-sdk"));
@@ -107,6 +121,22 @@ console.log(typeof serveProvider, made);
     expect(node("alone/bin/landform", "-chdir=infra", "plan", "-no-color").status).toBe(0);
   });
 });
+
+/** Much faster than `npm install`, but it cannot show that a package has failed to list a library. */
+function unpackBesideOurLibraries(project: string, tarballs: readonly string[]): void {
+  const modules = path.join(project, "node_modules");
+  mkdirSync(path.join(modules, "@landform"), { recursive: true });
+  for (const tarball of tarballs) {
+    execFileSync("tar", ["-xzf", tarball], { cwd: project });
+    const { name } = JSON.parse(readFileSync(path.join(project, "package", "package.json"), "utf8"));
+    renameSync(path.join(project, "package"), path.join(modules, name));
+    const nested = path.join(root, "node_modules", name, "node_modules");
+    if (existsSync(nested)) symlinkSync(nested, path.join(modules, name, "node_modules"));
+  }
+  for (const name of readdirSync(path.join(root, "node_modules")))
+    if (!existsSync(path.join(modules, name)))
+      symlinkSync(path.join(root, "node_modules", name), path.join(modules, name));
+}
 
 function exampleOf(name: string): string {
   const readme = readFileSync(path.join(root, "packages", name, "README.md"), "utf8");

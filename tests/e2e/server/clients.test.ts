@@ -1,6 +1,8 @@
 // @module-tag long
+
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
+import { allCases, onRequest } from "../../support/all-cases.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
@@ -32,27 +34,30 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
 
   for (const { name, program, isInstalled, product } of clients) {
     /** Clients mostly wait between polls, so their tests run side by side. */
-    const test = (title: string, body) =>
-      it.skipIf(!isInstalled).concurrent(`${name} ${title} (skipped without it)`, ({ onTestFinished }) => {
-        const box = sandbox(files, onTestFinished);
-        const start = (line: string, options = {}) =>
-          box.run(line.split(" "), {
-            program,
-            ...options,
-            env: { ...server.env, TF_CLI_ARGS: "-no-color", ...options.env },
-          });
-        const run = async (line: string, code = 0, options = {}) => {
-          const { stdout, stderr, ...result } = await start(line, options);
-          expect(result.code, `${line}\n${stdout}${stderr}`).toBe(code);
-          return stdout + stderr;
-        };
-        return body({ box, run, start });
-      });
+    const test = (title: string, body, isSampled = name === "terraform" || name === "landform") =>
+      it
+        .skipIf(!isInstalled || !(isSampled || allCases))
+        .concurrent(`${name} ${title} (needs it${isSampled ? "" : `; ${onRequest}`})`, ({ onTestFinished }) => {
+          const box = sandbox(files, onTestFinished);
+          const start = (line: string, options = {}) =>
+            box.run(line.split(" "), {
+              program,
+              ...options,
+              env: { ...server.env, TF_CLI_ARGS: "-no-color", ...options.env },
+            });
+          const run = async (line: string, code = 0, options = {}) => {
+            const { stdout, stderr, ...result } = await start(line, options);
+            expect(result.code, `${line}\n${stdout}${stderr}`).toBe(code);
+            return stdout + stderr;
+          };
+          return body({ box, run, start });
+        });
+    const testEveryClient = (title: string, body) => test(title, body, true);
     const workspaceNamed = (workspace: string) => server.api("GET", `/organizations/default/workspaces/${workspace}`);
     const latestRun = async (workspace: string) =>
       (await server.api("GET", `/workspaces/${(await workspaceNamed(workspace)).id}/runs`))[0];
 
-    test("plans, applies, edits the state and destroys", async ({ box, run }) => {
+    testEveryClient("plans, applies, edits the state and destroys", async ({ box, run }) => {
       box.write({ "cloud.tf": cloud(`name = "${name}"`) });
       await run("init");
       const workspace = await workspaceNamed(name);

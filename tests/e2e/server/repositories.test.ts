@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { execFileSync } from "node:child_process";
 import { createHash, createHmac } from "node:crypto";
 import { once } from "node:events";
@@ -7,14 +8,14 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
+import { allCases, onRequest } from "../../support/all-cases.js";
 import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
 /** Each run is a process or two, so by default only the main scenarios run. */
-const thorough = it.skipIf(process.env.LANDFORM_REPOSITORY_TESTS !== "all");
-const onRequest = "(skipped without LANDFORM_REPOSITORY_TESTS=all)";
+const thorough = it.skipIf(!allCases);
 
 /** Asking Gitea or psql is costly, so this polls slowly. */
 const until = (check) => vi.waitUntil(check, { timeout: 240_000, interval: 700 });
@@ -236,7 +237,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
     });
 
     thorough(
-      `catches up on lost deliveries and a dead worker, and gives each merge its own run ${onRequest}`,
+      `catches up on lost deliveries and a dead worker, and gives each merge its own run (${onRequest})`,
       async () => {
         const first = await propose("first", { "envs/test/first.tf": note("first") });
         const second = await propose("second", { "envs/test/second.tf": note("second") });
@@ -363,7 +364,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
     });
 
     thorough(
-      `plans again on request, and does not count a plan whose comment somebody has edited ${onRequest}`,
+      `plans again on request, and does not count a plan whose comment somebody has edited (${onRequest})`,
       async () => {
         const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
         expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
@@ -377,7 +378,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       },
     );
 
-    thorough(`refuses the files of a commit with a link that leaves the repository ${onRequest}`, async () => {
+    thorough(`refuses the files of a commit with a link that leaves the repository (${onRequest})`, async () => {
       const clone = sharedDirectory().path;
       const identity = ["-c", "user.name=a", "-c", "user.email=a@example.test"];
       const git = (...args) => execFileSync("git", [...identity, ...args], { cwd: clone, stdio: "pipe" }).toString();
@@ -394,7 +395,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
     });
 
     thorough(
-      `starts a run by hand from the branch's newest commit, which gets no credentials of the forge ${onRequest}`,
+      `starts a run by hand from the branch's newest commit, which gets no credentials of the forge (${onRequest})`,
       async () => {
         await switchWebhook(false);
         const output = `resource "terraform_data" "env" {
@@ -414,7 +415,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       },
     );
 
-    thorough(`keeps a key that is derived from a secret out of a failed plan's comment ${onRequest}`, async () => {
+    thorough(`keeps a key that is derived from a secret out of a failed plan's comment (${onRequest})`, async () => {
       const failing = `resource "terraform_data" "failing" {
         for_each = toset([sha1(var.password)])
         lifecycle {
@@ -436,7 +437,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
-    thorough(`plans for any file only if a downloaded module may read it ${onRequest}`, async () => {
+    thorough(`plans for any file only if a downloaded module may read it (${onRequest})`, async () => {
       const files = {
         "quiet/main.tf": note("quiet"),
         "reader/main.tf": 'resource "terraform_data" "a" { input = file("${path.root}/../../docs/motd.md") }',
@@ -459,7 +460,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect([(await runsOf("quiet")).length, (await runsOf("reader")).length]).toEqual([1, 2]);
     });
 
-    thorough(`gives a merge commit another status when it is pushed to a second branch ${onRequest}`, async () => {
+    thorough(`gives a merge commit another status when it is pushed to a second branch (${onRequest})`, async () => {
       const { pull, commit } = await propose("promoted", { "envs/quiet/main.tf": note("promoted") });
       await commentOn(pull, "Nothing is affected", commit);
       const merged = await repository.merge(pull);

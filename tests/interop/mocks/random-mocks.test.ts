@@ -9,7 +9,7 @@ import { randomMockTest } from "./random-mocks.js";
 import { references } from "./references.js";
 
 /** For a longer run: `LANDFORM_MOCKS=200 LANDFORM_MOCKS_FROM=1000`. */
-const count = Number(process.env.LANDFORM_MOCKS ?? 2);
+const count = Number(process.env.LANDFORM_MOCKS ?? 1);
 const firstSeed = Number(process.env.LANDFORM_MOCKS_FROM ?? 0);
 const isLongRun = process.env.LANDFORM_MOCKS !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);

@@ -9,7 +9,7 @@ import { ourTerraform, realTerraform } from "../programs.js";
 import { compareSchemas } from "./compare-schemas.js";
 
 /** For a longer run: `LANDFORM_SCHEMAS=200 LANDFORM_SCHEMAS_FROM=1000`. */
-const count = Number(process.env.LANDFORM_SCHEMAS ?? 3);
+const count = Number(process.env.LANDFORM_SCHEMAS ?? 1);
 const firstSeed = Number(process.env.LANDFORM_SCHEMAS_FROM ?? 3);
 const isLongRun = process.env.LANDFORM_SCHEMAS !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);

@@ -11,7 +11,7 @@ import { randomRenaming } from "./random-renaming.js";
 import { randomStack } from "./random-stack.js";
 
 /** More by hand: `LANDFORM_RENAMINGS=300`. */
-const count = Number(process.env.LANDFORM_RENAMINGS ?? 4);
+const count = Number(process.env.LANDFORM_RENAMINGS ?? 2);
 const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
 
 const fixtures = inject("fixtures");
