@@ -1,7 +1,7 @@
 import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import https from "node:https";
 import type { Duplex } from "node:stream";
-import { type ConnectionOptions, connect, createSecureContext } from "node:tls";
+import { type ConnectionOptions, connect, createSecureContext, type SecureContext } from "node:tls";
 import { codeOf } from "@landform/diagnostics";
 import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpoint.js";
 import type { HttpClientOptions } from "./http-request.js";
@@ -89,16 +89,21 @@ export class Transport {
   }
 }
 
+/** Parsing a system's certificates takes over 100 ms, and a command or a server makes many clients that trust the same ones. */
+let lastContext: { readonly settings: string; readonly context: SecureContext } | undefined;
+
 async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<ConnectionOptions> {
   const { ca, certificate, key, verifies } = tls;
-  const secureContext = createSecureContext({
+  const options = {
     ca: ca ?? [...(await trustedCertificates(env))],
     // As in Go, every trusted certificate is an anchor, even an intermediate one.
     allowPartialTrustChain: true,
     ...(certificate !== undefined && { cert: certificate }),
     ...(key !== undefined && { key }),
-  });
-  return { secureContext, rejectUnauthorized: verifies !== false };
+  };
+  const settings = JSON.stringify(options);
+  if (lastContext?.settings !== settings) lastContext = { settings, context: createSecureContext(options) };
+  return { secureContext: lastContext.context, rejectUnauthorized: verifies !== false };
 }
 
 function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> {
