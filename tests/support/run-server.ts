@@ -61,7 +61,7 @@ export class RunServer {
   program = landform;
   directory = "";
   output = "";
-  /** The content of `client.env`. */
+  /** The content of `client.env`, with only the certificate of the server as trusted. */
   env: Record<string, string> = {};
   url = "";
   token = "";
@@ -92,7 +92,8 @@ export class RunServer {
     this.#child = this.#spawn(argv, this.#env);
     await until(() => this.#child.exitCode !== null || existsSync(path.join(this.directory, "client.env")));
     if (this.#child.exitCode !== null) throw new Error(this.output);
-    this.env = this.readEnvironment("client.env");
+    // The server's bundle has the public roots too, which each client would parse.
+    this.env = { ...this.readEnvironment("client.env"), SSL_CERT_FILE: path.join(this.directory, "tls.crt") };
     this.url = `https://${this.env.TF_CLOUD_HOSTNAME}`;
     this.token = readFileSync(path.join(this.directory, "token"), "utf8").trim();
   }

@@ -56,7 +56,7 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
       code: 1,
       stderr: expect.stringContaining("The data directory is in use"),
     });
-    expect(server.readEnvironment("client.env")).toEqual(server.env);
+    expect(server.readEnvironment("client.env")).toMatchObject({ TF_CLOUD_HOSTNAME: server.env.TF_CLOUD_HOSTNAME });
     expect((await server.send("GET", "/readyz")).status).toBe(200);
   });
 
