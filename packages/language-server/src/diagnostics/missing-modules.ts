@@ -1,18 +1,16 @@
 import { posix } from "node:path";
 import type { AnalyzedModule } from "@landform/analysis";
-import type { Workspace } from "../workspace/workspace.js";
+import { fewCalls, type Workspace } from "../workspace/workspace.js";
 import type { Problem } from "./check-document.js";
-
-/** Each caller is loaded again after a keystroke. With more than these, a module counts as installed in one of the rest. */
-const mostCallers = 10;
 
 /** The calls of remote modules that neither this directory nor a root that calls it has installed. */
 export async function missingModules({ root, directory }: AnalyzedModule, workspace: Workspace): Promise<Problem[]> {
   const missing = [...root.module.moduleCalls].filter(
     ([name, { sourceAddress }]) => sourceAddress && sourceAddress.kind !== "local" && !root.children.has(name),
   );
-  const callers = missing.length > 0 ? await workspace.callers(directory, mostCallers + 1) : [];
-  if (callers.length > mostCallers) return [];
+  const callers = missing.length > 0 ? await workspace.callers(directory, fewCalls + 1) : [];
+  // With more callers than were asked for, one of the rest may have installed it.
+  if (callers.length > fewCalls) return [];
   const place = callers[0]
     ? `the root module "${posix.relative(directory, callers[0].module.directory)}"`
     : "this directory";

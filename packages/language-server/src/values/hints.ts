@@ -4,7 +4,7 @@ import type { SourceRange } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
 import type { InlayHint, Range } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
-import type { Workspace } from "../workspace/workspace.js";
+import { fewCalls, type Workspace } from "../workspace/workspace.js";
 import { documentValues, type Labelled } from "./document-values.js";
 import { mostShown } from "./module-instances.js";
 import { isRepetition } from "./readings.js";
@@ -12,12 +12,10 @@ import { isHidden, isTelling, showValue, unknownText } from "./show-value.js";
 import type { Site } from "./sites.js";
 
 const longestHint = 48;
-/** Editors ask for hints after each keystroke, which is too often to load hundreds of roots. */
-const mostCalls = 20;
 
 /** A hint after each argument in `range` whose value is known but not evident, and after each variable that is set elsewhere. */
 export async function valueHints(document: Document, range: Range, workspace: Workspace): Promise<InlayHint[]> {
-  const values = await documentValues(document, workspace, mostCalls);
+  const values = await documentValues(document, workspace, fewCalls);
   if (values === undefined) return [];
   const [from, to] = [document.byteAt(range.start), document.byteAt(range.end)];
   const isVisible = ({ end }: SourceRange): boolean => end.byte >= from && end.byte <= to;

@@ -42,9 +42,9 @@ export function localModule(caller: string, source: string | undefined): string 
 }
 
 /** The module in a directory. If it calls one that only a root's `init` installs, it is taken from that root's tree. */
-export async function nodeOf(directory: string, workspace: Workspace): Promise<ModuleNode> {
+export async function nodeOf(directory: string, workspace: Workspace, mostCalls?: number): Promise<ModuleNode> {
   const { root } = await workspace.module(directory);
   if (root.children.size === root.module.moduleCalls.size) return root;
-  const callers = await workspace.callers(directory);
+  const callers = await workspace.callers(directory, mostCalls);
   return callers.find(({ node }) => node.children.size > root.children.size)?.node ?? root;
 }

@@ -34,6 +34,8 @@ type Derived<T> = { readonly reads: Reads; readonly value: T };
 type SchemasByName = Map<string, Promise<ProviderSchemas | undefined>>;
 
 const mostModules = 500;
+/** Each caller is loaded again after a keystroke in a module, so work that follows keystrokes asks for no more. */
+export const fewCalls = 20;
 
 /** What every request reads. Paths are absolute and have slashes. An open file is read from the editor, not the disk. */
 export class Workspace {
@@ -107,10 +109,7 @@ export class Workspace {
     this.#loaded.get(module)?.reads.note(path);
   }
 
-  /**
-   * Every call of the directory, direct or not, from the modules in the folders that no other one calls. Each of those
-   * is loaded again after a keystroke in the directory, so work that follows keystrokes asks for the first `most`.
-   */
+  /** The first `most` calls of the directory, direct or not, from the modules in the folders that no other one calls. */
   async callers(directory: string, most = Number.POSITIVE_INFINITY): Promise<readonly Caller[]> {
     const possibleCallers = await this.#calls.search(this.folders);
     const callsOf = async (called: string, caller: string): Promise<readonly Caller[]> => {

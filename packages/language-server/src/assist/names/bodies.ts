@@ -9,6 +9,7 @@ import { rules } from "@landform/lint";
 import type { BlockSchema } from "@landform/schema";
 import { stackFileName } from "@landform/terragrunt";
 import { localModule, nodeOf } from "../../workspace/owners.js";
+import { fewCalls } from "../../workspace/workspace.js";
 import { configurationBlocks, dynamicBlock } from "../language/configuration.js";
 import { constant, value } from "../language/define.js";
 import { landformSettings, rootsSettings } from "../language/own-files.js";
@@ -149,7 +150,8 @@ async function contentOf(
 
 async function moduleInputs({ module, workspace }: FileInModule, { labels, body }: Block): Promise<readonly Member[]> {
   const [name = ""] = labels;
-  const loaded = module.root.children.get(name) ?? (await nodeOf(module.directory, workspace)).children.get(name);
+  const loaded =
+    module.root.children.get(name) ?? (await nodeOf(module.directory, workspace, fewCalls)).children.get(name);
   if (loaded !== undefined) return inputsOf(loaded.module);
   // A block with errors may be missing from the module.
   const directory = localModule(module.directory, constantText(argumentOf(body, "source")));
