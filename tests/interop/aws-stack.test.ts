@@ -70,6 +70,9 @@ describe.skipIf(!haveAws || !haveTerraform)(
       expect(countActions(plan)).toMatchObject({ "delete,create": 4, "create,delete": 1, update: expect.any(Number) });
       expect(plan.resource_changes?.filter(({ change }) => change.importing !== undefined)).toHaveLength(3);
       await ours.succeed("apply", "-no-color", "plan");
+    });
+
+    it.skipIf(!allCases)(`imports with the command, and then has no changes (${onRequest})`, async () => {
       await ours.succeed("state", "rm", "aws_kms_alias.main");
       await ours.succeed("import", "-var=generation=2", "aws_kms_alias.main", "alias/stack");
       expect(countActions(await planOf(ours, ["-var=generation=2"]))).toEqual({ "no-op": 37 });

@@ -84,7 +84,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (skipped without 
   beforeAll(() => prepareStage(stage, path.join(fixtures, "world")));
   afterAll(() => removeDirectory(stage));
 
-  for (const one of sampled(cases, 2)) {
+  for (const one of sampled(cases, 3)) {
     it.concurrent(`${one.interrupts} at ${one.at}`, { timeout: 60_000 }, async ({ onTestFinished }) => {
       const [ours, theirs] = await Promise.all([
         interrupted(prepared(onTestFinished), "landform", one),

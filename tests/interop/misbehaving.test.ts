@@ -243,7 +243,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
-    it.each(sampled(Object.entries(cases), 3))("%s", async (name, steps) => {
+    it.each(sampled(Object.entries(cases), 4))("%s", async (name, steps) => {
       const [ours, theirs] = await Promise.all([
         traceOf("landform", providers, steps),
         traceOf("terraform", providers, steps),

@@ -1,8 +1,10 @@
 // @module-tag long
+
 import { cpSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { allCases, onRequest } from "../support/all-cases.js";
 import { repository } from "../support/library-program.js";
 import { haveMoto, startMoto } from "../support/moto-server.js";
 import { removeDirectory } from "../support/remove-directory.js";
@@ -33,8 +35,8 @@ async function onMoto(example: string) {
   return { directory, env, ours: toolIn(directory, "landform", env) };
 }
 
-it.skipIf(!haveAws || !haveMoto)(
-  "applies the network, the site and the queues (skipped without the provider and moto_server)",
+it.skipIf(!haveAws || !haveMoto || !allCases)(
+  `applies the network, the site and the queues (needs the provider and moto_server; ${onRequest})`,
   async () => {
     const { directory, ours } = await onMoto("typescript-aws");
     await ours.succeed("init");

@@ -109,7 +109,9 @@ export function itWorksWhenInstalled(command: Command): void {
     expect(await run("apply -auto-approve")).toMatch(/^code = "[0-9a-f]{64}"\nnote = "a"\npet = "\w+-\w+"$/m);
     expect(await run("plan -destroy -policy=keep-policy.ts", 1)).toContain("it stays");
   });
+}
 
+export function itPacksAProvider(command: Command): void {
   it("starts, tests and packs a provider", async () => {
     const { run, directory } = newUser(command);
     await run("providers new acme");

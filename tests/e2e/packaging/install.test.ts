@@ -18,7 +18,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createBundleLoader, wrap } from "../../../bin/launcher.js";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
 import { allCases, onRequest } from "../../support/all-cases.js";
-import { itWorksWhenInstalled, s3Configuration, stateBucket } from "../../support/installed-command.js";
+import {
+  itPacksAProvider,
+  itWorksWhenInstalled,
+  s3Configuration,
+  stateBucket,
+} from "../../support/installed-command.js";
 import { isOnPath } from "../../support/loopback-service.js";
 import { haveMoto } from "../../support/moto-server.js";
 import { npm } from "../../support/npm.js";
@@ -246,6 +251,7 @@ for (const [name, node] of [
 
     // release.test.ts runs these on Node 24, in the executable.
     if (node === process.execPath || allCases) itWorksWhenInstalled(() => [node, installed.command]);
+    if (allCases) itPacksAProvider(() => [node, installed.command]);
 
     it("runs the library, with its files in the project's directory, and the command, with a code cache", () => {
       expectLibraryAndCommand(installed, node);

@@ -7,7 +7,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { executableNode } from "../../../scripts/executable-node.mjs";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
-import { itUsesAnS3State, itWorksWhenInstalled, newUser } from "../../support/installed-command.js";
+import { itPacksAProvider, itUsesAnS3State, itWorksWhenInstalled, newUser } from "../../support/installed-command.js";
 import { repository } from "../../support/library-program.js";
 import { isOnPath } from "../../support/loopback-service.js";
 import { havePostgres } from "../../support/postgres-server.js";
@@ -69,6 +69,7 @@ describe.skipIf(!canRelease)("a release (needs unzip, and Node 24 or an npm regi
   });
 
   itWorksWhenInstalled(command);
+  itPacksAProvider(command);
   itUsesAnS3State(command);
 
   it("takes its dialect from the name of a link, and writes nothing for an everyday command", async () => {

@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -7,6 +8,7 @@ import { apiRoutes, protocolRoutes, signedRoutes } from "../../../packages/serve
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
 import { issueTicket } from "../../../packages/server/src/security/tickets.js";
 import { pages } from "../../../packages/server/src/web/index.js";
+import { allCases } from "../../support/all-cases.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { rows } from "./access-table.js";
@@ -211,7 +213,9 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
 
   it.each(rows)("$method $route needs $role for $scope", async (row) => {
     const [got, want, made] = [{}, {}, {}];
-    for (const holder of holders) {
+    // Tokens try every route. Each team tries a third of them.
+    const asked = holders.filter(({ isTeam }, index) => allCases || !isTeam || (index + rows.indexOf(row)) % 3 === 0);
+    for (const holder of asked) {
       const name = `${holder.isTeam ? "team" : "token"} ${holder.role} for ${holder.holds}`;
       got[name] = await attempt(row, holder, made);
       want[name] = expected(row, holder);

@@ -223,7 +223,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await commentOn(pull, "Applied", merged);
     });
 
-    it("waits for a person if none of the reviewed changes is left", async () => {
+    thorough(`waits for a person if none of the reviewed changes is left (${onRequest})`, async () => {
       const variables = `/workspaces/${workspaces.test.id}/vars`;
       const { id } = await server.api("POST", variables, resource({ key: "copies", value: "1" }));
       const copies = 'variable "copies" { default = 0 }\nresource "terraform_data" "copy" { count = var.copies }';
@@ -288,7 +288,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(await status(docs.commit)).toBe("success");
     });
 
-    it("names the configuration files of no workspace, and says that outputs change", async () => {
+    thorough(`names the configuration files of no workspace, and says that outputs change (${onRequest})`, async () => {
       const unread = "**Not planned,** because no workspace of this branch reads them: `envs/new/main.tf`.";
       const { pull, commit } = await propose("new", { "envs/new/main.tf": note("new"), "envs/new/notes.md": "" });
       expect(await commentOn(pull, "Nothing is affected", commit)).toContain(unread);
@@ -302,7 +302,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
-    it("names the workspaces that their patterns leave out", async () => {
+    thorough(`names the workspaces that their patterns leave out (${onRequest})`, async () => {
       const target = { identifier: repository.fullName, "oauth-token-id": connection.id };
       const picky = { name: "picky", "working-directory": "envs", "trigger-patterns": ["*.yaml"], "vcs-repo": target };
       const { id } = await server.workspace(picky);
@@ -340,7 +340,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await decide("test", "discard");
     });
 
-    it("lists only the runs of a merge, and names the workspaces that are behind", async () => {
+    thorough(`lists only the runs of a merge, and names the workspaces that are behind (${onRequest})`, async () => {
       const { pull, commit } = await propose("late", { "envs/late/main.tf": note("late") });
       await commentOn(pull, "Nothing is affected", commit);
       const merged = await repository.merge(pull);
