@@ -26,3 +26,8 @@ it("returns a file without open brackets as it is", () => {
   const { value } = parseConfig("a = \nb = 1\n", "a.tf");
   expect(completeBody(value)).toBe(value);
 });
+
+it("ends a heredoc with one very long line", () => {
+  const body = completeBody(parseConfig(`a = <<E\n${"${1} ".repeat(50_000)}`, "a.tf").value);
+  expect(tokensIn(body, ["closeHeredoc"])).toHaveLength(1);
+});

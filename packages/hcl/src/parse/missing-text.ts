@@ -41,7 +41,8 @@ function missingCloser(tokens: TokenList, from: number): Insertion | undefined {
     const closesTop = top !== undefined && closerOf(top.kind) === kind;
     if (kind === T.quotedNewline) return { at, text: '"' };
     if (kind === T.endOfFile) return top && closing(tokens, top.index, at);
-    if (top?.kind === T.openHeredoc || startsLine) indent = indentAt(tokens.input.text, at);
+    // The lines of a heredoc end inside its tokens.
+    if (startsLine || tokens.input.text[at - 1] === "\n") indent = indentAt(tokens.input.text, at);
     if (kind === T.comment) continue;
     if (startsLine && top && (indent < top.indent || (indent === top.indent && !closesTop)))
       return closing(tokens, top.index, lineEnd);
