@@ -81,7 +81,7 @@ console.log(typeof serveProvider, made);
         if (!(name in (await import(entry)))) console.log("missing", entry, name);
       }
       console.log("checked", lines.length);`;
-    expect(node("--input-type=module", "-e", check)).toEqual({ status: 0, stdout: "checked 898\n", stderr: "" });
+    expect(node("--input-type=module", "-e", check)).toEqual({ status: 0, stdout: "checked 903\n", stderr: "" });
   });
 
   it("satisfy a strict compiler, all of their declarations too", () => {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { startPostgres } from "../../../packages/server/src/dev/private-postgres.js";
 import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
@@ -19,8 +19,8 @@ const stored = fileURLToPath(new URL("../../released/stored", import.meta.url));
 function copyOf(name: string, env = {}) {
   const box = sandbox();
   cpSync(path.join(stored, name), box.directory, { recursive: true });
-  const run = async (command: string, code = 0) => {
-    const result = await box.run(command.split(" "), { env });
+  const run = async (command: string, code = 0, variables = {}) => {
+    const result = await box.run(command.split(" "), { env: { ...env, ...variables } });
     expect(result.code, result.stdout + result.stderr).toBe(code);
     return result.stdout + result.stderr;
   };
@@ -103,34 +103,74 @@ it("applies a released plan of Terragrunt units, and hides what their released m
   expect(plan).not.toMatch(/stored-secret/i);
 });
 
-it.skipIf(!haveGitHubDescriptions || !haveMoto)(
-  "applies what a released comment records (needs GitHub's descriptions and moto_server)",
-  { tags: ["long"] },
-  async () => {
-    const { model, service, botName, close } = await startGitHubStandIn();
-    onTestFinished(close);
-    const { env } = await startBucket();
-    const { run, read, directory } = copyOf("pull-request", {
-      ...env,
-      LANDFORM_FORGE_TOKEN: "token-of-bot",
-      LANDFORM_REVIEW_KEY: "0123456789abcdef0123456789abcdef",
-    });
-    const git = (line: string) => execFileSync("git", line.split(" "), { cwd: directory, encoding: "utf8" }).trim();
-    git("clone -q -b change repository.bundle repo");
-    const [base, head] = git("-C repo rev-parse origin/main HEAD").split("\n");
-    model.branches.set("main", model.addCommit([], {}, "start", base));
-    model.branches.set("change", model.addCommit([base], {}, "change", head));
-    const pull = await model.openPull("change");
-    model.comments.push({ id: model.nextId(), pull, author: botName, body: read("comment.txt") });
-    for (const [commit, context] of [
-      [base, "landform/apply"],
-      [head, "landform/plan"],
-    ])
-      model.statuses.push({ id: model.nextId(), commit, context, author: botName, state: "success", description: "" });
-    await model.merge(pull, { style: "fast-forward-only" });
+it("applies a released plan that moves an object to another state", async () => {
+  const { run, read } = copyOf("moves");
+  await run("show -all all.plan");
+  await run("apply -all all.plan");
+  expect(await run("-chdir=data output -raw password")).toBe(read("password"));
+  expect(await run("-chdir=app state list")).toBe("terraform_data.web\n");
+  await run("plan -all -detailed-exitcode");
+});
 
-    await run(`-chdir=repo ci apply -forge=github -url=${service.origin} -repository=team/infra`);
-    expect(await run("-chdir=repo/app state show terraform_data.a")).toContain("reviewed");
+it("reads released lint blocks, and keeps the members of lint -json", async () => {
+  const { run, read, write } = copyOf("lint");
+  write({ ".git/HEAD": "" });
+  const { format_version: _, ...released } = JSON.parse(read("findings.json"));
+  const withoutWording = released.diagnostics.map(({ detail: _, ...rest }) => ({
+    ...rest,
+    detail: expect.any(String),
+  }));
+  expect(JSON.parse(await run("lint -recursive -json", 2))).toMatchObject({
+    ...released,
+    format_version: expect.stringMatching(/^1\./),
+    diagnostics: withoutWording,
+  });
+});
+
+/** A forge on which the stored pull request has been merged. `apply` is the command that follows the merge. */
+async function mergeStoredPull(name: string, variables = {}) {
+  const { model, service, botName, close } = await startGitHubStandIn();
+  onTestFinished(close);
+  const { env } = await startBucket();
+  const { run, read, directory } = copyOf(name, {
+    ...env,
+    ...variables,
+    LANDFORM_FORGE_TOKEN: "token-of-bot",
+    LANDFORM_REVIEW_KEY: "0123456789abcdef0123456789abcdef",
+  });
+  const git = (line: string) => execFileSync("git", line.split(" "), { cwd: directory, encoding: "utf8" }).trim();
+  git("clone -q -b change repository.bundle repo");
+  const [base, head] = git("-C repo rev-parse origin/main HEAD").split("\n");
+  model.branches.set("main", model.addCommit([], {}, "start", base));
+  model.branches.set("change", model.addCommit([base], {}, "change", head));
+  const pull = await model.openPull("change");
+  model.comments.push({ id: model.nextId(), pull, author: botName, body: read("comment.txt") });
+  for (const [commit, context] of [
+    [base, "landform/apply"],
+    [head, "landform/plan"],
+  ])
+    model.statuses.push({ id: model.nextId(), commit, context, author: botName, state: "success", description: "" });
+  await model.merge(pull, { style: "fast-forward-only" });
+  return { run, apply: `-chdir=repo ci apply -forge=github -url=${service.origin} -repository=team/infra` };
+}
+
+describe.skipIf(!haveGitHubDescriptions || !haveMoto)(
+  "a released comment (needs GitHub's descriptions and moto_server)",
+  { tags: ["long"] },
+  () => {
+    it("is applied from record 1", async () => {
+      const { run, apply } = await mergeStoredPull("pull-request");
+      await run(apply);
+      expect(await run("-chdir=repo/app state show terraform_data.a")).toContain("reviewed");
+    });
+
+    it("is applied from record 2, which has a secret and a value that a review block ignores", async () => {
+      const variables = { TF_VAR_built: "tuesday", TF_VAR_token: "stored-secret-77" };
+      const { run, apply } = await mergeStoredPull("pull-request-2", variables);
+      expect(await run(apply, 1, { TF_VAR_size: "other" })).toContain("input.size");
+      await run(apply, 0, { TF_VAR_size: "reviewed" });
+      expect(await run("-chdir=repo/app state show terraform_data.a")).toMatch(/tuesday.*reviewed/s);
+    });
   },
 );
 

@@ -1,0 +1,5 @@
+variable "Allowed_Name" {}
+variable "not-allowed" {}
+output "stage" {
+  value = "${terraform.workspace}"
+}
