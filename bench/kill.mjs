@@ -1,5 +1,5 @@
 // Kills applies on remote backends with SIGKILL, continues in another directory, and counts what was lost.
-// Each object is a file, so the directory of files shows what exists. `docs/performance.md` explains the figures.
+// Each object is a file, so the directory of files shows what exists. `docs/reference/benchmarks.md` explains the figures.
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

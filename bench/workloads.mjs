@@ -1,4 +1,4 @@
-// Configurations of any size, the same at each call: what the numbers of docs/performance.md are measured on.
+// Configurations of any size, the same at each call: what the numbers of docs/reference/benchmarks.md are measured on.
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 

@@ -1,4 +1,4 @@
-// Checks the import layers of the packages and their folders (docs/architecture.md) and that no files import each other in a cycle.
+// Checks the import layers of the packages and their folders (docs/contributing/architecture.md) and that no files import each other in a cycle.
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";

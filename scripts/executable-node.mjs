@@ -1,4 +1,4 @@
-// Finds the Node.js binary that becomes the executable (docs/decisions/2026-12-27-one-executable.md).
+// Finds the Node.js binary that becomes the executable (docs/contributing/decisions/2026-12-27-one-executable.md).
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -11,7 +11,7 @@ const fetchedVersion = "24.24.0";
 /** Node documents this text as the switch that makes it run an embedded script. */
 export const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
 
-/** The running Node if it is a self-contained Node 24, and otherwise a third party's copy from npm (docs/versions.md). */
+/** The running Node if it is a self-contained Node 24, and otherwise a third party's copy from npm (docs/reference/versioning.md). */
 export function executableNode() {
   const isSameMajor = Number.parseInt(process.versions.node, 10) === Number.parseInt(fetchedVersion, 10);
   const running = isSameMajor ? describeNode(process.execPath) : undefined;

@@ -4,11 +4,11 @@ import { expect, it } from "vitest";
 import { renderCliReference } from "./cli-reference.js";
 import { filesBelow, read, repository } from "./repository.js";
 
-const page = "docs/cli.md";
+const page = "docs/reference/cli.md";
 const marker = "<!-- The rest is generated from the help texts by `npm run docs:cli`. -->";
 const [introduction = ""] = read(page).split(marker);
 
-it("docs/cli.md has the current help texts (`npm run docs:cli` updates it)", async () => {
+it("docs/reference/cli.md has the current help texts (`npm run docs:cli` updates it)", async () => {
   const text = `${introduction}${marker}\n\n${await renderCliReference()}\n`;
   await expect(text).toMatchFileSnapshot(path.join(repository, page));
 });
@@ -16,7 +16,7 @@ it("docs/cli.md has the current help texts (`npm run docs:cli` updates it)", asy
 /** Set by landform or its build, not by users. */
 const internal = /^(TF_PLUGIN_MAGIC_COOKIE|LANDFORM_WRITE_CODE_CACHE)$/;
 
-it("docs/cli.md lists every environment variable of ours, Terraform's or OpenTofu's that the code names", () => {
+it("docs/reference/cli.md lists every environment variable of ours, Terraform's or OpenTofu's that the code names", () => {
   const sources = readdirSync(path.join(repository, "packages"))
     .flatMap((name) => filesBelow(`packages/${name}/src`, /(?<!\.test)\.ts$/))
     .map(read);

@@ -4,7 +4,7 @@ import { renderCommandList } from "../../packages/cli/src/commands/command-list.
 import { commands, isFamily, isListed } from "../../packages/cli/src/commands/index.js";
 import { withSharedOptions } from "../../packages/cli/src/shared-options.js";
 
-/** The part of docs/cli.md that is generated from the help texts. */
+/** The part of docs/reference/cli.md that is generated from the help texts. */
 export async function renderCliReference(): Promise<string> {
   const sections = await Promise.all(listedCommands().map(async ([name, load]) => renderCommand(name, await load())));
   return ["## Commands", `\`\`\`text\n${renderCommandList("landform")}\`\`\``, ...sections].join("\n\n");

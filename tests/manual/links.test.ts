@@ -34,6 +34,8 @@ it.each(["README.md", "CONTRIBUTING.md", "CHANGELOG.md", ...filesBelow("docs", /
 it("the index lists every page of the manual", () => {
   const pages = filesBelow("docs", /\.md$/).map((page) => path.relative("docs", page));
   const index = read("docs/index.md");
-  const unlisted = pages.filter((page) => !/^(decisions|index)/.test(page) && !index.includes(`(${page})`));
+  const unlisted = pages.filter(
+    (page) => !/^(contributing\/decisions|index)/.test(page) && !index.includes(`(${page})`),
+  );
   expect(unlisted).toEqual([]);
 });

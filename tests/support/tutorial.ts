@@ -6,7 +6,7 @@ import type { Sandbox } from "./sandbox.js";
 export async function followTutorial(box: Sandbox, run: (line: string, code?: number) => Promise<string>) {
   const steps =
     /^```(?<language>\w+)\n(?<text>.*?)^```|^In `(?<file>\S+)`, replace `(?<from>\S+)` with `(?<to>\S+)`/gms;
-  const found = [...read("docs/tutorial.md").matchAll(steps)].map(({ groups = {} }) => groups);
+  const found = [...read("docs/getting-started/tutorial.md").matchAll(steps)].map(({ groups = {} }) => groups);
   let output = "";
   for (const [index, { language, text = "", file, from = "", to = "" }] of found.entries()) {
     const lines = text.trimEnd().split("\n");

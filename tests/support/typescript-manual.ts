@@ -4,9 +4,9 @@ import path from "node:path";
 import process from "node:process";
 import { repository } from "./library-program.js";
 
-/** The examples of docs/typescript.md, by the file name in their first line. */
+/** The examples of docs/guides/typescript.md, by the file name in their first line. */
 export function manualFiles(): Record<string, string> {
-  const manual = readFileSync(path.join(repository, "docs", "typescript.md"), "utf8");
+  const manual = readFileSync(path.join(repository, "docs/guides/typescript.md"), "utf8");
   const examples = manual.matchAll(/^```(?:ts|hcl)\n(?:\/\/|#) (\S+)\n([\s\S]*?)^```/gm);
   return Object.fromEntries(Array.from(examples, ([, name, text]) => [name, text]));
 }

@@ -1,4 +1,4 @@
-/** The code of a new provider, by path. docs/writing-a-provider.md shows it, and a test keeps the two the same. */
+/** The code of a new provider, by path. docs/guides/writing-a-provider.md shows it, and a test keeps the two the same. */
 export function scaffoldCode(name: string, source: string): Readonly<Record<string, string>> {
   return {
     "src/provider.ts": provider(name),

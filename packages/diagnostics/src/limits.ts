@@ -1,6 +1,6 @@
 const mebibyte = 2 ** 20;
 
-/** The largest input that is accepted. `docs/environment.md` lists these numbers. */
+/** The largest input that is accepted. `docs/reference/files-and-network.md` lists these numbers. */
 export const limits = {
   /** Of resources, data sources and ephemeral resources together, in one operation. */
   resourceInstances: 1_000_000,

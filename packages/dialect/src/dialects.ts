@@ -65,7 +65,7 @@ export function commandOf(dialect: Dialect): string {
 
 /**
  * What the program calls itself in prose: "landform" under its own name, and otherwise the tool that it stands in for.
- * Summaries of diagnostics, JSON and the lines in docs/stable-output.md use `productName`, because programs parse them.
+ * Summaries of diagnostics, JSON and the lines in docs/reference/stable-output.md use `productName`, because programs parse them.
  */
 export function ownNameOf(dialect: Dialect): string {
   return dialect.command ?? dialect.productName;

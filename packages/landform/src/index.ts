@@ -1,4 +1,4 @@
-// The public API, described in docs/library.md. Start with `open`.
+// The public API, described in docs/guides/library.md. Start with `open`.
 
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";

@@ -1,4 +1,4 @@
-// Operations on many root modules, described in docs/many-states.md. Start with run/plan-roots.ts and run/apply-roots.ts.
+// Operations on many root modules, described in docs/guides/many-states.md. Start with run/plan-roots.ts and run/apply-roots.ts.
 
 export { isSameLocation, type StateLocation, stateLocation } from "@landform/backends";
 // Part of what the released `loadStacks` returns.

@@ -1,4 +1,4 @@
-// Terragrunt configurations, described in docs/terragrunt.md. Start with language.ts and unit.ts.
+// Terragrunt configurations, described in docs/getting-started/from-terragrunt.md. Start with language.ts and unit.ts.
 
 export { type AssumedCredentials, assumeUnitRole } from "./aws-identity.js";
 export { languageRelease, laterFunctions } from "./built-ins.js";

@@ -65,10 +65,13 @@ describe.skipIf(installed === undefined)("with the packages in LANDFORM_CDKTF", 
     },
   );
 
-  it("runs the commands of cdktf.md", async () => {
+  it("runs the commands of from-cdktf.md", async () => {
     const box = project("cdktn");
     const env = { PATH: `${box.directory}/node_modules/.bin:${process.env.PATH}` };
-    const result = await box.run(["-ec", codeBlocks("docs/cdktf.md", "sh").join("")], { program: "sh", env });
+    const result = await box.run(["-ec", codeBlocks("docs/getting-started/from-cdktf.md", "sh").join("")], {
+      program: "sh",
+      env,
+    });
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining("terraform_data.vpc\n") });
   });
 

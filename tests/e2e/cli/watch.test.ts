@@ -41,12 +41,12 @@ describe("-watch", () => {
     const box = sandbox(web('"small"'));
     await box.run(["apply", "-auto-approve"]);
     const before = [readdirSync(box.directory), box.read("terraform.tfstate")];
-    const watch = start(box, codeBlocks("docs/watch.md", "sh").join("").trim().split(" ").slice(1));
+    const watch = start(box, codeBlocks("docs/guides/watch.md", "sh").join("").trim().split(" ").slice(1));
     expect(await watch.next()).toMatch(/No changes\. Remote objects were read at [\d:]+, less than a minute ago\./);
     box.write(web("var.nothing"));
     expect(await watch.next()).toContain("No plan.");
     box.write(web('"large"'));
-    expect(await watch.next()).toContain(codeBlocks("docs/watch.md", "text").join(""));
+    expect(await watch.next()).toContain(codeBlocks("docs/guides/watch.md", "text").join(""));
     watch.pressEnter();
     expect(await watch.next()).toMatch(/Reading remote objects again\..*Same as the previous plan\./s);
     expect(await watch.interrupt()).toBe(0);

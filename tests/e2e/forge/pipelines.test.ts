@@ -11,7 +11,7 @@ import { isOnPath } from "../../support/loopback-service.js";
 import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 const root = path.dirname(path.dirname(landform));
-const [workflow, gitlabPipeline] = codeBlocks("docs/pull-requests.md", "yaml");
+const [workflow, gitlabPipeline] = codeBlocks("docs/guides/pull-requests.md", "yaml");
 
 const git = (box: Sandbox, ...argv: string[]) =>
   execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.test", ...argv], {

@@ -5,7 +5,7 @@ import process from "node:process";
 import { describe, expect, it } from "vitest";
 import { librarySandbox, repository, runProgram } from "../../support/library-program.js";
 
-const manual = readFileSync(path.join(repository, "docs", "library.md"), "utf8");
+const manual = readFileSync(path.join(repository, "docs/guides/library.md"), "utf8");
 const main = /```hcl\n(.*?)```/s.exec(manual)?.[1] ?? "";
 
 const statesIn = ({ directory }, below = ["."]) =>
@@ -17,7 +17,7 @@ const statesIn = ({ directory }, below = ["."]) =>
     }),
   );
 
-describe("the examples of docs/library.md", () => {
+describe("the examples of docs/guides/library.md", () => {
   const examples = Array.from(manual.matchAll(/```ts\n(.*?)```/gs), ([, source], index) => ({ source, index }));
   it.each(examples)("print what they say: $index", async ({ source }) => {
     const promised = Array.from(source.matchAll(/console\.log\(.*\/\/ (.*)$/gm), ([, comment]) => comment);

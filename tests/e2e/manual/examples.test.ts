@@ -23,7 +23,7 @@ function shellIn(box: Sandbox): (script: string | undefined) => Promise<string> 
 async function stateServer() {
   const server = await startHttpStateServer();
   onTestFinished(() => server.close());
-  const [block = ""] = codeBlocks("docs/backends.md", "hcl");
+  const [block = ""] = codeBlocks("docs/guides/remote-state.md", "hcl");
   return { server, backend: block.replaceAll("https://state.example.com", server.url) };
 }
 
@@ -33,43 +33,45 @@ it("the tutorial works as it is written", async () => {
   expect(user.read("moved.tf")).toContain("local_file.welcome");
 });
 
-it("everyday.md works as it is written", async () => {
-  const box = sandbox({ "main.tf": codeBlocks("docs/tutorial.md", "hcl")[0] ?? "" });
+it("everyday-work.md works as it is written", async () => {
+  const box = sandbox({ "main.tf": codeBlocks("docs/getting-started/tutorial.md", "hcl")[0] ?? "" });
   const shell = shellIn(box);
   await shell("touch ~/.bashrc && landform apply -auto-approve");
-  const [format, look, ...rest] = codeBlocks("docs/everyday.md", "sh");
+  const [format, look, ...rest] = codeBlocks("docs/getting-started/everyday-work.md", "sh");
   expect(await shell(`${format}${look}`)).toMatch(/^"[A-Z]+-[A-Z]+"$/m);
-  for (const file of codeBlocks("docs/everyday.md", "hcl")) box.write({ [file.slice(2, file.indexOf("\n"))]: file });
+  for (const file of codeBlocks("docs/getting-started/everyday-work.md", "hcl"))
+    box.write({ [file.slice(2, file.indexOf("\n"))]: file });
   const printed = await shell(`${rest.join("")}cat ~/.bashrc`);
-  for (const text of [...codeBlocks("docs/everyday.md", "text"), "complete -C"]) expect(printed).toContain(text);
+  for (const text of [...codeBlocks("docs/getting-started/everyday-work.md", "text"), "complete -C"])
+    expect(printed).toContain(text);
 });
 
 it("encryption.md encrypts an existing state", async () => {
   const box = sandbox({ "main.tf": 'resource "terraform_data" "a" { input = "plain" }' });
   const shell = shellIn(box);
   await shell("landform apply -auto-approve");
-  box.write({ "encryption.tf": codeBlocks("docs/encryption.md", "hcl").join("") });
-  await shell(codeBlocks("docs/encryption.md", "sh").join(""));
+  box.write({ "encryption.tf": codeBlocks("docs/guides/encryption.md", "hcl").join("") });
+  await shell(codeBlocks("docs/guides/encryption.md", "sh").join(""));
   expect(Object.keys(JSON.parse(box.read("terraform.tfstate")))).toContain("encrypted_data");
 });
 
 it("secrets.md hides a copy, says why, and shows it on request", async () => {
-  const shell = shellIn(sandbox({ "main.tf": codeBlocks("docs/secrets.md", "hcl").join("") }));
-  const [apply, show] = codeBlocks("docs/secrets.md", "sh");
-  expect(await shell(apply)).toContain(codeBlocks("docs/secrets.md", "text").join("").trim());
+  const shell = shellIn(sandbox({ "main.tf": codeBlocks("docs/reference/secrets.md", "hcl").join("") }));
+  const [apply, show] = codeBlocks("docs/reference/secrets.md", "sh");
+  expect(await shell(apply)).toContain(codeBlocks("docs/reference/secrets.md", "text").join("").trim());
   expect(await shell(show)).toContain('url = "postgresql://app:s3cret-42@db"');
 });
 
-it("install.md, backends.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {
-  const box = sandbox({ "main.tf": codeBlocks("docs/tutorial.md", "hcl")[0] ?? "" });
+it("install.md, remote-state.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {
+  const box = sandbox({ "main.tf": codeBlocks("docs/getting-started/tutorial.md", "hcl")[0] ?? "" });
   const shell = shellIn(box);
-  const [link] = codeBlocks("docs/install.md", "sh");
-  await shell(codeBlocks("docs/tutorial.md", "sh")[0]);
+  const [link] = codeBlocks("docs/getting-started/install.md", "sh");
+  await shell(codeBlocks("docs/getting-started/tutorial.md", "sh")[0]);
   expect(await shell(link)).toContain("Terraform v1.11.4");
 
   const { server, backend } = await stateServer();
   box.write({ "backend.tf": backend });
-  expect(await shell(codeBlocks("docs/backends.md", "sh").join(""))).toContain("No changes.");
+  expect(await shell(codeBlocks("docs/guides/remote-state.md", "sh").join(""))).toContain("No changes.");
   expect(server.states.get("/network")).toContain("random_pet");
 
   box.write({
@@ -83,21 +85,21 @@ it("install.md, backends.md and recovery.md lead from nothing to a remote state,
   expect(server.locks.size).toBe(1);
   rmSync(path.join(box.directory, ".terraform"), { recursive: true });
 
-  const [recover, finish] = codeBlocks("docs/recovery.md", "sh");
+  const [recover, finish] = codeBlocks("docs/guides/recovery.md", "sh");
   expect(await shell(recover)).toContain("Warning: An earlier run was interrupted");
   expect(await shell(finish)).toContain("Apply complete! Resources: 1 added");
   expect(server.locks.size).toBe(0);
 });
 
 it.skipIf(!haveTerraform)(
-  "migrating.md and ci.md take a state from Terraform and back (skipped without terraform)",
+  "from-terraform.md and other-pipelines.md take a state from Terraform and back (skipped without terraform)",
   async () => {
     const { server, backend } = await stateServer();
     const resource = (input: string) => ({ "main.tf": `resource "terraform_data" "a" { input = "${input}" }` });
     const box = sandbox({ "backend.tf": backend, ...resource("first") });
     const shell = shellIn(box);
     await shell("terraform init && terraform apply -auto-approve");
-    const [trial, change, back, ...untested] = codeBlocks("docs/migrating.md", "sh");
+    const [trial, change, back, ...untested] = codeBlocks("docs/getting-started/from-terraform.md", "sh");
     expect(untested).toEqual([]);
 
     const before = server.states.get("/network");
@@ -109,7 +111,7 @@ it.skipIf(!haveTerraform)(
     expect(box.read("before-landform.tfstate")).toContain("first");
 
     box.write(resource("third"));
-    expect(await shell(codeBlocks("docs/ci.md", "sh").join(""))).toContain("0 added, 1 changed");
+    expect(await shell(codeBlocks("docs/guides/other-pipelines.md", "sh").join(""))).toContain("0 added, 1 changed");
     expect(box.read("comment.md")).toContain("terraform_data.a");
 
     expect(await shell(back)).toContain("No changes.");
@@ -118,16 +120,16 @@ it.skipIf(!haveTerraform)(
 
 it("the example of cli.md applies a variable from the environment", async () => {
   const box = sandbox({ "infra/main.tf": 'variable "size" { type = number }\noutput "size" { value = var.size }' });
-  expect(await shellIn(box)(codeBlocks("docs/cli.md", "sh").join(""))).toMatch(/Outputs:\s+size = 2/);
+  expect(await shellIn(box)(codeBlocks("docs/reference/cli.md", "sh").join(""))).toMatch(/Outputs:\s+size = 2/);
 });
 
 it("lint.md works as it is written", async () => {
   const box = sandbox();
   const shell = shellIn(box);
-  for (const file of codeBlocks("docs/lint.md", "hcl").slice(0, 3)) {
+  for (const file of codeBlocks("docs/guides/lint.md", "hcl").slice(0, 3)) {
     const [first = "", ...lines] = file.split("\n");
     box.write({ [first.slice(2)]: lines.join("\n") });
   }
-  const printed = await shell(codeBlocks("docs/lint.md", "sh").join(""));
-  for (const text of [...codeBlocks("docs/lint.md", "text"), "exit code 2"]) expect(printed).toContain(text);
+  const printed = await shell(codeBlocks("docs/guides/lint.md", "sh").join(""));
+  for (const text of [...codeBlocks("docs/guides/lint.md", "text"), "exit code 2"]) expect(printed).toContain(text);
 });

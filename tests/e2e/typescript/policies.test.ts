@@ -6,7 +6,7 @@ import { librarySandbox, repository, runProgram } from "../../support/library-pr
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
 import { typeErrors } from "../../support/typescript-manual.js";
 
-const manual = readFileSync(path.join(repository, "docs", "policies.md"), "utf8");
+const manual = readFileSync(path.join(repository, "docs/guides/policies.md"), "utf8");
 const blocks = Array.from(manual.matchAll(/```ts\n(?:\/\/ (\S+)\n)?(.*?)```/gs), ([, name, code]) => ({ name, code }));
 const policies = Object.fromEntries(blocks.filter(({ name }) => name).map(({ name, code }) => [name, code]));
 const denial = /```text\n(.*?)```/s.exec(manual)[1];

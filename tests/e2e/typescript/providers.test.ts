@@ -53,7 +53,7 @@ async function scaffolded() {
 
 it("writes the project that the guide shows, which type-checks and passes its tests", async () => {
   const box = await scaffolded();
-  const guide = readFileSync(path.join(repository, "docs", "writing-a-provider.md"), "utf8");
+  const guide = readFileSync(path.join(repository, "docs/guides/writing-a-provider.md"), "utf8");
   const shown = Array.from(guide.matchAll(/```ts\n\/\/ (\S+\.ts)\n(.*?)```/gs));
   const isGenerated = ([, name]) => existsSync(path.join(box.directory, "acme", name));
   expect(shown.filter(isGenerated)).toHaveLength(4);

@@ -1,6 +1,6 @@
 import type { Store } from "../database/database.js";
 
-// The side objects in which the library journals an apply (docs/recovery.md). They outlive the worker that wrote them.
+// The side objects in which the library journals an apply (docs/guides/recovery.md). They outlive the worker that wrote them.
 // The marks of the state's secrets are one too.
 
 export async function listJournal(store: Store, workspaceId: string): Promise<readonly string[]> {

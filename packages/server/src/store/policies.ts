@@ -2,7 +2,7 @@ import type { Store } from "../database/database.js";
 import { now } from "../database/expressions.js";
 import { RequestError } from "../errors.js";
 
-/** A TypeScript file of policies (docs/policies.md), which checks every plan of an organization. */
+/** A TypeScript file of policies (docs/guides/policies.md), which checks every plan of an organization. */
 export interface Policy {
   readonly name: string;
   readonly source: string;

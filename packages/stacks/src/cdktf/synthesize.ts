@@ -1,4 +1,4 @@
-// Runs the app of a project of the CDK for Terraform, which writes one root module for each stack. See docs/cdktf.md.
+// Runs the app of a project of the CDK for Terraform, which writes one root module for each stack. See docs/getting-started/from-cdktf.md.
 import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";

@@ -201,7 +201,7 @@ const operator = pick("", "=", "= ", "!= ", ">", "> ", ">=", ">= ", ">= ", "< ",
 
 export const validConstraint = concat(operator, version, sometimes(concat(pick(", ", ",", " , "), operator, version)));
 export const versionConstraint = mostly(
-  // Terraform does not take "= 2.0.0-beta1" for an exact version because of the space (docs/compatibility.md).
+  // Terraform does not take "= 2.0.0-beta1" for an exact version because of the space (docs/reference/known-differences.md).
   validConstraint.filter((text) => !/^= \S+-[^\s,]+$/.test(text)),
   fc.oneof(
     concat(pick("v", ">= v", "^", "~", "=> ", "== ", " "), version),

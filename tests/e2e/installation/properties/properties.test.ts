@@ -140,7 +140,7 @@ describe.skipIf(!haveTerraform)("generated input gives the same result as in Ter
       const body = zipOf([{ name: "request", content: decodeURIComponent(url.replace(/\?.*/, "")) }]);
       response.writeHead(200, { "Content-Length": body.length }).end(body);
     });
-    // Terraform removes dot segments from the key of a module, and landform sends them (docs/compatibility.md).
+    // Terraform removes dot segments from the key of a module, and landform sends them (docs/reference/known-differences.md).
     const plainKey = generate.objectKey.filter((key) => !/(^|\/)\.\.?\//.test(key));
     await compareWithTerraform(host, plainKey, (keys, tool) => {
       const escaped = keys.map((key) =>
