@@ -74,7 +74,7 @@ for (const group of ["packages", "providers"]) {
 }
 
 const versionModule = `export const landformVersion = ${JSON.stringify(version)};\n`;
-await writeFile(path.join(root, "packages", "cli", "lib", "version.js"), versionModule);
+await writeFile(path.join(root, "packages", "system", "lib", "landform-version.js"), versionModule);
 
 // The package of the command line carries the program too: the launcher and its bundle.
 const built = await access(path.join(root, "dist", "main.cjs")).then(

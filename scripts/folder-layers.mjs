@@ -101,7 +101,7 @@ export const folderLayers = {
   },
   cli: {
     order: [
-      ["direct-writer.ts", "logging.ts", "version.ts", "arguments", "terragrunt-syntax"],
+      ["direct-writer.ts", "logging.ts", "arguments", "terragrunt-syntax"],
       ["share-terminal.ts", "dialect.ts"],
       ["terminal.ts"],
       ["views"],

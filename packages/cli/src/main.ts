@@ -4,7 +4,7 @@ import { codeOf, fileProblem } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { hasFeature } from "@landform/dialect";
 import type { EmbeddedProvider } from "@landform/installer";
-import { homeDirectory } from "@landform/system";
+import { homeDirectory, landformVersion } from "@landform/system";
 import { environmentArguments } from "./arguments/environment-arguments.js";
 import { type GlobalOptions, parseGlobalOptions } from "./arguments/global-options.js";
 import { formatArguments } from "./arguments/loggable-arguments.js";
@@ -21,7 +21,6 @@ import { readCliConfig } from "./read-cli-config.js";
 import { outputWritten, processTerminal, type Terminal } from "./terminal.js";
 import { mayBeTerragruntSyntax } from "./terragrunt-syntax/detect.js";
 import type { Translation } from "./terragrunt-syntax/translate.js";
-import { landformVersion } from "./version.js";
 import { reportCrash } from "./views/crash.js";
 
 type Environment = CommandContext["env"];

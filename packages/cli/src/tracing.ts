@@ -1,14 +1,17 @@
 import { escapeLine, messageOf, type Tracer, traced } from "@landform/diagnostics";
+import { userAgent } from "@landform/http";
+import { landformVersion } from "@landform/system";
 import { context, defaultTextMapGetter, ROOT_CONTEXT } from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { setGlobalErrorHandler, W3CTraceContextPropagator } from "@opentelemetry/core";
 import { defaultResource, detectResources, envDetector, resourceFromAttributes } from "@opentelemetry/resources";
 import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from "@opentelemetry/sdk-trace-base";
 import type { CommandContext } from "./command.js";
-import { landformVersion } from "./version.js";
+
+type ExporterClass = new (options: { readonly userAgent: string }) => SpanExporter;
 
 /** By the value of `OTEL_EXPORTER_OTLP_PROTOCOL`. Each reads its own variables from the process's environment. */
-const exporters = new Map<string, () => Promise<{ readonly OTLPTraceExporter: new () => SpanExporter }>>([
+const exporters = new Map<string, () => Promise<{ readonly OTLPTraceExporter: ExporterClass }>>([
   ["http/protobuf", () => import("@opentelemetry/exporter-trace-otlp-proto")],
   ["http/json", () => import("@opentelemetry/exporter-trace-otlp-http")],
   ["grpc", () => import("@opentelemetry/exporter-trace-otlp-grpc")],
@@ -26,7 +29,7 @@ export async function withTrace(
   const { env, terminal } = given;
   const warn = (problem: string): void => terminal.err(`Warning: The trace was not sent: ${escapeLine(problem)}\n`);
   const protocol = env.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL || env.OTEL_EXPORTER_OTLP_PROTOCOL || "http/protobuf";
-  const provider = await createProvider(protocol, env).catch((error: unknown) => warn(messageOf(error)));
+  const provider = await createProvider(protocol, given).catch((error: unknown) => warn(messageOf(error)));
   if (provider === undefined) return run(given);
   let failure: string | undefined;
   const fail = (error: unknown): void => {
@@ -52,7 +55,7 @@ function isFailure(exitCode: number): boolean {
   return exitCode !== 0 && exitCode !== 2;
 }
 
-async function createProvider(protocol: string, env: CommandContext["env"]): Promise<BasicTracerProvider> {
+async function createProvider(protocol: string, { dialect, env }: CommandContext): Promise<BasicTracerProvider> {
   const load = exporters.get(protocol);
   if (load === undefined)
     return Promise.reject(`the OTLP protocol "${protocol}" is not one of ${[...exporters.keys()].join(", ")}.`);
@@ -62,6 +65,6 @@ async function createProvider(protocol: string, env: CommandContext["env"]): Pro
     resource: defaultResource()
       .merge(resourceFromAttributes({ "service.name": "landform", "service.version": landformVersion }))
       .merge(detectResources({ detectors: [envDetector] })),
-    spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter(), queue)],
+    spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter({ userAgent: userAgent(dialect, env) }), queue)],
   });
 }

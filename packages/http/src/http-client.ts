@@ -6,6 +6,7 @@ import type { HttpAnswer, HttpClientOptions, HttpRequest } from "./http-request.
 import { resolveLiteralUrl } from "./literal-url.js";
 import type { Transport } from "./transport.js";
 import { credentialsHeader } from "./url-credentials.js";
+import { userAgent } from "./user-agent.js";
 
 export type { HttpAnswer, HttpClientOptions, HttpRequest, TlsSettings } from "./http-request.js";
 
@@ -66,11 +67,10 @@ export class HttpClient {
     const decodesGzip =
       method !== "HEAD" && !Object.keys(request.headers ?? {}).some((name) => /^(accept-encoding|range)$/i.test(name));
     const headers = {
-      "User-Agent": userAgent(this.#options),
       ...(decodesGzip && { "Accept-Encoding": "gzip" }),
       ...(body !== undefined && { "Content-Length": String(Buffer.byteLength(body)) }),
       ...credentialsHeader("Authorization", url),
-      ...request.headers,
+      ...withUserAgent(request.headers ?? {}, this.#options),
     };
     try {
       this.#transport ??= import("./transport.js").then((loaded) => new loaded.Transport(this.#options));
@@ -84,11 +84,14 @@ export class HttpClient {
   }
 }
 
-function userAgent({ dialect: { productName, version }, env }: HttpClientOptions): string {
-  const site = productName === "Terraform" ? "https://www.terraform.io" : "https://opentofu.org";
-  const vendor = productName === "Terraform" ? "HashiCorp Terraform" : productName;
-  const appended = Buffer.from(env.TF_APPEND_USER_AGENT?.replaceAll(/\s+/g, " ").trim() ?? "").toString("latin1");
-  return `${vendor}/${version} (+${site}) ${appended}`.trimEnd();
+/** Our name comes first, also where an SDK has set the header. */
+function withUserAgent(
+  headers: Readonly<Record<string, string>>,
+  { dialect, env }: HttpClientOptions,
+): Record<string, string> {
+  const given = Object.keys(headers).find((name) => name.toLowerCase() === "user-agent") ?? "User-Agent";
+  const { [given]: library, ...others } = headers;
+  return { "User-Agent": userAgent(dialect, env, library), ...others };
 }
 
 /** Drop the rest of a body. The connection is closed unless the body has already arrived. */

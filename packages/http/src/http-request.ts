@@ -9,7 +9,7 @@ export interface HttpRequest {
   readonly method?: string;
   /**
    * `Authorization` and `Cookie` do not follow a redirect to another origin. Without `Accept-Encoding`, gzip is requested
-   * and decoded; with it, for example `identity`, the body is returned as it arrives.
+   * and decoded; with it, for example `identity`, the body is returned as it arrives. A `User-Agent` is appended to ours.
    */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;

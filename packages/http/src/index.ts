@@ -50,5 +50,7 @@ export {
   untilExpiry,
 } from "./sign-in/sign-in.js";
 export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";
+export { handshakeOptions } from "./tls-handshake.js";
 export { trustedCertificates } from "./trusted-certificates.js";
+export { userAgent } from "./user-agent.js";
 export { textsOf, withoutEntities } from "./xml-texts.js";

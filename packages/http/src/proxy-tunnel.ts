@@ -9,9 +9,15 @@ export function isSocksProxy({ protocol }: URL): boolean {
   return protocol === "socks5:" || protocol === "socks5h:";
 }
 
-/** Open a TCP connection to the host of `target` through a proxy. `tls` is for a proxy that itself uses TLS. */
-export async function openTunnel(proxy: URL, target: URL, tls: ConnectionOptions): Promise<Socket> {
-  return isSocksProxy(proxy) ? socksTunnel(proxy, target) : connectTunnel(proxy, target, tls);
+export interface TunnelOptions {
+  /** For a proxy that itself uses TLS. */
+  readonly tls: ConnectionOptions;
+  readonly userAgent: string;
+}
+
+/** Open a TCP connection to the host of `target` through a proxy. */
+export async function openTunnel(proxy: URL, target: URL, options: TunnelOptions): Promise<Socket> {
+  return isSocksProxy(proxy) ? socksTunnel(proxy, target) : connectTunnel(proxy, target, options);
 }
 
 /** As in Go, the proxy resolves the host name with both `socks5` and `socks5h`. */
@@ -30,7 +36,7 @@ async function socksTunnel(proxy: URL, target: URL): Promise<Socket> {
   return socket;
 }
 
-function connectTunnel(proxy: URL, target: URL, tls: ConnectionOptions): Promise<Socket> {
+function connectTunnel(proxy: URL, target: URL, { tls, userAgent }: TunnelOptions): Promise<Socket> {
   const endpoint = endpointOf(proxy);
   const authority = `${target.hostname}:${endpointOf(target).port}`;
   return new Promise((resolve, reject) => {
@@ -41,7 +47,12 @@ function connectTunnel(proxy: URL, target: URL, tls: ConnectionOptions): Promise
       agent: false,
       method: "CONNECT",
       path: authority,
-      headers: { Host: authority, Connection: "keep-alive", ...credentialsHeader("Proxy-Authorization", proxy) },
+      headers: {
+        Host: authority,
+        "User-Agent": userAgent,
+        Connection: "keep-alive",
+        ...credentialsHeader("Proxy-Authorization", proxy),
+      },
       timeout: connectTimeoutMs,
     });
     request.on("timeout", () => request.destroy(new Error(`proxyconnect tcp: ${proxy.host}: i/o timeout`)));

@@ -1,11 +1,14 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import net from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import type { TLSSocket } from "node:tls";
 import { gzipSync } from "node:zlib";
+import { landformVersion } from "@landform/system";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { readBytes } from "./answer-body.js";
 import { HttpClient, type HttpRequest, type TlsSettings } from "./http-client.js";
@@ -19,6 +22,8 @@ const dialect = {
   version: "1.11.4",
   registryHost: "registry.terraform.io",
 } as const;
+
+const ownAgent = `landform/${landformVersion} (compatible; Terraform/1.11.4)`;
 
 async function listen(server: net.Server): Promise<number> {
   const sockets: net.Socket[] = [];
@@ -76,9 +81,14 @@ describe("request targets", () => {
     expect(await get(base.replace("//", `//${given}@`))).toBe(want);
   });
 
-  it("appends TF_APPEND_USER_AGENT", async () => {
-    const base = await serve(({ headers }, response) => response.end(headers["user-agent"]));
-    expect(await get(base, { TF_APPEND_USER_AGENT: " ci/1\n" })).toMatch(/Terraform\/1\.11\.4 \(.*\) ci\/1$/);
+  it.each([
+    { env: {}, headers: {}, want: "" },
+    { env: { TF_APPEND_USER_AGENT: " ci/1\n" }, headers: {}, want: " ci/1" },
+    { env: {}, headers: { "User-Agent": "sdk/3" }, want: " sdk/3" },
+    { env: { TF_APPEND_USER_AGENT: "ci/1" }, headers: { "user-agent": "sdk/3" }, want: " sdk/3 ci/1" },
+  ])("starts the User-Agent with our name: $env $headers", async ({ env, headers, want }) => {
+    const base = await serve((request, response) => response.end(request.headersDistinct["user-agent"]?.join()));
+    expect(await get(base, env, { headers })).toBe(`${ownAgent}${want}`);
   });
 });
 
@@ -170,6 +180,34 @@ describe.skipIf(spawnSync("openssl", ["version"]).error)("TLS and proxies (needs
     const port = await listen(https.createServer(identity(), echoTarget));
     const tls = { serverName, ca: readFileSync(file("root.pem"), "utf8") };
     expect((await get(`https://127.0.0.1:${port}/ok`, {}, {}, tls)).replace(/.*x509: /, "")).toBe(want);
+  });
+
+  const hasGnuTls = spawnSync("python3", ["-c", "import ctypes; ctypes.CDLL('libgnutls.so.30')"]).status === 0;
+
+  it.skipIf(!hasGnuTls).each(["directly", "through a tunnel", "as a proxy"])(
+    "reaches a TLS 1.2 peer without RFC 5746 %s (needs Python and GnuTLS)",
+    async (way) => {
+      const script = path.join(import.meta.dirname, "testdata", "peer-without-rfc-5746.py");
+      const peer = spawn("python3", [script, file("server.pem"), file("key")]);
+      onTestFinished(() => void peer.kill());
+      const port = Number(String(await once(peer.stdout, "data")));
+      const tunnel = http.createServer().on("connect", ({ headers }, client) => {
+        client.write(`HTTP/1.1 ${headers["user-agent"] === ownAgent ? 200 : 403} Status\r\n\r\n`);
+        client.pipe(net.connect(port, "127.0.0.1").on("error", () => undefined)).pipe(client);
+      });
+      const [own, proxy] = [`https://127.0.0.1:${port}`, `http://127.0.0.1:${await listen(tunnel)}`];
+      const env = { SSL_CERT_FILE: file("root.pem"), HTTPS_PROXY: proxy, HTTP_PROXY: own };
+      const address = way === "directly" ? own : `${way === "as a proxy" ? "http" : "https"}://modules.test`;
+      expect(await get(address, env)).toBe("ok");
+    },
+  );
+
+  it("does not renegotiate", async () => {
+    const server = https.createServer({ ...identity(), maxVersion: "TLSv1.2" }, ({ socket }, response) => {
+      (socket as TLSSocket).renegotiate({}, () => response.end("renegotiated"));
+    });
+    const answer = await get(`https://127.0.0.1:${await listen(server)}`, { SSL_CERT_FILE: file("root.pem") });
+    expect(answer).toMatch(/^Get "https:.*(handshake failure|EOF)/);
   });
 
   it("keeps the public roots unless both variables replace them", async () => {

@@ -7,8 +7,10 @@ import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpo
 import type { HttpClientOptions } from "./http-request.js";
 import { proxyFor } from "./proxy-for.js";
 import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
+import { handshakeOptions } from "./tls-handshake.js";
 import { trustedCertificates } from "./trusted-certificates.js";
 import { credentialsHeader } from "./url-credentials.js";
+import { userAgent } from "./user-agent.js";
 
 /** A request exactly as it is sent. */
 export interface WireRequest {
@@ -70,7 +72,8 @@ export class Transport {
   }
 
   async #connectThrough(proxy: URL, url: URL): Promise<Duplex> {
-    const socket = await openTunnel(proxy, url, await this.#tlsFor(proxy));
+    const { dialect, env } = this.#options;
+    const socket = await openTunnel(proxy, url, { tls: await this.#tlsFor(proxy), userAgent: userAgent(dialect, env) });
     if (url.protocol === "http:") return socket;
     return connect({ ...(await this.#tlsFor(url, this.#options.tls?.serverName)), ...endpointOf(url), socket });
   }
@@ -98,6 +101,7 @@ async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<Connect
     ca: ca ?? [...(await trustedCertificates(env))],
     // As in Go, every trusted certificate is an anchor, even an intermediate one.
     allowPartialTrustChain: true,
+    ...handshakeOptions(),
     ...(certificate !== undefined && { cert: certificate }),
     ...(key !== undefined && { key }),
   };

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { handshakeOptions } from "@landform/http";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectionSettings } from "./connection-settings.js";
 
@@ -19,7 +20,13 @@ describe("connectionSettings", () => {
     {
       text: "postgres://u@[::1]:5433/d",
       env: {},
-      want: { host: "::1", port: 5433, user: "u", database: "d", ssl: { rejectUnauthorized: false } },
+      want: {
+        host: "::1",
+        port: 5433,
+        user: "u",
+        database: "d",
+        ssl: { ...handshakeOptions(), rejectUnauthorized: false },
+      },
     },
     {
       text: "host=h dbname='my db' user=u password='it\\'s' sslmode=disable",
@@ -29,7 +36,14 @@ describe("connectionSettings", () => {
     {
       text: "",
       env: { PGHOST: "h", PGPORT: "1", PGUSER: "u", PGPASSWORD: "p", PGDATABASE: "d", PGSSLMODE: "verify-full" },
-      want: { host: "h", port: 1, user: "u", password: "p", database: "d", ssl: { rejectUnauthorized: true } },
+      want: {
+        host: "h",
+        port: 1,
+        user: "u",
+        password: "p",
+        database: "d",
+        ssl: { ...handshakeOptions(), rejectUnauthorized: true },
+      },
     },
   ])("$text $env", ({ text, env, want }) => {
     expect(connectionSettings(text, env)).toEqual([
@@ -38,8 +52,8 @@ describe("connectionSettings", () => {
   });
 
   it.each([
-    { mode: "prefer", want: [{ rejectUnauthorized: false }, false] },
-    { mode: "allow", want: [false, { rejectUnauthorized: false }] },
+    { mode: "prefer", want: [{ ...handshakeOptions(), rejectUnauthorized: false }, false] },
+    { mode: "allow", want: [false, { ...handshakeOptions(), rejectUnauthorized: false }] },
   ])("tries both kinds of connection with sslmode=$mode", ({ mode, want }) => {
     expect(connectionSettings(`sslmode=${mode}`, {}).map(({ ssl }) => ssl)).toEqual(want);
   });
@@ -56,7 +70,7 @@ describe("connectionSettings", () => {
     { text: "database=d fallback_application_name=f", want: { database: "d", application_name: "f" } },
     {
       text: "sslinline=true sslcert=C sslkey=K sslrootcert=R",
-      want: { ssl: { cert: "C", key: "K", ca: "R", rejectUnauthorized: true } },
+      want: { ssl: { cert: "C", key: "K", ca: "R", ...handshakeOptions(), rejectUnauthorized: true } },
     },
   ])("honours $text", ({ text, want }) => {
     expect(connectionSettings(text, {})).toMatchObject([want]);
@@ -102,7 +116,7 @@ describe("connectionSettings", () => {
     {
       name: "verifies the server if there is a root certificate",
       env: { PGSSLROOTCERT: file },
-      want: { ssl: { rejectUnauthorized: true, ca: content } },
+      want: { ssl: { ...handshakeOptions(), rejectUnauthorized: true, ca: content } },
     },
     {
       name: "presents a client certificate",

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { handshakeOptions } from "@landform/http";
 import type { ClientConfig } from "pg";
 import { parseConnectionString } from "./connection-string.js";
 import { passwordInFile } from "./password-file.js";
@@ -147,6 +148,7 @@ function tlsOptions(mode: string, word: Lookup, env: Environment): ClientConfig[
   const certificate = word("sslcert") || usual("postgresql.crt");
   const key = word("sslkey") || (certificate && usual("postgresql.key"));
   const client = {
+    ...handshakeOptions(),
     ...(certificate !== "" && { cert: read("sslcert", certificate) }),
     ...(key !== "" && { key: read("sslkey", key) }),
     ...(word("sslpassword") !== "" && { passphrase: word("sslpassword") }),

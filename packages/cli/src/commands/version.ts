@@ -1,11 +1,10 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { hasFeature } from "@landform/dialect";
-import { decodeText } from "@landform/system";
+import { decodeText, landformVersion } from "@landform/system";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { platform } from "../platform.js";
-import { landformVersion } from "../version.js";
 import { usageError } from "../views/usage-error.js";
 
 const flags = { json: flag.bool() };

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { type Diagnostic, hasErrors, type SourceRange, shownDetail } from "@landform/diagnostics";
 import { rules } from "@landform/lint";
-import { landformVersion } from "../version.js";
+import { landformVersion } from "@landform/system";
 import { report } from "../views/report.js";
 import type { ViewContext } from "../views/view-context.js";
 import { repositoryOf } from "./find-modules.js";

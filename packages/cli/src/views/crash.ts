@@ -1,6 +1,6 @@
 import process from "node:process";
 import { messageOf } from "@landform/diagnostics";
-import { landformVersion } from "../version.js";
+import { landformVersion } from "@landform/system";
 
 /**
  * Report a bug in landform. The stack trace is printed only if `TF_LOG` is set, because most users only need

@@ -116,7 +116,6 @@ export class Connection {
       method,
       headers: {
         ...request.headers,
-        "User-Agent": "landform",
         ...(body !== undefined && { "content-type": "application/json" }),
         ...(isForge && this.#settings.authentication),
       },

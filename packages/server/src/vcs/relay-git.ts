@@ -36,7 +36,6 @@ export async function relayGit(
     ),
     headers: {
       ...Object.fromEntries([...headers].filter(([name]) => passedHeaders.includes(name))),
-      "User-Agent": "git/landform",
       ...(token !== undefined && { Authorization: `Basic ${btoa(`${user}:${token}`)}` }),
     },
     ...(body && { method: "POST", body }),
