@@ -1,7 +1,8 @@
 import path from "node:path";
 import { blockAddress, contentOf } from "@landform/analysis";
+import type { SourceRange } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
-import type { CodeLens, Range } from "vscode-languageserver";
+import { type CodeLens, Range } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
 import { planCommands } from "./plan-commands.js";
 import type { ShownPlan } from "./shown-plan.js";
@@ -29,9 +30,11 @@ function blockLenses(document: Document, prefixes: readonly string[], { outcomeO
 }
 
 function errorLenses(document: Document, { errors }: ShownPlan): CodeLens[] {
+  // The plan has read the saved file, whose byte offsets may include a byte order mark.
+  const lineOf = ({ start }: SourceRange): Range => Range.create(start.line - 1, 0, start.line - 1, 0);
   const lenses = errors.flatMap(({ subject, summary }) =>
     subject !== undefined && withSlashes(path.resolve(subject.filename)) === document.file.path
-      ? [lens(document.rangeOf({ start: subject.start, end: subject.start }), `Error: ${summary}`)]
+      ? [lens(lineOf(subject), `Error: ${summary}`)]
       : [],
   );
   // Each instance of a block reports its error.
