@@ -128,6 +128,7 @@ describe("count to for_each", () => {
     ["a repeated element", { "terraform.tfvars": `names = ["c", "c"]\n` }, false],
     ["a secret", { "v.tf": `variable "names" {\n  default = ["a"]\n  sensitive = true\n}\n` }, false],
     ["inputs from Terragrunt", { "terragrunt.hcl": `inputs = { names = ["c"] }\n` }, false],
+    ["a pipeline that sets the list", { ".github/plan.yml": "env:\n  TF_VAR_names: x\n" }, false],
     ["a reference in JSON", { "a.tf.json": `{"locals": {"a": "\${a_b.web[0].id}"}}` }, false],
     ["an override", { "override.tf": web("a = count.index") }, false],
     ["a move from a key", { "b.tf": block("moved", `from = a_b.web["b"]`, "to = a_b.web[0]") }, false],

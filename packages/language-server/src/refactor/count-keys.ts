@@ -3,36 +3,55 @@ import { isValidIdentifier } from "@landform/hcl";
 
 /** The keys that the instances of a block get in place of their indexes. */
 export interface Keys {
-  /** By index. */
+  /** The key of each index. */
   readonly keys: readonly string[];
   /** For a list of objects: the attribute that has the key. */
   readonly attribute?: string;
 }
 
-/** Keys that fit all of `lists`. One set of `moved` blocks serves every caller, so an index must have one key in all. */
-export function keysOfLists(lists: readonly Value[]): Keys | undefined {
-  const isList = ({ kind, type, marks }: Value): boolean =>
-    kind === "known" && marks.size === 0 && (type.kind === "list" || type.kind === "tuple");
-  if (!lists.every(isList)) return undefined;
-  const rows = lists.map(asList).sort((a, b) => b.length - a.length);
-  const names = [...(fieldsOf(rows[0]?.[0])?.keys() ?? [])].filter((name) => isValidIdentifier(name));
-  const likely = names.filter((name) => /^(?:name|key|id)$/.test(name)).reverse();
-  for (const attribute of names.length === 0 ? [undefined] : [...likely, ...names]) {
-    const texts = rows.map((row) => row.map((one) => keyText(attribute ? fieldsOf(one)?.get(attribute) : one)));
-    const keys = [...new Set(texts[0]?.flatMap((key) => key ?? []))];
-    const fits = texts.every((row) => row.every((key, index) => key !== undefined && key === keys[index]));
-    if (fits && keys.length > 0) return { keys, ...(attribute && { attribute }) };
+type List = readonly Value[];
+
+/** Attributes with these names make the best keys, so they are tried first. */
+const usualKeyNames = ["name", "key", "id"];
+
+/** Keys that fit all of `values`. One set of `moved` blocks serves every caller, so an index must have one key in all. */
+export function keysOfLists(values: readonly Value[]): Keys | undefined {
+  if (!values.every((value) => isPlain(value, "list", "tuple"))) return undefined;
+  const longestFirst = values.map(asList).sort((a, b) => b.length - a.length);
+  const attributes = attributesOf(longestFirst[0]?.[0]);
+  if (attributes === undefined) {
+    const keys = commonKeys(longestFirst, (element) => element);
+    return keys && { keys };
+  }
+  const names = [...usualKeyNames.filter((name) => attributes.has(name)), ...attributes.keys()];
+  for (const attribute of names.filter((name) => isValidIdentifier(name))) {
+    const keys = commonKeys(longestFirst, (element) => attributesOf(element)?.get(attribute));
+    if (keys !== undefined) return { keys, attribute };
   }
   return undefined;
 }
 
-function fieldsOf(value: Value | undefined): ReadonlyMap<string, Value> | undefined {
-  const isObject = value?.kind === "known" && (value.type.kind === "object" || value.type.kind === "map");
-  return isObject && value.marks.size === 0 ? asMap(value) : undefined;
+/** The keys of the longest list, if they are distinct strings and each other list begins with the same ones. */
+function commonKeys(
+  longestFirst: readonly List[],
+  keyOf: (element: Value) => Value | undefined,
+): readonly string[] | undefined {
+  const keysOfEach = longestFirst.map((list) => list.map((element) => textOf(keyOf(element))));
+  const keys = [...new Set(keysOfEach[0])].filter((key) => key !== undefined);
+  const agrees = (own: readonly (string | undefined)[]): boolean =>
+    own.every((key, index) => key !== undefined && key === keys[index]);
+  return keys.length > 0 && keysOfEach.every(agrees) ? keys : undefined;
 }
 
-function keyText(value: Value | undefined): string | undefined {
-  return value?.kind === "known" && value.type.kind === "string" && value.marks.size === 0
-    ? asString(value)
-    : undefined;
+function attributesOf(value: Value | undefined): ReadonlyMap<string, Value> | undefined {
+  return value && isPlain(value, "object", "map") ? asMap(value) : undefined;
+}
+
+function textOf(value: Value | undefined): string | undefined {
+  return value && isPlain(value, "string") ? asString(value) : undefined;
+}
+
+/** Whether a value is known, has one of the types, and is neither sensitive nor ephemeral, as `for_each` demands. */
+function isPlain({ kind, type, marks }: Value, ...types: readonly Value["type"]["kind"][]): boolean {
+  return kind === "known" && marks.size === 0 && types.includes(type.kind);
 }

@@ -5,7 +5,7 @@ import { instancesAt } from "../values/module-instances.js";
 import type { Document } from "../workspace/document.js";
 import { ownerOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { mentionsElsewhere } from "./mentions.js";
+import { mentionsIn, scriptsIn } from "./mentions.js";
 
 /** The value of an expression in every instance of its module, for every root that calls it and each variable file. */
 export async function everyValueOf(
@@ -37,7 +37,7 @@ async function inputsOf(
 ): Promise<readonly Input[]> {
   const automatic = automaticFiles(module);
   const chosen: SourceFile[] = [];
-  const others: string[] = [];
+  const others = [...(await scriptsIn(workspace))];
   for (const file of files.filter((each) => /\.(?:tfvars(?:\.json)?|hcl)$/.test(each))) {
     const document = file.endsWith(".hcl") ? undefined : await workspace.document(file);
     const owner = document && (await ownerOf(document, workspace));
@@ -47,7 +47,7 @@ async function inputsOf(
   const variables = [...module.root.module.variables.values()];
   const unknown = new Set<string>();
   for (const { name } of variables) {
-    const mentions = await mentionsElsewhere(`var.${name}`, others, [], workspace);
+    const mentions = await mentionsIn(others, `var.${name}`, [], workspace);
     if (mentions.length > 0 || workspace.env[`TF_VAR_${name}`] !== undefined) unknown.add(name);
   }
   const inputWith = (...more: readonly SourceFile[]): Input => {

@@ -1,37 +1,115 @@
+import { stat } from "node:fs/promises";
+import { memoize } from "@landform/diagnostics";
 import type { Found } from "../navigate/occurrences.js";
 import type { Document } from "../workspace/document.js";
+import { filesBelow } from "../workspace/files-below.js";
 import type { Workspace } from "../workspace/workspace.js";
 
-/**
- * Places that look like a use of `address`, but that cannot be tied to a module: a variable file outside of all modules,
- * inputs that units include, the outputs of another state, a pattern with a wildcard, or TypeScript. `known` are tied.
- */
-export async function mentionsElsewhere(
-  address: string,
-  files: readonly string[],
-  known: readonly Found[],
-  workspace: Workspace,
-): Promise<readonly { document: Document; start: number }[]> {
-  const [kind] = address.split(".");
-  const name = address.slice(address.lastIndexOf(".") + 1);
-  const word = `(?<![\\w-])${name}(?![\\w-])`;
-  const rules: readonly (readonly [file: RegExp, text: string | false])[] = [
-    [/\.tf\.ts$/, `(?<=[."'])${word}`],
-    [/\.tfvars(?:\.json)?$/, kind === "var" && `(?<=^ {0,4}"|^)${word}(?="?\\s*[=:])`],
-    [/(?<!test|mock|query|landform)\.hcl$/, kind === "var" && `${word}(?=\\s*=[^=])|(?<=input ")${word}`],
-    [/\.(?:tf|tofu|hcl|json)$/, kind === "output" && `(?<=\\.outputs(?:\\.|\\[")|\\boutput\\s*= ")${word}`],
-    [/\/landform\.hcl$/, `(?<=^lifecycle ".*)(?<![\\w-])${address.replaceAll(".", "\\.")}(?![\\w-])`],
-  ];
-  const tied = new Set(known.map(({ filename, end }) => `${filename}:${end}`));
-  const each = files.map(async (file) => {
-    const patterns = rules.flatMap(([applies, text]) => (text && applies.test(file) ? [text] : []));
-    if (patterns.length === 0) return [];
-    const text = Buffer.from((await workspace.files.read(file)) ?? []).toString();
-    const ends = [...text.matchAll(new RegExp(patterns.join("|"), "gm"))]
-      .map((match) => Buffer.byteLength(text.slice(0, match.index + match[0].length)))
-      .filter((end) => !tied.has(`${file}:${end}`));
-    const document = ends.length > 0 && (await workspace.document(file));
-    return document ? ends.map((start) => ({ document, start })) : [];
-  });
-  return (await Promise.all(each)).flat();
+/** A place that seems to use a symbol. Only a text search has found it, so it is never edited. */
+export interface Mention {
+  readonly document: Document;
+  /** The offset of the byte behind the name. */
+  readonly start: number;
 }
+
+/** How files that the editor cannot interpret spell a symbol. Each pattern ends where the name ends. */
+interface Spelling {
+  readonly files: RegExp;
+  /** The first part of the addresses that are spelt this way. Without it, all are. */
+  readonly kind?: "var" | "output";
+  readonly pattern: (name: string, address: string) => string;
+}
+
+const programs = /\.tf\.ts$/;
+const variableFiles = /\.tfvars(?:\.json)?$/;
+const terragruntFiles = /(?<!test|mock|query|landform)\.hcl$/;
+const hclOrJson = /\.(?:tf|tofu|hcl|json)$/;
+const lifecycleRules = /\/landform\.hcl$/;
+/** Pipelines, scripts and files of environment variables. A name without an extension, such as `Makefile`, counts too. */
+const scripts =
+  /(?:\.(?:ya?ml|toml|sh|bash|zsh|fish|ps1|bat|cmd|mk|just|groovy|py|rb|go|[cm]?[jt]s|env|hcl)|\/(?:\.env\.[^/]+|\.?[^./]+|package\.json))$/;
+
+const startOfName = String.raw`(?<![\w-])`;
+const endOfName = String.raw`(?![\w-])`;
+/** Quotes, which a script may have escaped, and what separates an option from its value in a shell or in a list. */
+const beforeValue = String.raw`[\s=,"'\\]+(?:- ["']?)?`;
+const commandsWithAddress = String.raw`(?:-target|-replace|-exclude|\b(?:state \w+|import|taint|untaint) )`;
+
+const spellings: readonly Spelling[] = [
+  // `vars.name` or `"name"`
+  { files: programs, pattern: (name) => `[."']${name}` },
+  // `name = 1` or `"name": 1`, outside of any object
+  { files: variableFiles, kind: "var", pattern: (name) => String.raw`^(?: {0,4}")?${name}(?="?\s*[=:])` },
+  // `name = 1` in an object that may become `inputs`, or `input "name"` in landform.roots.hcl
+  { files: terragruntFiles, kind: "var", pattern: (name) => String.raw`${startOfName}${name}(?="?\s*=[^=])` },
+  { files: terragruntFiles, kind: "var", pattern: (name) => `input "${name}` },
+  // `.outputs.name` or `.outputs["name"]` of a remote state or a dependency, or `output = "name"` in landform.roots.hcl
+  { files: hclOrJson, kind: "output", pattern: (name) => String.raw`(?:\.outputs(?:\.|\[")|\boutput\s*= ")${name}` },
+  // `lifecycle "module.*.type.name"`
+  { files: lifecycleRules, pattern: (_, address) => `^lifecycle ".*${startOfName}${address}` },
+  // `TF_VAR_name` or `-var name=1`
+  { files: scripts, kind: "var", pattern: (name) => `TF_VAR_${name}` },
+  { files: scripts, kind: "var", pattern: (name) => `-var${beforeValue}${name}(?==)` },
+  // `terraform output -raw name`
+  {
+    files: scripts,
+    kind: "output",
+    pattern: (name) => String.raw`\b(?:terraform|tofu|terragrunt|landform)\b.* output +(?:-\S+ +)*["']?${name}`,
+  },
+  // `-target=module.a.type.name`
+  { files: scripts, pattern: (_, address) => `${commandsWithAddress}.*${startOfName}${address}` },
+];
+
+/**
+ * Places in `files` that look like a use of `address`, but that cannot be tied to a module: a pipeline, a variable file
+ * of no root, computed inputs, the outputs of another state, a pattern with a wildcard, or TypeScript. The places in
+ * `tied` are left out.
+ */
+export async function mentionsIn(
+  files: readonly string[],
+  address: string,
+  tied: readonly Found[],
+  workspace: Workspace,
+): Promise<readonly Mention[]> {
+  const name = address.slice(address.lastIndexOf(".") + 1);
+  const searches = spellings
+    .filter(({ kind }) => kind === undefined || address.startsWith(`${kind}.`))
+    .map((each) => ({
+      ...each,
+      search: new RegExp(each.pattern(name, address.replaceAll(".", "\\.")) + endOfName, "gm"),
+    }));
+  const tiedEnds = new Set(tied.map(({ filename, end }) => `${filename}:${end}`));
+  const mentions: Mention[] = [];
+  for (const file of files) {
+    const applying = searches.filter((each) => each.files.test(file));
+    const bytes = applying.length > 0 ? await workspace.files.read(file) : undefined;
+    const text = bytes === undefined ? "" : textOf(bytes);
+    if (!text.includes(name)) continue;
+    const ends = applying
+      .flatMap(({ search }) => [...text.matchAll(search)])
+      .map((match) => Buffer.byteLength(text.slice(0, match.index + match[0].length)))
+      .filter((end) => !tiedEnds.has(`${file}:${end}`));
+    const document = ends.length > 0 && (await workspace.document(file));
+    if (document) mentions.push(...ends.sort((a, b) => a - b).map((start) => ({ document, start })));
+  }
+  return mentions;
+}
+
+/** The pipelines and scripts in the editor's folders, also those in hidden directories such as `.github`. */
+export async function scriptsIn({ folders }: Workspace): Promise<readonly string[]> {
+  const found: string[] = [];
+  for await (const file of filesBelow(folders, (name) => !downloadsAndCaches.test(name)))
+    if (scripts.test(file) && !(await isLarge(file))) found.push(file);
+  return found;
+}
+
+const downloadsAndCaches = /^(?:node_modules|\.(?:git|terraform|terragrunt-cache|terragrunt-stack|cache|venv|yarn))$/;
+
+/** A file of this size is a compiled or bundled program. */
+const isLarge = (file: string): Promise<boolean> =>
+  stat(file).then(
+    ({ size }) => size > 500_000,
+    () => true,
+  );
+
+const textOf = memoize((bytes: Uint8Array) => Buffer.from(bytes).toString());

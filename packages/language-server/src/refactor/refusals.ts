@@ -77,12 +77,18 @@ export async function checkSyntax(
   return undefined;
 }
 
-/** The first few places as `file:line`. */
-export function placeList(places: readonly Pick<Found, "document" | "start">[], workspace: Workspace): string {
+/** The first `most` places as `file:line`. */
+export function placeList(
+  places: readonly Pick<Found, "document" | "start">[],
+  workspace: Workspace,
+  most = 3,
+): string {
   const texts = places.map(({ document, start }) => {
     const { path } = document.file;
     return `${pathInFolder(path, workspace) ?? path}:${document.positionAt(start).line + 1}`;
   });
   const distinct = [...new Set(texts)];
-  return distinct.slice(0, 3).join(", ") + (distinct.length > 3 ? ` and ${distinct.length - 3} more places` : "");
+  return (
+    distinct.slice(0, most).join(", ") + (distinct.length > most ? ` and ${distinct.length - most} more places` : "")
+  );
 }

@@ -1,4 +1,4 @@
-import { symlink } from "node:fs/promises";
+import { symlink, writeFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { editFiles, withCursor } from "../testdata/edit-files.js";
 
@@ -132,6 +132,38 @@ describe("rename", () => {
     const { rename, messages } = await editFiles(files);
     await rename("m/main.tf", 10, "new");
     expect(messages).toEqual([expect.stringMatching(/^"old" also appears at root.hcl:2, env\/a.tfvars:1\./)]);
+  });
+
+  const declarations = `variable "v" {}\noutput "o" {\n  value = 1\n}\nresource "a_b" "r" {}\n`;
+  it.each([
+    ["v", ".github/workflows/deploy.yml", "env:\n  TF_VAR_v: 6\n", 2],
+    ["v", ".gitlab-ci.yml", "script:\n  - terraform plan -var 'v=6'\n", 2],
+    ["v", "cloudbuild.yaml", "args:\n  - -var\n  - v=6\n", 3],
+    ["v", "Makefile", 'plan:\n\ttofu plan -var="v=6"\n', 2],
+    ["v", "ci/plan.py", 'run(["terraform", "plan", "-var", "v=6"])\n', 1],
+    ["v", ".envrc", "export TF_VAR_v=6\n", 1],
+    ["v", ".env.prod", "TF_VAR_v=6\n", 1],
+    ["v", "plan.ps1", "\ufeff$env:TF_VAR_v = 6\r\n", 1],
+    ["o", "deploy.sh", "url=$(terraform -chdir=a output -raw o)\n", 1],
+    ["r", "deploy.sh", "terraform apply -target='a_b.r[0]'\n", 1],
+    ["v", "deploy.sh", "TF_VAR_v2=1 terraform plan -var vv=1 -var-file v\n", undefined],
+    ["v", ".terraform/modules/a/test.sh", "TF_VAR_v=1\n", undefined],
+  ])("names what still uses %s in %s: %j", async (name, file, text, line) => {
+    const { rename, messages, texts } = await editFiles({ "main.tf": declarations, [file]: text });
+    await rename("main.tf", declarations.indexOf(`"${name}"`) + 1, "new");
+    expect(messages).toEqual(line ? [expect.stringContaining(`also appears at ${file}:${line}. `)] : []);
+    expect(texts[file]).toBe(text);
+  });
+
+  it.each([
+    ["v.tf", `variable "old" {}\n`, "utf8"],
+    ["v.tf", `variable "old" {}\n`, "utf16le"],
+    ["v.tf.json", `{"variable": {"old": {}}}`, "utf8"],
+  ] as const)("counts no byte order mark in the closed file %s (%j, %s)", async (name, text, encoding) => {
+    const { rename, texts, editor } = await editFiles({ "main.tf": "locals {\n  a = var.old\n}\n", [name]: text });
+    await writeFile(`${editor.folder}/${name}`, `\ufeff${text}`, encoding);
+    await rename("main.tf", 20, "new");
+    expect(texts[name]).toBe(text.replace("old", "new"));
   });
 
   const variable = `variable "‸a" {}\n`;

@@ -3,11 +3,14 @@ import { isOverrideFile } from "@landform/config";
 import type { TextEdit } from "@landform/diagnostics";
 import { type Found, filesAround, occurrencesAmong } from "../navigate/occurrences.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { mentionsElsewhere } from "./mentions.js";
+import { mentionsIn, scriptsIn } from "./mentions.js";
 import { hasObjects, isMovedTo, writeMoves } from "./moves.js";
 import { checkDeclaration, checkEscapes, checkFree, checkName, checkSyntax, placeList } from "./refusals.js";
 
 export type Renaming = { readonly refusal: string } | { readonly edits: readonly TextEdit[]; readonly advice?: string };
+
+/** The user has to visit each of these places, so the message names more of them than a refusal does. */
+const mostMentions = 30;
 
 /** The edits that give the symbol at `start` a new name everywhere. */
 export async function rename(start: Found, name: string, workspace: Workspace): Promise<Renaming> {
@@ -45,8 +48,13 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
       add(`${places.get(found)} moved`, await writeMoves(found, [[symbol.address, renamed.address]], workspace));
   }
 
-  const left = await mentionsElsewhere(start.address, files, all, workspace);
-  const advice = `"${old}" also appears at ${placeList(left, workspace)}. Change it there if it means what you renamed.`;
+  const left = await mentionsIn(
+    [...new Set([...(await scriptsIn(workspace)), ...files])],
+    start.address,
+    all,
+    workspace,
+  );
+  const advice = `"${old}" also appears at ${placeList(left, workspace, mostMentions)}. Change it there if it means what you renamed.`;
   return { edits: [...edits.values()], ...(left.length > 0 && { advice }) };
 }
 
