@@ -120,3 +120,16 @@ it.each([
   const links = await editor.connection.sendRequest(DocumentLinkRequest.type, await editor.type("main.tf", text));
   expect(links?.map(({ target }) => target)).toEqual([want.startsWith("https:") ? want : editor.uri(want)]);
 });
+
+it.each([
+  ["registry.terraform.io", "https://registry.terraform.io/providers/acme/b/1.2.3/docs"],
+  ["registry.opentofu.org", "https://search.opentofu.org/provider/acme/b/v1.2.3"],
+])("links a provider of %s to the version that a caller has locked", async (host, want) => {
+  const editor = await openEditor({
+    "root/main.tf": 'module "m" {\n  source = "../m"\n}\n',
+    "root/.terraform.lock.hcl": `provider "${host}/acme/b" {\n  version = "1.2.3"\n}\n`,
+  });
+  const text = `terraform {\n  required_providers {\n    b = { source = "${host}/acme/b" }\n  }\n}`;
+  const links = await editor.connection.sendRequest(DocumentLinkRequest.type, await editor.type("m/main.tf", text));
+  expect(links?.map(({ target }) => target)).toEqual([want]);
+});

@@ -18,15 +18,16 @@ export async function linksIn(document: Document, workspace: Workspace): Promise
   const add = (range: SourceRange | undefined, target: string | undefined): void => {
     if (range && target) found.push({ range: document.rangeOf(range), target });
   };
+  const pageOf = (name: string) => providerPage({ workspace, module }, providerNamed(module, name));
   const bodies = [body, ...blocksOf(body, "run").map((run) => run.body)];
   for (const call of bodies.flatMap((each) => blocksOf(each, "module")))
     add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));
   for (const { labels, labelRanges } of blocksOf(body, "provider"))
-    add(labelRanges[0], labels[0] && providerPage(providerNamed(module, labels[0])));
+    add(labelRanges[0], labels[0] && (await pageOf(labels[0])));
   const requirements = blocksOf(body, "terraform").flatMap((each) => blocksOf(each.body, "required_providers"));
   for (const { name, nameRange, expression } of requirements.flatMap((each) => contentOf(each.body).attributes)) {
     const source = expression.kind === "object" && expression.items.find(({ key }) => keyName(key) === "source");
-    add(source ? source.value.range : nameRange, providerPage(providerNamed(module, name)));
+    add(source ? source.value.range : nameRange, await pageOf(name));
   }
   return found;
 }

@@ -6,8 +6,8 @@ import { TextDocument } from "vscode-languageserver-textdocument";
 import { openEditor } from "../testdata/open-editor.js";
 
 /** An editor that keeps what the server publishes. */
-async function openWith(files: Readonly<Record<string, string>> = {}) {
-  const editor = await openEditor(files);
+async function openWith(files: Readonly<Record<string, string>> = {}, options = {}) {
+  const editor = await openEditor(files, options);
   const shown = new Map<string, PublishDiagnosticsParams["diagnostics"]>();
   editor.connection.onNotification(
     "textDocument/publishDiagnostics",
@@ -336,5 +336,32 @@ describe("edits", () => {
     expect(edited(text, await editor.connection.sendRequest<TextEdit[]>("textDocument/formatting", request))).toBe(
       want,
     );
+  });
+});
+
+describe("a provider's own validation", () => {
+  const block = (length: number) => `resource "random_string" "a" {\n  length = ${length}\n  number = true\n}\n`;
+  const probe = "locals { a = var.none }\n";
+  const undeclared = "1: Reference to undeclared input variable";
+
+  it("appears after a save, moves with its block, and ends when the block is edited", async () => {
+    const { type, connection, expectIn } = await openWith();
+    const { textDocument } = await type("main.tf", block(0));
+    await expectIn("main.tf", []);
+    await connection.sendNotification("textDocument/didSave", { textDocument });
+    await expectIn("main.tf", ["2: Invalid Attribute Value", "3: Attribute Deprecated"]);
+    await type("main.tf", probe + block(0));
+    await expectIn("main.tf", [undeclared, "3: Invalid Attribute Value", "4: Attribute Deprecated"]);
+    await type("main.tf", block(1));
+    await expectIn("main.tf", []);
+  });
+
+  it("does not run in an untrusted folder", async () => {
+    const { type, connection, expectIn } = await openWith({}, { trusted: false });
+    const { textDocument } = await type("main.tf", block(0));
+    await connection.sendNotification("textDocument/didSave", { textDocument });
+    await expectIn("main.tf", []);
+    await type("main.tf", probe + block(0));
+    await expectIn("main.tf", [undeclared]);
   });
 });

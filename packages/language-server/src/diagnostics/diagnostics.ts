@@ -4,6 +4,7 @@ import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { checkDocument, type Problem } from "./check-document.js";
+import { askProvidersOnSave } from "./provider-checks.js";
 
 /** Changes that arrive together are checked once. */
 const delayMs = 20;
@@ -12,6 +13,7 @@ const delayMs = 20;
 export function publishDiagnostics(connection: Connection, workspace: Workspace): void {
   const published: Published = new Map();
   let timer: NodeJS.Timeout | undefined;
+  askProvidersOnSave(workspace, (bug) => logBug(connection, bug));
   workspace.onChange(() => {
     clearTimeout(timer);
     const isOutdated = (): boolean => timer !== own || workspace.signal.aborted;

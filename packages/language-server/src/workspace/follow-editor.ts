@@ -27,7 +27,10 @@ export function followEditor(connection: Connection, workspace: Workspace, start
     workspace.edit(pathOf(document.uri), { uri: document.uri, version: document.version, text: document.getText() }),
   );
   documents.onDidClose(({ document }) => workspace.edit(pathOf(document.uri), undefined));
-  documents.onDidSave(refresh);
+  documents.onDidSave(({ document }) => {
+    refresh();
+    workspace.saved(pathOf(document.uri));
+  });
   documents.listen(connection);
   connection.onDidChangeWatchedFiles(refresh);
 

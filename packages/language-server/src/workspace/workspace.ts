@@ -11,8 +11,8 @@ import type { ClientCapabilities } from "vscode-languageserver";
 import { CallIndex } from "./call-index.js";
 import { Document } from "./document.js";
 import { EditorFiles, type OpenFile, Reads } from "./editor-files.js";
+import { type FoundProvider, lockedVersion, ProviderFinder, type ProviderRequest } from "./providers.js";
 import { Recent } from "./recent.js";
-import { SchemaFinder } from "./schemas.js";
 
 /** From `initializationOptions`, and then from the section `landform` of the editor's configuration. */
 export interface Settings {
@@ -31,7 +31,7 @@ export interface Caller {
 
 /** A result, with the files that it came from. */
 type Derived<T> = { readonly reads: Reads; readonly value: T };
-type SchemasByName = Map<string, Promise<ProviderSchemas | undefined>>;
+type ProvidersByName = Map<string, Promise<FoundProvider | undefined>>;
 
 const mostModules = 500;
 /** Each caller is loaded again after a keystroke in a module, so work that follows keystrokes asks for no more. */
@@ -50,16 +50,17 @@ export class Workspace {
   readonly #savedFiles = new EditorFiles();
   readonly #modules = new Recent<Derived<Promise<AnalyzedModule>>>(mostModules);
   readonly #dialects = new Recent<Derived<Promise<Dialect>>>(mostModules);
-  readonly #loaded = new WeakMap<AnalyzedModule, Derived<SchemasByName>>();
+  readonly #loaded = new WeakMap<AnalyzedModule, Derived<ProvidersByName>>();
   readonly #documents = new WeakMap<Uint8Array, Document>();
   readonly #calls = new CallIndex(this.files);
-  readonly #schemas: SchemaFinder;
+  readonly #providers: ProviderFinder;
   readonly #listeners: (() => void)[] = [];
+  readonly #saveListeners: ((path: string) => void)[] = [];
 
   constructor(env: Environment, signal: AbortSignal) {
     this.env = env;
     this.signal = signal;
-    this.#schemas = new SchemaFinder(env);
+    this.#providers = new ProviderFinder(env);
   }
 
   /** `content` is undefined when the editor closes the file. */
@@ -88,6 +89,15 @@ export class Workspace {
   /** `listener` is called after a file or a setting has changed. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
+  }
+
+  /** Report that the editor has saved a file. */
+  saved(path: string): void {
+    for (const listener of this.#saveListeners) listener(path);
+  }
+
+  onSave(listener: (path: string) => void): void {
+    this.#saveListeners.push(listener);
   }
 
   async document(path: string): Promise<Document | undefined> {
@@ -127,15 +137,27 @@ export class Workspace {
     return calls.slice(0, most);
   }
 
-  /** The schemas of a provider that `module` uses, if they are cached, embedded or installed. */
-  schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
-    const { reads = new Reads(this.files), value: known } = this.#loaded.get(module) ?? {};
-    const roots = this.#rootsOf(module.directory, reads);
+  /** A provider that `module` uses, if it is embedded or installed, or if its schemas are cached. */
+  provider(module: AnalyzedModule, provider: Provider): Promise<FoundProvider | undefined> {
+    const known = this.#loaded.get(module)?.value;
     const name = formatProvider(provider);
-    const found =
-      known?.get(name) ?? this.#schemas.find({ module, provider, roots, reads, mayStart: this.settings.trusted });
+    const found = known?.get(name) ?? this.#providers.find(this.#requestFor(module, provider));
     known?.set(name, found);
     return found;
+  }
+
+  async schemas(module: AnalyzedModule, provider: Provider): Promise<ProviderSchemas | undefined> {
+    return (await this.provider(module, provider))?.schemas;
+  }
+
+  /** The version in the lock file of the module, or of a root that uses it. */
+  lockedVersion(module: AnalyzedModule, provider: Provider): Promise<string | undefined> {
+    return lockedVersion(this.#requestFor(module, provider));
+  }
+
+  #requestFor(module: AnalyzedModule, provider: Provider): ProviderRequest {
+    const reads = this.#loaded.get(module)?.reads ?? new Reads(this.files);
+    return { module, provider, roots: this.#rootsOf(module.directory, reads), reads, mayStart: this.settings.trusted };
   }
 
   async #load(directory: string, reads: Reads): Promise<AnalyzedModule> {

@@ -27,14 +27,13 @@ export async function typeFacts(
   type: string,
 ): Promise<Partial<Member>> {
   const block = (await typesOf(site, provider, mode))?.get(type)?.block;
-  const url = providerPage(provider, { mode, type });
   if (block === undefined) return {};
   // The legacy SDK declares each resource's `id` as optional, and then refuses a value for it.
   const isOwnId = ({ name }: Member): boolean =>
     name === "id" && mode === "managed" && block.attributes.get(name)?.computed === true;
   const nested = (): readonly Member[] =>
     membersOfSchema(block).map((each) => (isOwnId(each) ? { ...each, readOnly: true } : each));
-  return { ...documentationOf(block), url, nested };
+  return { ...documentationOf(block), url: await providerPage(site, provider, { mode, type }), nested };
 }
 
 /** The types of the module's providers, and of the one that the typed prefix implies. No schema is decoded. */
@@ -60,7 +59,7 @@ export function providerNames(site: Site): readonly Member[] {
   return localProviderNames(site).map((name) => {
     const provider = providerNamed(site.module, name);
     const detail = formatProviderForDisplay(provider, provider.hostname);
-    return { name, kind: "label", detail, url: providerPage(provider) };
+    return { name, kind: "label", detail, resolve: async () => ({ url: await providerPage(site, provider) }) };
   });
 }
 
