@@ -53,7 +53,7 @@ export async function main(argv: readonly string[], env: Environment, options: M
 
 async function run(
   executable: string,
-  { argv, env, error: untranslated }: Translation,
+  { argv, env, error: untranslated, nothingToRun }: Translation,
   { providers = [], openTerminal = processTerminal }: MainOptions,
 ): Promise<number> {
   const program = path.basename(executable);
@@ -75,6 +75,10 @@ async function run(
   if (untranslated !== undefined || options.error !== undefined) {
     terminal.err(`${untranslated ?? options.error}\n`);
     return 1;
+  }
+  if (nothingToRun !== undefined) {
+    terminal.err(`${nothingToRun}\n`);
+    return 0;
   }
   if (options.autocomplete !== undefined)
     return changeCompletion(options.autocomplete, { program, executable }, terminal);

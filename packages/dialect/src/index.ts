@@ -16,3 +16,4 @@ export {
 export type { FeatureReleases } from "./feature-releases.js";
 export { type LanguageFeature, languageHas, languageNote } from "./language-features.js";
 export { compareReleases, describeSeries, findRelease, publishedReleases, usualReleases } from "./releases.js";
+export { managedTools, toolListFiles } from "./version-managers.js";

@@ -117,6 +117,10 @@ export interface RootsRun {
   readonly onlyWarnsOfEnvironment?: boolean;
   /** @deprecated Use `options.parallelism`. */
   readonly parallelism?: number | undefined;
+  /** Receives a sentence that says why roots are not selected. */
+  readonly onLeftOut?: (reason: string) => void;
+  /** The dependents of a root that fails are still planned and applied, with the outputs that its state has. */
+  readonly continuesAfterFailure?: boolean;
   /** The maximum number of concurrent roots, which also bounds the number of provider processes. */
   readonly rootParallelism: number;
 }

@@ -6,6 +6,7 @@ import type { Environment } from "@landform/system";
 import type { Config } from "./config-file.js";
 import { generatedFile } from "./generated-files.js";
 import { type BlockType, terragruntVersion } from "./language.js";
+import { pinsReleaseBefore } from "./pinned-release.js";
 import { mayBeFile } from "./program-functions.js";
 import { decodeRemoteState } from "./remote-state.js";
 import {
@@ -62,7 +63,8 @@ export function decodeUnit(
     inputs: inputs === undefined ? new Map() : membersOf(inputs),
     settings: hasKnownSettings(config) ? decodeSettings(config, env, diags) : undefined,
     rendered: () => scope.rendered(config),
-    exclusion: flagIn(top, "skip") ? { withDependencies: false, noRun: true } : exclusionOf(exclude, command),
+    exclusion:
+      (flagIn(top, "skip") ? skipExclusion(scope, rangeOf("skip")) : undefined) ?? exclusionOf(exclude, command),
     tool: toolOf(env.TG_TF_PATH || textIn(top, "terraform_binary"), rangeOf("terraform_binary"), diags),
   };
 }
@@ -201,6 +203,16 @@ export function roleOf(top: Section | undefined, env: Environment): UnitRole | u
   };
 }
 
+/** The effect of `skip = true` at `range`. Before Terragrunt 0.68, a unit did not inherit it from an included file. */
+function skipExclusion(
+  { file, directory, evaluation }: UnitScope,
+  range: SourceRange | undefined,
+): Exclusion | undefined {
+  const isInherited = !file.top.attributes.has("skip");
+  if (isInherited && pinsReleaseBefore(directory, [0, 68], evaluation.noteRead)) return undefined;
+  return { setting: isInherited ? "inherited skip" : "skip", range, withDependencies: false, noRun: true };
+}
+
 function exclusionOf(section: Section | undefined, command: string): Exclusion | undefined {
   const actions = textsIn(section, "actions");
   const isNamed = actions.some(
@@ -208,6 +220,8 @@ function exclusionOf(section: Section | undefined, command: string): Exclusion |
   );
   if (flagIn(section, "if") !== true || !isNamed) return undefined;
   return {
+    setting: "exclude",
+    range: section?.range,
     withDependencies: flagIn(section, "exclude_dependencies") === true,
     noRun: flagIn(section, "no_run") === true,
   };

@@ -7,7 +7,8 @@ export { ownFunctionNames } from "./functions.js";
 export { isGeneratedText } from "./generated-files.js";
 export { inputText, partlyKnownInput } from "./input-text.js";
 export { type BlockType, language, removedFields, stackFileName, valuesFileName } from "./language.js";
-export { isOptionSet } from "./option-variables.js";
+export { isOptionOn, isOptionSet } from "./option-variables.js";
+export { pinsReleaseBefore } from "./pinned-release.js";
 export { membersOf } from "./section.js";
 export { type StackComponent, stackDirectoryName, valuesHeader } from "./stack-file.js";
 export type {

@@ -4,7 +4,7 @@ import { unitError } from "./section.js";
 
 /**
  * The variables of Terragrunt's options that we refuse, without their prefix, and what to do instead. Teams also use `TG_`
- * for variables of their own, so other names pass. The options that remain tune only Terragrunt's log, prompts and caches.
+ * for variables of their own, so other names pass. The options that we neither refuse nor honour tune only Terragrunt's log, prompts and caches.
  */
 const refused: readonly (readonly [RegExp, string])[] = [
   [/^(?:ALL|GRAPH(?:_ROOT)?)$/, "use -all and -with-dependents"],
@@ -43,6 +43,18 @@ const renamed: Readonly<Record<string, string>> = {
 /** Whether the variable of an option has a value that is not false. */
 export function isOptionSet(value: string | undefined): boolean {
   return value !== undefined && !/^(?:|0|f|false)$/i.test(value);
+}
+
+/** The switches that change a run after its units have been read, each with the name that its variable had before 1.0. */
+const formerSwitches = {
+  TG_BACKEND_REQUIRE_BOOTSTRAP: "TERRAGRUNT_FAIL_ON_STATE_BUCKET_CREATION",
+  TG_DISABLE_BUCKET_UPDATE: "TERRAGRUNT_DISABLE_BUCKET_UPDATE",
+  TG_QUEUE_IGNORE_ERRORS: "TERRAGRUNT_IGNORE_DEPENDENCY_ERRORS",
+} as const;
+
+/** Whether `env` turns a switch on, under its present name or else its former one. */
+export function isOptionOn(env: Environment, name: keyof typeof formerSwitches): boolean {
+  return isOptionSet(env[name] ?? env[formerSwitches[name]]);
 }
 
 /** An error for each option in `env` that would change a run of Terragrunt, and that we do not honour. */

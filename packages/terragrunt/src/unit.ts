@@ -14,7 +14,7 @@ export interface Unit {
   readonly inputs: ReadonlyMap<string, Value> | undefined;
   /** Undefined while any setting depends on an unknown output. */
   readonly settings: UnitSettings | undefined;
-  /** Set if an `exclude` block applies to the command. */
+  /** Set if `skip` or an `exclude` block applies to the command. */
   readonly exclusion: Exclusion | undefined;
   /** The whole configuration, as `render` shows it. */
   readonly rendered: () => Value;
@@ -62,6 +62,9 @@ export interface UnitDependency {
 }
 
 export interface Exclusion {
+  /** What excludes the unit, which is written at `range`. */
+  readonly setting: "exclude" | "skip" | "inherited skip";
+  readonly range: SourceRange | undefined;
   readonly withDependencies: boolean;
   /** The exclusion also applies to a command in this unit alone. */
   readonly noRun: boolean;

@@ -13,6 +13,7 @@ import {
   selectNames,
   selectRoots,
 } from "@landform/stacks";
+import { isOptionSet } from "@landform/terragrunt";
 import { flag } from "../arguments/flags.js";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
@@ -34,9 +35,13 @@ import {
 type Job = Omit<RootsJob, "flags">;
 
 /** The plan of the selected roots, and a way to plan some of them again. Undefined after errors, which have been shown. */
-export async function planSelected({ set, selection, run, say }: Job, options: PlanRootsOptions) {
+export async function planSelected({ context, set, selection, run, say }: Job, options: PlanRootsOptions) {
   const linked = await selectRoots(set, selection, run);
   if (linked === undefined) return undefined;
+  if (linked.removed?.length && isOptionSet(context.env.TG_FILTER_ALLOW_DESTROY)) {
+    const detail = `--filter-allow-destroy asks to destroy the removed ${rootList(linked.removed)}, which landform cannot do. Destroy them from a commit that still has them, and then run this command without the option.`;
+    return void reportError(context, "Unsupported Terragrunt option", detail);
+  }
   if (linked.selected.length < set.roots.size) say(`Selected ${rootList(linked.selected)}\n`);
   const replan = (selected: readonly string[], applied: readonly RootPlan[] = []) =>
     planRoots({ ...linked, selected }, { ...options, applied }, run);

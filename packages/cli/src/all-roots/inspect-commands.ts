@@ -123,7 +123,7 @@ export const graph = rootsCommand({
   mostArguments: 0,
   printsDocument: () => true,
   async run({ context, set, selection, run, flags }) {
-    const linked = await selectRoots(set, selection, run, "graph");
+    const linked = await selectRoots(set, { ...selection, withExcluded: true }, run, "graph");
     if (linked === undefined) return 1;
     const roots = linked.selected.map((name) => {
       const { dependsOn = [], diagnostics = [] } = linked.roots.get(name) ?? {};

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { WithDiagnostics } from "@landform/diagnostics";
+import { escapeLine, type WithDiagnostics } from "@landform/diagnostics";
 import {
   applyRequestFlags,
   parallelismFlag,
@@ -10,6 +10,7 @@ import {
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
 import { defaultRootParallelism, openRoots } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
+import { isOptionOn } from "@landform/terragrunt";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { OptionHelp, Usage } from "../arguments/help.js";
@@ -138,6 +139,8 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         lock: common.lock,
         lockTimeoutMs: common["lock-timeout"],
         options: requestOptions(requested),
+        onLeftOut: (reason) => say(`${escapeLine(reason)}\n`),
+        continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
         rootParallelism: rootParallelism > 0 ? rootParallelism : defaultRootParallelism,
       };
       const selection = {

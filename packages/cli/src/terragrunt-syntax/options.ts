@@ -1,4 +1,5 @@
 import type { Environment } from "@landform/system";
+import { isOptionSet } from "@landform/terragrunt";
 
 /** Terragrunt's options with a value. */
 const withValue = `auth-provider-cmd config download-dir excludes-file experiment feature filter filters-file graph-root
@@ -33,6 +34,7 @@ const formerNames: Readonly<Record<string, string>> = {
   "ignore-dependency-order": "queue-ignore-dag-order",
   "ignore-external-dependencies": "queue-exclude-external",
   "include-external-dependencies": "queue-include-external",
+  "fail-on-state-bucket-creation": "backend-require-bootstrap",
   "fetch-dependency-output-from-state": "dependency-fetch-output-from-state",
   "forward-tf-stdout": "tf-forward-stdout",
   "hclfmt-file": "file",
@@ -47,6 +49,8 @@ export interface TerragruntLine {
   readonly options: Map<string, string[]>;
   /** The command and all other arguments. */
   readonly words: readonly string[];
+  /** An option has a name that starts with `--terragrunt-`, so the line is for a release before 1.0. */
+  readonly hasFormerNames: boolean;
 }
 
 /** Take Terragrunt's own options out of a command line. They have two hyphens, and end at `--`. */
@@ -54,10 +58,11 @@ export function splitOptions(argv: readonly string[]): TerragruntLine {
   const options = new Map<string, string[]>();
   const words: string[] = [];
   const rest = [...argv];
+  const hasFormerNames = argv.some((word) => word.startsWith("--terragrunt-"));
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const command = words.find((each) => !each.startsWith("-")) ?? "";
     const own = Object.hasOwn(valuesByCommand, command) ? valuesByCommand[command] : undefined;
-    if (word === "--") return { options, words: [...words, ...(own ? [] : [word]), ...rest] };
+    if (word === "--") return { options, words: [...words, ...(own ? [] : [word]), ...rest], hasFormerNames };
     const [, former, given = "", value] = /^--(terragrunt-)?([a-z-]+)(?:=(.*))?$/s.exec(word) ?? [];
     const name = word === "-a" && own ? "all" : (former && formerNames[given]) || given;
     const takesValue = withValue.includes(name) || own?.includes(name) || (former && name === "parallelism");
@@ -65,12 +70,18 @@ export function splitOptions(argv: readonly string[]): TerragruntLine {
     else if (value === "false" && !takesValue) options.set(name, []);
     else options.set(name, [...(options.get(name) ?? []), takesValue ? (value ?? rest.shift() ?? "") : "true"]);
   }
-  return { options, words };
+  return { options, words, hasFormerNames };
 }
 
 /** Each option has a variable too. */
 export function variableOf(option: string): string {
   return `TG_${option.toUpperCase().replaceAll("-", "_")}`;
+}
+
+/** The variable that an option had before 1.0. */
+function formerVariableOf(option: string): string {
+  const [former = option] = Object.entries(formerNames).find(([, present]) => present === option) ?? [];
+  return variableOf(former).replace("TG_", "TERRAGRUNT_");
 }
 
 /** Remove an option from the line and from `env`, and return its values. The line takes precedence. */
@@ -79,11 +90,12 @@ export function takeOption(
   env: Record<string, Environment[string]>,
   name: string,
 ): readonly string[] {
-  const variable = env[variableOf(name)] ?? "";
+  const variable = env[variableOf(name)] ?? env[formerVariableOf(name)] ?? "";
   const isList = name.startsWith("queue-");
-  const preset = /^(?:|0|f|false)$/i.test(variable) ? [] : isList ? variable.split(",") : [variable];
+  const preset = isOptionSet(variable) ? (isList ? variable.split(",") : [variable]) : [];
   const values = options.get(name) ?? preset;
   options.delete(name);
   delete env[variableOf(name)];
+  delete env[formerVariableOf(name)];
   return values;
 }

@@ -48,6 +48,28 @@ it("reads the variables of options, and passes on the options that it has no cou
 });
 
 it.each([
+  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_NO_AUTO_APPROVE: "true" }, "apply -all"],
+  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_AUTO_APPROVE: "false" }, "apply -all"],
+  ["run-all apply", { TERRAGRUNT_NON_INTERACTIVE: "true" }, "apply -all -auto-approve"],
+  ["run-all plan", { TERRAGRUNT_PARALLELISM: "1" }, "plan -all -root-parallelism=1"],
+  ["run-all plan", { TERRAGRUNT_EXCLUDE_DIR: "a" }, "plan -all -root=!=a"],
+  ["hclfmt", { TERRAGRUNT_CHECK: "true" }, "fmt -check -hcl"],
+  ["hcl fmt", { TG_CHECK: "true", TG_DIFF: "false" }, "fmt -check -hcl"],
+  ["stack output --filter ./a", { TG_JSON: "1" }, "stack output -root==a -json"],
+])("honours the variables of %s: %j", async (line, env, want) => {
+  expect((await translate(line, env)).argv).toEqual(want.split(" "));
+});
+
+it.each([
+  ["run-all apply --terragrunt-strict-include", true],
+  ["run-all apply --terragrunt-strict-include --terragrunt-include-dir a", false],
+  ["run --all apply --queue-strict-include", false],
+  ["apply --terragrunt-strict-include", false],
+])("%s runs nothing: %s", async (line, want) => {
+  expect((await translate(line)).nothingToRun !== undefined).toBe(want);
+});
+
+it.each([
   "reading=a.hcl",
   "a --filter b...",
   "[main...HEAD] --filter a",

@@ -1,6 +1,7 @@
 import path from "node:path";
 import { escapeLine } from "@landform/diagnostics";
 import type { Environment } from "@landform/system";
+import { pinsReleaseBefore } from "@landform/terragrunt";
 import { defaultBranch, exactRoot, filterArguments, UnsupportedFilter } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
@@ -8,6 +9,8 @@ export interface Translation {
   readonly argv: readonly string[];
   readonly env: Environment;
   readonly error?: string;
+  /** Why the command has nothing to do, and ends successfully. */
+  readonly nothingToRun?: string;
 }
 
 /** Terragrunt's commands, and ours that do the same. */
@@ -36,7 +39,18 @@ const lacking: readonly (readonly [theirs: RegExp, ours: string])[] = [
   ],
 ];
 
+/** Switches that our commands have under the same name, and that Terragrunt also reads from variables such as `TG_CHECK`. */
+const switchesByCommand: Readonly<Record<string, readonly string[]>> = {
+  "fmt -hcl": ["check", "diff"],
+  render: ["json", "write"],
+  "stack output": ["json", "raw"],
+};
+
 const families = /^(?:state|providers|workspace|backend|stack)$/;
+
+/** Pipelines list the changed units with this option, and the list may be empty. */
+const nothingIncluded =
+  "No unit is selected: before Terragrunt 1.0, strict-include runs only the units that include-dir names, and it names none.";
 
 /**
  * Our command line for one of Terragrunt's. An option without a counterpart becomes its variable, which the reader of units
@@ -62,8 +76,9 @@ export async function translateTerragrunt(argv: readonly string[], given: Enviro
   const { command, args } = splitCommand(translated.filter((word) => word !== ""));
   const [name = ""] = command;
 
+  const included = take("queue-include-dir");
   const selection = [
-    ...take("queue-include-dir").map((each) => `-root=${exactRoot(each, directory)}`),
+    ...included.map((each) => `-root=${exactRoot(each, directory)}`),
     ...take("queue-exclude-dir").map((each) => `-root=!${exactRoot(each, directory)}`),
   ];
   const filters = [...take("filter"), ...(has("filter-affected") ? [`[${await defaultBranch(directory)}]`] : [])];
@@ -76,7 +91,10 @@ export async function translateTerragrunt(argv: readonly string[], given: Enviro
       "landform selects by name, path and a Git range up to HEAD. Use -root, -changed-since, -with-dependencies and -with-dependents.";
     return { argv, env, error: `Unsupported filter: ${escapeLine(error.message)}\n${advice}` };
   }
-  const mayApprove = [has("non-interactive"), !has("no-auto-approve")].every(Boolean);
+  const isStrict = has("queue-strict-include") && (line.hasFormerNames || pinsReleaseBefore(directory, [1, 0]));
+  if (isAll && isStrict && included.length + filters.length === 0) return { argv, env, nothingToRun: nothingIncluded };
+  const asksApproval = has("no-auto-approve") || /^(?:0|f|false)$/i.test(env.TERRAGRUNT_AUTO_APPROVE ?? "");
+  const mayApprove = has("non-interactive") && !asksApproval;
   const forAll = [
     ...selection,
     ...take("parallelism").map((each) => `-root-parallelism=${each}`),
@@ -84,6 +102,7 @@ export async function translateTerragrunt(argv: readonly string[], given: Enviro
   ];
   const added = [
     ...leading.filter((word) => /^--?no-color$/.test(word)),
+    ...(switchesByCommand[found?.[1] || command.join(" ")] ?? []).filter(has).map((each) => `-${each}`),
     ...take("format").map((format) => `-${format}`),
     ...take("exclude-dir").map((each) => `-exclude-dir=${each}`),
   ];
@@ -115,5 +134,6 @@ function splitCommand(words: readonly string[]): { command: readonly string[]; a
 function commandForAll(command: readonly string[], options: readonly string[]): readonly string[] {
   if (command[0] === "fmt") return ["fmt", "-recursive"];
   if (command[0] === "refresh") return ["apply", "-all", "-refresh-only", "-auto-approve", ...options];
+  if (command.join(" ") === "stack output") return [...command, ...options];
   return command[0] === "stack" ? command : [...command, "-all", ...options];
 }

@@ -139,7 +139,7 @@ export class LandformRoots {
   graph(options: SelectSettings = {}): Promise<Readonly<Record<string, readonly string[]>>> {
     return this.#call(options, selectKeys, async (call, run) => {
       const { selected, roots } = call.take({
-        value: await selectRoots(this.#set, options, run, "graph"),
+        value: await selectRoots(this.#set, { ...options, withExcluded: true }, run, "graph"),
         diagnostics: [],
       });
       return Object.fromEntries(selected.map((name) => [name, roots.get(name)?.dependsOn ?? []]));

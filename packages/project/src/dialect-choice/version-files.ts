@@ -1,5 +1,12 @@
 import { parseConstraints } from "@landform/addrs";
-import { type Dialect, findRelease, publishedReleases, type Tool } from "@landform/dialect";
+import {
+  type Dialect,
+  findRelease,
+  managedTools,
+  publishedReleases,
+  type Tool,
+  toolListFiles,
+} from "@landform/dialect";
 import { meetsAll } from "./constraints.js";
 
 /** The releases that a file asks for. */
@@ -21,33 +28,10 @@ export interface VersionEntry {
 
 /** The entries of a `.terraform-version`, `.opentofu-version`, `.tool-versions` or `mise.toml`, as tfenv, tofuenv, tenv, asdf and mise read them. */
 export function parseVersionFile(name: string, content: string): readonly VersionEntry[] {
-  const lines = content
-    .split(/[\r\n]+/)
-    .map((line) => line.replace(/#.*/, "").trim())
-    .filter((line) => line !== "");
-  if (name === ".tool-versions") return lines.flatMap(toolEntry);
-  if (name.endsWith(".toml")) return miseEntries(lines);
-  const tool = name === ".opentofu-version" ? "tofu" : "terraform";
-  const [text] = lines;
-  return text === undefined ? [] : [{ tool, text, selection: selectedByOwnFile(tool, text) }];
-}
-
-/** Further versions on a line are fallbacks. mise may put a source before the name, as in `aqua:hashicorp/terraform`. */
-function toolEntry(line: string): readonly VersionEntry[] {
-  const [name = "", text = ""] = line.split(/\s+/);
-  const tool = toolNames.get(name.replace(/^.*[:/]/, ""));
-  return tool === undefined ? [] : [{ tool, text, selection: selectedByToolVersions(tool, text) }];
-}
-
-/** A tool's value is a version, a list of them, or a table with `version`. A template names only the tool. */
-function miseEntries(lines: readonly string[]): readonly VersionEntry[] {
-  let table = "";
-  return lines.flatMap((line) => {
-    table = /^\[+\s*([^\]]*?)\s*\]+$/.exec(line)?.[1] ?? table;
-    const [, key = "", value = ""] = /^([^=]*?)\s*=(.*)$/.exec(line) ?? [];
-    const [, name] = /^\.?tools\.(.+?)(?:\.version)?$/.exec(`${table}.${key}`.replace(/["']/g, "")) ?? [];
-    const [, text = "system"] = /(?:^[\s[]*|\bversion\s*=\s*)["']([^"'{]+)["']/.exec(value) ?? [];
-    return name === undefined ? [] : toolEntry(`${name} ${text.replace(/^sub-.*/, "system")}`);
+  const select = toolListFiles.includes(name) ? selectedByToolVersions : selectedByOwnFile;
+  return managedTools(name, content).flatMap(({ name: toolName, version: text }) => {
+    const tool = toolNames.get(toolName);
+    return tool === undefined ? [] : { tool, text, selection: select(tool, text) };
   });
 }
 

@@ -73,10 +73,13 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
       const earlier = outcomes.get(outcome.name)?.counts ?? [];
       outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
     }
-    if ([...outcomes.values()].some(hasStopped)) return result("failed");
-    const waiting = plan.roots.filter((root) => isUnfinished(root) || postponed.has(root.name));
-    if (waiting.length === 0) return result("complete");
-    if (review.replan === undefined) return result("waiting");
+    const stopped = new Set([...outcomes.values()].filter(hasStopped).map(({ name }) => name));
+    if (stopped.size > 0 && (!run.continuesAfterFailure || run.signal.aborted)) return result("failed");
+    const waiting = plan.roots.filter(
+      (root) => (isUnfinished(root) || postponed.has(root.name)) && !stopped.has(root.name),
+    );
+    if (waiting.length === 0) return result(stopped.size > 0 ? "failed" : "complete");
+    if (review.replan === undefined) return result(stopped.size > 0 ? "failed" : "waiting");
     const remainder = JSON.stringify(
       waiting.map(({ name, shown }) => [name, shown?.plan.deferred.map((each) => each.address)]),
     );
@@ -98,7 +101,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
 async function reviewRound(planned: RootsPlan, round: number, review: RootsReview, run: RootsRun) {
   const { plan } = await checkPolicies(planned, review.policies, run);
   await review.onPlan?.(plan);
-  if (plan.roots.some(isUnplanned) || run.signal.aborted) return undefined;
+  if (plan.roots.some((root) => stopsRound(root, run)) || run.signal.aborted) return undefined;
   const subject = plan.roots.find(({ content }) => content !== undefined)?.content;
   if (subject === undefined) return plan;
   // The reviewers see the whole plan, but their verdicts are validated like those about a single one.
@@ -106,6 +109,12 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
   const { value, diagnostics } = await reviewPlan(subject, reviewers);
   run.report(undefined, diagnostics);
   return value && plan;
+}
+
+/** Even a run that continues after failures stops for a policy's denial, and for a move that lacks one side's plan. */
+function stopsRound(root: RootPlan, { continuesAfterFailure }: RootsRun): boolean {
+  const isDenied = root.content !== undefined;
+  return isUnplanned(root) && (!continuesAfterFailure || isDenied || root.transfer !== undefined);
 }
 
 const outdatedWarning: Diagnostic = {
@@ -166,8 +175,10 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
     isDestroy ? [...plan.roots].reverse() : plan.roots,
     (root) => (isDestroy ? dependents(root.name) : root.dependsOn),
     run.rootParallelism,
-    async (root, before) => {
+    async (root, ended) => {
       const { name } = root;
+      if (isUnplanned(root)) return { name, status: "failed", counts: [] };
+      const before = run.continuesAfterFailure ? ended.filter((each) => !hasStopped(each)) : ended;
       const failed = before.find(hasStopped);
       const unmoved = root.transfer && versions === undefined ? "the move between states did not finish" : undefined;
       const reason = run.signal.aborted
@@ -184,7 +195,9 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       const { paused } = root;
       const waiting: RootOutcome = { name, status: "waiting", counts: [] };
       if (paused === undefined) return waiting;
-      if (outdated || before.some((each) => postponed.has(each.name))) {
+      // The plan relies on outputs that a failed apply may not have stored.
+      const followsFailedApply = !isDestroy && ended.some((each) => hasStopped(each) && acting.has(each.name));
+      if (outdated || followsFailedApply || before.some((each) => postponed.has(each.name))) {
         if (outdated) run.report(name, [outdated]);
         postponed.add(name);
         track(name, waiting);

@@ -65,11 +65,12 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
   const set = mode === "destroy" ? withoutProtected(all, run) : all;
   // Deferral lets a root be planned with outputs that are still unknown. A destroy reads only stored ones.
   const allowDeferral = mode !== "destroy" || merged.allowDeferral;
+  const selected = new Set(set.selected);
   const planning: Planning = {
     mode,
     policies,
     set,
-    selected: new Set(set.selected),
+    selected,
     run,
     upstreams: new UpstreamRoots(set, run),
     moves: await planMoves(set, new Set(mode === "normal" ? set.selected : []), run),
@@ -82,7 +83,8 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
     roots,
     ({ dependsOn }) => (mode === "destroy" ? [] : dependsOn),
     run.rootParallelism,
-    async ({ name, root, dependsOn }, before) => {
+    async ({ name, root, dependsOn }, dependencies) => {
+      const before = run.continuesAfterFailure ? dependencies.filter((each) => !isUnplanned(each)) : dependencies;
       const failed = before.find(isUnplanned);
       const transfer = planning.moves.transferOf(name);
       const plan = (ready: LinkedRoot, own: RootsRun) => planRoot(ready, before, { ...planning, run: own });
@@ -91,6 +93,11 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
         const planned = await withMoves(name, planning, () =>
           planWithUnits(root, before, { mode, run: addressed }, plan),
         );
+        if (run.continuesAfterFailure && isUnplanned(planned)) {
+          // From here on it supplies its stored outputs, like a root that was never selected.
+          selected.delete(name);
+          planning.upstreams.dropPlanned(name);
+        }
         return { ...planned, dependsOn, transfer };
       }
       const reason = failed === undefined ? "the run was interrupted" : `${failed.name} has no plan`;

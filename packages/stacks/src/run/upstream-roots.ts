@@ -25,6 +25,10 @@ export class UpstreamRoots {
     this.#planned.set(name, upstream);
   }
 
+  dropPlanned(name: string): void {
+    this.#planned.delete(name);
+  }
+
   /** The outputs of the roots that `root` reads or waits for. */
   of(root: LinkedRoot, diags: DiagnosticList): Promise<ReadonlyMap<string, Upstream>> {
     return this.#above(root, new Map([[root.name, { value: undefined, diagnostics: [] }]]), diags);

@@ -7,9 +7,10 @@ import { isAtOrBelow, matchesRoot } from "../find/path-patterns.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
 import { conflictsIn, inDependencyOrder } from "../link/root-conflicts.js";
-import { type RootSet, type RootsRun, rootError, someNames } from "../root.js";
+import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
 import { withPreparedUnits } from "../units/unit-runs.js";
 import { isTargeted, ownAddressProblems, rootNameProblems } from "./root-addresses.js";
+import { emptySelectionNotes, exclusionNotes } from "./selection-notes.js";
 import { sharedPrograms } from "./shared-programs.js";
 
 /** Which roots an operation works on. All of them by default. */
@@ -24,6 +25,8 @@ export interface RootSelection {
   readonly withDependencies?: boolean | undefined;
   /** Add what depends on the selected roots. */
   readonly withDependents?: boolean | undefined;
+  /** Keep the units that `skip` or an `exclude` block leaves out. */
+  readonly withExcluded?: boolean | undefined;
 }
 
 export interface SelectedRoots extends LinkedRoots {
@@ -61,7 +64,8 @@ export async function selectRoots(
     ...(selection.withDependencies ? reachable(graph, matched, "dependencies") : []),
     ...(selection.withDependents ? reachable(graph, matched, "dependents") : []),
   ]);
-  for (const { name, unit } of roots.values()) if (unit?.isExcluded || leftOut.includes(name)) chosen.delete(name);
+  for (const root of roots.values())
+    if (isExcluded(root, selection) || leftOut.includes(root.name)) chosen.delete(root.name);
   let hasFailed = false;
   const report: RootsRun["report"] = (root, found, sources) => {
     hasFailed ||= purpose === "run" && hasErrors(found);
@@ -139,11 +143,16 @@ export function followsEdges({ withDependencies, withDependents }: RootSelection
   return withDependencies === true || withDependents === true;
 }
 
+function isExcluded({ unit }: Pick<Root, "unit">, { withExcluded }: RootSelection): boolean {
+  return unit?.isExcluded === true && withExcluded !== true;
+}
+
 async function matchRoots(
   set: RootSet,
-  { roots: patterns = [], names: only, changedSince }: RootSelection,
+  selection: RootSelection,
   run: RootsRun,
 ): Promise<(ChangedRoots & { readonly leftOut: readonly string[] }) | undefined> {
+  const { roots: patterns = [], names: only, changedSince } = selection;
   const names = [...set.roots.keys()];
   const changed =
     changedSince === undefined
@@ -168,11 +177,22 @@ async function matchRoots(
   );
   for (const name of wanted) for (const other of set.roots.get(name)?.settings.wants ?? []) wanted.add(other);
   const leftOut = names.filter((name) => excluded.some((each) => matches(name, each)));
-  const matched = names
-    .filter((name) => wanted.has(name) && !leftOut.includes(name))
-    .flatMap((name) => set.roots.get(name) ?? [])
-    .filter((root) => root.unit?.isExcluded !== true && isTargeted(root, run.options));
-  return { ...changed.value, names: matched.map(({ name }) => name), leftOut };
+  const asked = [...set.roots.values()].filter(({ name }) => wanted.has(name) && !leftOut.includes(name));
+  const runnable = asked.filter((root) => !isExcluded(root, selection));
+  const matched = runnable.filter((root) => isTargeted(root, run.options));
+  const namesOf = (roots: readonly Root[]): readonly string[] => roots.map(({ name }) => name);
+  const steps = {
+    changed: changed.value.names,
+    included: [...wanted],
+    notLeftOut: namesOf(asked),
+    notExcluded: namesOf(runnable),
+  };
+  const notes = [
+    ...(runnable.length < asked.length ? exclusionNotes(asked, set) : []),
+    ...(matched.length === 0 ? emptySelectionNotes(steps, changedSince) : []),
+  ];
+  for (const note of notes) run.onLeftOut?.(note);
+  return { ...changed.value, names: namesOf(matched), leftOut };
 }
 
 function unsearchedWarnings(names: readonly string[]): readonly Diagnostic[] {

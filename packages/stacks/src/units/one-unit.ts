@@ -62,10 +62,12 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const { value: described } = await runner.reader.read(file);
   if (described && !(await needs.onDirectory(described.source.workingDirectory))) return stop();
   if (described?.exclusion?.noRun) {
+    const { setting, range } = described.exclusion;
     diags.add({
       severity: "warning",
       summary: "Unit is excluded",
-      detail: `Its exclude block, or skip, keeps ${command} from running.`,
+      detail: `${setting === "exclude" ? "An exclude block" : "The argument skip"} keeps ${command} from running in this unit.`,
+      ...(range && { subject: range }),
     });
     return { ...stop(), isExcluded: true };
   }

@@ -1,6 +1,6 @@
 import { isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
-import { isOptionSet, membersOf } from "@landform/terragrunt";
+import { isOptionOn, membersOf } from "@landform/terragrunt";
 import type { RenderedUnit, UnitCommands } from "../root-unit.js";
 import { UnitOutputs } from "./unit-outputs.js";
 import { type RunnerOptions, UnitRunner } from "./unit-runner.js";
@@ -25,7 +25,7 @@ export function unitCommands(file: string, runner: UnitRunner, outputs: UnitOutp
       const unit = await outputs.resolveSettings(file, diags);
       const context = unit?.settings && (await runner.hookContext(unit, unit.settings, "backend", diags));
       const changes =
-        context && (await runner.bootstrap(context, !isOptionSet(context.env.TG_DISABLE_BUCKET_UPDATE), diags));
+        context && (await runner.bootstrap(context, !isOptionOn(context.env, "TG_DISABLE_BUCKET_UPDATE"), diags));
       return { value: diags.hasErrors ? undefined : changes, diagnostics: diags.items };
     },
   };

@@ -31,6 +31,7 @@ import { type Environment, mergeEnvironments } from "@landform/system";
 import {
   type AssumedCredentials,
   assumeUnitRole,
+  isOptionOn,
   isOptionSet,
   type Unit,
   UnitReader,
@@ -359,7 +360,7 @@ export class UnitRunner {
 }
 
 function bootstrapsByItself({ env, settings }: HookContext): boolean {
-  const isForbidden = isOptionSet(env.TG_BACKEND_REQUIRE_BOOTSTRAP) || settings.backend?.disablesInit === true;
+  const isForbidden = isOptionOn(env, "TG_BACKEND_REQUIRE_BOOTSTRAP") || settings.backend?.disablesInit === true;
   return isOptionSet(env.TG_BACKEND_BOOTSTRAP) && !isForbidden;
 }
 

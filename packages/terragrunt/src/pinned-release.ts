@@ -1,0 +1,46 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { limits } from "@landform/diagnostics";
+import { managedTools, toolListFiles } from "@landform/dialect";
+import { ancestorsOf, decodeText, readBounded } from "@landform/system";
+
+const versionFiles = [".terragrunt-version", ...toolListFiles];
+
+/**
+ * Whether the nearest version file at or above `directory`, within its repository, pins a Terragrunt before
+ * `major.minor`. Without a pin, a repository follows the newest release. `noteRead` gets the file that pins one.
+ */
+export function pinsReleaseBefore(
+  directory: string,
+  [major, minor]: readonly [number, number],
+  noteRead?: (file: string) => void,
+): boolean {
+  const pin = findPin(directory);
+  if (pin === undefined) return false;
+  noteRead?.(pin.file);
+  // The number may stand in a pattern or a constraint, such as `latest:^0.58` or `~> 0.58.0`.
+  const [, pinnedMajor, pinnedMinor] = /(\d+)\\?\.(\d+)/.exec(pin.version) ?? [];
+  if (pinnedMajor === undefined || pin.version.startsWith(">")) return false;
+  return Number(pinnedMajor) === major ? Number(pinnedMinor) < minor : Number(pinnedMajor) < major;
+}
+
+function findPin(directory: string): { readonly file: string; readonly version: string } | undefined {
+  for (const ancestor of ancestorsOf(directory)) {
+    for (const name of versionFiles) {
+      const file = path.join(ancestor, name);
+      const tool = managedTools(name, textOf(file)).find((each) => each.name === "terragrunt");
+      if (tool !== undefined) return { file, version: tool.version };
+    }
+    if (existsSync(path.join(ancestor, ".git"))) break;
+  }
+  return undefined;
+}
+
+/** A file that cannot be read pins nothing. */
+function textOf(file: string): string {
+  try {
+    return decodeText(readBounded(file, limits.sourceFileBytes));
+  } catch {
+    return "";
+  }
+}
