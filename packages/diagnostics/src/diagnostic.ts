@@ -110,6 +110,8 @@ export type DiagnosticExtra =
   | { readonly kind: "undeclared" }
   /** The source or version of a module call depends on a value that is not known. */
   | { readonly kind: "unknownModuleSource" }
+  /** The directory of a called module does not exist. */
+  | { readonly kind: "missingModule" }
   /** A required variable of the root module has no value. */
   | { readonly kind: "missingInput" }
   /** The value of a variable does not fit its type. `filename` is where the value is written. */

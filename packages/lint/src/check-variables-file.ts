@@ -2,11 +2,12 @@ import type { AnalyzedModule, SourceFile } from "@landform/analysis";
 import { conversionMessage, convertToConstraint, parseVariablesFile, type VariableConfig } from "@landform/config";
 import { isConversionError, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
-import { type Attribute, didYouMean, evaluate, justAttributes } from "@landform/hcl";
+import { type Attribute, didYouMean, type Expression, evaluate, justAttributes } from "@landform/hcl";
+import { droppedAttributes } from "./dropped-attributes.js";
 
 /**
  * Without `module`, only the values themselves are checked. With `onlyTypos`, an undeclared name is reported only if it is
- * close to a variable that the file does not set.
+ * close to a variable or an optional attribute that the file does not set.
  */
 export function checkVariablesFile(
   file: SourceFile,
@@ -23,7 +24,8 @@ export function checkVariablesFile(
   return [...attributes.values()].flatMap((attribute): readonly Diagnostic[] => {
     const { name, nameRange } = attribute;
     const variable = variables?.get(name);
-    if (variables === undefined || variable !== undefined || !isComplete) return checkValue(attribute, variable);
+    if (variables === undefined || variable !== undefined || !isComplete)
+      return checkValue(attribute, variable, onlyTypos);
     const suggestion = didYouMean(name, unset);
     if (onlyTypos && suggestion === "") return [];
     const advice = suggestion || " Declare it, or remove it from the file.";
@@ -32,7 +34,11 @@ export function checkVariablesFile(
   });
 }
 
-function checkValue({ name, expression }: Attribute, variable: VariableConfig | undefined): readonly Diagnostic[] {
+function checkValue(
+  { name, expression }: Attribute,
+  variable: VariableConfig | undefined,
+  onlyTypos: boolean,
+): readonly Diagnostic[] {
   const diags = new DiagnosticList();
   const value = evaluate(expression, undefined, diags);
   const detail = variable === undefined || diags.hasErrors ? undefined : mismatch(value, variable);
@@ -41,7 +47,25 @@ function checkValue({ name, expression }: Attribute, variable: VariableConfig | 
   // An explanation may quote a key, or a word whose quotes are missing.
   const isSecret = variable !== undefined && (variable.sensitive || variable.ephemeral);
   const secretDetail = `The secret var.${name} needs a constant value that fits its type.`;
-  return diags.items.map((problem) => (isSecret ? { ...problem, detail: secretDetail } : problem));
+  const problems = diags.items.map((problem) => (isSecret ? { ...problem, detail: secretDetail } : problem));
+  return problems.length > 0 || variable === undefined ? problems : checkAttributes(expression, variable, onlyTypos);
+}
+
+/** The detail does not quote the written key, which may be a part of a secret. */
+export function checkAttributes(
+  expression: Expression,
+  variable: VariableConfig,
+  onlyTypos: boolean,
+): readonly Diagnostic[] {
+  return droppedAttributes(expression, variable.constraint).flatMap(
+    ({ name, nameRange, unset }): readonly Diagnostic[] => {
+      const suggestion = didYouMean(name, unset);
+      if (onlyTypos && suggestion === "") return [];
+      const advice = suggestion || " Add it to the type, or remove it here.";
+      const detail = `The type of var.${variable.name} has no such attribute, so its value is dropped.${advice}`;
+      return [{ severity: "warning", summary: "Value for undeclared attribute", detail, subject: nameRange }];
+    },
+  );
 }
 
 function mismatch(value: Value, variable: VariableConfig): string | undefined {

@@ -33,6 +33,18 @@ describe("fixModule", () => {
     expect(await fixed(output(before))).toBe(output(after));
   });
 
+  const blocks = 'resource "a" "counted" {\n  count = 2\n}\nresource "a" "single" {}\n';
+  it.each([
+    ["a.counted.*.id[0]", "a.counted[0].id"],
+    ["a.counted.*.tags[var.n].name", "a.counted[var.n].tags.name"],
+    ['"${a.counted.*.id["${var.n}"]}"', "a.counted[var.n].id"],
+    ["a.single.*.id[0]", "(a.single[*].id)[0]"],
+    ["a.counted.*.tags.name[0]", "(a.counted[*].tags.name)[0]"],
+    ['a.counted.*.id["0"]', '(a.counted[*].id)["0"]'],
+  ])("indexes an instance directly where that is equal: %s", async (before, after) => {
+    expect(await fixed(blocks + output(before))).toBe(blocks + output(after));
+  });
+
   const used = output("local.a");
   it.each([
     ["a chain, and its block", locals("b = local.c", "c = 1", "d = 2"), ""],

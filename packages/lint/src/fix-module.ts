@@ -3,15 +3,13 @@ import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import { lintModule } from "./lint-module.js";
-import { unusedDeclarations, unusedLocal } from "./rules/declarations/unused-declarations.js";
+import type { LintContext } from "./rule.js";
 import type { LintSettings } from "./settings/lint-settings.js";
 
-export interface FixOptions {
+export interface FixOptions extends LintContext {
   readonly files: ConfigFiles;
   readonly settings: LintSettings;
   readonly analyze: (files: ConfigFiles) => Promise<AnalyzedModule>;
-  /** Whether other modules have a link to this file. They may use the declarations that this one does not. */
-  readonly isShared: (path: string) => boolean;
 }
 
 /**
@@ -19,12 +17,12 @@ export interface FixOptions {
  * file. A file that was aligned as `fmt` does it stays so.
  */
 export async function fixModule(options: FixOptions): Promise<ReadonlyMap<string, Uint8Array>> {
-  const { files, settings, analyze, isShared } = options;
+  const { files, settings, analyze } = options;
   const fixed = new Map<string, Uint8Array>();
   const overlay = { ...files, read: async (path: string) => fixed.get(path) ?? files.read(path) };
   const original = await analyze(files);
   for (let module = original, pass = 0; pass < mostPasses; module = await analyze(overlay), pass++) {
-    const changed = fixOnce(module, lintModule(module, settings), isShared);
+    const changed = fixOnce(module, lintModule(module, settings, options));
     if (changed.size === 0) break;
     for (const [path, source] of changed) fixed.set(path, source);
   }
@@ -36,22 +34,16 @@ export async function fixModule(options: FixOptions): Promise<ReadonlyMap<string
 }
 
 const mostPasses = 100;
-const removing: readonly (string | undefined)[] = [unusedDeclarations.id, unusedLocal.id];
 
-function fixOnce(
-  module: AnalyzedModule,
-  findings: readonly Diagnostic[],
-  isShared: FixOptions["isShared"],
-): ReadonlyMap<string, Uint8Array> {
+function fixOnce(module: AnalyzedModule, findings: readonly Diagnostic[]): ReadonlyMap<string, Uint8Array> {
   const chosen: TextEdit[] = [];
-  for (const { code, fix } of findings) {
+  for (const { fix } of findings) {
     if (!fix?.isSafe) continue;
-    if (removing.includes(code) && fix.edits.some(({ filename }) => isShared(filename))) continue;
     if (!fix.edits.some((edit) => chosen.some((other) => meet(edit, other)))) chosen.push(...fix.edits);
   }
   const edits = groupBy(chosen, ({ filename }) => filename);
   const changed = new Map<string, Uint8Array>();
-  for (const { path, source } of [...module.files, ...module.variableFiles]) {
+  for (const { path, source } of module.files) {
     const own = edits.get(path);
     const result = own && applyEdits(source, own);
     if (result !== undefined && !hasErrors(sourceFile(path, result).syntaxProblems)) changed.set(path, result);
@@ -64,7 +56,7 @@ function meet(a: TextEdit, b: TextEdit): boolean {
   return a.start <= b.end && b.start <= a.end && a.filename === b.filename;
 }
 
-/** `source` itself if it is aligned. */
+/** Aligns the arguments as `fmt` does. Returns `source` unchanged if they are already aligned. */
 function aligned(source: Uint8Array): Uint8Array {
   const result = new TextEncoder().encode(
     formatSource(new TextDecoder("utf-8", { ignoreBOM: true }).decode(source), { onlySpacing: true }),

@@ -1,7 +1,15 @@
+export {
+  type Accepted,
+  type Baseline,
+  baselineFileName,
+  baselineKey,
+  decodeBaseline,
+  encodeBaseline,
+} from "./baseline/baseline-file.js";
 export { checkVariablesFile } from "./check-variables-file.js";
 export { fixModule } from "./fix-module.js";
-export { lintModule } from "./lint-module.js";
-export type { Finding, Rule } from "./rule.js";
+export { acceptFindings, lintModule } from "./lint-module.js";
+export type { Finding, LintContext, Rule } from "./rule.js";
 export { mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
 export { rules } from "./rules/index.js";
 export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";

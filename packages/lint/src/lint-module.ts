@@ -1,28 +1,79 @@
 import type { AnalyzedModule, SourceFile } from "@landform/analysis";
-import type { Diagnostic, Fix, TextEdit } from "@landform/diagnostics";
+import { type Diagnostic, type Fix, groupBy, type TextEdit } from "@landform/diagnostics";
+import type { Accepted } from "./baseline/baseline-file.js";
+import { placeOf } from "./baseline/place-of.js";
 import { commentsWithin, ignoredAt } from "./comments.js";
+import type { Finding, LintContext, Rule } from "./rule.js";
 import { rules } from "./rules/index.js";
 import { isEnabled, type LintSettings } from "./settings/lint-settings.js";
 import { compareRanges } from "./syntax.js";
 
 /**
- * The findings of the enabled rules, as warnings with a `code`, by file and position. The problems of loading are not
- * among them.
+ * The findings of the enabled rules that the baseline does not accept, as warnings with a `code`, by file and position.
+ * The problems of loading are not among them.
  */
-export function lintModule(module: AnalyzedModule, settings: LintSettings): readonly Diagnostic[] {
-  const files = new Map([...module.files, ...module.variableFiles].map((file) => [file.path, file]));
+export function lintModule(
+  module: AnalyzedModule,
+  settings: LintSettings,
+  context: LintContext = {},
+): readonly Diagnostic[] {
+  const files = filesOf(module);
+  const seen = new Map<string, number>();
+  const isAccepted = ({ rule, finding }: Found): boolean => {
+    const places = settings.accepted?.get(rule.id);
+    if (places === undefined) return false;
+    const place = placeOf(finding, files.get(finding.range.filename), module);
+    const key = `${rule.id} ${place}`;
+    const earlier = seen.get(key) ?? 0;
+    seen.set(key, earlier + 1);
+    return earlier < (places.get(place) ?? 0);
+  };
+  return runRules(module, settings, context)
+    .filter((found) => !isAccepted(found))
+    .map(({ rule: { id, summary }, finding: { range, detail, fix } }) => ({
+      severity: "warning",
+      code: id,
+      summary,
+      detail,
+      subject: range,
+      ...(fix && { fix: fitted(fix, files) }),
+    }));
+}
+
+/** What a baseline must have for this module in order to accept all of its present findings. */
+export function acceptFindings(module: AnalyzedModule, settings: LintSettings, context: LintContext = {}): Accepted {
+  const files = filesOf(module);
+  const countByPlace = (found: readonly Found[]): ReadonlyMap<string, number> => {
+    const byPlace = groupBy(found, ({ finding }) => placeOf(finding, files.get(finding.range.filename), module));
+    return new Map([...byPlace].map(([place, { length }]) => [place, length]));
+  };
+  const byRule = groupBy(runRules(module, settings, context), ({ rule }) => rule.id);
+  return new Map([...byRule].map(([id, found]) => [id, countByPlace(found)]));
+}
+
+interface Found {
+  readonly rule: Rule;
+  readonly finding: Finding;
+}
+
+function runRules(module: AnalyzedModule, settings: LintSettings, context: LintContext): readonly Found[] {
+  const files = filesOf(module);
   const enabled = rules.filter((rule) => isEnabled(rule, settings));
-  const found = enabled.flatMap(({ id, summary, check }) =>
-    [...(settings.checks.get(id) ?? check)(module)].flatMap(({ range, detail, fix, ids = [id] }) => {
-      const file = files.get(range.filename);
-      const isIgnored = file && ignoredAt(file, range).some((name) => name === "all" || ids.includes(name));
-      const isReporter = enabled.find((rule) => ids.includes(rule.id))?.id === id;
-      if (isIgnored || !isReporter || ids.some((each) => settings.silenced.has(each))) return [];
-      const diagnostic = { severity: "warning", code: id, summary, detail, subject: range } as const;
-      return [{ ...diagnostic, ...(fix && { fix: fitted(fix, files) }) }];
-    }),
-  );
-  return found.sort((a, b) => compareRanges(a.subject, b.subject));
+  const isReported = (rule: Rule, { range, ids = [rule.id] }: Finding): boolean => {
+    const file = files.get(range.filename);
+    const isIgnored = file && ignoredAt(file, range).some((name) => name === "all" || ids.includes(name));
+    const isFirstToReport = enabled.find(({ id }) => ids.includes(id)) === rule;
+    return isFirstToReport && !isIgnored && !ids.some((id) => settings.silenced.has(id));
+  };
+  const found = enabled.flatMap((rule) => {
+    const check = settings.checks.get(rule.id) ?? rule.check;
+    return [...check(module, context)].flatMap((finding) => (isReported(rule, finding) ? [{ rule, finding }] : []));
+  });
+  return found.sort((a, b) => compareRanges(a.finding.range, b.finding.range));
+}
+
+function filesOf(module: AnalyzedModule): ReadonlyMap<string, SourceFile> {
+  return new Map([...module.files, ...module.variableFiles].map((file) => [file.path, file]));
 }
 
 /** The fix with the line ends of its files. One that would remove a comment is not safe. */

@@ -10,7 +10,7 @@ export interface Rule {
   readonly summary: string;
   /** What the rule finds and why that matters, for the manual. */
   readonly description: string;
-  /** Only for a rule that is nearly always right. */
+  /** Only for a rule that can prove its findings. What is a guess from a name needs the option `match_names`. */
   readonly isDefault: boolean;
   /** A `main.tf` with a finding, or several files by their paths. */
   readonly example: string | Readonly<Record<string, string>>;
@@ -21,13 +21,21 @@ export interface Rule {
   readonly check: Check;
 }
 
-export type Check = (module: AnalyzedModule) => Iterable<Finding>;
+export type Check = (module: AnalyzedModule, context: LintContext) => Iterable<Finding>;
+
+/** What the rest of the repository says about a module. */
+export interface LintContext {
+  /** Whether other modules have a link to this file. They may use the declarations that this one does not. */
+  readonly isShared?: (path: string) => boolean;
+}
 
 export interface Finding {
   readonly range: SourceRange;
   /** What is wrong here, and what to do. */
   readonly detail: string;
   readonly fix?: Fix | undefined;
+  /** What a baseline knows the finding by, where the block and argument around `range` can change or say too little. */
+  readonly about?: string;
   /** Set if several rules have this finding. The first that is on reports it, and each of the IDs can silence it. */
   readonly ids?: readonly string[];
 }

@@ -1,4 +1,4 @@
-import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
@@ -61,6 +61,52 @@ describe("lint", () => {
     expect(stdout).toContain(
       "\n   10  terraform_unused_declarations\n    2  landform_unusable_value\n\n12 findings.\n",
     );
+  });
+
+  it("makes as many fixes as it promises, also where a called module is not there yet", async () => {
+    const box = sandbox({
+      ".git/HEAD": "",
+      "vendored/main.tf": `${output('"${[{ a = [1] }].*.a.0}"')}module "m" {\n  source = "./vendor/m"\n}\n`,
+      "invalid/main.tf": `${output('"${1}"')}unknown {}\n`,
+      "shared/main.tf": `${versions}locals {\n  a = 1\n}\n`,
+      "linking/use.tf": 'output "a" {\n  value = local.a\n}\n',
+    });
+    symlinkSync("../shared/main.tf", path.join(box.directory, "linking", "main.tf"));
+    const summary = async (...flags) =>
+      (await box.run(["lint", "-recursive", "-no-color", ...flags])).stdout.trimEnd().split("\n").at(-1);
+    expect(await summary()).toBe("5 findings. Add -fix to correct 3 of them.");
+    expect(await summary("-fix")).toBe("2 findings.");
+    expect(await box.run(["lint", "vendored"])).toMatchObject({ code: 0, stdout: "", stderr: "" });
+  });
+
+  it("keeps one baseline for a repository, from whichever directory it runs", async () => {
+    const unused = (name) => `variable "${name}" {\n  type = string\n}\n`;
+    const box = sandbox({
+      ".git/HEAD": "",
+      "a/main.tf": output('"${1}"'),
+      "b/main.tf": versions + unused("old"),
+      "c/main.tf": versions + unused("old"),
+    });
+    const baseline = () => JSON.parse(box.read("landform-lint-baseline.json")).modules;
+    expect(await box.run(["-chdir=a", "lint", "-recursive", "-update-baseline", ".."])).toMatchObject({
+      code: 0,
+      stdout: "Accepted 3 findings in ../landform-lint-baseline.json\n",
+    });
+    expect(await box.run(["lint", "-recursive", "-fix"])).toMatchObject({ code: 0, stdout: "" });
+
+    box.write({ "b/main.tf": unused("new") + versions, "b/variables.tf": unused("old") });
+    const json = JSON.parse((await box.run(["-chdir=b", "lint", "-json"])).stdout);
+    expect(json).toMatchObject({ finding_count: 1, diagnostics: [{ detail: expect.stringContaining("var.new") }] });
+    const sarif = await box.run(["lint", "-sarif", path.join(box.directory, "b")]);
+    expect(JSON.parse(sarif.stdout).runs[0].results).toHaveLength(1);
+    expect(JSON.parse((await box.run(["lint", "-recursive", "-json", "-no-baseline"])).stdout).finding_count).toBe(4);
+
+    rmSync(path.join(box.directory, "c"), { recursive: true });
+    await box.run(["-chdir=b", "lint", "-update-baseline"]);
+    expect(baseline()).toEqual({
+      a: { terraform_deprecated_interpolation: { "output.é.value": 1 } },
+      b: { terraform_unused_declarations: { "variable.new": 1, "variable.old": 1 } },
+    });
   });
 
   it("adds warnings to validate and plan with -lint", async () => {

@@ -10,6 +10,8 @@ const flags = {
   recursive: flag.bool(),
   "exclude-dir": flag.list(),
   fix: flag.bool(),
+  "update-baseline": flag.bool(),
+  "no-baseline": flag.bool(),
   json: flag.bool(),
   sarif: flag.bool(),
   watch: flag.bool(),
@@ -27,6 +29,8 @@ export const lint: Command = {
       { flag: "-recursive", text: "Also check the modules in subdirectories." },
       { flag: "-exclude-dir=NAME", text: "Skip the subdirectories of this name. Can be repeated." },
       { flag: "-fix", text: "Make the fixes that cannot change a plan, and show the findings that remain." },
+      { flag: "-update-baseline", text: "Accept the present findings, so that later runs report only new ones." },
+      { flag: "-no-baseline", text: "Also report and fix the findings that the baseline accepts." },
       { flag: "-json", text: "Print the result as a JSON object." },
       { flag: "-sarif", text: "Print the result as SARIF 2.1.0, for code scanning." },
       { flag: "-watch", text: "Check again whenever a file changes." },
@@ -41,7 +45,8 @@ export const lint: Command = {
     const misplaced = parsed.args.find((path) => path.startsWith("-"));
     if (misplaced !== undefined) return usageError(context, lint.usage, `${misplaced} must come before the paths`);
     const paths = parsed.args.length === 0 ? ["."] : parsed.args;
-    const request = { paths, recursive, excluded, fix };
+    const { "update-baseline": updatesBaseline, "no-baseline": ignoresBaseline } = parsed.flags;
+    const request = { paths, recursive, excluded, fix, updatesBaseline, ignoresBaseline };
     if (parsed.flags.watch) {
       const { refusesWatch, watchCommand } = await import("../operations/watch-command.js");
       if (refusesWatch(context, parsed.used)) return 1;

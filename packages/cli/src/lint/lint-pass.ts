@@ -13,15 +13,18 @@ import {
 } from "@landform/diagnostics";
 import { dialects, hasFeature } from "@landform/dialect";
 import { sourceLookup, touches } from "@landform/hcl";
-import { fixModule, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
+import { acceptFindings, fixModule, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
 import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { findModules, linkedFiles, type ModuleSearch, repositoryOf } from "./find-modules.js";
 import { keptFiles } from "./kept-files.js";
+import { type AcceptedModule, type WrittenBaseline, writeBaselines } from "./write-baselines.js";
 
 export interface LintRequest extends ModuleSearch {
   readonly fix: boolean;
+  readonly updatesBaseline: boolean;
+  readonly ignoresBaseline: boolean;
 }
 
 export interface LintResult {
@@ -30,6 +33,7 @@ export interface LintResult {
   readonly problems: readonly Diagnostic[];
   /** The files that were changed. Undefined without `fix`. */
   readonly fixed: readonly string[] | undefined;
+  readonly baselines: readonly WrittenBaseline[];
   readonly sources: SourceLookup;
 }
 
@@ -41,54 +45,69 @@ export async function lintPass(
 ): Promise<LintResult> {
   const problems = new DiagnosticList();
   const directories = findModules(request, problems);
-  const pass: Pass = { context, problems, files: keptFiles(files), sources: new Map(), searches: new Map() };
+  const pass: Pass = {
+    context,
+    request,
+    problems,
+    files: keptFiles(files),
+    sources: new Map(),
+    searches: new Map(),
+    links: new Map(),
+  };
   // All fixes come first, because a module's findings may depend on the files of others.
   const fixed = request.fix ? await fixModules(directories, pass, files) : undefined;
   const findings: Diagnostic[] = [];
+  const accepted: AcceptedModule[] = [];
   const variableFiles = new Map<string, readonly [AnalyzedModule, SourceFile]>();
   for (const directory of directories) {
-    const { module, settings } = (await open(directory, pass)) ?? {};
-    if (module === undefined || settings === undefined) continue;
-    problems.addAll(ownProblems(module));
+    const opened = await open(directory, pass);
+    if (opened === undefined) continue;
+    const { module, settings, lintContext, baselineFile } = opened;
+    const errors = ownProblems(module);
+    problems.addAll(errors);
     for (const [name, source] of module.sources) pass.sources.set(name, source);
     for (const file of module.variableFiles) {
       pass.sources.set(file.path, file.source);
       variableFiles.set(file.path, [module, file]);
     }
-    if (!module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems)))
-      findings.push(...lintModule(module, settings));
+    if (module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems))) continue;
+    if (request.updatesBaseline) {
+      accepted.push({ directory, baselineFile, accepted: acceptFindings(module, settings, lintContext) });
+      continue;
+    }
+    const found = lintModule(module, settings, lintContext);
+    // `-fix` leaves a module with errors alone, so its findings must not promise a fix.
+    findings.push(...(errors.length === 0 ? found : found.map(({ fix, ...finding }) => finding)));
   }
+  const baselines = await writeBaselines(accepted, problems);
   const lookup = sourceLookup(pass.sources);
   const hasSecret: SourceLookup["hasSecret"] = (name, first, last) => {
     const found = variableFiles.get(name);
     return found ? mayShowSecret(...found, first, last) : lookup.hasSecret?.(name, first, last) === true;
   };
   const sources = { ...lookup, hasSecret };
-  return { findings: withoutRepeats(findings), problems: withoutRepeats(problems.items), fixed, sources };
+  return { findings: withoutRepeats(findings), problems: withoutRepeats(problems.items), fixed, baselines, sources };
 }
 
 /** What the modules of one pass share. */
 interface Pass {
   readonly context: CommandContext;
+  readonly request: LintRequest;
   readonly problems: DiagnosticList;
   readonly sources: Map<string, Uint8Array>;
   readonly searches: NonNullable<ChooseDialectOptions["searches"]>;
+  /** The targets of the links in each repository. */
+  readonly links: Map<string, ReadonlySet<string>>;
   files: ConfigFiles;
 }
 
 /** Returns the files that were changed. */
 async function fixModules(directories: readonly string[], pass: Pass, disk: ConfigFiles): Promise<readonly string[]> {
   const fixed: string[] = [];
-  const links = new Map<string, ReadonlySet<string>>();
   for (const directory of directories) {
     const opened = await open(directory, pass);
     if (opened === undefined || ownProblems(opened.module).length > 0) continue;
-    const isShared = (file: string): boolean => {
-      const top = repositoryOf(directory) ?? ".";
-      if (!links.has(top)) links.set(top, linkedFiles(top));
-      return links.get(top)?.has(realpathSync(file)) === true;
-    };
-    for (const [file, text] of await fixModule({ ...opened, files: pass.files, isShared })) {
+    for (const [file, text] of await fixModule({ ...opened, ...opened.lintContext, files: pass.files })) {
       try {
         await replaceFile(file, encodeLike((await disk.read(file)) ?? text, text));
         fixed.push(file);
@@ -102,8 +121,8 @@ async function fixModules(directories: readonly string[], pass: Pass, disk: Conf
 }
 
 /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
-async function open(directory: string, { context, problems, files, sources, searches }: Pass) {
-  const { value: settings, diagnostics, sources: own } = await readLintSettings(directory, files);
+async function open(directory: string, { context, request, problems, files, sources, searches, links }: Pass) {
+  const { value, diagnostics, sources: own, baselineFile } = await readLintSettings(directory, files);
   problems.addAll(diagnostics);
   for (const [name, source] of own) sources.set(name, source);
   if (hasErrors(diagnostics)) return undefined;
@@ -113,12 +132,18 @@ async function open(directory: string, { context, problems, files, sources, sear
   const dialect =
     hasTofuFiles && chosen.dialect.name !== "tofu" && asked === undefined ? dialects.tofu : chosen.dialect;
   const analyze = (given: ConfigFiles) => analyzeDirectory(directory, { dialect, files: given, env: context.env });
-  return { settings, analyze, module: await analyze(files) };
+  const isShared = (file: string): boolean => {
+    const top = repositoryOf(directory) ?? ".";
+    if (!links.has(top)) links.set(top, linkedFiles(top));
+    return links.get(top)?.has(realpathSync(file)) === true;
+  };
+  const settings = request.ignoresBaseline || request.updatesBaseline ? { ...value, accepted: undefined } : value;
+  return { settings, baselineFile, analyze, lintContext: { isShared }, module: await analyze(files) };
 }
 
 /**
- * What is wrong with a module's own files. It does not matter here which release the module requires, or that the source of a
- * call needs a variable.
+ * What is wrong with a module's own files. It does not matter here which release the module requires, that the source of a
+ * call needs a variable, or that a called module is not there yet.
  */
 function ownProblems({ diagnostics, directory, files, root, surroundings }: AnalyzedModule): readonly Diagnostic[] {
   const calls = hasFeature(surroundings.dialect, "moduleSourceVariables") ? [...root.module.moduleCalls.values()] : [];
@@ -131,6 +156,7 @@ function ownProblems({ diagnostics, directory, files, root, surroundings }: Anal
       severity === "error" &&
       extra?.kind !== "requiredVersion" &&
       extra?.kind !== "missingInput" &&
+      extra?.kind !== "missingModule" &&
       (subject === undefined || isOwn(subject)),
   );
   // OpenTofu's loader hides the syntax errors of a module that requires another release.

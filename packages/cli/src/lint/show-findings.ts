@@ -4,16 +4,21 @@ import { report } from "../views/report.js";
 import type { ViewContext } from "../views/view-context.js";
 import type { LintResult } from "./lint-pass.js";
 
-export function showText(context: ViewContext, { findings, problems, fixed, sources }: LintResult): void {
+export function showText(context: ViewContext, { findings, problems, fixed, baselines, sources }: LintResult): void {
   const { out, style, width } = context.terminal;
   for (const file of fixed ?? []) out(`Fixed ${escapeLine(file)}\n`);
+  for (const { file, count } of baselines) out(`Accepted ${counted(count)} in ${escapeLine(file)}\n`);
   out(findings.map((finding) => renderDiagnostic(withId(finding), { sources, style, width })).join(""));
   report(context, problems, { sources });
   if (findings.length === 0) return;
   if (findings.length > 10) out(`\n${countsByRule(findings)}`);
   const fixable = fixed === undefined ? findings.filter(({ fix }) => fix?.isSafe).length : 0;
   const advice = fixable === 0 ? "" : ` Add -fix to correct ${findings.length === 1 ? "it" : `${fixable} of them`}.`;
-  out(`\n${style.bold(`${findings.length} ${findings.length === 1 ? "finding" : "findings"}.`)}${advice}\n`);
+  out(`\n${style.bold(`${counted(findings.length)}.`)}${advice}\n`);
+}
+
+function counted(findings: number): string {
+  return `${findings} ${findings === 1 ? "finding" : "findings"}`;
 }
 
 /** One line for each rule, the most frequent first. */

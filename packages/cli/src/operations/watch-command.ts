@@ -55,6 +55,7 @@ const conflicts: ReadonlyMap<string, string> = new Map([
   ["backup", writesNothing],
   ["detailed-exitcode", "A watch has no last plan for the exit code to describe."],
   ["fix", "It would rewrite files while they are open in an editor."],
+  ["update-baseline", "It would accept each new finding at once."],
   ["sarif", forPeople],
   ["json", forPeople],
   ["json-into", forPeople],

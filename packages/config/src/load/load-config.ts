@@ -262,7 +262,8 @@ class TreeLoader {
       const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
       const advice = download ? `Run "${command}" to install it.` : 'Correct the path in "source".';
       const detail = `Cannot list this module's files in ${resolved.directory}. ${advice}`;
-      diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range });
+      const extra = { kind: "missingModule" } as const;
+      diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range, extra });
       return undefined;
     }
     const inputs = evaluator.inputsFromCall(call.name, call.body);

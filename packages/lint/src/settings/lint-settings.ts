@@ -1,3 +1,4 @@
+import type { Accepted } from "../baseline/baseline-file.js";
 import type { Check, Rule } from "../rule.js";
 
 /** Which rules run in one module, and how. The keys are the IDs of rules. */
@@ -8,6 +9,8 @@ export interface LintSettings {
   readonly silenced: Set<string>;
   /** The checks of the rules that were given options. */
   readonly checks: Map<string, Check>;
+  /** The findings that the baseline accepts. */
+  readonly accepted?: Accepted | undefined;
 }
 
 export const defaultSettings = (): LintSettings => ({ enabled: new Map(), silenced: new Set(), checks: new Map() });

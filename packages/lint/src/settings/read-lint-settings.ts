@@ -2,6 +2,7 @@ import { cleanPath } from "@landform/addrs";
 import { type ConfigFiles, decodeLandformFile, landformFileName, parseFile } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { type Block, type Body, didYouMean, partialContentOf } from "@landform/hcl";
+import { type Accepted, baselineFileName, baselineKey, decodeBaseline } from "../baseline/baseline-file.js";
 import type { Rule } from "../rule.js";
 import { rules } from "../rules/index.js";
 import { defaultSettings, type LintSettings } from "./lint-settings.js";
@@ -11,24 +12,34 @@ import { unknownRule } from "./select-rules.js";
 export interface ReadSettings extends WithDiagnostics<LintSettings> {
   /** The files that were read, by their paths. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
+  /** The path of the baseline file that applies to the module. */
+  readonly baselineFile: string | undefined;
 }
 
 /**
  * The settings for the module in `directory`, from the files between it and the root of its repository. Only the nearest
- * file of tflint counts. Each `landform.hcl` overrides it, and those that are further up.
+ * baseline and the nearest file of tflint count. Each `landform.hcl` overrides the latter, and those that are further up.
  */
 export async function readLintSettings(directory: string, files: ConfigFiles): Promise<ReadSettings> {
   const draft = defaultSettings();
   const diags = new DiagnosticList();
   const sources = new Map<string, Uint8Array>();
   const paths = await settingsPaths(directory, files);
-  const tflint = paths.filter((path) => !path.endsWith(landformFileName)).slice(0, 1);
-  for (const path of [...tflint, ...paths.filter((each) => each.endsWith(landformFileName)).reverse()]) {
+  const named = (...names: readonly string[]) => paths.filter((path) => names.some((name) => path.endsWith(name)));
+  const [tflintFile] = named(...tflintFileNames);
+  const [baselineFile] = named(baselineFileName);
+  let accepted: Accepted | undefined;
+  for (const path of [baselineFile, tflintFile, ...named(landformFileName).reverse()]) {
+    if (path === undefined) continue;
     const bytes = await files.read(path);
     if (bytes === undefined) {
       const detail = `Cannot read "${path}". Check its permissions and, if it is a link, its target.`;
       diags.add({ severity: "error", summary: "Failed to read file", detail });
-    } else if (tflint.includes(path)) {
+    } else if (path === baselineFile) {
+      const { value: baseline, diagnostics } = decodeBaseline(bytes, path);
+      diags.addAll(diagnostics);
+      accepted = baseline.get(await baselineKey(path, directory, files));
+    } else if (path === tflintFile) {
       const { value: body, source, diagnostics } = parseFile(bytes, path);
       sources.set(path, source);
       diags.addAll(diagnostics);
@@ -40,10 +51,12 @@ export async function readLintSettings(directory: string, files: ConfigFiles): P
       addLintBlocks(draft, value.lintBlocks, diags);
     }
   }
-  return { value: draft, diagnostics: diags.items, sources };
+  return { value: { ...draft, accepted }, diagnostics: diags.items, sources, baselineFile };
 }
 
-/** Nearest first. */
+const tflintFileNames = [".tflint.hcl", ".tflint.json"];
+
+/** The settings files in `start` and above it, nearest first. */
 async function settingsPaths(start: string, files: ConfigFiles): Promise<readonly string[]> {
   const paths: string[] = [];
   const visited = new Set<string | undefined>();
@@ -52,7 +65,7 @@ async function settingsPaths(start: string, files: ConfigFiles): Promise<readonl
     const identity = await files.realPath?.(directory);
     if (names === undefined || visited.has(identity ?? directory)) return paths;
     visited.add(identity ?? directory);
-    for (const name of [landformFileName, ".tflint.hcl", ".tflint.json"])
+    for (const name of [landformFileName, baselineFileName, ...tflintFileNames])
       if (names.includes(name)) paths.push(cleanPath(`${directory}/${name}`));
     if (names.includes(".git") || (await files.list(cleanPath(`${directory}/.git`))) !== undefined) return paths;
   }

@@ -12,7 +12,13 @@ import {
 } from "@landform/analysis";
 import type { Module, ResourceConfig } from "@landform/config";
 import { isWhollyKnown } from "@landform/cty";
-import { type Expression, type FunctionCallExpression, functionCallsIn, traversalsIn } from "@landform/hcl";
+import {
+  type Expression,
+  type FunctionCallExpression,
+  functionCallsIn,
+  type Traversal,
+  traversalsIn,
+} from "@landform/hcl";
 import type { Finding, Rule } from "../../rule.js";
 import { addressOf } from "./first-plan.js";
 
@@ -20,7 +26,7 @@ export const changingValue: Rule = {
   id: "landform_changing_value",
   summary: "Value changes in every plan",
   description:
-    "`timestamp()`, `uuid()` and `bcrypt()` give a new result in every run, so an argument that uses them never stops changing. Provisioners, triggers, deployments and arguments in `ignore_changes` are not reported.",
+    "`timestamp()`, `uuid()` and `bcrypt()` give a new result in every run, so an argument that uses them never stops changing. The rule skips provisioners, `ignore_changes`, write-only arguments (`*_wo`), and what exists in order to cause a change: `triggers`, `triggers_replace`, `keepers`, and a `terraform_data` that `replace_triggered_by` or an action watches.",
   isDefault: true,
   example: `resource "aws_s3_bucket" "logs" {\n  tags = {\n    Created = timestamp()\n  }\n}\n`,
   *check(module) {
@@ -38,9 +44,16 @@ const replacements = new Map([
   ["bcrypt", "the bcrypt_hash of a random_password"],
 ]);
 
-/** Arguments and keys that exist in order to cause a change, and write-only arguments, which cause none. */
-const exempt = /trigger|keepers|redeploy|force|_wo$/i;
+/** The arguments whose only purpose is to replace their resource when they change. */
+const triggerArguments = new Set(["triggers", "triggers_replace", "keepers"]);
 
+/** The later arguments of these functions are fallbacks, which may never be used. */
+const functionsWithFallbacks = new Set(["try", "coalesce"]);
+
+/** These functions return only a part of their argument, which may be a part that stays the same. */
+const selectingFunctions = new Set(["lookup", "element", "keys", "length"]);
+
+/** One instance of a module. */
 interface Scope {
   readonly values: ModuleValues;
   readonly caller?: Scope;
@@ -52,14 +65,15 @@ function* findingsIn(scope: Scope, unreported: Set<FunctionCallExpression>): Gen
   const { module, path, children } = scope.values.node;
   for (const block of module.managedResources.values()) {
     const { ignoreChanges } = block.lifecycle;
-    if (ignoreChanges === "all" || isTrigger(block, module)) continue;
+    if (ignoreChanges === "all" || isWatchedData(block, module)) continue;
     const { attributes, blocks } = contentOf(block.body);
     const members = [
       ...attributes.map(({ name, expression }) => [name, [expression]] as const),
       ...blocks.map((nested) => [nestedType(nested), expressionsInBody(nested.body)] as const),
     ];
     for (const [name, expressions] of members) {
-      if (exempt.test(name) || ignoreChanges.some(({ root }) => root === name)) continue;
+      const isIgnored = ignoreChanges.some(({ root }) => root === name);
+      if (isIgnored || isWriteOnly(name) || triggerArguments.has(name)) continue;
       for (const call of expressions.flatMap((expression) => callsBehind(expression, scope))) {
         if (!unreported.delete(call)) continue;
         const ignore = path.length === 0 ? `, or add ${name} to ignore_changes` : "";
@@ -73,50 +87,64 @@ function* findingsIn(scope: Scope, unreported: Set<FunctionCallExpression>): Gen
       yield* findingsIn({ values, caller: scope, seen: new Set() }, unreported);
 }
 
-/** Whether the block is likely to change on purpose, in order to run, replace or deploy something. */
-function isTrigger({ type, name, provisioners, lifecycle }: ResourceConfig, module: Module): boolean {
-  if (type !== "terraform_data") return type.endsWith("_deployment");
-  const watched = [...module.managedResources.values()]
+/** Providers end the name of a write-only argument in `_wo`. A plan never compares its value. */
+function isWriteOnly(argument: string): boolean {
+  return argument.endsWith("_wo");
+}
+
+/** Whether the block is a `terraform_data` whose changes replace another resource or run an action. */
+function isWatchedData({ type, name, lifecycle }: ResourceConfig, module: Module): boolean {
+  if (type !== "terraform_data") return false;
+  const replacesAnother = [...module.managedResources.values()]
     .flatMap((each) => each.lifecycle.replaceTriggeredBy.flatMap((expression) => traversalsIn(expression)))
     .some((traversal) => addressIn(traversal)?.address === `${type}.${name}`);
-  return watched || provisioners.length > 0 || (lifecycle.actionTriggers ?? []).length > 0;
+  const runsAction = (lifecycle.actionTriggers ?? []).length > 0;
+  return replacesAnother || runsAction;
 }
 
 /** The calls whose results certainly reach the value of `expression`, also through local values and variables. */
 function callsBehind(expression: Expression, scope: Scope): readonly FunctionCallExpression[] {
-  const { values, seen, caller } = scope;
+  const { values, seen } = scope;
   if (seen.has(expression)) return [];
   seen.add(expression);
   if (isWhollyKnown(values.evaluate(expression))) return [];
-  const behind = (parts: readonly Expression[]) => parts.flatMap((part) => callsBehind(part, scope));
+  if (expression.kind === "call" && replacements.has(expression.name)) return [expression];
+  if (expression.kind === "traversal") return callsBehindReference(expression.traversal, scope);
+  return contributingParts(expression, values).flatMap((part) => callsBehind(part, scope));
+}
+
+/** Follow a reference to a whole local value, or to a whole variable that the caller sets. */
+function callsBehindReference(traversal: Traversal, scope: Scope): readonly FunctionCallExpression[] {
+  const reference = addressIn(traversal);
+  if (reference === undefined || reference.rest.length > 0) return [];
+  const [kind, name = ""] = reference.address.split(".");
+  const { module, call } = scope.values.node;
+  const local = kind === "local" ? module.locals.get(name) : undefined;
+  if (local !== undefined) return callsBehind(local.expression, scope);
+  const argument = kind === "var" ? argumentOf(call?.body, name) : undefined;
+  return argument && scope.caller ? callsBehind(argument, scope.caller) : [];
+}
+
+/** The parts of `expression` whose values certainly go into its own. */
+function contributingParts(expression: Expression, values: ModuleValues): readonly Expression[] {
   switch (expression.kind) {
     case "call":
-      if (replacements.has(expression.name)) return [expression];
-      // A fallback may never be used, and the other functions return only a part of their argument.
-      if (/^(?:try|coalesce)$/.test(expression.name)) return behind(expression.args.slice(0, 1));
-      return /^(?:lookup|element|keys|length)$/.test(expression.name) ? [] : behind(expression.args);
+      if (functionsWithFallbacks.has(expression.name)) return expression.args.slice(0, 1);
+      return selectingFunctions.has(expression.name) ? [] : expression.args;
     case "conditional": {
       const condition = values.evaluate(expression.condition);
       if (condition.kind !== "known") return [];
-      return behind([condition.raw === true ? expression.whenTrue : expression.whenFalse]);
+      return [condition.raw === true ? expression.whenTrue : expression.whenFalse];
     }
     case "object":
-      return behind(expression.items.flatMap(({ key, value }) => (exempt.test(key.literalName ?? "") ? [] : value)));
+      return expression.items.map(({ value }) => value);
+    case "for":
+      return [expression.value];
     case "index":
     case "relativeTraversal":
     case "splat":
       return [];
-    case "for":
-      return behind([expression.value]);
-    case "traversal": {
-      const { address = "", rest = [] } = addressIn(expression.traversal) ?? {};
-      const [kind, name = ""] = rest.length === 0 ? address.split(".") : [];
-      const { module, call } = values.node;
-      const source = kind === "local" ? module.locals.get(name)?.expression : undefined;
-      const argument = kind === "var" ? argumentOf(call?.body, name) : undefined;
-      return argument && caller ? callsBehind(argument, caller) : behind(source ? [source] : []);
-    }
     default:
-      return behind(childrenOf(expression));
+      return childrenOf(expression);
   }
 }

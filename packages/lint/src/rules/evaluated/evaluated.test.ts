@@ -14,6 +14,7 @@ import { unusableValue } from "./unusable-value.js";
 const detailsOf = async (rule, texts) => (await findingsOf(rule, texts)).map(({ detail }) => detail);
 const placesOf = async (rule, texts) =>
   (await findingsOf(rule, texts)).map(({ subject }) => `${subject?.filename}:${subject?.start.line}`);
+const matchingNames = (rule) => ({ "landform.hcl": `lint "${rule.id}" { match_names = true }` });
 const resource = (body, header = '"a_b" "c"') => `resource ${header} {\n${body}\n}\n`;
 const call = (body) => `module "m" {\nsource = "./m"\n${body}\n}\n`;
 
@@ -62,8 +63,19 @@ describe("instances that a first plan does not know", () => {
     [`variable "n" {}\n${resource("count = var.n")}`, 0],
     [`variable "n" {}\n${resource("count = var.n", '"s_s" "s"')}${resource("for_each = toset(s_s.s[*].id)")}`, 1],
     [resource("count = 2\ncidr = 1", '"s_s" "s"') + resource("for_each = { for s in s_s.s : s.arn => s.cidr }"), 1],
-  ])("%j has %d", async (text, count) => {
-    expect(await findingsOf(unknownInstances, vpc + text)).toHaveLength(count);
+  ])("%j has %d with match_names", async (text, count) => {
+    const texts = { "main.tf": vpc + text, ...matchingNames(unknownInstances) };
+    expect(await findingsOf(unknownInstances, texts)).toHaveLength(count);
+  });
+
+  it.each([
+    ["id", 1],
+    ["arn", 0],
+    ["owner_id", 0],
+    ["dns_name", 0],
+  ])("counts only id by default: %s", async (name, count) => {
+    const text = vpc + resource(`for_each = toset([aws_vpc.main.${name}])`);
+    expect(await findingsOf(unknownInstances, text)).toHaveLength(count);
   });
 });
 
@@ -84,7 +96,8 @@ describe("a value that changes in every plan", () => {
     [resource('provisioner "local-exec" { command = timestamp() }'), 0],
     [resource("triggers = { always = timestamp() }\nkeepers = local.now\npassword_wo = uuid()"), 0],
     [data("input = uuid()") + resource("lifecycle { replace_triggered_by = [terraform_data.t] }"), 0],
-    [resource("stage_description = timestamp()", '"aws_api_gateway_deployment" "d"'), 0],
+    [resource("stage_description = timestamp()", '"kubernetes_deployment" "d"'), 1],
+    [resource("tags = { EnforcedAt = timestamp() }\nforce_new = uuid()"), 2],
     [call("unused = uuid()"), 0],
     ['output "o" { value = timestamp() }', 0],
   ])("%j has %d", async (text, count) => {
@@ -143,31 +156,33 @@ describe("a value that a validation rejects", () => {
 
 describe("a secret that is not marked", () => {
   it.each([
-    ["db_password", '"hunter2"', "", true],
-    ["db", '{ users = [{ api_key = "hunter2" }] }', "", true],
-    ["url", '"postgres://admin:hunter2@db/main"', "", true],
-    ["db_password", '"hunter2"', "sensitive = true", false],
-    ["db_password", '"hunter2"', "sensitive = false", false],
-    ["db_password", '""', "", false],
-    ["client_secret", '"hunter2"', "", true],
-    ["client_secret", '"replace with your own"', "", false],
-    ["efs", '{ creation_token = "app" }', "", false],
-    ["db_secret", '"dev-app-db"', "", false],
-    ["create_password", "true", "", false],
-    ["password_policy", '"strict"', "", false],
-    ["private_key", '"~/.ssh/id_rsa"', "", false],
-    ["db_secret", '"arn:aws:secretsmanager:us-east-1:1:secret:db"', "", false],
-  ])("%s = %s %s", async (name, value, argument, isFound) => {
+    ["url", '"postgres://admin:hunter2@db/main"', "", "always"],
+    ["git", `{ auth = ["ghp_${"hunter2".padEnd(36, "0")}"] }`, "", "always"],
+    ["db_password", '"hunter2"', "", "by name"],
+    ["db_password", '"hunter2 and more"', "", "by name"],
+    ["db", '{ users = [{ api_key = "hunter2" }] }', "", "by name"],
+    ["idempotency_token", '"app"', "", "by name"],
+    ["creation_token", '"app"', "", "by name"],
+    ["db_password", '"hunter2"', "sensitive = true", "never"],
+    ["db_password", '"hunter2"', "sensitive = false", "never"],
+    ["db_password", '""', "", "never"],
+    ["db_secret", '"dev-app-db"', "", "never"],
+    ["create_password", "true", "", "never"],
+    ["password_policy", '"strict"', "", "never"],
+  ])("%s = %s %s is reported %s", async (name, value, argument, when) => {
     const texts = {
       "main.tf": `variable "${name}" {\n  ${argument}\n}\nlocals { a = var.${name} }`,
       "prod.tfvars": `${name} = ${value}`,
     };
-    expect(await placesOf(unmarkedSecret, texts)).toEqual(isFound ? ["main.tf:1"] : []);
-    expect(JSON.stringify(await findingsOf(unmarkedSecret, texts))).not.toContain("hunter2");
+    const byName = { ...texts, ...matchingNames(unmarkedSecret) };
+    expect(await placesOf(unmarkedSecret, texts)).toEqual(when === "always" ? ["main.tf:1"] : []);
+    expect(await placesOf(unmarkedSecret, byName)).toEqual(when === "never" ? [] : ["main.tf:1"]);
+    expect(JSON.stringify(await findingsOf(unmarkedSecret, byName))).not.toContain("hunter2");
   });
 
   it("is fixed in the declaration", async () => {
     const texts = {
+      ...matchingNames(unmarkedSecret),
       "main.tf": 'variable "token" {}\n',
       "use.tf": "locals { a = var.token }",
       "a.auto.tfvars.json": '{ "token": "x" }',
@@ -179,6 +194,9 @@ describe("a secret that is not marked", () => {
 describe("a variable file", () => {
   const main = `variable "topics" { type = list(string) }
 variable "retention" {}
+variable "pools" {
+  type = map(object({ size = number, spot = optional(bool), disks = optional(list(object({ encrypted = optional(bool) }))) }))
+}
 variable "regions" {}
 variable "pin" { sensitive = true }
 variable "db_password" {}
@@ -189,8 +207,22 @@ variable "db_password" {}
     ["prod.tfvars", "topics = [\n", [""]],
     ["prod.tfvars", 'topics = ["a"]\ntopic = "a"\nowner = "b"', []],
     ["prod.tfvars", "topics = []\ndays = 5", []],
-    ["prod.tfvars", 'topics = ["${_CUSTOMER}-orders"]', []],
-    ["prod.backend.tfvars", 'region = "a"', []],
+    ["prod.tfvars", '# Needs ${AWS_PROFILE}\ntopics = "a"', ["does not fit"]],
+    ["app-backend.tfvars", 'topics = "a"', ["does not fit"]],
+    ["prod.tfvars", "pools = { a = { size = 1, spot = true, disks = [{ encrypted = true }] } }", []],
+    ["prod.tfvars", "pools = { a = { size = 1, sopt = true } }", ['Did you mean "spot"?']],
+    [
+      "prod.tfvars",
+      'pools = { a = { size = 1, disks = [{}, { "encrpyted" = true }] } }',
+      ['Did you mean "encrypted"?'],
+    ],
+    [
+      "prod.tfvars.json",
+      '{"pools": {"a": {"size": 1, "disks": [{"encripted": true}]}}}',
+      ['Did you mean "encrypted"?'],
+    ],
+    ["prod.tfvars", "pools = { sopt = { size = 1, spot = true, spots = 2 } }", []],
+    ["prod.tfvars", "pools = { a = { sise = 1 } }", ["does not fit"]],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });
     expect(details).toEqual(want.map((part) => expect.stringContaining(part)));

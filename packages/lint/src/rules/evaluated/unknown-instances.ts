@@ -2,24 +2,38 @@ import { formatModule } from "@landform/addrs";
 import { automaticFiles, fileInputs, ModuleValues } from "@landform/analysis";
 import { allResources, type ModuleCall } from "@landform/config";
 import { deepMarksOf, isWhollyKnown, type Value } from "@landform/cty";
-import type { Finding, Rule } from "../../rule.js";
+import type { Check, Finding, Rule } from "../../rule.js";
 import { addressOf, firstPlan, pendingMark } from "./first-plan.js";
 
 export const unknownInstances: Rule = {
   id: "landform_unknown_instances",
   summary: "Instances unknown in a first plan",
   description:
-    "A plan must know `count` and the keys of `for_each`. If they come from an attribute such as an ID, the configuration works where that object exists, and fails in every new environment.",
+    "A plan must know `count` and the keys of `for_each`. If they come from the `id` of a resource, the configuration works where that object exists, and fails in every new environment.",
   isDefault: true,
   example: `resource "aws_subnet" "main" {\n  count = 2\n}\n\nresource "aws_route_table_association" "main" {\n  for_each  = toset(aws_subnet.main[*].id)\n  subnet_id = each.value\n}\n`,
-  *check(module) {
+  options: {
+    match_names:
+      "`true` also counts attributes whose names end in `id`, `arn`, `ip`, their plurals, `self_link`, `result` or `hex`.",
+  },
+  configure: (options) => checkWith(options.bool("match_names") ?? false),
+  check: checkWith(false),
+};
+
+function checkWith(matchNames: boolean): Check {
+  return function* (module) {
     const { root, surroundings } = module;
     const input = fileInputs(automaticFiles(module));
-    const planned = new ModuleValues(root, surroundings, input, firstPlan(root, "unknown"));
-    const applied = new ModuleValues(root, surroundings, input, firstPlan(root, "placeholder"));
+    const planned = new ModuleValues(root, surroundings, input, firstPlan(root, { pending: "unknown", matchNames }));
+    const applied = new ModuleValues(
+      root,
+      surroundings,
+      input,
+      firstPlan(root, { pending: "placeholder", matchNames }),
+    );
     yield* new Map(Array.from(findingsIn(planned, applied), (finding) => [finding.range, finding])).values();
-  },
-};
+  };
+}
 
 /** The instances of a module call are alike enough that a few stand for all. */
 const mostInstances = 10;

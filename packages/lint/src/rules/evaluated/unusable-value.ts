@@ -1,8 +1,6 @@
 import { checkVariablesFile } from "../../check-variables-file.js";
 import type { Rule } from "../../rule.js";
 
-const placeholder = /\$\{[A-Z_][A-Z\d_]*\}/;
-
 export const unusableValue: Rule = {
   id: "landform_unusable_value",
   summary: "Unusable value in a variable file",
@@ -15,7 +13,6 @@ export const unusableValue: Rule = {
   },
   check: (module) =>
     module.variableFiles
-      .filter(({ path, source }) => !/backend[^/]*$/.test(path) && !placeholder.test(new TextDecoder().decode(source)))
       .flatMap((file) => checkVariablesFile(file, module, { onlyTypos: true }))
       .flatMap(({ subject, detail }) => (subject ? [{ range: subject, detail }] : [])),
 };

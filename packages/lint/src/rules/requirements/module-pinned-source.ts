@@ -16,7 +16,7 @@ export const modulePinnedSource: Rule = {
   },
   configure: (options) =>
     checkWith(options.choice("style", ["flexible", "semver"]), options.texts("default_branches") ?? usualBranches),
-  check: (module) => checkWith("flexible", usualBranches)(module),
+  check: (module, context) => checkWith("flexible", usualBranches)(module, context),
 };
 
 function checkWith(style: string | undefined, branches: readonly string[]): Check {

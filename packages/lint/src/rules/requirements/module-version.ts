@@ -11,7 +11,7 @@ export const moduleVersion: Rule = {
   example: `module "network" {\n  source = "terraform-aws-modules/vpc/aws"\n}\n`,
   options: { exact: "`true` requires one exact version in place of a range." },
   configure: (options) => checkWith(options.bool("exact") === true),
-  check: (module) => checkWith(false)(module),
+  check: (module, context) => checkWith(false)(module, context),
 };
 
 function checkWith(isExact: boolean): Check {

@@ -16,7 +16,7 @@ export const requiredProviders: Rule = {
   example: `resource "random_pet" "name" {}\n`,
   options: { source: "`false` accepts an entry without a source.", version: "`false` accepts one without a version." },
   configure: (options) => checkWith(options.bool("source") ?? true, options.bool("version") ?? true),
-  check: (module) => checkWith(true, true)(module),
+  check: (module, context) => checkWith(true, true)(module, context),
 };
 
 function checkWith(needsSource: boolean, needsVersion: boolean): Check {
@@ -29,16 +29,19 @@ function checkWith(needsSource: boolean, needsVersion: boolean): Check {
       const entry = entries.get(name);
       if (entry === undefined ? name === "terraform" : isBuiltInProvider(entry.source)) continue;
       if (entry === undefined) {
-        yield { range: use, detail: `Add "${name}" to required_providers, with its source and a version constraint.` };
+        const detail = `Add "${name}" to required_providers, with its source and a version constraint.`;
+        yield { range: use, detail, about: name };
         continue;
       }
       const { range } = entry;
       if (needsSource && entry.sourceText === undefined) {
         const detail = `"${name}" has no source, so it means hashicorp/${name}. Write its source in the entry.`;
-        yield { range, detail, fix: addSource(module, entry) };
+        yield { range, detail, fix: addSource(module, entry), about: `${name} source` };
       }
-      if (needsVersion && entry.versionConstraints.length === 0)
-        yield { range, detail: `"${name}" accepts any release. Add a constraint such as version = "~> 1.2".` };
+      if (needsVersion && entry.versionConstraints.length === 0) {
+        const detail = `"${name}" accepts any release. Add a constraint such as version = "~> 1.2".`;
+        yield { range, detail, about: `${name} version` };
+      }
     }
   };
 }

@@ -13,6 +13,7 @@ export const requiredVersion: Rule = {
     const hasVersion = argumentsIn(blocks, "required_version").length + topBlocks(module, "language").length > 0;
     if (hasVersion || !isComplete(module)) return;
     yield {
+      about: "terraform",
       range: blocks[0]?.headerRange ?? startOfModule(module, "terraform", "main"),
       detail:
         'This module does not say which releases it works with. Add required_version = ">= 1.6", or the like, to a terraform block.',

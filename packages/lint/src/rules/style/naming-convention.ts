@@ -23,7 +23,7 @@ export const namingConvention: Rule = {
     const own = Object.keys(kinds).map((kind) => [kind, formatOf(options.block(kind), options) ?? general] as const);
     return checkWith(new Map(own));
   },
-  check: (module) => checkWith(new Map())(module),
+  check: (module, context) => checkWith(new Map())(module, context),
 };
 
 interface Format {

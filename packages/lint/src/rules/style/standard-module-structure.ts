@@ -14,8 +14,10 @@ export const standardModuleStructure: Rule = {
     const { variables, outputs } = module.root.module;
     const homes = { main: [], variables: [...variables.values()], outputs: [...outputs.values()] };
     for (const [home, blocks] of Object.entries(homes)) {
-      if (blocks.length === 0 && !names.includes(home))
-        yield { range: startOfModule(module, "main"), detail: `This module has no ${home}.tf. Add it, even if empty.` };
+      if (blocks.length === 0 && !names.includes(home)) {
+        const detail = `This module has no ${home}.tf. Add it, even if empty.`;
+        yield { range: startOfModule(module, "main"), detail, about: `${home}.tf` };
+      }
       for (const { name, range } of blocks)
         if (!range.filename.endsWith(".json") && stemOf(range.filename) !== home)
           yield { range, detail: `Move "${name}" to ${home}.tf.` };

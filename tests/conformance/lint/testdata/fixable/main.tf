@@ -40,6 +40,12 @@ output "values" {
     lookup(local.flag ? local.sizes : {}, "small"),
     lookup(lookup({ a = local.sizes }, "a"), "${"large"}"),
     terraform_data.a.*.input,
+    terraform_data.a.*.input[1],
+    terraform_data.a.*.input[0].id,
+    terraform_data.a.*.input[0]["id"],
+    terraform_data.a.*.input[local.sizes.small],
+    try(terraform_data.a.*.input[2], "none"),
+    local.sizes.*.small[0],
     lookup(terraform_data.a[0], "input"),
     lookup(terraform_data.a.1, "input"),
   ]
