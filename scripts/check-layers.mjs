@@ -30,6 +30,7 @@ const layers = [
   ],
   ["program", "plan-view", "policy", "terragrunt", "lint"],
   ["project"],
+  ["repository"],
   ["stacks", "authoring"],
   ["landform"],
   ["forge", "language-server"],

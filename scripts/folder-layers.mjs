@@ -57,6 +57,9 @@ export const folderLayers = {
       ["index.ts"],
     ],
   },
+  repository: {
+    order: [["*"], ["find"], ["units"], ["reads"], ["environments"], ["index.ts"]],
+  },
   stacks: {
     order: [
       ["*"],

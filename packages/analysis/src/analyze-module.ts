@@ -12,7 +12,8 @@ import {
   selectFiles,
 } from "@landform/config";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import { isHclConfiguration } from "./configuration-files.js";
+import { isHclConfiguration, isVariablesFile } from "./configuration-files.js";
+import type { Environment, ExtraFile } from "./environment.js";
 import { readSourceFiles, type SourceFile } from "./source-file.js";
 
 /** A directory that was read as a root module, without `init`, and without running a provider or a program. */
@@ -22,6 +23,8 @@ export interface AnalyzedModule extends Pick<LoadedConfig, "root" | "sources"> {
   readonly surroundings: StaticSurroundings;
   /** The directory's own configuration files, and then its override files. */
   readonly files: readonly SourceFile[];
+  /** The configuration files that the environment adds. They are part of `root`, but not in the directory on disk. */
+  readonly extraFiles: readonly SourceFile[];
   /** Every `*.tfvars` and `*.tfvars.json` file in the directory. */
   readonly variableFiles: readonly SourceFile[];
   /** The other files that can refer to its declarations: tests, queries, and the files for the other tool. Not parsed. */
@@ -37,11 +40,15 @@ export interface AnalysisOptions {
   readonly files: ConfigFiles;
   readonly surroundings: StaticSurroundings;
   readonly installed?: Iterable<InstalledModule>;
+  /** Its extra files are loaded with the module. */
+  readonly environment?: Pick<Environment, "extraFiles"> | undefined;
 }
 
 export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedModule> {
-  const { files, surroundings, installed = [] } = options;
+  const { surroundings, installed = [], environment } = options;
   const { rootDirectory: directory, dialect } = surroundings;
+  const extra = new Map(environment?.extraFiles.map((file) => [file.name, file]));
+  const files = withExtraFiles(options.files, directory, extra);
   const findInstalled = resolveInstalledModules(installed, { dialect });
   const resolveModule: ResolveModule = (request) => {
     const source = request.call.sourceAddress;
@@ -63,11 +70,25 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
     surroundings,
     root: value.root,
     sources: value.sources,
-    files: await read([...primary, ...overrides]),
-    variableFiles: await read(names.filter((name) => /\.tfvars(?:\.json)?$/.test(name)).sort()),
+    files: await read([...primary, ...overrides].filter((name) => !extra.has(name))),
+    extraFiles: await read([...primary, ...overrides].filter((name) => extra.has(name))),
+    variableFiles: await read(names.filter((name) => isVariablesFile(name) && !extra.has(name)).sort()),
     otherSources: await readOthers(directory, [...primary, ...overrides], files),
     hasPrograms: programs.length > 0,
     diagnostics,
+  };
+}
+
+function withExtraFiles(files: ConfigFiles, directory: string, extra: ReadonlyMap<string, ExtraFile>): ConfigFiles {
+  if (extra.size === 0) return files;
+  const contents = new Map([...extra].map(([name, { content }]) => [cleanPath(`${directory}/${name}`), content]));
+  return {
+    async list(listed) {
+      const names = await files.list(listed);
+      return cleanPath(listed) === cleanPath(directory) ? [...new Set([...(names ?? []), ...extra.keys()])] : names;
+    },
+    read: async (path) => contents.get(cleanPath(path)) ?? files.read(path),
+    realPath: async (path) => files.realPath?.(path),
   };
 }
 

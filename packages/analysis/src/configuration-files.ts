@@ -12,3 +12,7 @@ export function isConfigurationFile(name: string): boolean {
 export function isHclConfiguration(name: string): boolean {
   return /\.(?:tf|tofu)(?:\.json)?$/.test(name);
 }
+
+export function isVariablesFile(name: string): boolean {
+  return /\.tfvars(?:\.json)?$/.test(name);
+}

@@ -1,8 +1,9 @@
 // What is known about a configuration without a plan. Nothing here imports from Node.
 
-export { type AnalyzedModule, analyzeModule } from "./analyze-module.js";
-export { isConfigurationFile, isHclConfiguration } from "./configuration-files.js";
-export { declaresBackend, moduleSourcesIn } from "./outline.js";
+export { type AnalysisOptions, type AnalyzedModule, analyzeModule } from "./analyze-module.js";
+export { isConfigurationFile, isHclConfiguration, isVariablesFile } from "./configuration-files.js";
+export type { Environment, ExtraFile, GivenValue } from "./environment.js";
+export { declaredVariables, declaresBackend, moduleSourcesIn } from "./outline.js";
 export { callsFileFunction, readsOfModule } from "./reads/module-reads.js";
 export { quotedPaths, readsOfScript } from "./reads/script-reads.js";
 export { hole, stringsIn, withHoles } from "./reads/texts.js";
@@ -38,6 +39,7 @@ export {
   keysOf,
   nestedType,
 } from "./syntax.js";
+export { environmentInputs, environmentValues } from "./values/environment-values.js";
 export { collectInstances, elementsOf, type Instance, type Names, noNames } from "./values/instances.js";
 export { ModuleValues, type ResourceValue } from "./values/module-values.js";
 export { automaticFiles, fileInputs, variablesIn } from "./values/variable-files.js";

@@ -8,6 +8,11 @@ export function moduleSourcesIn(file: Body): readonly (string | undefined)[] {
   return blocksOf(file, "module", 1).map(({ body }) => constantText(argumentOf(body, "source")));
 }
 
+/** The name of each `variable` block, and whether it lacks a default. */
+export function declaredVariables(file: Body): readonly (readonly [name: string, isRequired: boolean])[] {
+  return blocksOf(file, "variable", 1).map(({ labels: [name = ""], body }) => [name, !argumentOf(body, "default")]);
+}
+
 /** Whether a file has a `backend` or `cloud` block. */
 export function declaresBackend(file: Body): boolean {
   return blocksOf(file, "terraform").some(

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type AnalyzedModule, analyzeModule } from "@landform/analysis";
+import { type AnalysisOptions, type AnalyzedModule, analyzeModule } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Dialect, languageOf } from "@landform/dialect";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
@@ -7,7 +7,7 @@ import { functionTable } from "@landform/lang";
 import { type Environment, withSlashes } from "@landform/system";
 import { functionAccess } from "./function-access.js";
 
-export interface AnalyzeOptions {
+export interface AnalyzeOptions extends Pick<AnalysisOptions, "environment"> {
   readonly dialect: Dialect;
   readonly files: ConfigFiles;
   readonly env: Environment;
@@ -16,11 +16,11 @@ export interface AnalyzeOptions {
 
 /** Read a directory on this machine for lint or an editor, with the modules that `init` has installed there, if any. */
 export async function analyzeDirectory(directory: string, options: AnalyzeOptions): Promise<AnalyzedModule> {
-  const { dialect, files, env, workspace = "default" } = options;
+  const { dialect, files, env, environment, workspace = "default" } = options;
   const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
   const language = languageOf(dialect);
   const functions = functionTable({ dialect: language, baseDirectory: directory, pureOnly: true, ...functionAccess });
   const workingDirectory = withSlashes(path.resolve(directory));
   const surroundings = { dialect, workspace, rootDirectory: directory, workingDirectory, functions };
-  return analyzeModule({ files, surroundings, installed: manifest.value.values() });
+  return analyzeModule({ files, surroundings, environment, installed: manifest.value.values() });
 }

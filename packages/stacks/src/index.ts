@@ -3,7 +3,7 @@
 export { isSameLocation, type StateLocation, stateLocation } from "@landform/backends";
 // Part of what the released `loadStacks` returns.
 export { planSchemas, writePlanBytes } from "@landform/project";
-export { parseRootsFile } from "./find/roots-file.js";
+export { parseRootsFile } from "@landform/repository";
 export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";

@@ -5,18 +5,23 @@ import type { Dialect } from "@landform/dialect";
 import { formatValue, sourceLookup } from "@landform/hcl";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
 import { currentWorkspace, type VariableOption } from "@landform/project";
+import {
+  expandRoots,
+  findRoots,
+  ModuleScanner,
+  pathOf,
+  type RootInstance,
+  RootNames,
+  readRootsFile,
+  resolveMoves,
+  rootsFileName,
+  terramateOrder,
+  unsharedInputs,
+} from "@landform/repository";
 import { type Environment, mergeEnvironments, withSlashes } from "@landform/system";
 import { rootsOfApp } from "./cdktf/stack-roots.js";
 import { synthesize } from "./cdktf/synthesize.js";
 import { chooseDialects } from "./find/choose-dialects.js";
-import { findRoots } from "./find/find-roots.js";
-import { ModuleScanner } from "./find/module-scanner.js";
-import { pathOf } from "./find/path-patterns.js";
-import { resolveMoves } from "./find/resolve-moves.js";
-import { RootNames } from "./find/resolve-names.js";
-import { expandRoots, type RootInstance } from "./find/root-instances.js";
-import { readRootsFile, rootsFileName } from "./find/roots-file.js";
-import { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
 import { type Root, type RootSet, rootError } from "./root.js";
 import type { RootsOptions } from "./roots-options.js";
 import { directoriesWithStacks, type SearchedDirectories } from "./units/find-stacks.js";

@@ -1,19 +1,7 @@
-import type { AbsResourceInstance, MoveEndpoint, MoveScope } from "@landform/addrs";
-import type { SourceRange } from "@landform/diagnostics";
+import type { AbsResourceInstance } from "@landform/addrs";
 import type { Project, StateVersion } from "@landform/project";
 
-/** A `moved` block of the roots file. */
-export interface RootMove {
-  readonly from: MoveEnd;
-  readonly to: MoveEnd;
-  readonly scope: MoveScope;
-  readonly range: SourceRange;
-}
-
-export interface MoveEnd {
-  readonly root: string;
-  readonly endpoint: MoveEndpoint;
-}
+export type { MoveEnd, RootMove } from "@landform/repository";
 
 /** A resource instance, with its deposed objects, that goes from one state to another. */
 export interface ObjectMove {

@@ -1,17 +1,13 @@
 import type { ModuleRequest, ResolvedModule } from "@landform/config";
-import type { Value } from "@landform/cty";
-import {
-  abridge,
-  type Diagnostic,
-  type SourceLookup,
-  type SourceRange,
-  type WithDiagnostics,
-} from "@landform/diagnostics";
+import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
+import type { RootSettings } from "@landform/repository";
 import type { RootMove } from "./root-move.js";
 import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootUnit } from "./root-unit.js";
+
+export { type RootSettings, rootError, someNames, type WiredInput } from "@landform/repository";
 
 /** A root module with its own state. */
 export interface Root {
@@ -31,42 +27,6 @@ export interface Root {
    * The root's project, if it has just been opened without errors. This saves `loadRoot` from reading the files again.
    */
   readonly opened?: WithDiagnostics<Project> | undefined;
-}
-
-/** What the `root` blocks of the roots file say about one root. */
-export interface RootSettings {
-  /** The instance's name, if its directory has several states. Each instance has its own `TF_DATA_DIR`. */
-  readonly instance?: string;
-  readonly workspace?: string;
-  /** The user promises that the programs of this instance write no file that another instance uses. */
-  readonly separateFiles?: boolean;
-  /** Relative to the root's directory. */
-  readonly backendFiles?: readonly string[];
-  /** Each is `NAME=VALUE`. */
-  readonly backendArguments?: readonly string[];
-  readonly variables?: ReadonlyMap<string, Value>;
-  /** The roots that it does not wait for, although it reads them or is ordered after them. */
-  readonly ignored?: readonly string[];
-  /** The roots that are selected whenever it is. */
-  readonly wants?: readonly string[];
-  /**
-   * Further files whose changes select the root: backend files, files that the roots file reads for it, and Terramate's
-   * `watch`. Paths are absolute.
-   */
-  readonly filesRead?: readonly string[];
-  /** Relative to the root's directory. */
-  readonly variableFiles: readonly string[];
-  readonly dependsOn: readonly string[];
-  readonly inputs: readonly WiredInput[];
-  readonly range?: SourceRange;
-}
-
-/** A variable that takes its value from an output of another root. */
-export interface WiredInput {
-  readonly variable: string;
-  readonly root: string;
-  readonly output: string;
-  readonly range: SourceRange;
 }
 
 /** The roots below one directory, by name and in name order. */
@@ -126,12 +86,3 @@ export interface RootsRun {
 }
 
 export const defaultRootParallelism = 8;
-
-export function rootError(summary: string, detail: string, subject?: SourceRange): Diagnostic {
-  return { severity: "error", summary, detail, ...(subject && { subject }) };
-}
-
-/** Names of roots for a message. */
-export function someNames(names: readonly string[]): string {
-  return abridge(names, 20).join(", ");
-}

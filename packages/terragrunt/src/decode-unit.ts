@@ -118,7 +118,7 @@ function decodeSettings(config: Config, env: Environment, diags: DiagnosticSink)
   };
 }
 
-function decodeArguments(section: Section, diags: DiagnosticSink): ExtraArguments {
+export function decodeArguments(section: Section, diags: DiagnosticSink): ExtraArguments {
   const variables = [...(membersOf(section.values.get("env_vars")) ?? [])].filter(([, { kind }]) => kind === "known");
   for (const [name, value] of variables) {
     const detail = `${name} in env_vars is not supported. Write its words in "arguments".`;

@@ -20,6 +20,8 @@ export interface ReaderOptions {
   readonly ownFile?: string;
   /** What the functions put between the steps of a relative path. Defaults to the system's, as in Terragrunt since 1.0. */
   readonly separator?: string;
+  /** Replaces the disk, for files with unsaved changes. Throws what `node:fs` throws. */
+  readonly readFile?: (file: string) => Uint8Array;
   /** Receives what the programs of `run_cmd` print. */
   readonly onOutput?: (text: string) => void;
   readonly signal?: AbortSignal | undefined;

@@ -22,6 +22,7 @@ export type {
   Unit,
   UnitBackend,
   UnitDependency,
+  UnitDraft,
   UnitOutline,
   UnitSettings,
   UnitSource,

@@ -27,6 +27,7 @@ import { readBounded } from "@landform/system";
 import { builtInFunctions } from "./built-ins.js";
 import { type ConfigFile, decodeConfigFile } from "./config-file.js";
 import { decodeUnit, roleOf } from "./decode-unit.js";
+import { draftUnit, unreadableUnit } from "./draft-unit.js";
 import type { Answer, Evaluation, ReaderOptions } from "./evaluation.js";
 import { stackFileName } from "./language.js";
 import { notingSecrets } from "./noting-secrets.js";
@@ -35,7 +36,7 @@ import { abspathFunction } from "./path-functions.js";
 import { separatorProblems } from "./portable-state.js";
 import { unitError } from "./section.js";
 import { decodeStack, type Stack } from "./stack-file.js";
-import type { OutputsOf, Unit, UnitOutline, UnitRole } from "./unit.js";
+import type { OutputsOf, Unit, UnitDraft, UnitOutline, UnitRole } from "./unit.js";
 import { UnitScope } from "./unit-scope.js";
 
 export type { ReaderOptions };
@@ -73,8 +74,8 @@ export class UnitReader {
   }
 
   /** The files that a configuration includes. Problems are left for `read` to report. */
-  async includedBy(file: string): Promise<readonly string[]> {
-    const { value } = await this.#settle(file, {}, ({ includes }) => includes);
+  async includedBy(file: string, { isOffline = false } = {}): Promise<readonly string[]> {
+    const { value } = await this.#settle(file, { isOffline }, ({ includes }) => includes);
     return value?.map((each) => each.file.path) ?? [];
   }
 
@@ -111,6 +112,12 @@ export class UnitReader {
     });
     const filesRead = [...new Set([...edges.filesRead, ...rest.filesRead])];
     return { value: { dependencies: edges.value ?? [], source: rest.value, filesRead }, diagnostics: edges.errors };
+  }
+
+  /** What the files alone say about a unit. It starts no program, and reports no errors. */
+  async draft(file: string): Promise<UnitDraft> {
+    const { value, filesRead } = await this.#settle(file, { isOffline: true }, draftUnit);
+    return { ...(value ?? unreadableUnit(file)), filesRead };
   }
 
   /**
@@ -304,7 +311,7 @@ export class UnitReader {
   #parse(file: string, from: SourceRange | undefined, diags: DiagnosticList): Body | undefined {
     let bytes: Uint8Array;
     try {
-      bytes = this.#unsaved.get(file) ?? readBounded(file, limits.sourceFileBytes);
+      bytes = this.#unsaved.get(file) ?? this.#options.readFile?.(file) ?? readBounded(file, limits.sourceFileBytes);
     } catch (error) {
       diags.add(unitError("Failed to read file", `${file} cannot be read: ${fileProblem(error, file)}.`, from));
       return undefined;

@@ -68,7 +68,7 @@ export class UnitScope {
   /** Evaluate everything, and merge it. */
   config(): Config {
     for (const file of [...this.includes.map((each) => each.file), this.file]) all(this.#locals(file));
-    all(this.#dependencyValues(this.#mergedFiles()));
+    all(this.#dependencyValues(this.mergedFiles()));
     const own = this.#configOf(this.file);
     for (const file of [...this.includes.map((each) => each.file), this.file])
       if (maySkipReads(file, this.scopeOf(file))) this.evaluation.noteUnknownPath();
@@ -81,7 +81,7 @@ export class UnitScope {
   /** The units that this one depends on. It evaluates nothing but their paths and what those refer to. */
   edges(): readonly UnitDependency[] {
     const { diags } = this.evaluation;
-    const files = this.#mergedFiles();
+    const files = this.mergedFiles();
     const waits = files.flatMap((file) =>
       blocksOf(file, "dependencies").map((block) => evaluateSection(block, this.scopeOf(file), diags)),
     );
@@ -114,13 +114,13 @@ export class UnitScope {
       if (loaded === undefined) return dynamicUnknown;
       const other = new UnitScope(loaded, this.evaluation, this);
       if (loaded.top.type === "stack_file") return stackValue(other.config(), all(other.#locals(loaded)));
-      return other.#valueOf(other.config(), loaded, other.#mergedFiles());
+      return other.#valueOf(other.config(), loaded, other.mergedFiles());
     });
   }
 
   /** The merged `config` as `render` shows it. */
   rendered(config: Config): Value {
-    const files = this.#mergedFiles();
+    const files = this.mergedFiles();
     const features = [...this.#features(files).keys()].flatMap((label) => {
       const section = this.#mergedSection("feature", label, files);
       return section ? [[label, section] as const] : [];
@@ -132,7 +132,7 @@ export class UnitScope {
   source(): UnitSource | undefined {
     const { diags } = this.evaluation;
     const last = (name: string, blocks: (file: ConfigFile) => readonly BlockSyntax[]): Section | undefined =>
-      this.#mergedFiles()
+      this.mergedFiles()
         .flatMap((file) => blocks(file).map((block) => evaluateSection(block, this.scopeOf(file), diags, [name])))
         .findLast(({ values }) => values.has(name));
     const terraform = last("source", (file) => blocksOf(file, "terraform"));
@@ -171,7 +171,7 @@ export class UnitScope {
   }
 
   /** The files that are merged into the configuration, in rising precedence. */
-  #mergedFiles(): readonly ConfigFile[] {
+  mergedFiles(): readonly ConfigFile[] {
     return [...this.#merged().map(({ file }) => file), this.file];
   }
 
@@ -195,7 +195,7 @@ export class UnitScope {
 
   #resolve({ root, steps }: ScopeReference, file: ConfigFile): ResolvedReference | undefined {
     const names = steps.map((step) => (step.kind === "attribute" ? step.name : undefined));
-    const files = (): readonly ConfigFile[] => (this.#mergedFiles().includes(file) ? this.#mergedFiles() : [file]);
+    const files = (): readonly ConfigFile[] => (this.mergedFiles().includes(file) ? this.mergedFiles() : [file]);
     if (root === "local") return member(this.#locals(file), names[0], 0);
     if (root === "dependency" && names[1] === "inputs") this.evaluation.diags.add(dependencyInputsError(file));
     if (root === "dependency") return member(this.#dependencyResults(files()), names[0], 0);

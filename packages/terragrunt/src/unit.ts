@@ -1,5 +1,6 @@
 import type { Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
 
 /** A `terragrunt.hcl` merged with the files that it includes. Paths are absolute unless noted. */
 export interface Unit {
@@ -34,6 +35,20 @@ export interface Unit {
 export interface UnitOutline extends Pick<Unit, "dependencies" | "filesRead"> {
   /** Undefined if it cannot be evaluated. */
   readonly source: UnitSource | undefined;
+}
+
+/** All that the files alone say about how a unit runs its module. What has an error counts as unknown. */
+export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputs"> {
+  /** The `inputs` arguments of the merged files, in rising precedence. */
+  readonly inputExpressions: readonly Expression[];
+  /** The generated files whose paths and texts are known. */
+  readonly generated: readonly GeneratedFile[];
+  readonly generatesUnknownFiles: boolean;
+  /** The `extra_arguments` blocks that are known. */
+  readonly extraArguments: readonly ExtraArguments[];
+  /** Another block, which may apply to the command, has unknown arguments, variable files or variables. */
+  readonly hasUnknownArguments: boolean;
+  readonly excludeFromCopy: readonly string[];
 }
 
 export interface UnitSource {

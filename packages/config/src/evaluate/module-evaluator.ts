@@ -4,7 +4,7 @@ import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange 
 import { languageOf } from "@landform/dialect";
 import { type Expression, evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
 import { directoryFromRoot } from "../load/directory-from-root.js";
-import type { StaticModule, StaticSurroundings } from "./static-evaluator.js";
+import { type StaticModule, type StaticSurroundings, workspaceValue } from "./static-evaluator.js";
 import { undeclaredLocal, undeclaredVariable } from "./undeclared-value.js";
 
 /** The values that come from outside of a module. Undefined stands for an unknown one. */
@@ -31,13 +31,13 @@ export class ModuleEvaluator {
   readonly #pending: string[] = [];
 
   constructor(module: Omit<StaticModule, "inputs">, surroundings: StaticSurroundings, outer: OuterValues) {
-    const { dialect, functions, rootDirectory, workingDirectory, workspace } = surroundings;
+    const { dialect, functions, rootDirectory, workingDirectory } = surroundings;
     const path = objectValue({
       module: stringValue(directoryFromRoot(rootDirectory, module.directory)),
       root: stringValue("."),
       cwd: stringValue(workingDirectory),
     });
-    const program = objectValue({ workspace: stringValue(workspace) });
+    const program = objectValue({ workspace: workspaceValue(surroundings) });
     this.#module = module;
     this.#outer = outer;
     this.scope = {

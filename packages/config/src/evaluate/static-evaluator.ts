@@ -3,7 +3,9 @@ import {
   conversionErrorMessage,
   dynamicUnknown,
   isConversionError,
+  string,
   stringValue,
+  unknownValue,
   type Value,
   withMark,
 } from "@landform/cty";
@@ -51,7 +53,8 @@ export interface StaticModule {
 
 /** What is the same in all modules. */
 export interface StaticSurroundings extends Pick<DecodeContext, "dialect"> {
-  readonly workspace: string;
+  /** Undefined if it is not known. */
+  readonly workspace: string | undefined;
   readonly rootDirectory: string;
   readonly workingDirectory: string;
   readonly functions?: FunctionTable;
@@ -298,7 +301,7 @@ export class StaticEvaluator implements CallEvaluator {
   }
 
   #program(name: string, subject: SourceRange, diags: DiagnosticSink): Value {
-    if (name === "workspace") return stringValue(this.#surroundings.workspace);
+    if (name === "workspace") return workspaceValue(this.#surroundings);
     const isApplying = name === "applying";
     diags.add({
       severity: "error",
@@ -310,6 +313,10 @@ export class StaticEvaluator implements CallEvaluator {
     });
     return dynamicUnknown;
   }
+}
+
+export function workspaceValue({ workspace }: StaticSurroundings): Value {
+  return workspace === undefined ? unknownValue(string) : stringValue(workspace);
 }
 
 /** Of a longer chain of references, only the end and the outermost link are reported. */

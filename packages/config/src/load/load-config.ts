@@ -48,7 +48,7 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly askForInputs?: AskForInputs;
   /** What is given for a variable of the root module, as far as sources and backends depend on it. */
   readonly rootInputs?: (variable: VariableConfig, diags: DiagnosticSink) => Value | undefined;
-  readonly workspace?: string;
+  readonly workspace?: string | undefined;
   /** For `path.cwd`. */
   readonly workingDirectory?: string;
   /** For expressions that are evaluated while loading. */

@@ -57,7 +57,7 @@ export async function validate(
     config: { ...root, children },
     providers: { get: (provider) => providers.get(formatProvider(provider)) },
     dialect: surroundings.dialect,
-    workspace: surroundings.workspace,
+    workspace: surroundings.workspace ?? "default",
     directories: { cwd: directory, root: directory },
     functionAccess: {
       ...functionAccess,

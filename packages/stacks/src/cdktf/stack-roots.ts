@@ -1,9 +1,7 @@
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { labelledPaths } from "../find/find-roots.js";
-import type { ModuleScanner } from "../find/module-scanner.js";
-import { isAtOrBelow, matchesPattern } from "../find/path-patterns.js";
-import type { RootsFile } from "../find/roots-file.js";
+import type { ModuleScanner, RootsFile } from "@landform/repository";
+import { isAtOrBelow, labelledPaths, matchesPattern } from "@landform/repository";
 import type { CdktfApp } from "./synthesize.js";
 
 /**

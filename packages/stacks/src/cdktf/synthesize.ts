@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type DiagnosticSink, fileProblem, isRecord } from "@landform/diagnostics";
+import { rootName } from "@landform/repository";
 import { type Environment, findProgram, mergeEnvironments, programEnvironment, runProgram } from "@landform/system";
-import { rootName } from "../find/roots-file.js";
 import { rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";
 

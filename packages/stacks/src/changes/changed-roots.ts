@@ -1,9 +1,8 @@
 import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
+import { pathOf, rootsFileName } from "@landform/repository";
 import { isWithin } from "@landform/system";
-import { pathOf } from "../find/path-patterns.js";
-import { rootsFileName } from "../find/roots-file.js";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
 import { ChangeIndex } from "./change-index.js";

@@ -4,13 +4,18 @@ import { callsFileFunction, isConfigurationFile } from "@landform/analysis";
 import { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { withTemporaryDirectory } from "@landform/installer";
+import {
+  expandRoots,
+  findRoots,
+  labelledPaths,
+  listDirectories,
+  ModuleScanner,
+  pathOf,
+  type RootInstance,
+  readRootsFile,
+  rootsFileName,
+} from "@landform/repository";
 import { isWithin } from "@landform/system";
-import { findRoots, labelledPaths } from "../find/find-roots.js";
-import { listDirectories } from "../find/list-directories.js";
-import { ModuleScanner } from "../find/module-scanner.js";
-import { pathOf } from "../find/path-patterns.js";
-import { expandRoots, type RootInstance } from "../find/root-instances.js";
-import { readRootsFile, rootsFileName } from "../find/roots-file.js";
 import type { RootSet } from "../root.js";
 import { directoriesWithStacks, type SearchedDirectories, usableDirectories } from "../units/find-stacks.js";
 import type { GenerateOptions } from "../units/generate-stacks.js";

@@ -2,8 +2,8 @@ import path from "node:path";
 import { callsFileFunction, stringsIn } from "@landform/analysis";
 import { isWhollyKnown } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
+import { unitEnvironment, unitOptions } from "@landform/repository";
 import type { Root } from "../root.js";
-import { unitEnvironment, unitOptions } from "../units/unit-arguments.js";
 import { textOfFile } from "./file-tree.js";
 import type { Reads } from "./reads.js";
 

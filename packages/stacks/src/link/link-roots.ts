@@ -1,7 +1,7 @@
 import { isSameLocation, type StateLocation } from "@landform/backends";
 import { type Graph, GraphDraft, Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { rootsFileName } from "../find/roots-file.js";
+import { rootsFileName } from "@landform/repository";
 import type { LoadedRoot } from "../loaded-root.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "../root.js";
 import { loadRoot, type Purpose, sharedVariableNames } from "./load-root.js";

@@ -1,6 +1,6 @@
 import { findCycles, topologicalOrder } from "@landform/dag";
 import type { Diagnostic } from "@landform/diagnostics";
-import { rootsFileName } from "../find/roots-file.js";
+import { rootsFileName } from "@landform/repository";
 import { rootError, someNames } from "../root.js";
 import { graphOf, type LinkedRoots } from "./link-roots.js";
 

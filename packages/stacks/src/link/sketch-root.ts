@@ -3,7 +3,7 @@ import { type ResolveModule, resolveInstalledModules } from "@landform/config";
 import { abridge, type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import { declaredBackend, openProject, type Project, withBackend, withLocalModules } from "@landform/project";
-import { rootsFileName } from "../find/roots-file.js";
+import { rootsFileName } from "@landform/repository";
 import type { ModuleFetcher, Root } from "../root.js";
 import { backendOfRoot } from "./backend-arguments.js";
 

@@ -3,7 +3,7 @@ import { stringValue } from "@landform/cty";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { formatValue } from "@landform/hcl";
 import { appendBlocks } from "@landform/project";
-import { rootsFileName } from "../find/roots-file.js";
+import { rootsFileName } from "@landform/repository";
 import { rootError } from "../root.js";
 
 /** A `moved` block of the roots file, with each end as `ROOT:ADDRESS`. */

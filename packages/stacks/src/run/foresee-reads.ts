@@ -3,7 +3,7 @@ import { requiredNames } from "@landform/analysis";
 import { asMap, attributeOf } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { OperationContext } from "@landform/engine";
-import { rootsFileName } from "../find/roots-file.js";
+import { rootsFileName } from "@landform/repository";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { isLookup } from "../link/lookups.js";
 import { readerPlace } from "../link/remote-states.js";

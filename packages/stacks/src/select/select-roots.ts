@@ -1,9 +1,9 @@
 import path from "node:path";
 import { reachable } from "@landform/dag";
 import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import { isAtOrBelow, matchesRoot } from "@landform/repository";
 import type { ChangedRoots } from "../changes/changed-roots.js";
 import type { Dependents } from "../changes/find-dependents.js";
-import { isAtOrBelow, matchesRoot } from "../find/path-patterns.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
 import { conflictsIn, inDependencyOrder } from "../link/root-conflicts.js";

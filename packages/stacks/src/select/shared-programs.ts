@@ -1,7 +1,6 @@
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, groupBy } from "@landform/diagnostics";
-import { pathOf } from "../find/path-patterns.js";
-import { rootsFileName } from "../find/roots-file.js";
+import { pathOf, rootsFileName } from "@landform/repository";
 import type { LoadedRoot } from "../loaded-root.js";
 import { rootError } from "../root.js";
 

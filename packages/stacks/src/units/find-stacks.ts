@@ -1,7 +1,7 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Directory, listDirectories } from "../find/list-directories.js";
-import type { RootsFile } from "../find/roots-file.js";
+import type { RootsFile } from "@landform/repository";
+import { type Directory, listDirectories } from "@landform/repository";
 import { someNames } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { GenerateOptions } from "./generate-stacks.js";

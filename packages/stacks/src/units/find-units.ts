@@ -3,16 +3,13 @@ import path from "node:path";
 import { abridge, type DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { loadCliConfig } from "@landform/installer";
-import { labelledPaths } from "../find/find-roots.js";
-import type { ModuleScanner } from "../find/module-scanner.js";
-import { type RootsFile, rootsFileName } from "../find/roots-file.js";
+import type { ModuleScanner } from "@landform/repository";
+import { labelledPaths, type RootsFile, rootsFileName, unitFileNames } from "@landform/repository";
 import { type Root, rootError } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { RootsOptions } from "../roots-options.js";
 import type { TreeOptions } from "./unit-roots.js";
 
-/** In falling precedence. */
-const unitFileNames = ["terragrunt.hcl.json", "terragrunt.hcl"];
 const refusedFileNames = [".terragrunt-excludes", ".terragrunt-filters"];
 
 export interface FoundUnits {

@@ -1,9 +1,9 @@
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
+import { extraArguments } from "@landform/repository";
 import { rootError } from "../root.js";
 import { linkedOptions } from "../secrets/other-states.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
-import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { UnitOutputs } from "./unit-outputs.js";
 import { checkBackend, type PreparedUnit, type RunnerOptions, UnitRunner } from "./unit-runner.js";

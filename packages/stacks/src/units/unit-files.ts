@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { expandBraces, matchesGlob } from "@landform/system";
+import { copyFilter } from "@landform/repository";
 import { type GeneratedFile, isGeneratedText, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { type FoundStates, isStateFile } from "./local-states.js";
@@ -55,32 +55,6 @@ export function unitFiles(
   if (keepsInputs && existsSync(nullFile)) all.set(nullFile, { text: readFileSync(nullFile, "utf8") });
   else if (nulls.length > 0) all.set(nullFile, { text: JSON.stringify(Object.fromEntries(nulls)) });
   return { all, states, ofPackage: new Set([...ofPackage].filter((file) => all.has(file))) };
-}
-
-/** Hidden files are left out unless a pattern includes them. */
-function copyFilter({ includeInCopy, excludeFromCopy }: CopyRules, module: string): (name: string) => boolean {
-  const patterns = (globs: readonly string[]) =>
-    globs.flatMap((glob) => [glob, path.posix.join(module, glob)].flatMap(patternsOf));
-  const [included, excluded] = [patterns(includeInCopy), patterns(excludeFromCopy)];
-  const leadsToIncluded = (name: string): boolean =>
-    includeInCopy.some((glob) => [glob, path.posix.join(module, glob)].some((each) => each.startsWith(`${name}/`)));
-  return (name) => {
-    const base = path.posix.basename(name);
-    if (base === ".terragrunt-cache" || excluded.some((each) => matchesGlob(name, each))) return false;
-    const isHidden = name.split("/").some((step) => step.startsWith("."));
-    if (!isHidden || base === ".terraform.lock.hcl" || base === ".tflint.hcl") return true;
-    return (
-      included.some((each) => matchesGlob(name, each)) ||
-      leadsToIncluded(name) ||
-      `${module}/`.startsWith(`${name}/`) ||
-      (name.startsWith(`${module}/`) && !/(?:^|\/)\./.test(name.slice(module.length + 1)))
-    );
-  };
-}
-
-/** The patterns for the paths that a glob names, and for everything below them. `**.txt` matches at any depth. */
-function patternsOf(glob: string): readonly string[] {
-  return expandBraces(glob).map((each) => path.posix.join(each.replace(/\*\*(?=[^/])/g, "**/*"), "**"));
 }
 
 /** Links are followed, unless they dangle or lead to a directory in `above`. */

@@ -27,6 +27,7 @@ import {
   type ProjectOptions,
   settingsInUse,
 } from "@landform/project";
+import { unitEnvironment, unitOptions } from "@landform/repository";
 import { type Environment, mergeEnvironments } from "@landform/system";
 import {
   type AssumedCredentials,
@@ -42,7 +43,6 @@ import { type Root, rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";
 import { withRetries } from "./error-rules.js";
 import { adoptStates, type FoundStates, offerForMigration } from "./local-states.js";
-import { unitEnvironment, unitOptions } from "./unit-arguments.js";
 import { unitFiles } from "./unit-files.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { UnitPackages } from "./unit-packages.js";

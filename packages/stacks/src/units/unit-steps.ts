@@ -5,6 +5,7 @@ import { dynamicNull, dynamicUnknown, isWhollyKnown, type Value } from "@landfor
 import { DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { collectInputs, type Project, type ProjectPlan, type VariableOption } from "@landform/project";
+import { ambiguousFiles, unitOptions } from "@landform/repository";
 import { inputText, partlyKnownInput, type Unit } from "@landform/terragrunt";
 import { withDeferringProviders } from "../deferring-providers.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";
@@ -12,7 +13,6 @@ import type { Outputs } from "../loaded-root.js";
 import { type Root, type RootsRun, rootError } from "../root.js";
 import type { RootUnit } from "../root-unit.js";
 import { unappliedRules, withRetries } from "./error-rules.js";
-import { ambiguousFiles, unitOptions } from "./unit-arguments.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { isWhollyResolved, type OutputSources, type UnitOutputs } from "./unit-outputs.js";
 import { type UnitRunner, withCurrentWorkspace } from "./unit-runner.js";

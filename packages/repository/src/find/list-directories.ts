@@ -1,7 +1,7 @@
-import { readdirSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { DiagnosticList, type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
 import { isAtOrBelow } from "./path-patterns.js";
 import { letterCaseError } from "./root-instances.js";
@@ -20,7 +20,12 @@ export interface Directory {
 }
 
 /** The directories at or below the absolute path `base` that the roots file does not exclude. */
-export function listDirectories(base: string, file: RootsFile, diags: DiagnosticSink): readonly Directory[] {
+export function listDirectories(
+  base: string,
+  file: Pick<RootsFile, "exclude">,
+  diags: DiagnosticSink,
+  files: FileReader = disk,
+): readonly Directory[] {
   const unusedExclusions = new Set(file.exclude);
   const isExcluded = (name: string): boolean => {
     const patterns = file.exclude.filter((pattern) => isAtOrBelow(name, pattern));
@@ -33,11 +38,11 @@ export function listDirectories(base: string, file: RootsFile, diags: Diagnostic
     if (isHidden) hidden.push(name);
     return isHidden || isExcluded(name);
   };
-  const visible = directoriesBelow(base, ".", isSkipped, diags);
+  const visible = directoriesBelow(base, ".", isSkipped, files, diags);
   const isUnit = ({ entries }: Directory): boolean => entries.some((each) => terragruntFiles.test(each));
   // Terragrunt also runs the units in hidden directories.
   const hiddenUnits = visible.some(isUnit)
-    ? hidden.flatMap((name) => directoriesBelow(base, name, isExcluded, new DiagnosticList())).filter(isUnit)
+    ? hidden.flatMap((name) => directoriesBelow(base, name, isExcluded, files, new DiagnosticList())).filter(isUnit)
     : [];
   const directories = [...visible, ...hiddenUnits];
   const names = directories.flatMap((each) =>
@@ -61,16 +66,17 @@ function directoriesBelow(
   base: string,
   name: string,
   isExcluded: (name: string) => boolean,
+  files: FileReader,
   diags: DiagnosticSink,
 ): readonly Directory[] {
   if (isExcluded(name)) return [];
   const directory = path.join(base, name);
   try {
-    const entries = readdirSync(directory, { withFileTypes: true });
+    const entries = files.list(directory);
     if (name !== "." && entries.some((entry) => copyMarks.test(entry.name))) return [];
     const below = entries
       .filter((entry) => entry.isDirectory() && !neverSearched.test(entry.name))
-      .flatMap((entry) => directoriesBelow(base, path.posix.join(name, entry.name), isExcluded, diags));
+      .flatMap((entry) => directoriesBelow(base, path.posix.join(name, entry.name), isExcluded, files, diags));
     const links = entries.flatMap((entry) =>
       entry.isSymbolicLink() && isConfigurationFile(entry.name) ? entry.name : [],
     );

@@ -1,12 +1,13 @@
 import path from "node:path";
 import { parseFile } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
-import { codeOf, type DiagnosticSink, fileProblem, limits, type SourceRange } from "@landform/diagnostics";
+import { codeOf, type DiagnosticSink, fileProblem, type SourceRange } from "@landform/diagnostics";
 import { dialects, languageOf } from "@landform/dialect";
 import { type Attribute, type Block, contentOf, justAttributes, type Scope, traversalsIn } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { functionAccess } from "@landform/project";
-import { readBounded, withSlashes } from "@landform/system";
+import { withSlashes } from "@landform/system";
+import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
 import type { RootMove } from "../root-move.js";
 import { knownValue, textsOf } from "./literal-values.js";
@@ -61,9 +62,9 @@ const rootSchema = {
 const inputSchema = { attributes: ["root", "output"].map((name) => ({ name, required: true })), blocks: [] };
 
 /** Read the optional roots file of `directory`. */
-export function readRootsFile(directory: string, diags: DiagnosticSink): RootsFile {
+export function readRootsFile(directory: string, diags: DiagnosticSink, files: FileReader = disk): RootsFile {
   const file = path.join(directory, rootsFileName);
-  const bytes = readIfPresent(file, diags);
+  const bytes = readIfPresent(file, files, diags);
   if (bytes !== undefined) return parseRootsFile(bytes, file, diags);
   return { exclude: [], locals: new Map(), blocks: [], moves: [], filesRead: new Set(), sources: new Map() };
 }
@@ -98,11 +99,11 @@ export function scopesIn(directory: string, filesRead: Set<string>): ScopeWith {
     filesRead.add(path.resolve(file));
     return file;
   };
-  const { files: disk } = functionAccess;
-  const files: typeof disk = {
-    ...disk,
-    read: (file, limit) => disk.read(noted(file), limit),
-    kindOf: (file) => disk.kindOf(noted(file)),
+  const { files: access } = functionAccess;
+  const files: typeof access = {
+    ...access,
+    read: (file, limit) => access.read(noted(file), limit),
+    kindOf: (file) => access.kindOf(noted(file)),
   };
   const functions = functionTable({ dialect, baseDirectory: directory, pureOnly: true, ...functionAccess, files });
   return (variables) => ({ variables: new Map(Object.entries(variables)), functions, dialect });
@@ -113,9 +114,9 @@ export function rootName(text: string): string {
   return path.posix.normalize(withSlashes(text)).replace(/(?<=.)\/$/, "");
 }
 
-function readIfPresent(file: string, diags: DiagnosticSink): Uint8Array | undefined {
+function readIfPresent(file: string, files: FileReader, diags: DiagnosticSink): Uint8Array | undefined {
   try {
-    return readBounded(file, limits.sourceFileBytes);
+    return files.read(file);
   } catch (error) {
     if (codeOf(error) !== "ENOENT")
       diags.add(rootError("Failed to read the roots file", `${file} cannot be read: ${fileProblem(error, file)}.`));

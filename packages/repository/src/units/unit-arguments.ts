@@ -34,7 +34,10 @@ function blocksFor({ extraArguments: blocks }: Arguments, command: string): read
 }
 
 /** An optional file is looked for from the unit, although the command then opens it from the working directory. */
-function argumentsOf({ directory }: Unit, { args, requiredFiles, optionalFiles }: ExtraArguments): readonly string[] {
+export function argumentsOf(
+  { directory }: Pick<Unit, "directory">,
+  { args, requiredFiles, optionalFiles }: ExtraArguments,
+): readonly string[] {
   const present = optionalFiles.filter((file) => existsSync(path.resolve(directory, file)));
   const lastOfEach = (files: readonly string[]) => files.filter((file, index) => files.lastIndexOf(file) === index);
   return [...args, ...[...lastOfEach(requiredFiles), ...lastOfEach(present)].map((file) => `-var-file=${file}`)];

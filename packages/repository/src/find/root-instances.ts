@@ -3,14 +3,18 @@ import { asMap, asString, objectValue, stringValue, type Value } from "@landform
 import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import { type Attribute, formatValue, isValidIdentifier, type Scope } from "@landform/hcl";
 import { isWorkspaceName } from "@landform/project";
-import { type Root, type RootSettings, rootError, type WiredInput } from "../root.js";
+import { type RootSettings, rootError, type WiredInput } from "../root.js";
 import { isKeyed, isTrue, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
 import { isAtOrBelow, matchesPattern, matchesRoot } from "./path-patterns.js";
 import { type RootBlock, type RootsFile, rootName, rootsFileName, scopesIn } from "./roots-file.js";
 
-export type RootInstance = Pick<Root, "name" | "settings">;
+export interface RootInstance {
+  /** Its path from the base directory, with forward slashes. An instance adds `@` and its own name. */
+  readonly name: string;
+  readonly settings: RootSettings;
+}
 
-const noSettings: RootSettings = { variableFiles: [], dependsOn: [], inputs: [] };
+export const noSettings: RootSettings = { variableFiles: [], dependsOn: [], inputs: [] };
 
 /** The roots in these directories, one for each instance. Their settings still name other roots by paths and patterns. */
 export function expandRoots(
@@ -186,6 +190,7 @@ function decodeSettings(blocks: readonly RootBlock[], scope: Scope, diags: Diagn
       .map(([name, value]) => `${name}=${value.type.kind === "string" ? asString(value) : formatValue(value)}`),
     variableFiles: last("var_files"),
     variables: members("variables"),
+    variableExpressions: all("variables").map(({ expression }) => expression),
     dependsOn: names("depends_on"),
     ignored: names("ignore_dependencies"),
     inputs: [...inputs].flatMap(([variable, attributes]) => decodeInput(variable, attributes, scope, diags)),

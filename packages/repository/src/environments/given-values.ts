@@ -1,0 +1,95 @@
+import { type GivenValue, keyName, type SourceFile, variablesIn } from "@landform/analysis";
+import { isAutoVariablesFile } from "@landform/config";
+import { dynamicUnknown, stringValue, type Value } from "@landform/cty";
+import { addToGroup, DiagnosticList, memoize, type SourceRange } from "@landform/diagnostics";
+import { type Expression, evaluate } from "@landform/hcl";
+import type { Environment as ProcessEnvironment } from "@landform/system";
+import type { FileReader } from "../file-reader.js";
+import { spellRange } from "./run.js";
+
+/** The values that one source, such as a variable file, gives. */
+export interface ValueSource {
+  readonly values: readonly (readonly [string, GivenValue])[];
+  /** It may set any other variable too. */
+  readonly isOpen?: boolean;
+}
+
+/** Combine sources that are in rising precedence. An open source makes the values before it unknown. */
+export function combineSources(sources: readonly ValueSource[]) {
+  const values = new Map<string, GivenValue[]>();
+  for (const source of sources) {
+    if (source.isOpen) for (const given of values.values()) given.push(unplaced(dynamicUnknown));
+    for (const [name, given] of source.values) addToGroup(values, name, given);
+  }
+  return { values, maySetAnyVariable: sources.some(({ isOpen }) => isOpen === true) };
+}
+
+/** A file with a syntax error may set anything. */
+export const fileSource = memoize((file: SourceFile): ValueSource => {
+  const isOpen = file.syntaxProblems.some(({ severity }) => severity === "error");
+  const values = [...variablesIn(file)].map(([name, { expression, nameRange }]) => {
+    const problems = new DiagnosticList();
+    const value = evaluate(expression, undefined, problems);
+    return [name, { value: problems.hasErrors ? dynamicUnknown : value, nameRange, range: expression.range }] as const;
+  });
+  return { values, isOpen };
+});
+
+/** The `TF_VAR_` variables among `env`. */
+export function processSource(env: ProcessEnvironment, range?: SourceRange): ValueSource {
+  const values = Object.entries(env).flatMap(([name, text]) =>
+    name.startsWith("TF_VAR_") && text !== undefined
+      ? [[name.slice("TF_VAR_".length), textValue(text, range)] as const]
+      : [],
+  );
+  return { values };
+}
+
+export function textValue(text: string, range: SourceRange | undefined): GivenValue {
+  return { value: stringValue(text), passedAs: { text }, nameRange: undefined, range };
+}
+
+function unplaced(value: Value): GivenValue {
+  return { value, nameRange: undefined, range: undefined };
+}
+
+type Place = Pick<GivenValue, "nameRange" | "range">;
+
+/**
+ * The source for an object such as `inputs`, which is merged from `expressions`. `given` has the merged values, so the
+ * places that a later one overrides have an unknown value.
+ */
+export function objectSource(
+  given: ReadonlyMap<string, Pick<GivenValue, "value" | "passedAs">>,
+  expressions: readonly Expression[],
+  files: FileReader,
+): ValueSource {
+  const spelled = (range: SourceRange | undefined) => range && spellRange(range, files);
+  const places = new Map<string, Place[]>();
+  for (const [name, place] of expressions.flatMap(membersWritten))
+    addToGroup(places, name, { nameRange: spelled(place.nameRange), range: spelled(place.range) });
+  const whole = { nameRange: undefined, range: spelled(expressions.at(-1)?.range) };
+  const values = [...given].flatMap(([name, value]) =>
+    (places.get(name) ?? [whole]).map(
+      (place, index, all) =>
+        [name, { ...place, ...(index === all.length - 1 ? value : { value: dynamicUnknown }) }] as const,
+    ),
+  );
+  return { values };
+}
+
+/** The members that are written out in an object, or in the objects that `merge` joins. */
+function membersWritten(expression: Expression): readonly (readonly [string, Place])[] {
+  if (expression.kind === "parentheses") return membersWritten(expression.inner);
+  if (expression.kind === "call" && expression.name === "merge") return expression.args.flatMap(membersWritten);
+  return (expression.kind === "object" ? expression.items : []).flatMap(({ key, value }) => {
+    const name = keyName(key);
+    return name === undefined ? [] : [[name, { nameRange: key.range, range: value.range }] as const];
+  });
+}
+
+/** Those of a directory's `names` that a plan reads without being asked, in rising precedence. */
+export function automaticNames(names: readonly string[]): readonly string[] {
+  const standard = ["terraform.tfvars", "terraform.tfvars.json"].filter((name) => names.includes(name));
+  return [...standard, ...names.filter(isAutoVariablesFile).sort()];
+}

@@ -1,0 +1,203 @@
+import path from "node:path";
+import { isVariablesFile, variablesIn } from "@landform/analysis";
+import { compareStrings } from "@landform/cty";
+import { addToGroup, DiagnosticList, groupBy } from "@landform/diagnostics";
+import { withSlashes } from "@landform/system";
+import { attempt, namesIn } from "../file-reader.js";
+import { findRoots } from "../find/find-roots.js";
+import { type Directory, listDirectories } from "../find/list-directories.js";
+import type { ModuleScanner } from "../find/module-scanner.js";
+import { pathOf } from "../find/path-patterns.js";
+import { expandRoots, noSettings } from "../find/root-instances.js";
+import { readRootsFile, rootsFileName } from "../find/roots-file.js";
+import { automaticNames } from "./given-values.js";
+import { type PlainRoot, rootRun } from "./root-runs.js";
+import { type Run, variableFile } from "./run.js";
+import { variableFileRule } from "./tie-variable-files.js";
+
+/** The runs of a repository's modules, as long as no file changes that they come from. Paths are absolute. */
+export class Layout {
+  /** The roots files, and the files that they read. */
+  readonly filesRead = new Set<string>();
+  readonly #top: string;
+  readonly #scanner: ModuleScanner;
+  readonly #directories: readonly Directory[];
+  readonly #modules: ReadonlySet<string>;
+  readonly #units: ReadonlyMap<string, readonly Run[]>;
+  /** The roots that a `root` block describes, by directory. */
+  readonly #listed = new Map<string, PlainRoot[]>();
+  readonly #runs = new Map<string, readonly Run[]>();
+  #callers: ReadonlyMap<string, readonly string[]> | undefined;
+  #found: ReadonlySet<string> | undefined;
+  #ties: { readonly byRoot: ReadonlyMap<string, readonly string[]>; readonly untied: readonly string[] } | undefined;
+
+  /** `directories` are all those at or below `top`. */
+  constructor(top: string, directories: readonly Directory[], units: readonly Run[], scanner: ModuleScanner) {
+    this.#top = top;
+    this.#scanner = scanner;
+    this.#directories = directories;
+    this.#units = groupBy(units, ({ module }) => module);
+    const unitDirectories = new Set(units.map(({ directory }) => directory));
+    this.#modules = new Set(
+      directories
+        .map(({ name }) => path.join(top, name))
+        .filter((each) => scanner.scan(each).hasConfiguration && !unitDirectories.has(each)),
+    );
+    for (const { name, entries } of directories)
+      if (entries.includes(rootsFileName)) this.#readRootsFile(path.join(top, name), unitDirectories);
+  }
+
+  /** The runs in which `module` is the root module. Empty for a directory without configuration. */
+  runsIn(module: string): readonly Run[] {
+    const runs = this.#runs.get(module) ?? [
+      ...(this.#units.get(module) ?? []),
+      ...this.#plainRoots(module).map(rootRun),
+    ];
+    this.#runs.set(module, runs);
+    return runs;
+  }
+
+  /** The runs of `module` if it is a root, and those of the roots that call it, directly or not. */
+  runsWith(module: string): readonly Run[] {
+    const users = new Set([module]);
+    for (const each of users) for (const caller of this.#callersOf(each)) users.add(caller);
+    const roots = [...users].filter((each) => this.#isRun(each));
+    // Modules that only call each other have no root.
+    return (roots.length > 0 ? roots : [module]).flatMap((root) => this.runsIn(root));
+  }
+
+  allRuns(): readonly Run[] {
+    const modules = [...new Set([...this.#modules, ...this.#units.keys()])].sort(compareStrings);
+    return modules.filter((each) => this.#isRun(each)).flatMap((root) => this.runsIn(root));
+  }
+
+  untiedFiles(): readonly string[] {
+    return this.#tie().untied;
+  }
+
+  #isRun(module: string): boolean {
+    return this.#units.has(module) || this.#isRoot(module) || this.#tie().byRoot.has(module);
+  }
+
+  /** A module counts as a root if `-all` takes it for one, or if nothing calls it, as with an example. */
+  #isRoot(module: string): boolean {
+    if (this.#listed.has(module)) return true;
+    if (this.#units.has(module)) return false;
+    if (this.#callersOf(module).length === 0) return true;
+    this.#found ??= this.#findRoots();
+    return this.#found.has(module);
+  }
+
+  #findRoots(): ReadonlySet<string> {
+    const ignored = new DiagnosticList();
+    const file = readRootsFile(this.#top, ignored, this.#scanner.files);
+    const { paths } = findRoots(this.#top, this.#directories, file, this.#scanner, ignored);
+    return new Set(paths.map((name) => path.join(this.#top, name)));
+  }
+
+  #callersOf(module: string): readonly string[] {
+    if (this.#callers === undefined) {
+      const callers = new Map<string, string[]>();
+      for (const caller of new Set([...this.#modules, ...this.#units.keys()]))
+        for (const called of new Set(this.#scanner.scan(caller).calls())) addToGroup(callers, called, caller);
+      this.#callers = callers;
+    }
+    return this.#callers.get(module) ?? [];
+  }
+
+  /** A roots file describes the directories below it, except those that a nearer one describes. */
+  #readRootsFile(base: string, unitDirectories: ReadonlySet<string>): void {
+    const { files } = this.#scanner;
+    const ignored = new DiagnosticList();
+    const filename = path.join(base, rootsFileName);
+    const file = readRootsFile(base, ignored, files);
+    const { paths } = findRoots(base, listDirectories(base, file, ignored, files), file, this.#scanner, ignored);
+    const plain = paths.filter((name) => !unitDirectories.has(path.join(base, name)));
+    const roots = expandRoots(base, plain, file, ignored).filter(({ settings }) => settings.range !== undefined);
+    for (const each of [filename, ...file.filesRead]) this.filesRead.add(each);
+    for (const [module, instances] of groupBy(roots, (root) => path.join(base, pathOf(root)))) {
+      const described = instances.map(({ name, settings }): PlainRoot => {
+        for (const each of settings.filesRead ?? []) this.filesRead.add(each);
+        const suffix = settings.instance === undefined ? "" : `@${settings.instance}`;
+        const listed = { file: filename, name };
+        return { name: `${this.#nameOf(module)}${suffix}`, origin: "rootsFile", module, settings, listed };
+      });
+      this.#listed.set(module, described);
+    }
+  }
+
+  #plainRoots(module: string): readonly PlainRoot[] {
+    const listed = this.#listed.get(module);
+    if (!this.#isSilentOn(module)) return listed ?? [];
+    if (!this.#scanner.scan(module).hasConfiguration) return [];
+    const plain = listed?.[0] ?? { name: this.#nameOf(module), origin: "default", module, settings: noSettings };
+    const inferred = (this.#tie().byRoot.get(module) ?? []).map(
+      (file): PlainRoot => ({
+        ...plain,
+        name: `${plain.name} (${withSlashes(path.relative(module, file))})`,
+        origin: "variableFile",
+        settings: { ...plain.settings, variableFiles: [file] },
+      }),
+    );
+    return inferred.length === 0 || this.#runsWithoutFile(plain) ? [...inferred, plain] : inferred;
+  }
+
+  /** Whether neither a unit nor a roots file says which variable files a module gets. */
+  #isSilentOn(module: string): boolean {
+    const isExplicit = ({ settings }: PlainRoot): boolean =>
+      settings.instance !== undefined || settings.variableFiles.length > 0;
+    const listed = this.#listed.get(module);
+    return listed ? !listed.some(isExplicit) : !this.#units.has(module);
+  }
+
+  /** Whether each required variable has a value without a `-var-file`. */
+  #runsWithoutFile({ module, settings }: PlainRoot): boolean {
+    const automatic = automaticNames(namesIn(module, this.#scanner.files));
+    const given = new Set([
+      ...automatic.flatMap((name) => this.#namesSetBy(path.join(module, name))),
+      ...(settings.variables?.keys() ?? []),
+      ...settings.inputs.map(({ variable }) => variable),
+    ]);
+    return [...this.#scanner.scan(module).variables()].every(([name, isRequired]) => !isRequired || given.has(name));
+  }
+
+  #tie() {
+    if (this.#ties !== undefined) return this.#ties;
+    const explicit = [...[...this.#units.values()].flat(), ...[...this.#listed.values()].flat().map(rootRun)];
+    const named = new Set(explicit.flatMap(({ filesRead }) => filesRead));
+    const readsAutomatic = new Set([...this.#modules, ...explicit.map(({ directory }) => directory)]);
+    const rootsOf = variableFileRule({
+      modules: this.#modules,
+      isRoot: (module) => this.#isRoot(module),
+      variablesOf: (module) => this.#scanner.scan(module).variables(),
+    });
+    const [byRoot, untied] = [new Map<string, string[]>(), [] as string[]];
+    for (const { name, entries } of this.#directories) {
+      const directory = path.join(this.#top, name);
+      const automatic = readsAutomatic.has(directory) ? automaticNames(entries) : [];
+      for (const entry of entries.filter((each) => isVariablesFile(each) && !automatic.includes(each)).sort()) {
+        const file = path.join(directory, entry);
+        if (named.has(file)) continue;
+        const roots = rootsOf(file, this.#namesSetBy(file)).filter((root) => this.#isSilentOn(root));
+        if (roots.length === 0) untied.push(file);
+        for (const root of roots) addToGroup(byRoot, root, file);
+      }
+    }
+    this.#ties = { byRoot, untied };
+    return this.#ties;
+  }
+
+  #namesSetBy(file: string): readonly string[] {
+    const { files } = this.#scanner;
+    const content = attempt(() => files.read(file));
+    return content ? [...variablesIn(variableFile(file, content, files)).keys()] : [];
+  }
+
+  #nameOf(directory: string): string {
+    return nameIn(this.#top, directory);
+  }
+}
+
+export function nameIn(top: string, directory: string): string {
+  return withSlashes(path.relative(top, directory)) || ".";
+}

@@ -1,0 +1,219 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { type Environment, isConfigurationFile, isVariablesFile } from "@landform/analysis";
+import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
+import { DiagnosticList } from "@landform/diagnostics";
+import { ancestorsOf, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
+import { attempt } from "../file-reader.js";
+import { type Directory, listDirectories } from "../find/list-directories.js";
+import { ModuleScanner } from "../find/module-scanner.js";
+import { rootsFileName } from "../find/roots-file.js";
+import { unitFileNames } from "../units/unit-file.js";
+import { KeptFiles } from "./kept-files.js";
+import { Layout, nameIn } from "./layout.js";
+import type { Run, RunContext } from "./run.js";
+
+export interface RepositoryOptions {
+  /** The top of the repository: see `repositoryTop`. Everything below it is searched. */
+  readonly directory: string;
+  /** For `TF_VAR_` variables and Terragrunt's `get_env`. */
+  readonly env: ProcessEnvironment;
+  /** How results spell an absolute path. By default they only replace backslashes. */
+  readonly spell?: (file: string) => string;
+}
+
+/** It reads nothing until it is asked. */
+export function openRepository(options: RepositoryOptions): Repository {
+  return new Repository(options);
+}
+
+/** The top of the Git checkout that `directory` is in. Without one: the nearest directory with a roots file, or itself. */
+export function repositoryTop(directory: string): string {
+  const above = ancestorsOf(path.resolve(directory));
+  const nearestWith = (name: string) => above.find((each) => existsSync(path.join(each, name)));
+  return nearestWith(".git") ?? nearestWith(rootsFileName) ?? path.resolve(directory);
+}
+
+/**
+ * How the modules below a directory are run. It needs no `init`, state or network, starts no program and writes nothing.
+ * Mistakes in files are not reported: what depends on them is unknown. An `Environment` stays the same object until a
+ * file changes that it may come from.
+ */
+export class Repository {
+  /** The files as the repository sees them. A module that is analyzed through these is not read or parsed again. */
+  readonly files: ConfigFiles;
+  readonly #top: string;
+  readonly #files: KeptFiles;
+  readonly #context: RunContext;
+  readonly #texts = new Map<string, Uint8Array>();
+  #scanner: ModuleScanner;
+  #directories: readonly Directory[] | undefined;
+  /** By the unit's configuration file. */
+  #units = new Map<string, Run>();
+  #layout: Promise<Layout> | undefined;
+  #settled: Layout | undefined;
+  readonly #environments = new Map<Run, Environment>();
+
+  constructor({ directory, env, spell = withSlashes }: RepositoryOptions) {
+    const files = new KeptFiles(spell);
+    this.#top = path.resolve(directory);
+    this.#files = files;
+    this.#scanner = new ModuleScanner(files);
+    this.#context = { files, env, encode: (text) => this.#encode(text) };
+    this.files = {
+      ...nodeConfigFiles,
+      list: async (listed) =>
+        attempt(() => files.list(path.resolve(listed)).flatMap((entry) => (entry.isDirectory() ? [] : entry.name))),
+      read: async (file) => attempt(() => files.read(path.resolve(file))),
+    };
+  }
+
+  /** The environments in which a module runs: its own if it is a root, and those of the roots that call it. */
+  async environmentsOf(moduleDirectory: string): Promise<readonly Environment[]> {
+    return this.#describe((await this.#current()).runsWith(path.resolve(moduleDirectory)));
+  }
+
+  /**
+   * The environments that have this module as their root module. A module that is only called gets a default one. This
+   * costs less than `environmentsOf`, which reads the calls of all modules.
+   */
+  async ownEnvironmentsOf(moduleDirectory: string): Promise<readonly Environment[]> {
+    return this.#describe((await this.#current()).runsIn(path.resolve(moduleDirectory)));
+  }
+
+  async environments(): Promise<readonly Environment[]> {
+    return this.#describe((await this.#current()).allRuns());
+  }
+
+  /** The environments that an edit of this file can reach. */
+  async readersOf(file: string): Promise<readonly Environment[]> {
+    const layout = await this.#current();
+    const target = path.resolve(file);
+    const directory = path.dirname(target);
+    const isConfiguration = isConfigurationFile(target);
+    const users = new Set(isConfiguration ? layout.runsWith(directory) : []);
+    const spelled = this.#files.spell(target);
+    const reads = (run: Run): boolean =>
+      users.has(run) ||
+      run.filesRead.includes(target) ||
+      (isConfiguration && run.directory === directory) ||
+      (isVariablesFile(target) &&
+        [run.module, run.directory].includes(directory) &&
+        this.#environmentOf(run).variableFiles.some((each) => each.path === spelled));
+    return this.#describe(layout.allRuns().filter(reads));
+  }
+
+  /** The variable files that no environment reads, such as those for `-backend-config`. */
+  async untiedVariableFiles(): Promise<readonly string[]> {
+    return (await this.#current()).untiedFiles().map(this.#files.spell);
+  }
+
+  /** Read `content` in place of a file, which need not exist. Undefined returns to the disk. */
+  edit(file: string, content: Uint8Array | undefined): void {
+    this.#files.setUnsaved(path.resolve(file), content);
+    this.invalidate(file);
+  }
+
+  /** Report that a file or a directory has been changed, created or deleted. */
+  invalidate(file: string): void {
+    const changed = path.resolve(file);
+    const relisted = ancestorsOf(changed).filter((directory) => this.#files.listAgain(directory));
+    const paths = this.#files.forget(changed);
+    if (relisted.length > 0) this.#startOver();
+    else for (const each of paths) this.#dropReadersOf(each);
+  }
+
+  /** Invalidate what has changed on disk, at the cost of one `stat` for each path. Returns whether anything has. */
+  refresh(): boolean {
+    const changed = this.#files.changedOnDisk();
+    for (const file of changed) this.invalidate(file);
+    return changed.length > 0;
+  }
+
+  #startOver(): void {
+    this.#scanner = new ModuleScanner(this.#files);
+    this.#directories = undefined;
+    this.#units = new Map();
+    this.#texts.clear();
+    this.#dropLayout();
+  }
+
+  #dropLayout(): void {
+    this.#layout = undefined;
+    this.#settled = undefined;
+    this.#environments.clear();
+  }
+
+  #dropReadersOf(file: string): void {
+    const directory = path.dirname(file);
+    const hasNewOutline = isConfigurationFile(file) && !this.#scanner.scan(directory).isCurrent();
+    if (hasNewOutline) this.#scanner.forget(directory);
+    const count = this.#units.size;
+    this.#units = new Map([...this.#units].filter(([, run]) => !run.filesRead.includes(file)));
+    const isDescription = this.#units.size < count || (this.#settled?.filesRead.has(file) ?? true);
+    if (hasNewOutline || isDescription || isVariablesFile(file)) this.#dropLayout();
+    for (const run of this.#environments.keys()) {
+      const isCopied = run.directory === directory && run.module !== directory;
+      if (isCopied || run.filesRead.includes(file)) this.#environments.delete(run);
+    }
+  }
+
+  /** The layout, made again if a file changes while it is being made. */
+  async #current(): Promise<Layout> {
+    for (;;) {
+      this.#layout ??= this.#load();
+      const loading = this.#layout;
+      const layout = await loading;
+      if (loading !== this.#layout) continue;
+      this.#settled = layout;
+      return layout;
+    }
+  }
+
+  async #load(): Promise<Layout> {
+    this.#directories ??= listDirectories(this.#top, { exclude: [] }, new DiagnosticList(), this.#files);
+    const [directories, scanner] = [this.#directories, this.#scanner];
+    const unitFiles = directories.flatMap(({ name, entries }) => {
+      const found = unitFileNames.find((each) => entries.includes(each));
+      return found === undefined ? [] : path.join(this.#top, name, found);
+    });
+    const layout = new Layout(this.#top, directories, await this.#readUnits(unitFiles), scanner);
+    for (const file of layout.filesRead) this.#files.watch(file);
+    return layout;
+  }
+
+  /** The code for Terragrunt is loaded on demand. A file that another one includes is no unit. */
+  async #readUnits(unitFiles: readonly string[]): Promise<readonly Run[]> {
+    if (unitFiles.length === 0) return [];
+    const units = this.#units;
+    const { planReader, unitRun } = await import("./unit-runs.js");
+    const reader = planReader(this.#files, this.#context.env);
+    const included = new Set<string>();
+    for (const file of unitFiles)
+      for (const each of await reader.includedBy(file, { isOffline: true })) included.add(each);
+    const runs: Run[] = [];
+    for (const file of unitFiles.filter((each) => !included.has(each))) {
+      const run = units.get(file) ?? unitRun(nameIn(this.#top, path.dirname(file)), await reader.draft(file));
+      if (!units.has(file)) for (const each of run.filesRead) this.#files.watch(each);
+      units.set(file, run);
+      runs.push(run);
+    }
+    return runs;
+  }
+
+  #describe(runs: readonly Run[]): readonly Environment[] {
+    return runs.map((run) => this.#environmentOf(run));
+  }
+
+  #environmentOf(run: Run): Environment {
+    const environment = this.#environments.get(run) ?? run.describe(this.#context);
+    this.#environments.set(run, environment);
+    return environment;
+  }
+
+  #encode(text: string): Uint8Array {
+    const bytes = this.#texts.get(text) ?? new TextEncoder().encode(text);
+    this.#texts.set(text, bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,52 @@
+import path from "node:path";
+import type { Environment } from "@landform/analysis";
+import { dynamicUnknown } from "@landform/cty";
+import { attempt, namesIn } from "../file-reader.js";
+import type { RootSettings } from "../root.js";
+import { automaticNames, combineSources, fileSource, objectSource, processSource } from "./given-values.js";
+import { type Run, spellRange, variableFile } from "./run.js";
+
+export interface PlainRoot extends Pick<Environment, "name" | "origin"> {
+  readonly module: string;
+  readonly settings: RootSettings;
+  /** The roots file that gives the settings, and the root's name there. */
+  readonly listed?: { readonly file: string; readonly name: string } | undefined;
+}
+
+/** The run of a root that is no Terragrunt unit. */
+export function rootRun({ name, origin, module, settings, listed }: PlainRoot): Run {
+  const named = settings.variableFiles.map((file) => path.resolve(module, file));
+  return {
+    name,
+    module,
+    directory: module,
+    filesRead: [...named, ...(settings.filesRead ?? []), ...(listed ? [listed.file] : [])],
+    describe({ files, env }) {
+      const automatic = automaticNames(namesIn(module, files)).map((each) => path.join(module, each));
+      const read = [...automatic, ...named].map((file) => {
+        const content = attempt(() => files.read(file));
+        return content && variableFile(file, content, files);
+      });
+      // A file that this checkout lacks, such as one with secrets, may set anything.
+      const fromFiles = read.map((file) => (file ? fileSource(file) : { values: [], isOpen: true }));
+      const own = new Map([...(settings.variables ?? [])].map(([variable, value]) => [variable, { value }]));
+      const wired = settings.inputs.map(
+        ({ variable, range }) =>
+          [variable, { value: dynamicUnknown, nameRange: undefined, range: spellRange(range, files) }] as const,
+      );
+      const fromSettings = objectSource(own, settings.variableExpressions ?? [], files);
+      return {
+        name,
+        origin,
+        moduleDirectory: files.spell(module),
+        directory: files.spell(module),
+        ...(listed && { root: { base: files.spell(path.dirname(listed.file)), name: listed.name } }),
+        workspace: settings.workspace,
+        variableFiles: read.filter((file) => file !== undefined),
+        ...combineSources([processSource(env), ...fromFiles, fromSettings, { values: wired }]),
+        extraFiles: [],
+        mayHaveOtherFiles: false,
+      };
+    },
+  };
+}

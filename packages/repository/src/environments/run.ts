@@ -1,0 +1,36 @@
+import path from "node:path";
+import { type Environment, type SourceFile, sourceFile } from "@landform/analysis";
+import type { SourceRange } from "@landform/diagnostics";
+import type { Environment as ProcessEnvironment } from "@landform/system";
+import type { FileReader } from "../file-reader.js";
+
+/** One way to run a root module, before its values are read. Paths are absolute. */
+export interface Run {
+  readonly name: string;
+  readonly module: string;
+  readonly directory: string;
+  /** The files that describe it or that it is given, apart from those in its directories. */
+  readonly filesRead: readonly string[];
+  readonly describe: (context: RunContext) => Environment;
+}
+
+export interface RunContext {
+  readonly files: FileReader;
+  readonly env: ProcessEnvironment;
+  /** The same bytes for the same text. */
+  readonly encode: (text: string) => Uint8Array;
+}
+
+const parsed = new WeakMap<Uint8Array, SourceFile>();
+
+/** A variable file. The result is the same object as long as its content and its path are. */
+export function variableFile(file: string, content: Uint8Array, files: FileReader): SourceFile {
+  const known = parsed.get(content);
+  const found = known?.path === files.spell(file) ? known : sourceFile(files.spell(file), content);
+  parsed.set(content, found);
+  return found;
+}
+
+export function spellRange(range: SourceRange, files: FileReader): SourceRange {
+  return { ...range, filename: files.spell(path.resolve(range.filename)) };
+}

@@ -1,0 +1,161 @@
+import path from "node:path";
+import {
+  type ExtraFile,
+  type GivenValue,
+  isConfigurationFile,
+  isVariablesFile,
+  type SourceFile,
+} from "@landform/analysis";
+import { containsMark, isWhollyKnown, type Value, withMark } from "@landform/cty";
+import { dialects } from "@landform/dialect";
+import { type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
+import { type ExtraArguments, inputText, partlyKnownInput, type UnitDraft, UnitReader } from "@landform/terragrunt";
+import { attempt, type FileReader, namesIn } from "../file-reader.js";
+import { copyFilter } from "../units/copy-filter.js";
+import { argumentsOf } from "../units/unit-arguments.js";
+import {
+  automaticNames,
+  combineSources,
+  fileSource,
+  objectSource,
+  processSource,
+  textValue,
+  type ValueSource,
+} from "./given-values.js";
+import { type Run, type RunContext, spellRange, variableFile } from "./run.js";
+
+/** A reader that evaluates units as a plan would. */
+export function planReader(files: FileReader, env: ProcessEnvironment): UnitReader {
+  return new UnitReader({
+    env,
+    dialect: dialects.tofu,
+    command: "plan",
+    args: [],
+    readFile: (file) => files.read(file),
+  });
+}
+
+/** The run of a Terragrunt unit. */
+export function unitRun(name: string, unit: UnitDraft): Run {
+  const { directory, source } = unit;
+  const local =
+    source?.package.kind === "local" ? path.resolve(source.package.directory, source.subdirectory) : undefined;
+  const module = local ?? directory;
+  const given = unit.extraArguments.flatMap((block) => variableArguments(block, unit));
+  const locations = (file: string): readonly string[] => locationsOf(file, unit, module);
+  return {
+    name,
+    module,
+    directory,
+    filesRead: [...unit.filesRead, ...given.flatMap((each) => ("file" in each ? locations(each.file) : []))],
+    describe(context) {
+      const { files, env } = context;
+      const extraFiles = extraFilesOf(unit, module, context);
+      const variableFiles: SourceFile[] = [];
+      const fromFile = (file: string): ValueSource => {
+        const found = readInCopy(file, locations(file), extraFiles, module, files);
+        if (found !== undefined) variableFiles.push(found);
+        return found ? fileSource(found) : { values: [], isOpen: true };
+      };
+      const inputs = new Map([...(unit.inputs ?? [])].map(([variable, value]) => [variable, passedInput(value)]));
+      const names = new Set([...namesIn(module, files), ...extraFiles.map((file) => file.name)]);
+      const sources = [
+        { ...objectSource(inputs, unit.inputExpressions, files), isOpen: unit.inputs === undefined },
+        processSource(env),
+        ...unit.extraArguments.map((block) => processSource(block.env, spellRange(block.range, files))),
+        ...automaticNames([...names]).map(fromFile),
+        ...given.map(
+          (each): ValueSource =>
+            "file" in each
+              ? fromFile(each.file)
+              : { values: [[each.name, textValue(each.text, spellRange(each.block.range, files))]] },
+        ),
+        { values: [], isOpen: unit.hasUnknownArguments },
+      ];
+      return {
+        name,
+        origin: "unit",
+        moduleDirectory: files.spell(module),
+        directory: files.spell(directory),
+        ...(source && { workingDirectory: withSlashes(source.workingDirectory) }),
+        workspace: unit.extraArguments.findLast((block) => block.env.TF_WORKSPACE)?.env.TF_WORKSPACE,
+        variableFiles,
+        ...combineSources(sources),
+        extraFiles,
+        mayHaveOtherFiles: local === undefined || unit.generatesUnknownFiles,
+      };
+    },
+  };
+}
+
+/** An input reaches the module as a `TF_VAR_` variable, except null. */
+function passedInput(value: Value): Pick<GivenValue, "value" | "passedAs"> {
+  if (value.kind === "null") return { value };
+  if (isWhollyKnown(value)) return { value, passedAs: { text: inputText(value) } };
+  const known = partlyKnownInput(value);
+  return {
+    value: containsMark(value, "sensitive") ? withMark(known, "sensitive") : known,
+    passedAs: { text: undefined },
+  };
+}
+
+type VariableArgument =
+  | { readonly file: string }
+  | { readonly name: string; readonly text: string; readonly block: ExtraArguments };
+
+/** The `-var` and `-var-file` options of a block, in order. Its other arguments do not matter here, valid or not. */
+function variableArguments(block: ExtraArguments, unit: UnitDraft): readonly VariableArgument[] {
+  const words = argumentsOf(unit, block);
+  return words.flatMap((word, index): readonly VariableArgument[] => {
+    const [, flag, value = words[index + 1] ?? ""] = /^--?(var|var-file)(?:=(.*))?$/s.exec(word) ?? [];
+    if (flag !== "var") return flag === undefined ? [] : [{ file: value }];
+    const equals = value.indexOf("=");
+    return equals < 0 ? [] : [{ name: value.slice(0, equals), text: value.slice(equals + 1), block }];
+  });
+}
+
+/** The files that a path in the working copy may be a copy of, in falling precedence. */
+function locationsOf(file: string, { directory }: UnitDraft, module: string): readonly string[] {
+  return [path.resolve(directory, file), path.resolve(module, file)];
+}
+
+function readInCopy(
+  file: string,
+  locations: readonly string[],
+  extraFiles: readonly ExtraFile[],
+  module: string,
+  files: FileReader,
+): SourceFile | undefined {
+  const extra = extraFiles.find(({ name }) => name === path.normalize(file));
+  if (extra?.origin.kind === "generated") return variableFile(path.join(module, extra.name), extra.content, files);
+  for (const location of locations) {
+    const content = attempt(() => files.read(location));
+    if (content !== undefined) return variableFile(location, content, files);
+  }
+  return undefined;
+}
+
+/** The unit's own configuration and variable files, and then those that it generates beside the module. */
+function extraFilesOf(unit: UnitDraft, module: string, { files, encode }: RunContext): readonly ExtraFile[] {
+  const extra = new Map<string, ExtraFile>();
+  const isCopied = copyFilter({ includeInCopy: [], excludeFromCopy: unit.excludeFromCopy }, "");
+  const own = module === unit.directory ? [] : namesIn(unit.directory, files);
+  for (const name of own.filter((each) => (isConfigurationFile(each) || isVariablesFile(each)) && isCopied(each))) {
+    const file = path.join(unit.directory, name);
+    const content = attempt(() => files.read(file));
+    if (content !== undefined) extra.set(name, { name, content, origin: { kind: "copied", path: files.spell(file) } });
+  }
+  const ofModule = new Set(namesIn(module, files));
+  for (const generated of unit.generated) {
+    const name = path.normalize(generated.path);
+    if (name !== path.basename(name)) continue;
+    const isPresent = extra.has(name) || ofModule.has(name);
+    const origin = { kind: "generated", block: spellRange(generated.range, files) } as const;
+    // An empty text stands for a file that the unit removes.
+    if (generated.ifDisabled !== undefined) {
+      if (isPresent && generated.ifDisabled === "remove") extra.set(name, { name, content: encode(""), origin });
+    } else if (!isPresent || generated.ifExists !== "skip")
+      extra.set(name, { name, content: encode(generated.text), origin });
+  }
+  return [...extra.values()];
+}

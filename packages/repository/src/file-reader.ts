@@ -1,0 +1,32 @@
+import { type Dirent, readdirSync } from "node:fs";
+import { limits } from "@landform/diagnostics";
+import { readBounded } from "@landform/system";
+
+export type Entry = Pick<Dirent, "name" | "isDirectory" | "isSymbolicLink">;
+
+/** Where a repository's files come from. Paths are absolute. `read` and `list` throw what `node:fs` throws. */
+export interface FileReader {
+  read(file: string): Uint8Array;
+  list(directory: string): readonly Entry[];
+  /** A path as source ranges and results have it. */
+  spell(file: string): string;
+}
+
+export const disk: FileReader = {
+  read: (file) => readBounded(file, limits.sourceFileBytes),
+  list: (directory) => readdirSync(directory, { withFileTypes: true }),
+  spell: (file) => file,
+};
+
+/** Empty if the directory cannot be read. */
+export function namesIn(directory: string, files: FileReader): readonly string[] {
+  return attempt(() => files.list(directory).map(({ name }) => name)) ?? [];
+}
+
+export function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}

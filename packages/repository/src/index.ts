@@ -1,0 +1,31 @@
+// How the modules of a repository are run, as far as its files say. Start with environments/open-repository.ts.
+
+export {
+  openRepository,
+  type Repository,
+  type RepositoryOptions,
+  repositoryTop,
+} from "./environments/open-repository.js";
+
+// The parts, for `@landform/stacks`.
+
+export { findRoots, labelledPaths } from "./find/find-roots.js";
+export { type Directory, listDirectories } from "./find/list-directories.js";
+export { ModuleScanner } from "./find/module-scanner.js";
+export { isAtOrBelow, matchesPattern, matchesRoot, pathOf } from "./find/path-patterns.js";
+export { resolveMoves } from "./find/resolve-moves.js";
+export { RootNames } from "./find/resolve-names.js";
+export { expandRoots, type RootInstance } from "./find/root-instances.js";
+export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName } from "./find/roots-file.js";
+export { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
+export { type RootSettings, rootError, someNames, type WiredInput } from "./root.js";
+export type { MoveEnd, RootMove } from "./root-move.js";
+export { copyFilter } from "./units/copy-filter.js";
+export {
+  ambiguousFiles,
+  extraArguments,
+  type UnitOptions,
+  unitEnvironment,
+  unitOptions,
+} from "./units/unit-arguments.js";
+export { unitFileNames } from "./units/unit-file.js";

@@ -1,0 +1,50 @@
+import type { Value } from "@landform/cty";
+import { abridge, type Diagnostic, type SourceRange } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
+
+/** What the `root` blocks of the roots file say about one root. */
+export interface RootSettings {
+  /** The instance's name, if its directory has several states. Each instance has its own `TF_DATA_DIR`. */
+  readonly instance?: string;
+  readonly workspace?: string;
+  /** The user promises that the programs of this instance write no file that another instance uses. */
+  readonly separateFiles?: boolean;
+  /** Relative to the root's directory. */
+  readonly backendFiles?: readonly string[];
+  /** Each is `NAME=VALUE`. */
+  readonly backendArguments?: readonly string[];
+  readonly variables?: ReadonlyMap<string, Value>;
+  /** The `variables` arguments that they come from, in rising precedence. */
+  readonly variableExpressions?: readonly Expression[];
+  /** The roots that it does not wait for, although it reads them or is ordered after them. */
+  readonly ignored?: readonly string[];
+  /** The roots that are selected whenever it is. */
+  readonly wants?: readonly string[];
+  /**
+   * Further files whose changes select the root: backend files, files that the roots file reads for it, and Terramate's
+   * `watch`. Paths are absolute.
+   */
+  readonly filesRead?: readonly string[];
+  /** Relative to the root's directory. */
+  readonly variableFiles: readonly string[];
+  readonly dependsOn: readonly string[];
+  readonly inputs: readonly WiredInput[];
+  readonly range?: SourceRange;
+}
+
+/** A variable that takes its value from an output of another root. */
+export interface WiredInput {
+  readonly variable: string;
+  readonly root: string;
+  readonly output: string;
+  readonly range: SourceRange;
+}
+
+export function rootError(summary: string, detail: string, subject?: SourceRange): Diagnostic {
+  return { severity: "error", summary, detail, ...(subject && { subject }) };
+}
+
+/** Names of roots for a message. */
+export function someNames(names: readonly string[]): string {
+  return abridge(names, 20).join(", ");
+}

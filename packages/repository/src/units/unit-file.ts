@@ -1,0 +1,2 @@
+/** In falling precedence. */
+export const unitFileNames = ["terragrunt.hcl.json", "terragrunt.hcl"];
