@@ -1,4 +1,4 @@
-# The first step of action.yml. It uses the landform on the PATH, or else the release's executable, or else builds one.
+# The first step of action.yml. It uses the landform on the PATH, or else the release's executable or package, or else builds one.
 set -euo pipefail
 
 if command -v landform >/dev/null; then exit 0; fi
@@ -28,18 +28,27 @@ sum_of() {
   if command -v sha256sum >/dev/null; then sha256sum "$1"; else shasum -a 256 "$1"; fi | cut -d ' ' -f 1
 }
 
+# Fails if the release lacks the file, and ends the script if the file has been altered.
+download_checked() {
+  download "$1" || return
+  grep -qxF -e "$(sum_of "$1")  $1" "$sums" && return
+  echo "::error::$1 does not have the checksum that $sums lists, so it is not used. Run the job again, or check the release."
+  exit 1
+}
+
 archive=landform_${version}_$(platform).zip
+package=landform-$version.tgz
 sums=landform_${version}_SHA256SUMS
 directory=$(mktemp -d "$RUNNER_TEMP/landform.XXXXXX")
 cd "$directory"
-if is_release && download "$sums" && download "$archive"; then
-  if ! grep -qxF -e "$(sum_of "$archive")  $archive" "$sums"; then
-    echo "::error::$archive does not have the checksum that $sums lists, so it is not used. Run the job again, or check the release."
-    exit 1
-  fi
-  # The executable does not start on a system without glibc.
-  if unzip -q "$archive" && ./landform version; then
+if is_release && download "$sums"; then
+  if download_checked "$archive" && unzip -q "$archive" && ./landform version; then
     echo "$directory" >>"$GITHUB_PATH"
+    exit 0
+  fi
+  # Intel Macs have no executable, and it does not start without glibc. The package needs only Node.
+  if download_checked "$package" && tar -xzf "$package" && package/bin/landform version; then
+    echo "$directory/package/bin" >>"$GITHUB_PATH"
     exit 0
   fi
 fi

@@ -38,9 +38,13 @@ try {
   const release = path.join(scratch, "release");
   fs.mkdirSync(release);
   const installation = pack(release);
-  const program = path.join(scratch, node.platform === "win32" ? "landform.exe" : "landform");
-  await buildExecutable({ installation, node, scratch, output: program });
-  await writeArchive(program, path.join(release, `landform_${version}_${platform}.zip`));
+  if (platform === "darwin_amd64") {
+    console.error("Node.js does not support single executables on Intel Macs, so this release has only the package.");
+  } else {
+    const program = path.join(scratch, node.platform === "win32" ? "landform.exe" : "landform");
+    await buildExecutable({ installation, node, scratch, output: program });
+    await writeArchive(program, path.join(release, `landform_${version}_${platform}.zip`));
+  }
   const inClient = await buildExtension({ root, scratch, output: path.join(release, `landform-${version}.vsix`) });
   const inBundles = JSON.parse(fs.readFileSync(path.join(root, "dist", "third-party.json"), "utf8"));
   const packages = new Map([...inBundles, ...inClient].map((found) => [`${found.name}@${found.version}`, found]));

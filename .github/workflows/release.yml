@@ -15,8 +15,10 @@ jobs:
   build:
     name: Build on ${{ matrix.os }}
     strategy:
+      fail-fast: false
       matrix:
-        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+        # Node does not support single executables on Intel Macs, which take the package.
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -35,9 +37,6 @@ jobs:
         run: |
           unzip -q dist/release/*.zip -d dist/unzipped
           node scripts/quickstart.mjs dist/unzipped/landform*
-      - name: Keep the tarball, the extension and the bill of materials of one system
-        if: matrix.os != 'ubuntu-24.04'
-        run: rm dist/release/*.tgz dist/release/*.vsix dist/release/*.cdx.json
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}
@@ -49,18 +48,39 @@ jobs:
   draft:
     name: Draft the release
     needs: build
+    # A system whose build has failed lacks its executable, and the release has the files of the others.
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      id-token: write
+      attestations: write
     steps:
       - uses: actions/download-artifact@v7
         with:
-          merge-multiple: true
-      - name: Write the checksums of all systems, and upload
+          path: built
+      - name: Collect the files, and write their checksums
+        run: |
+          mkdir release
+          # Every system builds the package, the extension and the bill of materials. Those of Linux on x64 are
+          # preferred, and those of Windows, whose files have no modes, come last.
+          shopt -s nullglob
+          for file in built/ubuntu-24.04/landform* built/*/landform* built/landform*; do
+            [ -e "release/${file##*/}" ] || cp "$file" release/
+          done
+          cd release
+          files=(landform*)
+          [ "${#files[@]}" -gt 0 ] || { echo "::error::No system has built the release."; exit 1; }
+          sha256sum "${files[@]}" >"landform_${GITHUB_REF_NAME#v}_SHA256SUMS"
+      - name: Upload the draft
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+          BUILDS: ${{ needs.build.result }}
         run: |
-          files=(landform*)
-          sha256sum "${files[@]}" >"landform_${GITHUB_REF_NAME#v}_SHA256SUMS"
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." landform*
+          notes="See CHANGELOG.md."
+          [ "$BUILDS" = success ] || notes+=" The build failed on some systems, whose executables are missing."
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "$notes" release/*
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-path: release/*

@@ -151,12 +151,16 @@ describe.skipIf(process.platform !== "linux" || !["curl", "zip", "unzip"].every(
 
     /** A repository with a release, and an `npm` that only says that it was called. */
     function release() {
-      const box = sandbox({ landform: "#!/bin/sh\necho released\n", "tools/npm": "#!/bin/sh\necho built\n" });
+      const box = sandbox({
+        landform: "#!/bin/sh\necho released\n",
+        "package/bin/landform": "#!/bin/sh\necho packaged\n",
+        "tools/npm": "#!/bin/sh\necho built\n",
+      });
       const name = `landform_${tag.slice(1)}`;
       const archive = `${name}_linux_${process.arch.replace("x64", "amd64")}.zip`;
       const assets = `releases/download/${tag}`;
-      const script = `chmod +x landform tools/npm; mkdir -p ${assets}; zip -q ${assets}/${archive} landform
-      cd ${assets}; sha256sum ${archive} >${name}_SHA256SUMS`;
+      const script = `chmod +x landform package/bin/landform tools/npm; mkdir -p ${assets}; zip -q ${assets}/${archive} landform
+      tar -czf ${assets}/landform-${tag.slice(1)}.tgz package; cd ${assets}; sha256sum ${archive} *.tgz >${name}_SHA256SUMS`;
       execFileSync("sh", ["-ec", script], { cwd: box.directory });
       git(box, "init", "-q");
       git(box, "commit", "--allow-empty", "-qm", "Release");
@@ -169,7 +173,7 @@ describe.skipIf(process.platform !== "linux" || !["curl", "zip", "unzip"].every(
       { when: "the workflow names the tag's commit", ref: "COMMIT", want: "released" },
       { when: "the workflow names another commit", ref: "a".repeat(40), want: "built" },
       { when: "the workflow names a branch", ref: "main", want: "built" },
-      { when: "the release lacks the archive", archive: "missing", want: "built" },
+      { when: "the release lacks the archive", archive: "missing", want: "packaged" },
       { when: "the archive has another sum", archive: "altered", want: "does not have the checksum" },
     ])("ends with $want if $when", async (row) => {
       const { box, archive, commit } = release();
