@@ -14,10 +14,10 @@ const dist = path.join(root, "dist");
 const outdir = path.join(root, `dist.${process.pid}`);
 
 try {
-  const bundles = [...(await bundleCommandLine(root, outdir)), await bundleLibrary(root, outdir)];
-  const modules = bundles.flatMap(({ output }) => output.flatMap((chunk) => chunk.moduleIds ?? []));
-  writeThirdPartyLists([...modules, ...(await copyTools(root, outdir))], outdir);
+  // The compiler and the bundler each need about a gigabyte, and this process does not give the bundler's back.
   await writeDeclarations(root, outdir);
+  const modules = [...(await bundleCommandLine(root, outdir)), ...(await bundleLibrary(root, outdir))];
+  writeThirdPartyLists([...modules, ...(await copyTools(root, outdir))], outdir);
 } catch (error) {
   // Other bundles may still be writing there.
   await rm(outdir, { recursive: true, force: true, maxRetries: 5 }).catch(() => {});

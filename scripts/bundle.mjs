@@ -62,10 +62,13 @@ const common = {
   },
 };
 
-/** Write the library's entries as ES modules into `outdir/lib`. They share chunks, so each class exists once. */
-export function bundleLibrary(root, outdir) {
+/**
+ * Write the library's entries as ES modules into `outdir/lib`, and return the paths of the modules in them. The entries
+ * share chunks, so each class exists once.
+ */
+export async function bundleLibrary(root, outdir) {
   const tools = [typeScriptFromLibrary, toolsFromLibrary];
-  return build({
+  const built = await build({
     ...common,
     cwd: root,
     input: Object.fromEntries(libraryEntries(root)),
@@ -81,9 +84,10 @@ export function bundleLibrary(root, outdir) {
       comments: { legal: true, annotation: false, jsdoc: false },
     },
   });
+  return modulesIn(built);
 }
 
-/** Write the command line's bundles into `outdir`. */
+/** Write the command line's bundles into `outdir`, and return the paths of the modules in them. */
 export async function bundleCommandLine(root, outdir) {
   const sources = path.join(root, "packages", "cli", "src");
   const groups = await readdir(path.join(sources, "groups"));
@@ -102,11 +106,18 @@ export async function bundleCommandLine(root, outdir) {
     plainGroupImports(groups),
     typeScriptFromBundle,
   ];
-  const own = await Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir, plugins })));
-  const theirs = Object.entries(vendors).map(([vendor, pattern]) =>
-    bundleVendor(vendor, [...imported].filter((specifier) => pattern.test(specifier)).sort(), { root, outdir }),
-  );
-  return [...own, ...(await Promise.all(theirs))];
+  const modules = [];
+  // Each build holds its own copy of the module graph, so running them together would take gigabytes.
+  for (const [name, entry] of entries) modules.push(...modulesIn(await bundle(name, entry, { root, outdir, plugins })));
+  for (const [vendor, pattern] of Object.entries(vendors)) {
+    const specifiers = [...imported].filter((specifier) => pattern.test(specifier)).sort();
+    modules.push(...modulesIn(await bundleVendor(vendor, specifiers, { root, outdir })));
+  }
+  return modules;
+}
+
+function modulesIn({ output }) {
+  return output.flatMap((chunk) => chunk.moduleIds ?? []);
 }
 
 const commonJs = {

@@ -13,7 +13,11 @@ export async function writeDeclarations(root, outdir) {
   const compiled = path.join(outdir, "all-types");
   const tsc = path.join(root, "node_modules", "typescript", "bin", "tsc");
   const options = ["-p", "tsconfig.packages.json", "--emitDeclarationOnly", "--noCheck", "--outDir", compiled];
-  execFileSync(process.execPath, [tsc, ...options], { cwd: root, stdio: ["ignore", "inherit", "inherit"] });
+  // Each further checker would take its own copy of the types.
+  execFileSync(process.execPath, [tsc, ...options, "--checkers", "1"], {
+    cwd: root,
+    stdio: ["ignore", "inherit", "inherit"],
+  });
 
   const exported = exportedSources(root);
   /** By source: the names that others take from it. */
