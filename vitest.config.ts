@@ -7,7 +7,11 @@ import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.mjs"
 process.env.NPM_EXTRA_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-const units = { include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
+const units = {
+  include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"],
+  // Only the compiler can check an assertion about types, so those have files of their own.
+  typecheck: { enabled: true, include: ["packages/*/src/**/*.test-d.ts"], tsconfig: "tests/tsconfig.types.json" },
+};
 const conformance = {
   include: ["conformance", "equivalence", "browser", "manual"].map((name) => `tests/${name}/**/*.test.ts`),
 };
@@ -53,22 +57,25 @@ const uncachedBrowserScripts: Plugin = {
 const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: { timeout: 30_000 } } };
 
 /** No test mocks a module, so files can share the modules that their worker has loaded. */
-const sharedWorkers = { isolate: false, setupFiles: ["tests/reset-process.ts"] };
+const sharedWorkers = { isolate: false, setupFiles: ["tests/reset-process.ts", "tests/support/sampling.ts"] };
 
 /** `npm test` ends within ten minutes, so a test file that takes longer than about ten seconds gets this tag. */
 const long = { name: "long", description: "Runs only where CI is set.", skip: !process.env.CI };
 
+/** For slow tests that depend on no other test. A guard, such as a test of secrets, approvals or access, never gets it. */
+const sampled = { name: "sampled", description: "Runs in a third of the commits, or with LANDFORM_ALL_CASES=1." };
+
 const project = (name: string, options: object) => ({
   plugins: [directExports, uncachedBrowserScripts],
   ssr: { resolve: { conditions } },
-  test: { name, ...patience, ...sharedWorkers, tags: [long], ...options },
+  test: { name, ...patience, ...sharedWorkers, tags: [long, sampled], ...options },
 });
 
 export default defineConfig({
   test: {
     // Many tests wait for servers and timers, so one more worker than cores keeps the cores busy.
     maxWorkers: availableParallelism() + 1,
-    globalSetup: ["tests/announce-skips.ts"],
+    globalSetup: ["tests/support/choose-sample.ts"],
     experimental: { fsModuleCache: true },
     projects: [
       project("units", units),

@@ -16,7 +16,7 @@ const { values: options, positionals } = parseArgs({
   options: { "skip-growth": { type: "boolean" }, baseline: { type: "string" } },
 });
 const [count = 50, awsCount = 10, runs = 3] = positionals.map(Number);
-const mirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
+const mirror = process.env.LANDFORM_TEST_MIRROR ?? ".";
 const base = mkdtempSync(path.join(tmpdir(), "landform-roots-"));
 const env = {
   ...process.env,

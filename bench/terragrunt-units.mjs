@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 100, awsCount = 20, runs = 3] = process.argv.slice(2).map(Number);
-const mirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
+const mirror = process.env.LANDFORM_TEST_MIRROR ?? ".";
 const base = mkdtempSync(path.join(tmpdir(), "landform-units-"));
 const env = {
   ...process.env,

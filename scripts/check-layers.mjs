@@ -102,7 +102,7 @@ const graph = new Map();
 for (const parent of ["packages", "providers"]) {
   for (const file of await sourcesBelow(path.join(root, parent))) {
     const own = packageOf(file);
-    const isTest = file.endsWith(".test.ts");
+    const isTest = /\.test(-d)?\.ts$/.test(file);
     if (!layerOf.has(own)) problems.push(`${file}: package "${own}" has no layer`);
     const edges = [];
     for (const { target, typeOnly } of importsOf(await readFile(file, "utf8"))) {

@@ -14,13 +14,18 @@ concurrency:
 
 jobs:
   suite:
-    name: All tests
+    name: All tests on Node ${{ matrix.node }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The package supports Node 20, and the executable contains Node 24.
+        node: [20, 24]
     runs-on: ubuntu-24.04
     # As root, the tests can install their servers and run the server's jobs as other users.
     container:
-      image: node:20-bookworm
+      image: node:${{ matrix.node }}-bookworm
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
@@ -32,8 +37,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Install the tools that .ci/install-tools expects
         run: |
-          micromamba create -y -q -p /opt/reference -c conda-forge terraform=1.11.4 moto flask flask-cors
-          ln -s /opt/reference/bin/terraform /opt/reference/bin/moto_server /usr/local/bin/
+          micromamba create -y -q -p /opt/reference -c conda-forge moto flask flask-cors
+          ln -s /opt/reference/bin/moto_server /usr/local/bin/
           npm install -g npm@11
           git config --global --add safe.directory '*'
       - run: .ci/run

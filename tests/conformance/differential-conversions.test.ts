@@ -10,10 +10,10 @@ import { errorWords } from "./evaluate-local.js";
 import { memoryFiles } from "./memory-files.js";
 import { dumpType, dumpValue } from "./value-dump.js";
 
-// For more than the few of every run: LANDFORM_DIFFERENTIAL_RUNS=5000 LANDFORM_DIFFERENTIAL_SEED=7.
-const { LANDFORM_DIFFERENTIAL_RUNS, LANDFORM_DIFFERENTIAL_SEED } = process.env;
-const runs = Number(LANDFORM_DIFFERENTIAL_RUNS ?? 200);
-const seed = Number(LANDFORM_DIFFERENTIAL_SEED ?? 1);
+// For more than the few of every run: LANDFORM_CASES=5000 LANDFORM_SEED=7.
+const { LANDFORM_CASES, LANDFORM_SEED } = process.env;
+const runs = Number(LANDFORM_CASES ?? 200);
+const seed = Number(LANDFORM_SEED ?? 1);
 const batchSize = 250;
 const dialect: Dialect = dialects.terraform;
 
@@ -35,7 +35,7 @@ describe.skipIf(!haveTerraform())(
           if (!agrees(ours, theirs, () => ask([conversion])[0])) differences.push({ conversion, ours, theirs });
         }
       }
-      if (LANDFORM_DIFFERENTIAL_RUNS !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
+      if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
       expect(differences).toEqual([]);
     });
   },

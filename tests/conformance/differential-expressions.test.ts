@@ -12,10 +12,10 @@ import { type ExactJson, isArray, isExactNumber } from "./exact-json.js";
 import { vectorsDirectory } from "./recordings.js";
 import { dumpType, dumpValue } from "./value-dump.js";
 
-// For more than the few of every run: LANDFORM_DIFFERENTIAL_RUNS=5000 LANDFORM_DIFFERENTIAL_SEED=7.
-const { LANDFORM_DIFFERENTIAL_RUNS, LANDFORM_DIFFERENTIAL_SEED } = process.env;
-const runs = Number(LANDFORM_DIFFERENTIAL_RUNS ?? 200);
-const seed = Number(LANDFORM_DIFFERENTIAL_SEED ?? 1);
+// For more than the few of every run: LANDFORM_CASES=5000 LANDFORM_SEED=7.
+const { LANDFORM_CASES, LANDFORM_SEED } = process.env;
+const runs = Number(LANDFORM_CASES ?? 200);
+const seed = Number(LANDFORM_SEED ?? 1);
 /** In one configuration. */
 const batchSize = 250;
 
@@ -50,7 +50,7 @@ describe.skipIf(!haveTerraform())(
           if (!agrees(ours, theirs, askAgain)) differences.push({ expression, ours, theirs });
         }
       }
-      if (LANDFORM_DIFFERENTIAL_RUNS !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
+      if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
       expect(differences).toEqual([]);
     });
   },

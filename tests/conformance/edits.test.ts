@@ -4,7 +4,6 @@ import { rangeBetween, type SourceRange } from "@landform/diagnostics";
 import { type BlockPath, type Edit, editConfig, type NativeBody, parseConfig } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
 import { corpus } from "../faults/language-corpus.js";
-import { sampled } from "../support/all-cases.js";
 
 /** Files without syntax errors, each once. */
 const files = [...new Set(corpus().flatMap(({ kind, text }) => (kind === "config" ? [text] : [])))].filter(
@@ -75,61 +74,63 @@ function expectOnly(pieces: readonly string[], own: string): void {
 const comments = /(#|\/\/).*|\/\*[\s\S]*?\*\//g;
 const newName = "zz_new";
 
-describe.each(
-  sampled(files, 3).map((text, index) => ({ name: `${index}: ${JSON.stringify(text.slice(0, 40))}`, text })),
-)("edits of file $name", ({ text }) => {
-  it("change an expression alone", () => {
-    for (const { path, body } of placesOf(text)) {
-      for (const { name, expression } of body.attributes.values()) {
-        const [before, behind] = around(text, expression.range);
-        const changed = edited(text, { kind: "setAttribute", in: path, name, expression: "1" });
-        // The range of a heredoc takes the newline after it, which stays.
-        const isHeredoc = /\n\s*\w+\r?\n?$/.test(text.slice(0, text.length - behind.length)) && !/^\r?\n/.test(behind);
-        const newline = text.includes("\r\n") ? "\r\n" : "\n";
-        expect(changed).toBe(`${before}1${isHeredoc ? newline : ""}${behind}`);
+describe.each(files.map((text, index) => ({ name: `${index}: ${JSON.stringify(text.slice(0, 40))}`, text })))(
+  "edits of file $name",
+  ({ text }) => {
+    it("change an expression alone", () => {
+      for (const { path, body } of placesOf(text)) {
+        for (const { name, expression } of body.attributes.values()) {
+          const [before, behind] = around(text, expression.range);
+          const changed = edited(text, { kind: "setAttribute", in: path, name, expression: "1" });
+          // The range of a heredoc takes the newline after it, which stays.
+          const isHeredoc =
+            /\n\s*\w+\r?\n?$/.test(text.slice(0, text.length - behind.length)) && !/^\r?\n/.test(behind);
+          const newline = text.includes("\r\n") ? "\r\n" : "\n";
+          expect(changed).toBe(`${before}1${isHeredoc ? newline : ""}${behind}`);
+        }
       }
-    }
-  });
+    });
 
-  it("add an attribute and take it away again", () => {
-    for (const { path } of placesOf(text)) {
-      const added = edited(text, { kind: "setAttribute", in: path, name: newName, expression: "[1]" });
-      const removed = edited(added, { kind: "removeAttribute", in: path, name: newName });
-      expectOnly(piecesMissing(added, removed), `${newName} = [1]`);
-    }
-  });
+    it("add an attribute and take it away again", () => {
+      for (const { path } of placesOf(text)) {
+        const added = edited(text, { kind: "setAttribute", in: path, name: newName, expression: "[1]" });
+        const removed = edited(added, { kind: "removeAttribute", in: path, name: newName });
+        expectOnly(piecesMissing(added, removed), `${newName} = [1]`);
+      }
+    });
 
-  it("take an attribute's lines away, and nothing else", () => {
-    for (const { path, body } of placesOf(text)) {
-      for (const { name, range } of body.attributes.values()) {
-        const removed = edited(text, { kind: "removeAttribute", in: path, name });
+    it("take an attribute's lines away, and nothing else", () => {
+      for (const { path, body } of placesOf(text)) {
+        for (const { name, range } of body.attributes.values()) {
+          const removed = edited(text, { kind: "removeAttribute", in: path, name });
+          expectOnly(piecesMissing(text, removed), textIn(text, range));
+        }
+      }
+    });
+
+    it("add a block and take it away again", () => {
+      for (const { path } of placesOf(text)) {
+        const added = edited(text, { kind: "appendBlock", in: path, source: 'zz_block "l" {\na=1\n}' });
+        const removed = edited(added, { kind: "removeBlock", in: [...path, { type: "zz_block" }] });
+        expect(removed.replaceAll(/\s/g, "")).toBe(text.replaceAll(/\s/g, ""));
+        expect(added.replaceAll(/\s/g, "").replace('zz_block"l"{a=1}', "")).toBe(text.replaceAll(/\s/g, ""));
+      }
+    });
+
+    it("take a block's lines away, and nothing else", () => {
+      for (const { path, range } of placesOf(text)) {
+        if (path.length === 0) continue;
+        const removed = edited(text, { kind: "removeBlock", in: path });
         expectOnly(piecesMissing(text, removed), textIn(text, range));
       }
-    }
-  });
+    });
 
-  it("add a block and take it away again", () => {
-    for (const { path } of placesOf(text)) {
-      const added = edited(text, { kind: "appendBlock", in: path, source: 'zz_block "l" {\na=1\n}' });
-      const removed = edited(added, { kind: "removeBlock", in: [...path, { type: "zz_block" }] });
-      expect(removed.replaceAll(/\s/g, "")).toBe(text.replaceAll(/\s/g, ""));
-      expect(added.replaceAll(/\s/g, "").replace('zz_block"l"{a=1}', "")).toBe(text.replaceAll(/\s/g, ""));
-    }
-  });
-
-  it("take a block's lines away, and nothing else", () => {
-    for (const { path, range } of placesOf(text)) {
-      if (path.length === 0) continue;
-      const removed = edited(text, { kind: "removeBlock", in: path });
-      expectOnly(piecesMissing(text, removed), textIn(text, range));
-    }
-  });
-
-  it("rename what is referred to, and back", () => {
-    for (const from of [["var"], ["local"], ["each", "value"], ["data"]]) {
-      const to = from.map((name) => `zz_${name}`);
-      const renamed = edited(text, { kind: "renameReference", from, to });
-      expect(edited(renamed, { kind: "renameReference", from: to, to: from })).toBe(text);
-    }
-  });
-});
+    it("rename what is referred to, and back", () => {
+      for (const from of [["var"], ["local"], ["each", "value"], ["data"]]) {
+        const to = from.map((name) => `zz_${name}`);
+        const renamed = edited(text, { kind: "renameReference", from, to });
+        expect(edited(renamed, { kind: "renameReference", from: to, to: from })).toBe(text);
+      }
+    });
+  },
+);

@@ -6,10 +6,10 @@ import { below, oneOf, type Random, randomFrom } from "../faults/mutate.js";
 import { cleanEnvironment, sandbox } from "../support/sandbox.js";
 import { haveSameTerraform } from "./differential/terraform.js";
 
-// For more than the few of every run: LANDFORM_FMT_MUTANTS=5000 LANDFORM_FMT_SEED=7.
-const { LANDFORM_FMT_MUTANTS, LANDFORM_FMT_SEED } = process.env;
-const mutantCount = Number(LANDFORM_FMT_MUTANTS ?? 300);
-const seed = Number(LANDFORM_FMT_SEED ?? 1);
+// For more than the few of every run: LANDFORM_CASES=5000 LANDFORM_SEED=7.
+const { LANDFORM_CASES, LANDFORM_SEED } = process.env;
+const mutantCount = Number(LANDFORM_CASES ?? 300);
+const seed = Number(LANDFORM_SEED ?? 1);
 
 /** Terraform's `fmt` takes a label with an escape of a template away. */
 const lostLabel = /^\s*\w+.* "[^"]*(\$\$|%%)\{.*\{/m;
@@ -85,7 +85,7 @@ describe.skipIf(!haveSameTerraform())("fmt like the real terraform's (skipped wh
       const ours = formatSource(text);
       return ours === theirs ? [] : [{ text, ours, theirs }];
     });
-    if (LANDFORM_FMT_MUTANTS !== undefined) console.info(`seed ${seed}: ${texts.length} of them without syntax errors`);
+    if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${texts.length} of them without syntax errors`);
     expect(differences).toEqual([]);
   });
 });

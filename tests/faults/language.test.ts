@@ -4,13 +4,13 @@ import { problemsWith } from "./check-language.js";
 import { corpus } from "./language-corpus.js";
 import { below, mutated, randomFrom } from "./mutate.js";
 
-// By default as many inputs as fit in a few seconds. For a long run: LANDFORM_FUZZ_RUNS=300000 LANDFORM_FUZZ_SEED=7, and
-// LANDFORM_FUZZ_TRACE=file to have each input written down before it is tried.
-const { LANDFORM_FUZZ_RUNS, LANDFORM_FUZZ_SEED, LANDFORM_FUZZ_TRACE } = process.env;
-const isLong = LANDFORM_FUZZ_RUNS !== undefined;
-const runs = isLong ? Number(LANDFORM_FUZZ_RUNS) : Number.POSITIVE_INFINITY;
+// By default as many inputs as fit in a few seconds. For a long run: LANDFORM_CASES=300000 LANDFORM_SEED=7, and
+// LANDFORM_CASE_LOG=file to have each input written down before it is tried.
+const { LANDFORM_CASES, LANDFORM_SEED, LANDFORM_CASE_LOG } = process.env;
+const isLong = LANDFORM_CASES !== undefined;
+const runs = isLong ? Number(LANDFORM_CASES) : Number.POSITIVE_INFINITY;
 const timeMs = isLong ? Number.POSITIVE_INFINITY : 10_000;
-const seed = Number(LANDFORM_FUZZ_SEED ?? 1);
+const seed = Number(LANDFORM_SEED ?? 1);
 
 const enoughFindings = 20;
 
@@ -25,7 +25,7 @@ describe("the language, given mutated sources", () => {
       const { kind, text } = sources[below(random, sources.length)] ?? { kind: "config", text: "" };
       const other = sources[below(random, sources.length)]?.text ?? "";
       const bytes = mutated(text, other, random);
-      if (LANDFORM_FUZZ_TRACE !== undefined) writeFileSync(LANDFORM_FUZZ_TRACE, bytes);
+      if (LANDFORM_CASE_LOG !== undefined) writeFileSync(LANDFORM_CASE_LOG, bytes);
       const problems = problemsWith(kind, bytes);
       const source = JSON.stringify(Buffer.from(bytes).toString("latin1"));
       if (problems.length > 0) findings.push([`${kind} ${source}`, ...problems].join("\n"));

@@ -7,7 +7,6 @@ import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
-import { allCases, onRequest } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { haveAws, providerMirror, type Service, startMoto } from "./real-services.js";
@@ -58,7 +57,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
       await ours.succeed("apply", "-no-color", "plan");
     });
 
-    it.skipIf(!allCases)(`stays as it is (${onRequest})`, async () => {
+    it("stays as it is", async () => {
       expect(countActions(await expectEqualPlans())).toEqual({ "no-op": 37 });
     });
 
@@ -72,7 +71,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
       await ours.succeed("apply", "-no-color", "plan");
     });
 
-    it.skipIf(!allCases)(`imports with the command, and then has no changes (${onRequest})`, async () => {
+    it("imports with the command, and then has no changes", async () => {
       await ours.succeed("state", "rm", "aws_kms_alias.main");
       await ours.succeed("import", "-var=generation=2", "aws_kms_alias.main", "alias/stack");
       expect(countActions(await planOf(ours, ["-var=generation=2"]))).toEqual({ "no-op": 37 });
@@ -80,7 +79,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
 
     it("is destroyed", async () => {
       const options = ["-destroy", "-var=generation=2"];
-      const plan = await (allCases ? expectEqualPlans(...options) : planOf(ours, options));
+      const plan = await expectEqualPlans(...options);
       expect(countActions(plan)).toMatchObject({ delete: 37 });
       await ours.succeed("apply", "-no-color", "plan");
       expect(JSON.parse(ours.read("terraform.tfstate"))).toMatchObject({ resources: [], outputs: {} });

@@ -5,7 +5,6 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { sampled } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { type CommandResult, haveTerraform, type Sandbox, sandbox } from "../support/sandbox.js";
 import { prepareStage } from "./stacks/play.js";
@@ -84,8 +83,11 @@ describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (skipped without 
   beforeAll(() => prepareStage(stage, path.join(fixtures, "world")));
   afterAll(() => removeDirectory(stage));
 
-  for (const one of sampled(cases, 3)) {
-    it.concurrent(`${one.interrupts} at ${one.at}`, { timeout: 60_000 }, async ({ onTestFinished }) => {
+  for (const one of cases) {
+    it.concurrent(`${one.interrupts} at ${one.at}`, {
+      timeout: 60_000,
+      tags: one.at === prompt ? [] : ["sampled"],
+    }, async ({ onTestFinished }) => {
       const [ours, theirs] = await Promise.all([
         interrupted(prepared(onTestFinished), "landform", one),
         ...(one.interrupts === 1 ? [interrupted(prepared(onTestFinished), "terraform", one)] : []),

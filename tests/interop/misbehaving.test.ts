@@ -4,7 +4,6 @@ import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { sampled } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
@@ -147,6 +146,9 @@ const namingObject = [
   "reading: data-wrong-type",
 ];
 
+/** The cases that are guards, and so always run. */
+const aboutSecrets = /secret|write-only|^opening/;
+
 function table(
   doing: string,
   steps: (breaks: string) => readonly Step[],
@@ -243,14 +245,15 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
-    it.each(sampled(Object.entries(cases), 4))("%s", async (name, steps) => {
-      const [ours, theirs] = await Promise.all([
-        traceOf("landform", providers, steps),
-        traceOf("terraform", providers, steps),
-      ]);
-      expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
-      expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
-      expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
-    });
+    for (const [name, steps] of Object.entries(cases))
+      it(name, { tags: aboutSecrets.test(name) ? [] : ["sampled"] }, async () => {
+        const [ours, theirs] = await Promise.all([
+          traceOf("landform", providers, steps),
+          traceOf("terraform", providers, steps),
+        ]);
+        expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
+        expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
+        expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
+      });
   },
 );

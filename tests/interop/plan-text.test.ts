@@ -4,7 +4,6 @@ import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { sampled } from "../support/all-cases.js";
 import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
@@ -72,21 +71,18 @@ describe.skipIf(fixtures === "" || !haveTerraform)("plans as text (skipped witho
   beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
   afterAll(() => removeDirectory(providers));
 
-  it.each(sampled(Object.entries(configurations), 2))(
-    "of %s read as the real terraform's",
-    async (_, configuration) => {
-      const steps = [
-        { configuration, command: "apply -auto-approve" },
-        { command: "plan -var step=2" },
-        { command: "plan -destroy" },
-        { command: "plan -var step=2", breaks: "legacy,plan-unknown-parts" },
-        { command: "show" },
-      ];
-      const [ours, theirs] = await Promise.all([
-        traceOf("landform", providers, steps),
-        traceOf("terraform", providers, steps),
-      ]);
-      expect(withoutExplanations(ours.text)).toBe(withoutExplanations(theirs.text));
-    },
-  );
+  it.each(Object.entries(configurations))("of %s read as the real terraform's", async (_, configuration) => {
+    const steps = [
+      { configuration, command: "apply -auto-approve" },
+      { command: "plan -var step=2" },
+      { command: "plan -destroy" },
+      { command: "plan -var step=2", breaks: "legacy,plan-unknown-parts" },
+      { command: "show" },
+    ];
+    const [ours, theirs] = await Promise.all([
+      traceOf("landform", providers, steps),
+      traceOf("terraform", providers, steps),
+    ]);
+    expect(withoutExplanations(ours.text)).toBe(withoutExplanations(theirs.text));
+  });
 });

@@ -1,14 +1,17 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
 import { freePort } from "../support/free-ports.js";
 
-/** A mirror directory that has the AWS provider: `LANDFORM_TEST_MIRROR`, or where test machines keep one. */
-export const providerMirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
+/** An unpacked mirror with the providers that .ci/install-tools lists. Without the variable, the path does not exist. */
+export const providerMirror = process.env.LANDFORM_TEST_MIRROR ?? "LANDFORM_TEST_MIRROR is not set";
+export const haveMirror = existsSync(providerMirror);
 
-export const awsExecutable = `${providerMirror}/registry.terraform.io/hashicorp/aws/5.100.0/linux_amd64/terraform-provider-aws_v5.100.0_x5`;
+const awsDirectory = `${providerMirror}/registry.terraform.io/hashicorp/aws/5.100.0/linux_amd64`;
+const awsFiles = existsSync(awsDirectory) ? readdirSync(awsDirectory) : [];
+export const awsExecutable = `${awsDirectory}/${awsFiles.find((name) => name.startsWith("terraform-provider-aws"))}`;
 
-/** The provider's binary in its usual mirror, and `moto_server` on the path for what AWS would answer. */
+/** The mirror has the AWS provider, and `moto_server` is on the path to answer for AWS. */
 export const haveAws =
   existsSync(awsExecutable) && spawnSync("moto_server", ["--help"], { stdio: "ignore" }).status === 0;
 

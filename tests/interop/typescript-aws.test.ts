@@ -4,7 +4,6 @@ import { cpSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { allCases, onRequest } from "../support/all-cases.js";
 import { repository } from "../support/library-program.js";
 import { haveMoto, startMoto } from "../support/moto-server.js";
 import { removeDirectory } from "../support/remove-directory.js";
@@ -35,8 +34,9 @@ async function onMoto(example: string) {
   return { directory, env, ours: toolIn(directory, "landform", env) };
 }
 
-it.skipIf(!haveAws || !haveMoto || !allCases)(
-  `applies the network, the site and the queues (needs the provider and moto_server; ${onRequest})`,
+it.skipIf(!haveAws || !haveMoto)(
+  "applies the network, the site and the queues (needs the provider and moto_server)",
+  { tags: ["sampled"] },
   async () => {
     const { directory, ours } = await onMoto("typescript-aws");
     await ours.succeed("init");

@@ -18,9 +18,9 @@ import { serveLanguage } from "./serve.js";
 import { uriOf } from "./workspace/document.js";
 
 // Cuts files off at seeded random places, and sends every request that the server announces. For a long run, set
-// LANDFORM_TYPING_FOLDERS (separated like PATH), LANDFORM_TYPING_CUTS (for each folder) and LANDFORM_TYPING_SEED.
+// LANDFORM_TYPING_FOLDERS (separated like PATH), LANDFORM_CASES (for each folder) and LANDFORM_SEED.
 
-const { LANDFORM_TYPING_FOLDERS, LANDFORM_TYPING_CUTS = "60", LANDFORM_TYPING_SEED = "1" } = process.env;
+const { LANDFORM_TYPING_FOLDERS, LANDFORM_CASES = "60", LANDFORM_SEED = "1" } = process.env;
 const folders = LANDFORM_TYPING_FOLDERS?.split(path.delimiter) ?? [
   fileURLToPath(new URL("../../../examples", import.meta.url)),
 ];
@@ -47,13 +47,13 @@ const methods: Partial<Record<keyof ServerCapabilities, readonly string[]>> = {
 
 it.each(folders)("answers every request in the half-typed files of %s", { timeout: 3_600_000 }, async (folder) => {
   const { connection, capabilities, problems } = await start(folder);
-  const random = randomFrom(Number(LANDFORM_TYPING_SEED));
+  const random = randomFrom(Number(LANDFORM_SEED));
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.(?:tf|tofu|tfvars|hcl)$/.test(name) && !/(?:^|[/\\])(?:\.|node_modules)/.test(name))
     .sort();
   const announced = Object.entries(methods).flatMap(([key, own]) => (key in capabilities ? own : []));
   let completed = 0;
-  for (let round = 0; round < Number(LANDFORM_TYPING_CUTS); round++) {
+  for (let round = 0; round < Number(LANDFORM_CASES); round++) {
     const file = path.join(folder, names[random(names.length)] ?? "");
     const whole = readFileSync(file, "utf8");
     const { text, position, how } = cut(whole, random);
@@ -91,7 +91,7 @@ it.each(folders)("answers every request in the half-typed files of %s", { timeou
     await connection.sendNotification("textDocument/didClose", { textDocument });
   }
   expect(problems).toEqual([]);
-  expect(completed).toBeGreaterThan(Number(LANDFORM_TYPING_CUTS) / 10);
+  expect(completed).toBeGreaterThan(Number(LANDFORM_CASES) / 10);
 });
 
 /** Removes the rest of the file, the rest of the line, or some characters. */

@@ -9,9 +9,9 @@ import { mutate } from "./mutate.js";
 import { createRandom } from "./random.js";
 import { haveSameTerraform, installedModules, validateWithTerraform } from "./terraform.js";
 
-/** So many configurations with a mistake each; more by hand: `LANDFORM_MUTANTS=1000`, others from another seed on. */
-const mutantCount = Number(process.env.LANDFORM_MUTANTS ?? 60);
-const firstSeed = Number(process.env.LANDFORM_MUTANTS_FROM ?? 0);
+/** So many configurations with a mistake each; more by hand: `LANDFORM_CASES=1000`, others from another seed on. */
+const mutantCount = Number(process.env.LANDFORM_CASES ?? 60);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
 const wrongPlace = "Terraform points at the override of a local value where its duplicate is meant";
 

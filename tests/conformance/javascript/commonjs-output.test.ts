@@ -9,8 +9,8 @@ import { folderWith, inNode, tsc, ways } from "./run-modules.js";
 
 const settings = (compilerOptions) => ({ "tsconfig.json": JSON.stringify({ compilerOptions }) });
 
-/** `LANDFORM_MODULE_SEEDS=1000+500` runs 500 seeds from 1000. */
-const [first = 0, count = 6] = process.env.LANDFORM_MODULE_SEEDS?.split("+").map(Number) ?? [];
+const first = Number(process.env.LANDFORM_SEED ?? 0);
+const count = Number(process.env.LANDFORM_CASES ?? 6);
 
 it(`runs ${count} generated projects as tsc's output runs`, { timeout: 3_600_000 }, async () => {
   const [wrong, tally] = [[], { program: 0, bundle: 0 }];

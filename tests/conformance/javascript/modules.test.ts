@@ -6,8 +6,8 @@ import { expect, it } from "vitest";
 import { generateModules } from "./generate-modules.js";
 import { folderWith, inLandform, inNode, ways } from "./run-modules.js";
 
-/** `LANDFORM_MODULE_SEEDS=1000+500` runs 500 seeds from 1000. */
-const [first = 0, count = 12] = process.env.LANDFORM_MODULE_SEEDS?.split("+").map(Number) ?? [];
+const first = Number(process.env.LANDFORM_SEED ?? 0);
+const count = Number(process.env.LANDFORM_CASES ?? 12);
 
 it.each(Object.keys(ways))(`runs ${count} generated graphs as a %s`, { timeout: 3_600_000 }, async (way) => {
   const wrong = [];

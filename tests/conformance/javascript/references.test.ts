@@ -4,13 +4,12 @@
 import process from "node:process";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
-import { sampled } from "../../support/all-cases.js";
 import { plainResult, resultOfReferences } from "./compare.js";
 import { generate } from "./generate.js";
 
 const values = { s: "prod", u: 'a"<b>/', n: 80, b: false, list: ["b", "a"], o: { a: "x", size: null }, maybe: null };
 
-describe.each(sampled(["resource", "typed"], 2))("with %s values", (source) => {
+describe.each(["resource", "typed"])("with %s values", (source) => {
   it.each([
     "`${s}:${n}/${b}`",
     '"a-" + s + n',
@@ -135,7 +134,8 @@ it("leaves the meaning of other code alone", async () => {
   expect(await resultOfReferences(code, values, "typed")).toEqual({ value: plainResult(code, values) });
 });
 
-const [first = 0, count = 20] = process.env.LANDFORM_JAVASCRIPT_SEEDS?.split("+").map(Number) ?? [];
+const first = Number(process.env.LANDFORM_SEED ?? 0);
+const count = Number(process.env.LANDFORM_CASES ?? 20);
 
 it(`gives no other value in ${count} generated programs`, { timeout: 3_600_000 }, async () => {
   const wrong = [];

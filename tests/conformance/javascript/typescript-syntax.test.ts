@@ -4,7 +4,6 @@
 import { spawnSync } from "node:child_process";
 import process from "node:process";
 import { describe, expect, it } from "vitest";
-import { sampled } from "../../support/all-cases.js";
 import { folderWith, inNode, tsc, ways } from "./run-modules.js";
 
 const others = {
@@ -62,7 +61,7 @@ const cases = [
   ['import * as all from "./barrel";', "Object.entries(all)"],
 ];
 
-describe.each(sampled(["es2020", "es2022"], 2))("for %s", (target) => {
+describe.each(["es2020", "es2022"])("for %s", (target) => {
   const compilerOptions = { module: "commonjs", target, experimentalDecorators: true, noCheck: true };
   const filesFor = (code, value) => ({
     ...others,
@@ -70,7 +69,7 @@ describe.each(sampled(["es2020", "es2022"], 2))("for %s", (target) => {
     "main.ts": `${head}\n${code}\nexport const handler = () => JSON.stringify(${value});`,
   });
 
-  it.each(sampled(cases, 2))("gives what tsc gives for %s", async (code, value) => {
+  it.each(cases)("gives what tsc gives for %s", { tags: ["sampled"] }, async (code, value) => {
     const compiled = folderWith(filesFor(code, value));
     spawnSync(process.execPath, [tsc], { cwd: compiled });
     const want = inNode(compiled, "main.js");
@@ -103,7 +102,7 @@ const fields = `import { log, mark } from "./marks";
   const a = new A(), Inner = a.inner(), described = (object) => Object.entries(object).map(([key, value]) => [key, value?.name ?? value]);
   export const handler = () => JSON.stringify([[A, a, Inner, new Inner()].map(described), A.table, A.size, A.readonly, A.c, log]);`;
 
-describe.each(sampled(["es2020", "es2022"], 2))("class fields for %s", (target) => {
+describe.each(["es2020", "es2022"])("class fields for %s", { tags: ["sampled"] }, (target) => {
   it.each(
     [true, false].flatMap((define) => [
       [define, "decorated", fields],

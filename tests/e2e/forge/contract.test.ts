@@ -211,23 +211,18 @@ for (const { name, isAvailable, start } of forges) {
       expect(await bot.mergedPullRequests(base)).toEqual([]);
     });
 
-    // A real merge takes seconds. LANDFORM_ALL_MERGES=1 tries every style on Gitea too.
-    const isQuick = start === realGitea && !process.env.LANDFORM_ALL_MERGES;
-    it.each(isQuick ? merges.slice(0, 1) : merges)(
-      "finds the pull request and its head after a $style",
-      async (options) => {
-        const { style: branch, deleteBranch } = options;
-        const headCommit = await site.repository.commit(branch, { [branch]: "1" }, { from: "main" });
-        const number = await site.repository.openPull(branch);
-        expect(await bot.openPullRequests()).toHaveLength(3);
-        const mergeCommit = await site.repository.merge(number, options);
-        if (!deleteBranch) await site.repository.commit(branch, { later: "1" });
-        const merged = await bot.pullRequest(number);
-        const mergedAt = expect.stringMatching(/^2\d.*\.000Z$/);
-        expect(merged).toMatchObject({ state: "merged", headCommit, headBranch: branch, mergeCommit, mergedAt });
-        expect(await bot.mergedPullRequests(mergeCommit)).toEqual([merged]);
-      },
-    );
+    it.each(merges)("finds the pull request and its head after a $style", async (options) => {
+      const { style: branch, deleteBranch } = options;
+      const headCommit = await site.repository.commit(branch, { [branch]: "1" }, { from: "main" });
+      const number = await site.repository.openPull(branch);
+      expect(await bot.openPullRequests()).toHaveLength(3);
+      const mergeCommit = await site.repository.merge(number, options);
+      if (!deleteBranch) await site.repository.commit(branch, { later: "1" });
+      const merged = await bot.pullRequest(number);
+      const mergedAt = expect.stringMatching(/^2\d.*\.000Z$/);
+      expect(merged).toMatchObject({ state: "merged", headCommit, headBranch: branch, mergeCommit, mergedAt });
+      expect(await bot.mergedPullRequests(mergeCommit)).toEqual([merged]);
+    });
 
     it("says why a call failed, without the token", async () => {
       const stranger = await connect("bot", { token: "wrong-token" });

@@ -1,13 +1,11 @@
 // @module-tag long
 import { existsSync, readFileSync, readlinkSync } from "node:fs";
 import path from "node:path";
-import process from "node:process";
 import { expect, it } from "vitest";
+import { providerMirror as mirror } from "../../interop/real-services.js";
 import { platform } from "../../support/provider-mirror.js";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
-/** A mirror directory that has the AWS provider: `LANDFORM_TEST_MIRROR`, or where test machines keep one. */
-const mirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
 const provider = "registry.terraform.io/hashicorp/aws";
 const haveAws = existsSync(path.join(mirror, provider));
 

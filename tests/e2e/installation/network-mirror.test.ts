@@ -2,7 +2,6 @@
 
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { sampled } from "../../support/all-cases.js";
 import { play, required, type Step } from "../../support/installation-play.js";
 import { platform } from "../../support/provider-mirror.js";
 import { archiveOf, certificate, type RegistryAnswer, startWebServer } from "../../support/provider-registry.js";
@@ -92,7 +91,7 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
 ];
 
 describe.skipIf(!haveTerraform)("providers from a network mirror, as the real terraform (skipped without it)", () => {
-  it.each(sampled(scenarios, 2))("$name", async ({ steps }) => {
+  it.each(scenarios)("$name", async ({ steps }) => {
     const { url } = await startWebServer(await mirrorDocuments());
     const prepare = async () => ({ MIRROR: `${url}mirror/` });
     const env = { SSL_CERT_FILE: certificate };

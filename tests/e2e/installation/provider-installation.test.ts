@@ -2,7 +2,6 @@
 
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { sampled } from "../../support/all-cases.js";
 import { play, required, type Step } from "../../support/installation-play.js";
 import { type FakeRelease, platform, writeMirror } from "../../support/provider-mirror.js";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
@@ -198,7 +197,7 @@ async function prepare(directory: string) {
 }
 
 describe.skipIf(!haveTerraform)("providers from directories, as the real terraform (skipped without it)", () => {
-  it.each(sampled(scenarios, 2))("$name", async ({ steps }) => {
+  it.each(scenarios)("$name", async ({ steps }) => {
     const ours = await play(steps, { program: "landform", config: mirrorConfig, prepare });
     const theirs = await play(steps, { program: "terraform", config: mirrorConfig, prepare });
     expect(ours).toEqual(theirs);

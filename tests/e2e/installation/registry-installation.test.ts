@@ -3,7 +3,6 @@
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { sampled } from "../../support/all-cases.js";
 import { play, required, type Step } from "../../support/installation-play.js";
 import { platform } from "../../support/provider-mirror.js";
 import {
@@ -225,7 +224,7 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
 ];
 
 describe.skipIf(!haveTerraform)("providers from a registry, as the real terraform (skipped without it)", () => {
-  it.each(sampled(scenarios, 2))("$name", async ({ steps }) => {
+  it.each(scenarios)("$name", async ({ steps }) => {
     const registry = await startRegistry(releases, { key, answers });
     const config = `${registry.hostBlock("reg.test")}${registry.hostBlock("registry.terraform.io")}${otherHosts}`;
     const ours = await play(steps, { program: "landform", config });

@@ -17,7 +17,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createBundleLoader, wrap } from "../../../bin/launcher.js";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
-import { allCases, onRequest } from "../../support/all-cases.js";
+import { allCases } from "../../support/all-cases.js";
 import {
   itPacksAProvider,
   itWorksWhenInstalled,
@@ -181,7 +181,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
 
 for (const { name, source, skip = false } of [
   { name: "a tarball, with -g", source: tarball },
-  { name: `a Git URL, with -g (needs a Git checkout; ${onRequest})`, source: gitUrl, skip: withoutGit },
+  { name: `a Git URL, with -g (needs a Git checkout and LANDFORM_ALL_CASES=1)`, source: gitUrl, skip: withoutGit },
 ]) {
   it.skipIf(skip)(`installs from ${name}`, { timeout: 900_000 }, () => {
     const other = install(source(), true);
@@ -250,8 +250,12 @@ for (const [name, node] of [
       runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
 
     // release.test.ts runs these on Node 24, in the executable.
-    if (node === process.execPath || allCases) itWorksWhenInstalled(() => [node, installed.command]);
-    if (allCases) itPacksAProvider(() => [node, installed.command]);
+    describe("as a command", { tags: node === process.execPath ? [] : ["sampled"] }, () => {
+      itWorksWhenInstalled(() => [node, installed.command]);
+    });
+    describe("for a provider's author", { tags: ["sampled"] }, () => {
+      itPacksAProvider(() => [node, installed.command]);
+    });
 
     it("runs the library, with its files in the project's directory, and the command, with a code cache", () => {
       expectLibraryAndCommand(installed, node);

@@ -8,7 +8,6 @@ import { apiRoutes, protocolRoutes, signedRoutes } from "../../../packages/serve
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
 import { issueTicket } from "../../../packages/server/src/security/tickets.js";
 import { pages } from "../../../packages/server/src/web/index.js";
-import { allCases } from "../../support/all-cases.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { rows } from "./access-table.js";
@@ -213,9 +212,7 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
 
   it.each(rows)("$method $route needs $role for $scope", async (row) => {
     const [got, want, made] = [{}, {}, {}];
-    // Tokens try every route. Each team tries a third of them.
-    const asked = holders.filter(({ isTeam }, index) => allCases || !isTeam || (index + rows.indexOf(row)) % 3 === 0);
-    for (const holder of asked) {
+    for (const holder of holders) {
       const name = `${holder.isTeam ? "team" : "token"} ${holder.role} for ${holder.holds}`;
       got[name] = await attempt(row, holder, made);
       want[name] = expected(row, holder);

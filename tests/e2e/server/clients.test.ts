@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
-import { allCases, onRequest } from "../../support/all-cases.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
@@ -34,10 +33,10 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
 
   for (const { name, program, isInstalled, product } of clients) {
     /** Clients mostly wait between polls, so their tests run side by side. */
-    const test = (title: string, body, isSampled = name === "terraform" || name === "landform") =>
+    const test = (title: string, body, alwaysRuns = name === "terraform" || name === "landform") =>
       it
-        .skipIf(!isInstalled || !(isSampled || allCases))
-        .concurrent(`${name} ${title} (needs it${isSampled ? "" : `; ${onRequest}`})`, ({ onTestFinished }) => {
+        .skipIf(!isInstalled)
+        .concurrent(`${name} ${title} (needs it)`, { tags: alwaysRuns ? [] : ["sampled"] }, ({ onTestFinished }) => {
           const box = sandbox(files, onTestFinished);
           const start = (line: string, options = {}) =>
             box.run(line.split(" "), {
@@ -81,7 +80,7 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       expect(await run("apply -auto-approve", 1)).toMatch(/Error: Invalid function argument.*on broken.tf line 1/s);
     });
 
-    test("saves a plan, shows it and applies it once", async ({ box, run }) => {
+    testEveryClient("saves a plan, shows it and applies it once", async ({ box, run }) => {
       box.write({ "cloud.tf": cloud(`name = "${name}-saved"`) });
       await run("init");
       await run("plan -out=first");
@@ -94,7 +93,7 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       expect(await run("apply second", 1)).toContain("Saved plan is discarded");
     });
 
-    test("waits for a lock, and notices an approval from elsewhere", async ({ box, run, start }) => {
+    testEveryClient("waits for a lock, and notices an approval from elsewhere", async ({ box, run, start }) => {
       box.write({ "cloud.tf": cloud(`name = "${name}-waits"`) });
       await run("init");
       const { id } = await workspaceNamed(`${name}-waits`);
@@ -140,7 +139,7 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       expect(await run("state list")).toBe("module.item[0].terraform_data.this\n");
     });
 
-    test("logs in with a token from the web page", async ({ box, run }) => {
+    testEveryClient("logs in with a token from the web page", async ({ box, run }) => {
       box.write({ ".terraform.d/credentials.tfrc.json": "{}" });
       const token = await server.createToken("read", undefined, "dana");
       const env = {

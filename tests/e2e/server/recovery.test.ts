@@ -5,7 +5,6 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { allCases, onRequest } from "../../support/all-cases.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
@@ -134,20 +133,17 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     );
   });
 
-  it.skipIf(!allCases)(
-    `renews a worker's lease while its jobs and its takeovers wait for the database (${onRequest})`,
-    async () => {
-      const { world, run } = await insideChange();
-      server.sql("INSERT INTO workers VALUES ('gone', true)");
-      // The queries that watch the job pile up, and have taken all connections after five seconds.
-      const answers = server.sql(`LOCK TABLE runs, dbos.workflow_status; SELECT pg_sleep(10);
+  it("renews a worker's lease while its jobs and its takeovers wait for the database", async () => {
+    const { world, run } = await insideChange();
+    server.sql("INSERT INTO workers VALUES ('gone', true)");
+    // The queries that watch the job pile up, and have taken all connections after five seconds.
+    const answers = server.sql(`LOCK TABLE runs, dbos.workflow_status; SELECT pg_sleep(10);
       SELECT extract(epoch FROM clock_timestamp() - max(seen_at)) FROM workers WHERE NOT is_dead`);
-      world.write("open");
-      expect(Number(answers.split("\n").at(-1))).toBeLessThan(leaseSeconds);
-      expect(await server.settled(run)).toMatchObject({ status: "applied" });
-      expect(await server.events(run)).not.toContain("interrupted");
-    },
-  );
+    world.write("open");
+    expect(Number(answers.split("\n").at(-1))).toBeLessThan(leaseSeconds);
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(await server.events(run)).not.toContain("interrupted");
+  });
 
   it("cancels an apply, and keeps what it has created", async () => {
     const { workspace, world, run } = await insideChange();
@@ -196,7 +192,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     expect(world.created()).toEqual(["a", "b", "c"]);
   });
 
-  it.skipIf(!allCases)(`starts a run whose worker never learned that it had dequeued it (${onRequest})`, async () => {
+  it("starts a run whose worker never learned that it had dequeued it", async () => {
     const { first, second, expectBothApplied } = await twoInLine();
     server.sql(`UPDATE dbos.workflow_status SET status = 'PENDING',
       executor_id = (SELECT executor_id FROM dbos.workflow_status WHERE workflow_uuid = '${first}')
@@ -204,54 +200,42 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     await expectBothApplied();
   });
 
-  it.skipIf(!allCases)(
-    `keeps the order through a takeover if the later run's transaction began first (${onRequest})`,
-    async () => {
-      const { second, expectBothApplied } = await twoInLine();
-      server.sql(`UPDATE dbos.workflow_status SET created_at = 0 WHERE workflow_uuid = '${second}'`);
-      process.kill(server.workerPid, "SIGKILL");
-      await expectBothApplied();
-    },
-  );
+  it("keeps the order through a takeover if the later run's transaction began first", async () => {
+    const { second, expectBothApplied } = await twoInLine();
+    server.sql(`UPDATE dbos.workflow_status SET created_at = 0 WHERE workflow_uuid = '${second}'`);
+    process.kill(server.workerPid, "SIGKILL");
+    await expectBothApplied();
+  });
 
-  it.skipIf(!allCases)(
-    `finishes a run whose steps meet a database that is read-only for a moment (${onRequest})`,
-    async () => {
-      server.sql(`CREATE SEQUENCE steps;
+  it("finishes a run whose steps meet a database that is read-only for a moment", async () => {
+    server.sql(`CREATE SEQUENCE steps;
       CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         IF nextval('steps') % 3 = 0 THEN RAISE read_only_sql_transaction; END IF;
         RETURN NEW;
       END $$;
       CREATE TRIGGER refuse BEFORE INSERT ON dbos.operation_outputs FOR EACH ROW EXECUTE FUNCTION refuse()`);
-      onTestFinished(() => void server.sql("DROP TRIGGER refuse ON dbos.operation_outputs"));
-      const world = newWorld();
-      await server.apply(await server.workspace(), object(world, "a"));
-      expect(world.created()).toEqual(["a"]);
-    },
-  );
+    onTestFinished(() => void server.sql("DROP TRIGGER refuse ON dbos.operation_outputs"));
+    const world = newWorld();
+    await server.apply(await server.workspace(), object(world, "a"));
+    expect(world.created()).toEqual(["a"]);
+  });
 
-  it.skipIf(!allCases)(
-    `cancels a drift check when an apply starts, and refuses another until that ends (${onRequest})`,
-    async () => {
-      const [workspace, world] = [await server.workspace(), newWorld()];
-      const checkDrift = `/workspaces/${workspace.id}/actions/check-drift`;
-      world.write("gate");
-      await server.apply(
-        workspace,
-        `${object(world, "a")}data "local_file" "gate" { filename = "${world.path}/gate" }`,
-      );
-      const run = await server.startRun(workspace, object(world, "a") + object(world, "b", { hasGate: true }));
-      await server.settled(run);
-      world.remove("gate");
-      execFileSync("mkfifo", ["-m", "666", `${world.path}/gate`]);
-      const check = await server.api("POST", checkDrift);
-      await server.api("POST", `/runs/${run}/actions/apply`);
-      expect(await server.settled(check.id)).toMatchObject({ status: "canceled" });
-      await expect(server.api("POST", checkDrift)).rejects.toThrow(`${run} is being applied`);
-      world.write("open");
-      expect(await server.settled(run)).toMatchObject({ status: "applied" });
-    },
-  );
+  it("cancels a drift check when an apply starts, and refuses another until that ends", async () => {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    const checkDrift = `/workspaces/${workspace.id}/actions/check-drift`;
+    world.write("gate");
+    await server.apply(workspace, `${object(world, "a")}data "local_file" "gate" { filename = "${world.path}/gate" }`);
+    const run = await server.startRun(workspace, object(world, "a") + object(world, "b", { hasGate: true }));
+    await server.settled(run);
+    world.remove("gate");
+    execFileSync("mkfifo", ["-m", "666", `${world.path}/gate`]);
+    const check = await server.api("POST", checkDrift);
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect(await server.settled(check.id)).toMatchObject({ status: "canceled" });
+    await expect(server.api("POST", checkDrift)).rejects.toThrow(`${run} is being applied`);
+    world.write("open");
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+  });
 
   it("keeps a workspace whose objects are only in the journal", async () => {
     const { workspace, run } = await betweenChanges();

@@ -8,14 +8,10 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
-import { allCases, onRequest } from "../../support/all-cases.js";
 import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
-
-/** Each run is a process or two, so by default only the main scenarios run. */
-const thorough = it.skipIf(!allCases);
 
 /** Asking Gitea or psql is costly, so this polls slowly. */
 const until = (check) => vi.waitUntil(check, { timeout: 240_000, interval: 700 });
@@ -223,7 +219,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await commentOn(pull, "Applied", merged);
     });
 
-    thorough(`waits for a person if none of the reviewed changes is left (${onRequest})`, async () => {
+    it("waits for a person if none of the reviewed changes is left", async () => {
       const variables = `/workspaces/${workspaces.test.id}/vars`;
       const { id } = await server.api("POST", variables, resource({ key: "copies", value: "1" }));
       const copies = 'variable "copies" { default = 0 }\nresource "terraform_data" "copy" { count = var.copies }';
@@ -236,26 +232,23 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await commentOn(pull, "Applied", merged);
     });
 
-    thorough(
-      `catches up on lost deliveries and a dead worker, and gives each merge its own run (${onRequest})`,
-      async () => {
-        const first = await propose("first", { "envs/test/first.tf": note("first") });
-        const second = await propose("second", { "envs/test/second.tf": note("second") });
-        for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
-        await switchWebhook(false);
-        await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
-        // A live worker's name keeps the others away, as if it were in the middle of a check.
-        server.sql("INSERT INTO workers VALUES ('busy', false, now() + interval '1 hour')");
-        await until(
-          () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
-        );
-        const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
-        server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
-        await commentOn(first.pull, "Applied", merges[0]);
-        await commentOn(second.pull, "Applied", merges[1]);
-        await switchWebhook(true);
-      },
-    );
+    it("catches up on lost deliveries and a dead worker, and gives each merge its own run", async () => {
+      const first = await propose("first", { "envs/test/first.tf": note("first") });
+      const second = await propose("second", { "envs/test/second.tf": note("second") });
+      for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
+      await switchWebhook(false);
+      await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
+      // A live worker's name keeps the others away, as if it were in the middle of a check.
+      server.sql("INSERT INTO workers VALUES ('busy', false, now() + interval '1 hour')");
+      await until(
+        () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
+      );
+      const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
+      server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
+      await commentOn(first.pull, "Applied", merges[0]);
+      await commentOn(second.pull, "Applied", merges[1]);
+      await switchWebhook(true);
+    });
 
     it("accepts only signed deliveries, and believes none", async () => {
       const [id, sealed] = server.sql("SELECT id, encode(webhook_secret, 'hex') FROM repositories").split("|");
@@ -288,7 +281,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(await status(docs.commit)).toBe("success");
     });
 
-    thorough(`names the configuration files of no workspace, and says that outputs change (${onRequest})`, async () => {
+    it("names the configuration files of no workspace, and says that outputs change", async () => {
       const unread = "**Not planned,** because no workspace of this branch reads them: `envs/new/main.tf`.";
       const { pull, commit } = await propose("new", { "envs/new/main.tf": note("new"), "envs/new/notes.md": "" });
       expect(await commentOn(pull, "Nothing is affected", commit)).toContain(unread);
@@ -302,7 +295,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
-    thorough(`names the workspaces that their patterns leave out (${onRequest})`, async () => {
+    it("names the workspaces that their patterns leave out", async () => {
       const target = { identifier: repository.fullName, "oauth-token-id": connection.id };
       const picky = { name: "picky", "working-directory": "envs", "trigger-patterns": ["*.yaml"], "vcs-repo": target };
       const { id } = await server.workspace(picky);
@@ -340,7 +333,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await decide("test", "discard");
     });
 
-    thorough(`lists only the runs of a merge, and names the workspaces that are behind (${onRequest})`, async () => {
+    it("lists only the runs of a merge, and names the workspaces that are behind", async () => {
       const { pull, commit } = await propose("late", { "envs/late/main.tf": note("late") });
       await commentOn(pull, "Nothing is affected", commit);
       const merged = await repository.merge(pull);
@@ -363,22 +356,19 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await server.api("DELETE", `/workspaces/${late.id}`);
     });
 
-    thorough(
-      `plans again on request, and does not count a plan whose comment somebody has edited (${onRequest})`,
-      async () => {
-        const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
-        expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
-        await server.api("POST", `/workspaces/${workspaces.dns.id}/vars`, resource({ key: "ttl", value: "60" }));
-        await decide("dns", "plan-again");
-        const body = await commentOn(pull, "Planned", commit);
-        const [{ id }] = await forge("GET", `/issues/${pull}/comments`);
-        await forge("PATCH", `/issues/comments/${id}`, { body: body.replaceAll("1 to add", "0 to add") });
-        await commentOn(pull, "Waiting for a person", await repository.merge(pull));
-        await decide("dns", "discard");
-      },
-    );
+    it("plans again on request, and does not count a plan whose comment somebody has edited", async () => {
+      const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
+      expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
+      await server.api("POST", `/workspaces/${workspaces.dns.id}/vars`, resource({ key: "ttl", value: "60" }));
+      await decide("dns", "plan-again");
+      const body = await commentOn(pull, "Planned", commit);
+      const [{ id }] = await forge("GET", `/issues/${pull}/comments`);
+      await forge("PATCH", `/issues/comments/${id}`, { body: body.replaceAll("1 to add", "0 to add") });
+      await commentOn(pull, "Waiting for a person", await repository.merge(pull));
+      await decide("dns", "discard");
+    });
 
-    thorough(`refuses the files of a commit with a link that leaves the repository (${onRequest})`, async () => {
+    it("refuses the files of a commit with a link that leaves the repository", async () => {
       const clone = sharedDirectory().path;
       const identity = ["-c", "user.name=a", "-c", "user.email=a@example.test"];
       const git = (...args) => execFileSync("git", [...identity, ...args], { cwd: clone, stdio: "pipe" }).toString();
@@ -394,28 +384,25 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(body).toContain("points outside");
     });
 
-    thorough(
-      `starts a run by hand from the branch's newest commit, which gets no credentials of the forge (${onRequest})`,
-      async () => {
-        await switchWebhook(false);
-        const output = `resource "terraform_data" "env" {
+    it("starts a run by hand from the branch's newest commit, which gets no credentials of the forge", async () => {
+      await switchWebhook(false);
+      const output = `resource "terraform_data" "env" {
       provisioner "local-exec" { command = "env; cat $HOME/.terraformrc $HOME/.terraform.d/*.json" }
     }`;
-        const commit = await repository.commit("main", { "envs/dns/env.tf": output });
-        const { id } = await server.api("POST", "/runs", resource({}, { workspace: workspaces.dns.id }));
-        // The schedule may have been faster.
-        await until(async () => {
-          const held = (await runsOf("dns")).find(({ attributes }) => attributes.status === "planned");
-          if (held) await server.api("POST", `/runs/${held.id}/actions/discard`);
-          return (await server.run(id)).status === "applied";
-        });
-        const log = await server.log(id, "apply");
-        expect(log).toContain(`TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA=${commit}`);
-        expect(log).not.toContain(bot.token);
-      },
-    );
+      const commit = await repository.commit("main", { "envs/dns/env.tf": output });
+      const { id } = await server.api("POST", "/runs", resource({}, { workspace: workspaces.dns.id }));
+      // The schedule may have been faster.
+      await until(async () => {
+        const held = (await runsOf("dns")).find(({ attributes }) => attributes.status === "planned");
+        if (held) await server.api("POST", `/runs/${held.id}/actions/discard`);
+        return (await server.run(id)).status === "applied";
+      });
+      const log = await server.log(id, "apply");
+      expect(log).toContain(`TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA=${commit}`);
+      expect(log).not.toContain(bot.token);
+    });
 
-    thorough(`keeps a key that is derived from a secret out of a failed plan's comment (${onRequest})`, async () => {
+    it("keeps a key that is derived from a secret out of a failed plan's comment", async () => {
       const failing = `resource "terraform_data" "failing" {
         for_each = toset([sha1(var.password)])
         lifecycle {
@@ -437,7 +424,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
     });
 
-    thorough(`plans for any file only if a downloaded module may read it (${onRequest})`, async () => {
+    it("plans for any file only if a downloaded module may read it", async () => {
       const files = {
         "quiet/main.tf": note("quiet"),
         "reader/main.tf": 'resource "terraform_data" "a" { input = file("${path.root}/../../docs/motd.md") }',
@@ -460,7 +447,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect([(await runsOf("quiet")).length, (await runsOf("reader")).length]).toEqual([1, 2]);
     });
 
-    thorough(`gives a merge commit another status when it is pushed to a second branch (${onRequest})`, async () => {
+    it("gives a merge commit another status when it is pushed to a second branch", async () => {
       const { pull, commit } = await propose("promoted", { "envs/quiet/main.tf": note("promoted") });
       await commentOn(pull, "Nothing is affected", commit);
       const merged = await repository.merge(pull);

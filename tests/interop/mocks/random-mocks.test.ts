@@ -8,10 +8,10 @@ import { compareTests } from "./compare-tests.js";
 import { randomMockTest } from "./random-mocks.js";
 import { references } from "./references.js";
 
-/** For a longer run: `LANDFORM_MOCKS=200 LANDFORM_MOCKS_FROM=1000`. */
-const count = Number(process.env.LANDFORM_MOCKS ?? 1);
-const firstSeed = Number(process.env.LANDFORM_MOCKS_FROM ?? 0);
-const isLongRun = process.env.LANDFORM_MOCKS !== undefined;
+/** For a longer run: `LANDFORM_CASES=200 LANDFORM_SEED=1000`. */
+const count = Number(process.env.LANDFORM_CASES ?? 1);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
+const isLongRun = process.env.LANDFORM_CASES !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
 describe.each(references)("mocks of random schemas beside $dialect (skipped without it)", (reference) => {

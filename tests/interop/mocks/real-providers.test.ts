@@ -11,9 +11,9 @@ import { minimalConfig } from "./minimal-config.js";
 import { references } from "./references.js";
 import { dumpPrefix } from "./test-log.js";
 
-/** For a longer run: `LANDFORM_MOCKED_PROVIDERS=kubernetes,aws,google,azurerm LANDFORM_MOCKED_TYPES=200`. */
+/** For a longer run: `LANDFORM_MOCKED_PROVIDERS=kubernetes,aws,google,azurerm LANDFORM_CASES=200`. */
 const names = process.env.LANDFORM_MOCKED_PROVIDERS?.split(",");
-const count = Number(process.env.LANDFORM_MOCKED_TYPES ?? 40);
+const count = Number(process.env.LANDFORM_CASES ?? 40);
 /** Each tool starts a provider many times, which takes seconds for a large one. */
 const compared = names === undefined ? references.slice(0, 1) : references;
 const runs = names === undefined ? ["create"] : ["create", "again"];

@@ -8,10 +8,10 @@ import { removeDirectory } from "../../support/remove-directory.js";
 import { ourTerraform, realTerraform } from "../programs.js";
 import { compareSchemas } from "./compare-schemas.js";
 
-/** For a longer run: `LANDFORM_SCHEMAS=200 LANDFORM_SCHEMAS_FROM=1000`. */
-const count = Number(process.env.LANDFORM_SCHEMAS ?? 1);
-const firstSeed = Number(process.env.LANDFORM_SCHEMAS_FROM ?? 3);
-const isLongRun = process.env.LANDFORM_SCHEMAS !== undefined;
+/** For a longer run: `LANDFORM_CASES=200 LANDFORM_SEED=1000`. */
+const count = Number(process.env.LANDFORM_CASES ?? 1);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 3);
+const isLongRun = process.env.LANDFORM_CASES !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
 describe.skipIf(!haveSameTerraform())("random schemas beside the real terraform (skipped without it)", () => {

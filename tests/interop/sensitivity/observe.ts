@@ -32,7 +32,7 @@ export function observe(
     if (status !== 0) facts.add(`${step} fails`);
     return status === 0;
   };
-  const needsInit = /^module|"(random|local|tls|kubernetes)_/m.test(main);
+  const needsInit = /^module/m.test(main) || needsProviders({ main });
   if (needsInit && !run("init", "init")) return { facts: [...facts], text };
   for (let round = 1; round <= Math.max(rounds, 1); round++) {
     if (!run(`plan ${round}`, "plan", `-var=round=${round}`, "-out=saved")) break;
@@ -44,6 +44,10 @@ export function observe(
       for (const fact of stateFacts(JSON.parse(readFileSync(state, "utf8")))) facts.add(`state ${round} ${fact}`);
   }
   return { facts: [...facts].sort(), text };
+}
+
+export function needsProviders({ main }: Pick<Scenario, "main">): boolean {
+  return /"(random|local|tls|kubernetes)_/.test(main);
 }
 
 function* planFacts({ resource_changes = [], output_changes = {} }) {

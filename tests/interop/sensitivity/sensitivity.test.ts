@@ -1,19 +1,23 @@
+// @module-tag long
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { dialects } from "landform/dialects";
 import { afterAll, describe, it } from "vitest";
 import { cleanEnvironment, landform } from "../../support/sandbox.js";
-import { observe } from "./observe.js";
+import { haveMirror, providerMirror } from "../real-services.js";
+import { needsProviders, observe } from "./observe.js";
 import { scenarios } from "./scenarios.js";
 
-// LANDFORM_SENSITIVITY_TOOLS lists the executables to compare all scenarios with, separated by commas. Those need a
-// TF_CLI_CONFIG_FILE that installs kubernetes, local, random and tls. By default a few run against `terraform`.
+// LANDFORM_SENSITIVITY_TOOLS lists other executables to compare with, separated by commas.
 const tools = process.env.LANDFORM_SENSITIVITY_TOOLS?.split(",");
-const quick = ["module outputs", "for_each over a module output", "validation message with the variable"];
-const env = cleanEnvironment(tools ? { TF_CLI_CONFIG_FILE: process.env.TF_CLI_CONFIG_FILE ?? "" } : {});
 const root = mkdtempSync(path.join(tmpdir(), "landform-sensitivity-"));
+const env = cleanEnvironment({ TF_CLI_CONFIG_FILE: path.join(root, "cli.tfrc") });
+writeFileSync(
+  env.TF_CLI_CONFIG_FILE,
+  `provider_installation {\n  filesystem_mirror { path = "${providerMirror}" }\n}\n`,
+);
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe.each(tools ?? ["terraform"])("%s", (tool) => {
@@ -22,21 +26,15 @@ describe.each(tools ?? ["terraform"])("%s", (tool) => {
   const release = `${product === "OpenTofu" ? "tofu" : "terraform"}-${version}`;
   const dialect = `-dialect=${version === dialects.terraform.version ? "terraform" : release}`;
 
-  it.for(scenarios.filter(({ name }) => tools !== undefined || quick.includes(name)))(
-    "$name",
-    { timeout: 300_000 },
-    (scenario, { expect, skip }) => {
-      skip(version === undefined, `${tool} is not installed`);
-      const directory = () => mkdtempSync(path.join(root, "run-"));
-      const expected = observe([tool], scenario, directory(), env);
-      skip(
-        /Error: (Unsupported (argument|block)|Call to unknown)/.test(expected.text),
-        "the release lacks this syntax",
-      );
-      const actual = observe([landform, dialect], scenario, directory(), env);
-      expect(actual.facts).toEqual(expected.facts);
-      // A diagnostic may quote the source line that has the constant.
-      expect(actual.text.replace(/^ +\d+: .*/gm, "")).not.toContain("PLANTED");
-    },
-  );
+  it.for(scenarios)("$name", { timeout: 300_000 }, (scenario, { expect, skip }) => {
+    skip(version === undefined, `${tool} is not installed`);
+    skip(!haveMirror && needsProviders(scenario), "LANDFORM_TEST_MIRROR does not name a mirror of providers");
+    const directory = () => mkdtempSync(path.join(root, "run-"));
+    const expected = observe([tool], scenario, directory(), env);
+    skip(/Error: (Unsupported (argument|block)|Call to unknown)/.test(expected.text), "the release lacks this syntax");
+    const actual = observe([landform, dialect], scenario, directory(), env);
+    expect(actual.facts).toEqual(expected.facts);
+    // A diagnostic may quote the source line that has the constant.
+    expect(actual.text.replace(/^ +\d+: .*/gm, "")).not.toContain("PLANTED");
+  });
 });

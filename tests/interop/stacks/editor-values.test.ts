@@ -18,8 +18,8 @@ import { randomStack } from "./random-stack.js";
 import { randomValues } from "./random-values.js";
 import { render } from "./render.js";
 
-/** More by hand: `LANDFORM_VALUE_STACKS=300`. */
-const stackCount = Number(process.env.LANDFORM_VALUE_STACKS ?? 4);
+/** More by hand: `LANDFORM_CASES=300`. */
+const stackCount = Number(process.env.LANDFORM_CASES ?? 4);
 
 const fixtures = inject("fixtures");
 const title = "the editor's values on random stacks (skipped without terraform or the fixtures)";
@@ -34,7 +34,7 @@ describe.skipIf(fixtures === "" || !haveSameTerraform())(title, () => {
   });
   afterAll(() => {
     removeDirectory(stage);
-    if (process.env.LANDFORM_VALUE_STACKS) console.log(totals);
+    if (process.env.LANDFORM_CASES) console.log(totals);
     expect(totals.values).toBeGreaterThan(5 * stackCount);
   });
 

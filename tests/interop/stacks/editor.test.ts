@@ -13,9 +13,9 @@ import { prepareStage, writeFiles } from "./play.js";
 import { randomStack } from "./random-stack.js";
 import { render } from "./render.js";
 
-/** More by hand: `LANDFORM_REFACTORINGS=200`. */
-const count = Number(process.env.LANDFORM_REFACTORINGS ?? 2);
-const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
+/** More by hand: `LANDFORM_CASES=200`. */
+const count = Number(process.env.LANDFORM_CASES ?? 2);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
 const fixtures = inject("fixtures");
 const absent = "skipped where terraform is not installed or fixtures can't be built";

@@ -10,9 +10,9 @@ import { prepareStage, writeFiles } from "./play.js";
 import { randomRenaming } from "./random-renaming.js";
 import { randomStack } from "./random-stack.js";
 
-/** More by hand: `LANDFORM_RENAMINGS=300`. */
-const count = Number(process.env.LANDFORM_RENAMINGS ?? 2);
-const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
+/** More by hand: `LANDFORM_CASES=300`. */
+const count = Number(process.env.LANDFORM_CASES ?? 2);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
 const fixtures = inject("fixtures");
 const absent = "skipped where terraform is not installed or fixtures can't be built";

@@ -14,8 +14,8 @@ import { randomStack } from "./random-stack.js";
 import { withoutNewerSyntax } from "./references.js";
 
 /** Each stack gives five cases: its creation and four edits, with new rules each time. */
-const stackCount = Number(process.env.LANDFORM_RULE_STACKS ?? 1);
-const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
+const stackCount = Number(process.env.LANDFORM_CASES ?? 1);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 const fixtures = inject("fixtures");
 const [tofu, landform] = [realProgram("tofu"), ourProgram("tofu-1.11.5")];
 let playground = "";
@@ -79,7 +79,7 @@ async function compareRules(seed: number): Promise<readonly string[]> {
       found.push(`step ${step}: ${edit.description} ${edit.options}`, ...fromTofu, ...rules.map(({ text }) => text));
     const verdict =
       fromOwn.length > 0 ? "differs" : fromTofu.length > 0 ? "differs-without-rules" : isRefused ? "refused" : "same";
-    const log = process.env.LANDFORM_RULE_LOG;
+    const log = process.env.LANDFORM_CASE_LOG;
     if (log) appendFileSync(log, `${verdict} ${seed} ${step} ${fromTofu[0]?.slice(0, 300) ?? ""}\n`);
     before = theirs;
   }

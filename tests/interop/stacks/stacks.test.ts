@@ -10,10 +10,10 @@ import { compareStack } from "./compare-stack.js";
 import { prepareStage } from "./play.js";
 import { otherReferences } from "./references.js";
 
-/** More by hand: `LANDFORM_STACKS=2000`. */
-const stackCount = Number(process.env.LANDFORM_STACKS ?? 4);
-const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
-const otherCount = Number(process.env.LANDFORM_OTHER_STACKS ?? 1);
+/** More by hand: `LANDFORM_CASES=2000`. */
+const stackCount = Number(process.env.LANDFORM_CASES ?? 4);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
+const otherCount = Number(process.env.LANDFORM_CASES ?? 1);
 
 const fixtures = inject("fixtures");
 const version = dialects.terraform.version;

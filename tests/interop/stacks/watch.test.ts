@@ -28,8 +28,8 @@ import { render } from "./render.js";
 import type { Stack } from "./stack.js";
 
 /** Each stack gets ten edits. */
-const stackCount = Number(process.env.LANDFORM_WATCH_STACKS ?? 1);
-const firstSeed = Number(process.env.LANDFORM_STACKS_FROM ?? 0);
+const stackCount = Number(process.env.LANDFORM_CASES ?? 1);
+const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 const fixtures = inject("fixtures");
 let playground = "";
 const stage = () => path.join(playground, "stage");
@@ -89,7 +89,7 @@ async function compareEdits(seed: number): Promise<void> {
       expect(watched && (await outcomeOf(watched)), `step ${step}: ${edit.description}`).toEqual(fresh);
       // An edit that breaks the stack is taken back.
       if (fresh.document !== undefined) stack = edited;
-      const log = process.env.LANDFORM_WATCH_LOG;
+      const log = process.env.LANDFORM_CASE_LOG;
       if (log) appendFileSync(log, `${seed} ${step} ${fresh.document ? "planned" : fresh.messages[0]}\n`);
     }
   } finally {

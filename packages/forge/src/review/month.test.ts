@@ -7,10 +7,10 @@ import { approvalIn, type JobOptions, reads, repository, root } from "./testdata
 import { standInCloud } from "./testdata/stand-in-cloud.js";
 
 // A seeded month of a team with ten roots. A model of the files and the cloud knows what each plan showed, and so which
-// roots need an approval. The long form is: LANDFORM_MONTH=200 npx vitest run packages/forge/src/review/month
+// roots need an approval. The long form is: LANDFORM_CASES=200 npx vitest run packages/forge/src/review/month
 
-const length = Number(process.env.LANDFORM_MONTH ?? 0);
-const seed = Number(process.env.LANDFORM_MONTH_SEED ?? 1);
+const length = Number(process.env.LANDFORM_CASES ?? 0);
+const seed = Number(process.env.LANDFORM_SEED ?? 1);
 
 const names = Array.from({ length: 10 }, (_, index) => `r${index}`);
 const [readers, moduleUsers, volatile] = [["r1", "r2"], ["r3", "r4", "r5"], "r9"];
@@ -301,7 +301,7 @@ describe("a month of pull requests", () => {
     expect(await month(8, inMemory, 7)).toMatchObject({ unreviewed: 0, needless: 0 });
   });
 
-  describe.skipIf(length === 0)("at full length (needs LANDFORM_MONTH)", { timeout: 7_200_000 }, () => {
+  describe.skipIf(length === 0)("at full length (needs LANDFORM_CASES)", { timeout: 7_200_000 }, () => {
     const check = async (connect: (repo: Repository) => Promise<Host>) => {
       const totals = await month(length, connect, seed);
       console.log(totals);

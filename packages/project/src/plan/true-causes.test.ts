@@ -1,5 +1,5 @@
 // Changes one input of a random configuration. The generator evaluates its own expressions, and so knows which inputs
-// each value has read on its path. More by hand: LANDFORM_CAUSES=300.
+// each value has read on its path. More by hand: LANDFORM_CASES=300.
 import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { open } from "landform";
 import { expect, it } from "vitest";
@@ -91,7 +91,7 @@ function namedInputs(address, explanations) {
   return causes.flatMap(({ origins = [] }) => origins.flatMap(inOrigin));
 }
 
-const seeds = Array.from({ length: Number(process.env.LANDFORM_CAUSES ?? 25) }, (_, seed) => seed);
+const seeds = Array.from({ length: Number(process.env.LANDFORM_CASES ?? 25) }, (_, seed) => seed);
 
 it.each(seeds)("names the changed input of configuration %i, and none off the evaluated path", async (seed) => {
   const random = createRandom(seed);

@@ -1,5 +1,5 @@
 // Splits and merges random stacks. A copy of all states after each write stands for a kill at that point.
-// LANDFORM_MOVE_SEEDS=200 runs the long form.
+// LANDFORM_CASES=200 runs the long form.
 import { execFile, spawnSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
@@ -20,7 +20,8 @@ import {
 } from "../testdata/random-layouts.js";
 import { quietEnv, rootsDirectory } from "../testdata/roots-directory.js";
 
-const [count, first = 1] = (process.env.LANDFORM_MOVE_SEEDS ?? "2").split("@").map(Number);
+const count = Number(process.env.LANDFORM_CASES ?? 2);
+const first = Number(process.env.LANDFORM_SEED ?? 1);
 const seeds = Array.from({ length: count }, (_, index) => first + index);
 const hasTerraform =
   spawnSync("terraform", ["version"], { env: { ...process.env, CHECKPOINT_DISABLE: "1" } }).status === 0;

@@ -140,35 +140,37 @@ describe("changedRoots", { timeout: 900_000 }, () => {
     expect(got).toEqual(Object.fromEntries(edits.map(([name, [, want]]) => [name, want])));
   });
 
-  it("selects every root whose plan changes (LANDFORM_CHANGE_CASES=all edits and deletes every file)", async () => {
-    const { at, write, git, open, changed } = repository(texts, links);
-    const before = await plans(await open());
-    expect(before.size).toBe(14);
-    const all = [
-      ...edits.map(([name]) => [name, () => write({ [name]: readFileSync(at(name), "utf8").replace("one", "two") })]),
-      ...[...Object.keys(tree).filter((name) => !namedByRootsFile.includes(name)), ...Object.keys(links)].map(
-        (name) => [name, () => unlinkSync(at(name))],
-      ),
-    ];
-    let differences = 0;
-    for (const [name, change] of all.filter(
-      (_, index) => process.env.LANDFORM_CHANGE_CASES === "all" || index % 40 === 1,
-    )) {
-      change();
-      const { names, removed } = await changed();
-      const after = await plans(await open());
-      const differing = [...new Set([...before.keys(), ...after.keys()])].filter(
-        (root) => before.get(root) !== after.get(root),
-      );
-      expect(
-        differing.filter((root) => !names.includes(root) && !removed.includes(root)),
-        name,
-      ).toEqual([]);
-      differences += differing.length;
-      git("checkout", "-q", ".");
-    }
-    expect(differences).toBeGreaterThan(0);
-  });
+  it.each([0, 1, 2, 3, 4, 5])(
+    "selects every root whose plan changes, for part %i of the edits and deletions",
+    { tags: ["sampled"] },
+    async (part) => {
+      const { at, write, git, open, changed } = repository(texts, links);
+      const before = await plans(await open());
+      expect(before.size).toBe(14);
+      const all = [
+        ...edits.map(([name]) => [name, () => write({ [name]: readFileSync(at(name), "utf8").replace("one", "two") })]),
+        ...[...Object.keys(tree).filter((name) => !namedByRootsFile.includes(name)), ...Object.keys(links)].map(
+          (name) => [name, () => unlinkSync(at(name))],
+        ),
+      ];
+      let differences = 0;
+      for (const [name, change] of all.filter((_, index) => index % 6 === part)) {
+        change();
+        const { names, removed } = await changed();
+        const after = await plans(await open());
+        const differing = [...new Set([...before.keys(), ...after.keys()])].filter(
+          (root) => before.get(root) !== after.get(root),
+        );
+        expect(
+          differing.filter((root) => !names.includes(root) && !removed.includes(root)),
+          name,
+        ).toEqual([]);
+        differences += differing.length;
+        git("checkout", "-q", ".");
+      }
+      expect(differences).toBeGreaterThan(0);
+    },
+  );
 
   it.each([
     [`resource "terraform_data" "x" {}\n${out("file(terraform_data.x.id)")}`, "a path at a/main.tf:2 is not known"],

@@ -6,8 +6,8 @@ import fc from "fast-check";
 import { expect, onTestFinished } from "vitest";
 import { type CommandResult, type Sandbox, sandbox } from "../../../support/sandbox.js";
 
-const count = Number(process.env.LANDFORM_PROPERTY_CASES ?? 30);
-const seed = Number(process.env.LANDFORM_PROPERTY_SEED ?? 1);
+const count = Number(process.env.LANDFORM_CASES ?? 30);
+const seed = Number(process.env.LANDFORM_SEED ?? 1);
 const batchSize = 100;
 
 /** Runs one of the two programs in a directory of its own. */

@@ -1,5 +1,5 @@
 // @module-tag long
-// Generated inputs, compared with Terraform. LANDFORM_PROPERTY_CASES and LANDFORM_PROPERTY_SEED choose the cases.
+// Generated inputs, compared with Terraform. LANDFORM_CASES and LANDFORM_SEED choose the cases.
 import { chmodSync } from "node:fs";
 import type { RequestListener } from "node:http";
 import path from "node:path";

@@ -7,11 +7,9 @@ import { openGateway } from "./gateway.js";
 import { History } from "./history.js";
 import { Team } from "./team.js";
 
-/** For more, set `LANDFORM_HISTORIES` to seeds such as `1-300` or `7,12`. They mostly wait, so raise `--maxConcurrency`. */
-const seeds = (process.env.LANDFORM_HISTORIES ?? "1-4").split(",").flatMap((range) => {
-  const [first = 0, last = first] = range.split("-").map(Number);
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-});
+/** Histories mostly wait, so raise `--maxConcurrency` together with `LANDFORM_CASES`. */
+const first = Number(process.env.LANDFORM_SEED ?? 1);
+const seeds = Array.from({ length: Number(process.env.LANDFORM_CASES ?? 4) }, (_, index) => first + index);
 const types = ["s3", "gcs", "http"] as const;
 
 describe.skipIf(!haveTerraform || !haveTofu || !haveFakeGcs)(
@@ -24,7 +22,7 @@ describe.skipIf(!haveTerraform || !haveTofu || !haveFakeGcs)(
     });
     afterAll(() => {
       for (const server of servers) server.close();
-      if (process.env.LANDFORM_HISTORIES !== undefined) console.log(totals);
+      if (process.env.LANDFORM_CASES !== undefined) console.log(totals);
     });
 
     it.concurrent.for(
