@@ -1,6 +1,6 @@
 import type { AnalyzedModule, SourceFile } from "@landform/analysis";
 import { conversionMessage, convertToConstraint, parseVariablesFile, type VariableConfig } from "@landform/config";
-import { isConversionError, type Value } from "@landform/cty";
+import { containsMarked, isConversionError, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
 import { type Attribute, didYouMean, type Expression, evaluate, justAttributes } from "@landform/hcl";
 import { droppedAttributes } from "./dropped-attributes.js";
@@ -41,13 +41,12 @@ function checkValue(
 ): readonly Diagnostic[] {
   const diags = new DiagnosticList();
   const value = evaluate(expression, undefined, diags);
-  const detail = variable === undefined || diags.hasErrors ? undefined : mismatch(value, variable);
+  const detail = variable === undefined || diags.hasErrors ? undefined : typeMismatch(value, variable);
   if (detail !== undefined)
     diags.add({ severity: "error", summary: "Invalid value for input variable", detail, subject: expression.range });
-  // An explanation may quote a key, or a word whose quotes are missing.
-  const isSecret = variable !== undefined && (variable.sensitive || variable.ephemeral);
-  const secretDetail = `The secret var.${name} needs a constant value that fits its type.`;
-  const problems = diags.items.map((problem) => (isSecret ? { ...problem, detail: secretDetail } : problem));
+  const problems = diags.items.map((problem) =>
+    variable && isSecret(variable) ? { ...problem, detail: secretDetail(name) } : problem,
+  );
   return problems.length > 0 || variable === undefined ? problems : checkAttributes(expression, variable, onlyTypos);
 }
 
@@ -68,8 +67,19 @@ export function checkAttributes(
   );
 }
 
-function mismatch(value: Value, variable: VariableConfig): string | undefined {
+/** The explanation why `value` does not fit the type of `variable`. Undefined if it fits. */
+export function typeMismatch(value: Value, variable: VariableConfig): string | undefined {
   const converted = convertToConstraint(value, variable);
   if (!isConversionError(converted)) return undefined;
+  if (isSecret(variable) || containsMarked(value)) return secretDetail(variable.name);
   return `The value does not fit the type of var.${variable.name}: ${conversionMessage(converted)}.`;
+}
+
+function isSecret({ sensitive, ephemeral }: VariableConfig): boolean {
+  return sensitive || ephemeral;
+}
+
+/** The usual explanations may quote a key, or a word whose quotes are missing. */
+function secretDetail(name: string): string {
+  return `The secret var.${name} needs a constant value that fits its type.`;
 }

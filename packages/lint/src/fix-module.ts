@@ -2,8 +2,8 @@ import { type AnalyzedModule, sourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
+import type { LintContext } from "./context/lint-context.js";
 import { lintModule } from "./lint-module.js";
-import type { LintContext } from "./rule.js";
 import type { LintSettings } from "./settings/lint-settings.js";
 
 export interface FixOptions extends LintContext {

@@ -7,9 +7,11 @@ export {
   encodeBaseline,
 } from "./baseline/baseline-file.js";
 export { checkVariablesFile } from "./check-variables-file.js";
+export { type LintContext, loadContext } from "./context/lint-context.js";
+export { valueFiles } from "./context/runs.js";
 export { fixModule } from "./fix-module.js";
 export { acceptFindings, lintModule } from "./lint-module.js";
-export type { Finding, LintContext, Rule } from "./rule.js";
+export type { Finding, Rule } from "./rule.js";
 export { mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
 export { rules } from "./rules/index.js";
 export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";

@@ -3,7 +3,9 @@ import { type Diagnostic, type Fix, groupBy, type TextEdit } from "@landform/dia
 import type { Accepted } from "./baseline/baseline-file.js";
 import { placeOf } from "./baseline/place-of.js";
 import { commentsWithin, ignoredAt } from "./comments.js";
-import type { Finding, LintContext, Rule } from "./rule.js";
+import type { LintContext } from "./context/lint-context.js";
+import { valueFiles } from "./context/runs.js";
+import type { Finding, Rule } from "./rule.js";
 import { rules } from "./rules/index.js";
 import { isEnabled, type LintSettings } from "./settings/lint-settings.js";
 import { compareRanges } from "./syntax.js";
@@ -17,7 +19,7 @@ export function lintModule(
   settings: LintSettings,
   context: LintContext = {},
 ): readonly Diagnostic[] {
-  const files = filesOf(module);
+  const files = filesOf(module, context);
   const seen = new Map<string, number>();
   const isAccepted = ({ rule, finding }: Found): boolean => {
     const places = settings.accepted?.get(rule.id);
@@ -42,7 +44,7 @@ export function lintModule(
 
 /** What a baseline must have for this module in order to accept all of its present findings. */
 export function acceptFindings(module: AnalyzedModule, settings: LintSettings, context: LintContext = {}): Accepted {
-  const files = filesOf(module);
+  const files = filesOf(module, context);
   const countByPlace = (found: readonly Found[]): ReadonlyMap<string, number> => {
     const byPlace = groupBy(found, ({ finding }) => placeOf(finding, files.get(finding.range.filename), module));
     return new Map([...byPlace].map(([place, { length }]) => [place, length]));
@@ -57,11 +59,13 @@ interface Found {
 }
 
 function runRules(module: AnalyzedModule, settings: LintSettings, context: LintContext): readonly Found[] {
-  const files = filesOf(module);
+  const files = filesOf(module, context);
   const enabled = rules.filter((rule) => isEnabled(rule, settings));
   const isReported = (rule: Rule, { range, ids = [rule.id] }: Finding): boolean => {
     const file = files.get(range.filename);
     const isIgnored = file && ignoredAt(file, range).some((name) => name === "all" || ids.includes(name));
+    // A module that was analyzed with extra files has declarations that are not in its directory.
+    if (module.extraFiles.some(({ path }) => path === range.filename)) return false;
     const isFirstToReport = enabled.find(({ id }) => ids.includes(id)) === rule;
     return isFirstToReport && !isIgnored && !ids.some((id) => settings.silenced.has(id));
   };
@@ -72,8 +76,8 @@ function runRules(module: AnalyzedModule, settings: LintSettings, context: LintC
   return found.sort((a, b) => compareRanges(a.finding.range, b.finding.range));
 }
 
-function filesOf(module: AnalyzedModule): ReadonlyMap<string, SourceFile> {
-  return new Map([...module.files, ...module.variableFiles].map((file) => [file.path, file]));
+function filesOf(module: AnalyzedModule, context: LintContext): ReadonlyMap<string, SourceFile> {
+  return new Map([...valueFiles(module, context), ...module.files.map((file) => [file.path, file] as const)]);
 }
 
 /** The fix with the line ends of its files. One that would remove a comment is not safe. */

@@ -1,5 +1,6 @@
 import type { AnalyzedModule } from "@landform/analysis";
 import type { Fix, SourceRange } from "@landform/diagnostics";
+import type { LintContext } from "./context/lint-context.js";
 import type { RuleOptions } from "./settings/rule-options.js";
 
 /** One check of a module. Its entry in the manual is generated from it, and its example is a test. */
@@ -22,12 +23,6 @@ export interface Rule {
 }
 
 export type Check = (module: AnalyzedModule, context: LintContext) => Iterable<Finding>;
-
-/** What the rest of the repository says about a module. */
-export interface LintContext {
-  /** Whether other modules have a link to this file. They may use the declarations that this one does not. */
-  readonly isShared?: (path: string) => boolean;
-}
 
 export interface Finding {
   readonly range: SourceRange;

@@ -2,6 +2,8 @@ import { cleanPath } from "@landform/addrs";
 import { type AnalyzedModule, argumentOf, blocksOf, expressionsInBody, type SourceFile } from "@landform/analysis";
 import { hasErrors, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Block, type Body, type Expression, walkExpressions } from "@landform/hcl";
+import type { LintContext } from "./context/lint-context.js";
+import { runsOf } from "./context/runs.js";
 
 // What rules ask about the text of a module. Its decoded declarations are in `module.root.module`.
 
@@ -28,8 +30,11 @@ export function nativeFiles({ files }: AnalyzedModule): readonly SourceFile[] {
 }
 
 /** Whether all of the module was read, so that what seems to be missing from it is missing. */
-export function isComplete({ files, hasPrograms }: AnalyzedModule): boolean {
-  return !hasPrograms && files.length > 0 && !files.some(({ syntaxProblems }) => hasErrors(syntaxProblems));
+export function isComplete(module: AnalyzedModule, context: LintContext): boolean {
+  const { files, hasPrograms } = module;
+  const hasUnknownFiles = runsOf(module, context).some(({ environment }) => environment.mayHaveOtherFiles);
+  if (hasPrograms || hasUnknownFiles || context.isFragment) return false;
+  return files.length > 0 && !files.some(({ syntaxProblems }) => hasErrors(syntaxProblems));
 }
 
 /** The place for a finding about the whole module: the start of the first of `names` that it has, or of its first file. */

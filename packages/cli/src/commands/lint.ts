@@ -1,3 +1,4 @@
+import { dirname } from "node:path";
 import { hasErrors } from "@landform/diagnostics";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
@@ -53,7 +54,11 @@ export const lint: Command = {
       return watchCommand(context, async (disk) => {
         for (const path of paths) disk.watched.existence(path);
         const onDirectory = (directory: string): void => disk.watchForModules(directory, recursive);
-        const result = await lintPass(context, { ...request, onDirectory }, disk.files);
+        const onValueFile = (file: string): void => {
+          disk.watched.file(file);
+          disk.watchForModules(dirname(file), false);
+        };
+        const result = await lintPass(context, { ...request, onDirectory, onValueFile }, disk.files);
         showText(context, result);
         if (result.findings.length === 0 && !hasErrors(result.problems)) context.terminal.out("\nNo findings.\n");
       });

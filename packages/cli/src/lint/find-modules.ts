@@ -21,7 +21,7 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): readon
   for (const given of paths) {
     const isDirectory = attempt(given, () => statSync(given).isDirectory(), diags);
     if (isDirectory === undefined) continue;
-    const start = path.join(isDirectory ? given : path.dirname(given), ".");
+    const start = shortest(isDirectory ? given : path.dirname(given));
     const searched = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)];
     for (const { directory } of searched) onDirectory?.(directory);
     const found = searched.filter(({ entries }) =>
@@ -50,6 +50,11 @@ export function linkedFiles(top: string): ReadonlySet<string> {
     ),
   );
   return new Set(links.filter((link) => existsSync(link)).map((link) => realpathSync(link)));
+}
+
+/** One spelling for a directory, so that the paths of its environments match it. An absolute path stays absolute. */
+function shortest(directory: string): string {
+  return path.isAbsolute(directory) ? path.resolve(directory) : path.relative(".", directory) || ".";
 }
 
 interface Listing {

@@ -1,8 +1,8 @@
-import { realpathSync } from "node:fs";
 import path from "node:path";
-import type { AnalyzedModule, SourceFile } from "@landform/analysis";
+import type { AnalyzedModule, Environment } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import {
+  addToGroup,
   type Diagnostic,
   DiagnosticList,
   fileProblem,
@@ -13,18 +13,29 @@ import {
 } from "@landform/diagnostics";
 import { dialects, hasFeature } from "@landform/dialect";
 import { sourceLookup, touches } from "@landform/hcl";
-import { acceptFindings, fixModule, lintModule, mayShowSecret, readLintSettings } from "@landform/lint";
+import {
+  acceptFindings,
+  fixModule,
+  lintModule,
+  loadContext,
+  mayShowSecret,
+  readLintSettings,
+  valueFiles,
+} from "@landform/lint";
 import { analyzeDirectory, type ChooseDialectOptions } from "@landform/project";
 import { encodeLike, replaceFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
-import { findModules, linkedFiles, type ModuleSearch, repositoryOf } from "./find-modules.js";
+import { findModules, type ModuleSearch } from "./find-modules.js";
 import { keptFiles } from "./kept-files.js";
+import { Repositories } from "./repositories.js";
 import { type AcceptedModule, type WrittenBaseline, writeBaselines } from "./write-baselines.js";
 
 export interface LintRequest extends ModuleSearch {
   readonly fix: boolean;
   readonly updatesBaseline: boolean;
   readonly ignoresBaseline: boolean;
+  /** Called for each variable file, unit or roots file that gives a module values. */
+  readonly onValueFile?: (file: string) => void;
 }
 
 export interface LintResult {
@@ -52,13 +63,16 @@ export async function lintPass(
     files: keptFiles(files),
     sources: new Map(),
     searches: new Map(),
-    links: new Map(),
+    repositories: new Repositories(),
   };
   // All fixes come first, because a module's findings may depend on the files of others.
-  const fixed = request.fix ? await fixModules(directories, pass, files) : undefined;
+  const fixed = request.fix
+    ? await fixModules(directories, { ...pass, files: keptFiles(files), repositories: new Repositories() }, files)
+    : undefined;
   const findings: Diagnostic[] = [];
   const accepted: AcceptedModule[] = [];
-  const variableFiles = new Map<string, readonly [AnalyzedModule, SourceFile]>();
+  /** For each file that gives values, whether lines of it may be secret to each of the modules that read it. */
+  const secretTests = new Map<string, ((first: number, last: number) => boolean)[]>();
   for (const directory of directories) {
     const opened = await open(directory, pass);
     if (opened === undefined) continue;
@@ -66,9 +80,10 @@ export async function lintPass(
     const errors = ownProblems(module);
     problems.addAll(errors);
     for (const [name, source] of module.sources) pass.sources.set(name, source);
-    for (const file of module.variableFiles) {
-      pass.sources.set(file.path, file.source);
-      variableFiles.set(file.path, [module, file]);
+    for (const [name, file] of valueFiles(module, lintContext)) {
+      pass.sources.set(name, file.source);
+      addToGroup(secretTests, name, (first, last) => mayShowSecret(module, lintContext, file, first, last));
+      request.onValueFile?.(name);
     }
     if (module.files.some(({ syntaxProblems }) => hasErrors(syntaxProblems))) continue;
     if (request.updatesBaseline) {
@@ -81,10 +96,8 @@ export async function lintPass(
   }
   const baselines = await writeBaselines(accepted, problems);
   const lookup = sourceLookup(pass.sources);
-  const hasSecret: SourceLookup["hasSecret"] = (name, first, last) => {
-    const found = variableFiles.get(name);
-    return found ? mayShowSecret(...found, first, last) : lookup.hasSecret?.(name, first, last) === true;
-  };
+  const hasSecret: SourceLookup["hasSecret"] = (name, first, last) =>
+    secretTests.get(name)?.some((test) => test(first, last)) ?? lookup.hasSecret?.(name, first, last) === true;
   const sources = { ...lookup, hasSecret };
   return { findings: withoutRepeats(findings), problems: withoutRepeats(problems.items), fixed, baselines, sources };
 }
@@ -96,8 +109,7 @@ interface Pass {
   readonly problems: DiagnosticList;
   readonly sources: Map<string, Uint8Array>;
   readonly searches: NonNullable<ChooseDialectOptions["searches"]>;
-  /** The targets of the links in each repository. */
-  readonly links: Map<string, ReadonlySet<string>>;
+  readonly repositories: Repositories;
   files: ConfigFiles;
 }
 
@@ -121,7 +133,7 @@ async function fixModules(directories: readonly string[], pass: Pass, disk: Conf
 }
 
 /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
-async function open(directory: string, { context, request, problems, files, sources, searches, links }: Pass) {
+async function open(directory: string, { context, request, problems, files, sources, searches, repositories }: Pass) {
   const { value, diagnostics, sources: own, baselineFile } = await readLintSettings(directory, files);
   problems.addAll(diagnostics);
   for (const [name, source] of own) sources.set(name, source);
@@ -131,14 +143,13 @@ async function open(directory: string, { context, request, problems, files, sour
   const hasTofuFiles = (await files.list(directory))?.some((name) => /\.tofu(?:\.json)?$/.test(name));
   const dialect =
     hasTofuFiles && chosen.dialect.name !== "tofu" && asked === undefined ? dialects.tofu : chosen.dialect;
-  const analyze = (given: ConfigFiles) => analyzeDirectory(directory, { dialect, files: given, env: context.env });
-  const isShared = (file: string): boolean => {
-    const top = repositoryOf(directory) ?? ".";
-    if (!links.has(top)) links.set(top, linkedFiles(top));
-    return links.get(top)?.has(realpathSync(file)) === true;
-  };
+  const analyze = (given: ConfigFiles, environment?: Pick<Environment, "extraFiles">) =>
+    analyzeDirectory(directory, { dialect, files: given, env: context.env, environment });
+  const around = await repositories.around(directory);
+  const loaded = await loadContext(around.environments, { files, analyze: (extra) => analyze(files, extra) });
+  const lintContext = { ...around, ...loaded };
   const settings = request.ignoresBaseline || request.updatesBaseline ? { ...value, accepted: undefined } : value;
-  return { settings, baselineFile, analyze, lintContext: { isShared }, module: await analyze(files) };
+  return { settings, baselineFile, analyze, lintContext, module: await analyze(files) };
 }
 
 /**

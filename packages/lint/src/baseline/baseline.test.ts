@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { acceptFindings, lintModule } from "../lint-module.js";
 import { readLintSettings } from "../settings/read-lint-settings.js";
-import { analyzeText, filesOf } from "../testdata/lint-text.js";
+import { analyzeText, contextOf, filesOf } from "../testdata/lint-text.js";
 import { baselineFileName, encodeBaseline } from "./baseline-file.js";
 
 async function load(texts) {
   const { value } = await readLintSettings(".", filesOf(texts));
-  return [await analyzeText(texts), value] as const;
+  const module = await analyzeText(texts);
+  return [module, value, contextOf(module)] as const;
 }
 
 async function baselineOf(texts) {

@@ -1,4 +1,5 @@
 import { type AnalyzedModule, addressIn, blockAddress, type SourceFile } from "@landform/analysis";
+import { rangeBetween } from "@landform/diagnostics";
 import { type Expression, type JsonNode, placeAt, touches, traversalsIn } from "@landform/hcl";
 import type { Finding } from "../rule.js";
 import { relativePath } from "./baseline-file.js";
@@ -45,6 +46,6 @@ function variableAt({ body, syntaxProblems }: SourceFile, byte: number): string 
 function membersAround(node: JsonNode, byte: number): readonly string[] {
   if (node.kind === "array") return node.elements.flatMap((element) => membersAround(element, byte));
   const members = node.kind === "object" ? node.members : [];
-  const member = members.find(({ nameRange, value }) => touches({ ...nameRange, end: value.range.end }, byte));
+  const member = members.find(({ nameRange, value }) => touches(rangeBetween(nameRange, value.range), byte));
   return member === undefined ? [] : [member.name, ...membersAround(member.value, byte)];
 }

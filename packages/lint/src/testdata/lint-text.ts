@@ -1,8 +1,11 @@
-import { type AnalyzedModule, analyzeModule } from "@landform/analysis";
+import { type AnalyzedModule, analyzeModule, type Environment, variablesIn } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, dialects, languageOf } from "@landform/dialect";
+import { evaluate } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
+import type { LintContext } from "../context/lint-context.js";
+import { runWithoutValues } from "../context/runs.js";
 import { lintModule } from "../lint-module.js";
 import type { Rule } from "../rule.js";
 import { rules } from "../rules/index.js";
@@ -38,5 +41,19 @@ function dialectOf(texts: Texts): Dialect {
 export async function findingsOf(rule: Rule, texts: Texts, dialect?: Dialect): Promise<readonly Diagnostic[]> {
   const settings = await readLintSettings(".", filesOf(texts));
   const enabled = new Map(rules.map(({ id }) => [id, id === rule.id]));
-  return lintModule(await analyzeText(texts, dialect), { ...settings.value, enabled });
+  const module = await analyzeText(texts, dialect);
+  return lintModule(module, { ...settings.value, enabled }, contextOf(module));
+}
+
+/** One environment for each variable file beside the module. `tests/e2e/cli/lint-environments.test.ts` has real ones. */
+export function contextOf(module: AnalyzedModule): LintContext {
+  const { environment: plain } = runWithoutValues(module);
+  const environments = module.variableFiles.map((file): Environment => {
+    const values = [...variablesIn(file)].map(([name, { expression, nameRange }]) => {
+      const value = evaluate(expression, undefined, new DiagnosticList());
+      return [name, [{ value, nameRange, range: expression.range }]] as const;
+    });
+    return { ...plain, origin: "variableFile", variableFiles: [file], values: new Map(values) };
+  });
+  return { environments };
 }

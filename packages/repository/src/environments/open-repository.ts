@@ -103,6 +103,16 @@ export class Repository {
     return this.#describe(layout.allRuns().filter(reads));
   }
 
+  /** Whether a unit copies or reads the directory's configuration files for another module, of which they become a part. */
+  async isAddedToUnits(directory: string): Promise<boolean> {
+    await this.#current();
+    const wanted = path.resolve(directory);
+    const isInside = (file: string): boolean => isConfigurationFile(file) && path.dirname(file) === wanted;
+    return [...this.#units.values()].some(
+      (run) => run.module !== wanted && (run.directory === wanted || run.filesRead.some(isInside)),
+    );
+  }
+
   /** The variable files that no environment reads, such as those for `-backend-config`. */
   async untiedVariableFiles(): Promise<readonly string[]> {
     return (await this.#current()).untiedFiles().map(this.#files.spell);

@@ -12,8 +12,8 @@ export const unusedDeclarations: Rule = {
   isDefault: true,
   example: `locals {\n  region = "eu-west-1"\n}\n`,
   *check(module, context): Iterable<Finding> {
-    if (!isComplete(module)) return;
-    const used = usedNames(module);
+    if (!isComplete(module, context)) return;
+    const used = usedNames(module, context);
     const unlessShared = (fix: Fix | undefined): Fix | undefined =>
       fix?.edits.some(({ filename }) => context.isShared?.(filename)) ? undefined : fix;
     const { variables, locals, dataResources, providerConfigs } = module.root.module;

@@ -1,13 +1,12 @@
 import {
   addressIn,
   argumentOf,
-  automaticFiles,
   childrenOf,
   contentOf,
+  environmentValues,
   expressionsInBody,
   expressionsOf,
-  fileInputs,
-  ModuleValues,
+  type ModuleValues,
   nestedType,
 } from "@landform/analysis";
 import type { Module, ResourceConfig } from "@landform/config";
@@ -19,6 +18,7 @@ import {
   type Traversal,
   traversalsIn,
 } from "@landform/hcl";
+import { runsOf } from "../../context/runs.js";
 import type { Finding, Rule } from "../../rule.js";
 import { addressOf } from "./first-plan.js";
 
@@ -29,12 +29,13 @@ export const changingValue: Rule = {
     "`timestamp()`, `uuid()` and `bcrypt()` give a new result in every run, so an argument that uses them never stops changing. The rule skips provisioners, `ignore_changes`, write-only arguments (`*_wo`), and what exists in order to cause a change: `triggers`, `triggers_replace`, `keepers`, and a `terraform_data` that `replace_triggered_by` or an action watches.",
   isDefault: true,
   example: `resource "aws_s3_bucket" "logs" {\n  tags = {\n    Created = timestamp()\n  }\n}\n`,
-  *check(module) {
+  *check(module, context) {
     const calls = expressionsOf(module.root.module).flatMap(({ expression }) => functionCallsIn(expression));
     const unreported = new Set(calls.filter(({ name }) => replacements.has(name)));
-    if (unreported.size === 0) return;
-    const values = new ModuleValues(module.root, module.surroundings, fileInputs(automaticFiles(module)));
-    yield* findingsIn({ values, seen: new Set() }, unreported);
+    for (const run of runsOf(module, context)) {
+      if (unreported.size === 0) return;
+      yield* findingsIn({ values: environmentValues(run.module, run.environment), seen: new Set() }, unreported);
+    }
   },
 };
 

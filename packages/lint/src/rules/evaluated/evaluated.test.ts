@@ -1,6 +1,6 @@
 import { applyEdits } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
-import { analyzeText, findingsOf } from "../../testdata/lint-text.js";
+import { analyzeText, contextOf, findingsOf } from "../../testdata/lint-text.js";
 import { changingValue } from "./changing-value.js";
 import { impossibleComparison } from "./impossible-comparison.js";
 import { quotedReference } from "./quoted-reference.js";
@@ -240,6 +240,6 @@ variable "db_password" {}
     ['topics = "a', true],
   ])("hides the first line of %j: %s", async (text, want) => {
     const module = await analyzeText({ "main.tf": main, "a.tfvars": text });
-    expect(module.variableFiles.map((file) => mayShowSecret(module, file, 1, 1))).toEqual([want]);
+    expect(module.variableFiles.map((file) => mayShowSecret(module, contextOf(module), file, 1, 1))).toEqual([want]);
   });
 });

@@ -1,58 +1,89 @@
 import { formatModule } from "@landform/addrs";
-import { automaticFiles, contentOf, fileInputs, ModuleValues, type SourceFile, variablesIn } from "@landform/analysis";
+import { contentOf, environmentValues, type ModuleValues } from "@landform/analysis";
 import type { CheckRule, ModuleCall, ModuleNode, VariableConfig } from "@landform/config";
-import { asString, containsMarked, dynamicUnknown } from "@landform/cty";
-import { formatRange } from "@landform/diagnostics";
+import { asString, containsMarked, type Value, valuesEqual, withoutMarksDeep } from "@landform/cty";
+import { formatRange, type SourceRange } from "@landform/diagnostics";
 import { traversalsIn } from "@landform/hcl";
+import { relativePath } from "../../baseline/baseline-file.js";
+import { extraFileAt, writtenAt } from "../../context/extra-files.js";
+import { type Run, runsOf, runWithoutValues } from "../../context/runs.js";
 import type { Finding, Rule } from "../../rule.js";
 
 export const rejectedValue: Rule = {
   id: "landform_rejected_value",
   summary: "Value fails validation",
   description:
-    "A variable file or a module call gives a variable a value that its `validation` rejects. Each variable file in the directory is tried, so one run checks every environment. The defaults of the module itself are not tried.",
+    "A variable file, a unit's inputs or a module call gives a variable a value that its `validation` rejects. Each environment is tried, but not the defaults of the module itself.",
   isDefault: true,
   example: {
     "main.tf": `variable "size" {\n  type = number\n\n  validation {\n    condition     = var.size <= 10\n    error_message = "At most 10 nodes are supported."\n  }\n}\n`,
     "prod.tfvars": "size = 12\n",
   },
-  *check(module) {
-    const { root, surroundings, variableFiles } = module;
-    const automatic = automaticFiles(module);
-    const findings = new Map<string, Finding>();
-    for (const chosen of [undefined, ...variableFiles.filter((file) => !automatic.includes(file))]) {
-      const files = chosen ? [...automatic, chosen] : automatic;
-      const given = fileInputs(files);
+  *check(module, context) {
+    const reported = new Set<string>();
+    const rejected = new Map<string, readonly Value[]>();
+    // What fails without any values is not the fault of an environment, so that run comes first.
+    for (const run of [runWithoutValues(module), ...runsOf(module, context)]) {
+      if (!validates(run.module.root)) continue;
       // A default may be replaced from anywhere, so it is not tried.
-      const values = new ModuleValues(root, surroundings, (name) => given(name) ?? dynamicUnknown);
-      const using = chosen ? ` with ${chosen.path.replace(/.*\//, "")}` : "";
-      for (const [key, finding] of [...inFiles(values, files), ...inCalls(values, using)])
-        if (!findings.has(key)) findings.set(key, finding);
+      const values = environmentValues(run.module, { ...run.environment, maySetAnyVariable: true });
+      for (const [key, finding] of inInputs(values, run)) {
+        if (!reported.has(key)) yield finding;
+        reported.add(key);
+      }
+      const places = new Set<string>();
+      for (const { rule, value, finding } of inCalls(values, usingWords(run))) {
+        // One wrong value is one mistake, however many calls and environments it reaches. So are the instances of a call.
+        const validation = formatRange(rule.range);
+        const place = `${validation} ${formatRange(finding.range)}`;
+        const earlier = rejected.get(validation) ?? [];
+        if (earlier.some((other) => valuesEqual(value, other) !== false)) continue;
+        rejected.set(validation, [...earlier, value]);
+        if (!places.has(place) && extraFileAt(finding.range.filename, run.environment) === undefined) yield finding;
+        places.add(place);
+      }
     }
-    yield* findings.values();
   },
 };
 
-/** A finding, after what makes it the same as another. */
-type Keyed = readonly [key: string, finding: Finding];
-
-function* inFiles(values: ModuleValues, files: readonly SourceFile[]): Generator<Keyed> {
+/** Each finding comes after a key, which is the same in all environments that get the value from the same place. */
+function* inInputs(values: ModuleValues, run: Run): Generator<readonly [string, Finding]> {
+  const { environment } = run;
   for (const [variable, rule] of failures(values)) {
-    const attribute = files.flatMap((file) => variablesIn(file).get(variable.name) ?? []).at(-1);
-    if (attribute === undefined) continue;
-    const place = formatRange(attribute.nameRange);
-    // The snippet would show the secret.
+    const given = environment.values.get(variable.name)?.at(-1)?.range;
+    if (given === undefined) continue;
+    const written = writtenAt(given, environment);
     const isSecret = variable.sensitive || variable.ephemeral;
-    const detail = `var.${variable.name} rejects ${isSecret ? `the value at ${place}` : "this value"}. ${messageOf(rule, values)}`;
-    yield [
-      `${place} ${formatRange(rule.range)}`,
-      { range: isSecret ? rule.condition.range : attribute.expression.range, detail },
-    ];
+    const what = isSecret ? `the value at ${formatRange(written)}` : "this value";
+    // One line of Terragrunt can give each unit another value.
+    const where = environment.origin === "unit" ? usingWords(run) : "";
+    const detail = `var.${variable.name} rejects ${what}${where}. ${messageOf(rule, values)}`;
+    // The snippet of the value would show the secret.
+    const isAtValidation = isSecret && extraFileAt(rule.range.filename, environment) === undefined;
+    const range = isAtValidation ? rule.condition.range : written;
+    const about = isAtValidation
+      ? `${relativePath(run.module.directory, written.filename)} ${variable.name}`
+      : variable.name;
+    yield [`${formatRange(written)} ${formatRange(rule.range)}`, { range, detail, about }];
   }
 }
 
+/** The words that name an environment in a sentence, with the space before them. */
+function usingWords({ environment, module }: Run): string {
+  const { origin, name, variableFiles } = environment;
+  const file = origin === "variableFile" ? variableFiles.at(-1) : undefined;
+  if (file !== undefined) return ` with ${relativePath(module.directory, file.path)}`;
+  return origin === "default" ? "" : ` in ${name}`;
+}
+
+interface Rejection {
+  readonly rule: CheckRule;
+  readonly value: Value;
+  readonly finding: Finding;
+}
+
 /** A problem further down is reported at `top`, the block of the linted module that leads to it. */
-function* inCalls(caller: ModuleValues, using: string, top?: ModuleCall): Generator<Keyed> {
+function* inCalls(caller: ModuleValues, using: string, top?: ModuleCall): Generator<Rejection> {
   for (const node of caller.node.children.values()) {
     const { call } = node;
     if (call === undefined || !validates(node)) continue;
@@ -62,11 +93,16 @@ function* inCalls(caller: ModuleValues, using: string, top?: ModuleCall): Genera
       for (const [variable, rule] of failures(values)) {
         const argument = contentOf(call.body).attributes.findLast(({ name }) => name === variable.name);
         if (!exists && (argument === undefined || traversalsIn(argument.expression).length > 0)) continue;
-        const isShown = top === undefined && !containsMarked(values.variable(variable.name));
-        const range = (isShown ? argument?.expression.range : undefined) ?? (top ?? call).range;
-        const detail = `var.${variable.name} of ${formatModule(node.path)} rejects its value${using}. ${messageOf(rule, values)}`;
-        // A wrong value that reaches many calls is one mistake.
-        yield [formatRange(rule.range), { range, detail }];
+        const value = values.variable(variable.name);
+        const isShown = top === undefined && !containsMarked(value);
+        const range: SourceRange = (isShown ? argument?.expression.range : undefined) ?? (top ?? call).range;
+        const address = formatModule(node.path);
+        const detail = `var.${variable.name} of ${address} rejects its value${using}. ${messageOf(rule, values)}`;
+        yield {
+          rule,
+          value: withoutMarksDeep(value).value,
+          finding: { range, detail, about: `${address}.${variable.name}` },
+        };
       }
       if (exists) yield* inCalls(values, using, top ?? call);
     }

@@ -1,9 +1,12 @@
 import { formatModule } from "@landform/addrs";
-import { automaticFiles, fileInputs, ModuleValues } from "@landform/analysis";
+import { environmentValues, type ModuleValues } from "@landform/analysis";
 import { allResources, type ModuleCall } from "@landform/config";
 import { deepMarksOf, isWhollyKnown, type Value } from "@landform/cty";
+import { formatRange } from "@landform/diagnostics";
+import { extraFileAt } from "../../context/extra-files.js";
+import { runsOf } from "../../context/runs.js";
 import type { Check, Finding, Rule } from "../../rule.js";
-import { addressOf, firstPlan, pendingMark } from "./first-plan.js";
+import { addressOf, type FirstPlanOptions, firstPlan, pendingMark } from "./first-plan.js";
 
 export const unknownInstances: Rule = {
   id: "landform_unknown_instances",
@@ -21,17 +24,15 @@ export const unknownInstances: Rule = {
 };
 
 function checkWith(matchNames: boolean): Check {
-  return function* (module) {
-    const { root, surroundings } = module;
-    const input = fileInputs(automaticFiles(module));
-    const planned = new ModuleValues(root, surroundings, input, firstPlan(root, { pending: "unknown", matchNames }));
-    const applied = new ModuleValues(
-      root,
-      surroundings,
-      input,
-      firstPlan(root, { pending: "placeholder", matchNames }),
-    );
-    yield* new Map(Array.from(findingsIn(planned, applied), (finding) => [finding.range, finding])).values();
+  return (module, context) => {
+    const findings = new Map<string, Finding>();
+    for (const { module: analyzed, environment } of runsOf(module, context)) {
+      const valuesWith = (pending: FirstPlanOptions["pending"]): ModuleValues =>
+        environmentValues(analyzed, environment, firstPlan(analyzed.root, { pending, matchNames }));
+      for (const finding of findingsIn(valuesWith("unknown"), valuesWith("placeholder")))
+        if (!extraFileAt(finding.range.filename, environment)) findings.set(formatRange(finding.range), finding);
+    }
+    return findings.values();
   };
 }
 

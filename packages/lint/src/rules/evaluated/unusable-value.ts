@@ -1,18 +1,67 @@
-import { checkVariablesFile } from "../../check-variables-file.js";
-import type { Rule } from "../../rule.js";
+import type { GivenValue } from "@landform/analysis";
+import { parseInput, type VariableConfig } from "@landform/config";
+import { DiagnosticList, formatRange, type SourceRange } from "@landform/diagnostics";
+import { type Expression, placeAt } from "@landform/hcl";
+import { checkAttributes, checkVariablesFile, typeMismatch } from "../../check-variables-file.js";
+import { writtenAt } from "../../context/extra-files.js";
+import type { LintContext } from "../../context/lint-context.js";
+import { type Run, runsOf, storedVariableFiles } from "../../context/runs.js";
+import type { Finding, Rule } from "../../rule.js";
 
 export const unusableValue: Rule = {
   id: "landform_unusable_value",
   summary: "Unusable value in a variable file",
   description:
-    "A variable file in the directory has invalid syntax, a value that does not fit its variable's type, or a misspelled name. Roots may share a file, so an undeclared name is reported only if it is close to a variable's name. Files with `backend` in their names are skipped, and so are templates with placeholders such as `${REGION}`.",
+    "A variable file has invalid syntax, a value that does not fit its variable's type, or a misspelled variable or optional attribute, whose value a plan drops. Roots may share a file, so an unknown name is reported only if it is close to one that is not set. The types and attributes of a unit's inputs are checked too.",
   isDefault: true,
   example: {
-    "main.tf": `variable "topics" {\n  type = list(string)\n}\n`,
-    "prod.tfvars": `topics = "orders"\n`,
+    "main.tf": `variable "pool" {\n  type = object({ size = number, spot = optional(bool) })\n}\n`,
+    "prod.tfvars": "pool = { size = 3, sopt = true }\n",
   },
-  check: (module) =>
-    module.variableFiles
-      .flatMap((file) => checkVariablesFile(file, module, { onlyTypos: true }))
-      .flatMap(({ subject, detail }) => (subject ? [{ range: subject, detail }] : [])),
+  check(module, context) {
+    const checked = new Set<string>();
+    const findings = new Map<string, Finding>();
+    for (const run of runsOf(module, context)) {
+      const files = storedVariableFiles(run).filter(({ path }) => !checked.has(path));
+      for (const { path } of files) checked.add(path);
+      const inFiles = files
+        .flatMap((file) => checkVariablesFile(file, run.module, { onlyTypos: true }))
+        .flatMap(({ subject, detail }): readonly Finding[] => (subject ? [{ range: subject, detail }] : []));
+      for (const finding of [...inFiles, ...inOtherInputs(run, context)])
+        findings.set(`${formatRange(finding.range)} ${finding.about}`, finding);
+    }
+    return findings.values();
+  },
 };
+
+/** The findings for the values that no stored variable file gives, such as a unit's inputs. */
+function* inOtherInputs(run: Run, context: LintContext): Generator<Finding> {
+  const { environment, module } = run;
+  const stored = new Set(storedVariableFiles(run).map(({ path }) => path));
+  for (const [name, variable] of module.root.module.variables) {
+    const given = environment.values.get(name)?.at(-1);
+    if (given?.range === undefined || stored.has(given.range.filename)) continue;
+    const detail = mismatchOf(given, variable);
+    if (detail !== undefined) yield { range: writtenAt(given.range, environment), detail, about: name };
+    // Without a name of its own, the range is that of all the inputs.
+    const expression = detail === undefined && given.nameRange ? expressionAt(given.range, context) : undefined;
+    for (const dropped of expression ? checkAttributes(expression, variable, true) : [])
+      yield { range: dropped.subject ?? given.range, detail: dropped.detail, about: name };
+  }
+}
+
+function mismatchOf({ value, passedAs }: GivenValue, variable: VariableConfig): string | undefined {
+  if (passedAs === undefined) return typeMismatch(value, variable);
+  const { text } = passedAs;
+  // The text of a value that is partly unknown would fit a variable of type string.
+  if (text === undefined) return undefined;
+  const read = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
+  const unreadable = `The value does not fit the type of var.${variable.name}.`;
+  return read ? typeMismatch(read.value, variable) : (typeMismatch(value, variable) ?? unreadable);
+}
+
+function expressionAt({ filename, start, end }: SourceRange, { inputFiles }: LintContext): Expression | undefined {
+  const file = inputFiles?.find(({ path }) => path === filename);
+  const around = file ? placeAt(file.body, start.byte).expressions : [];
+  return around.find(({ range }) => range.start.byte === start.byte && range.end.byte === end.byte);
+}

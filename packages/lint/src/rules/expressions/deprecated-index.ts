@@ -12,7 +12,7 @@ export const deprecatedIndex: Rule = {
     "`list.0` and `list.*.id` are the forms of Terraform 0.11. `-fix` writes `list[0]` and `list[*].id`. For `a.*.id[0]` it writes `a[0].id` if `a` is a block with `count`, and otherwise `(a[*].id)[0]`.",
   isDefault: true,
   example: `output "first" {\n  value = ["a", "b"].0\n}\n`,
-  *check({ files, root }) {
+  *check({ files, root }, { isShared }) {
     for (const file of files) {
       const expressions = expressionsInFile(file);
       const byOperand = new Map(expressions.map((expression) => [operandOfStep(expression), expression]));
@@ -21,7 +21,9 @@ export const deprecatedIndex: Rule = {
         if (expression.kind === "relativeTraversal") yield* inSteps(file, expression.steps);
         if (expression.kind !== "splat") continue;
         const next = byOperand.get(expression);
-        const direct = next && directIndex(file, expression, next, root.module);
+        const edits = next && directIndex(file, expression, next, root.module);
+        // In another module that links to the file, the block may have no `count`.
+        const direct = edits && isShared?.(file.path) ? undefined : edits;
         // A further step applies to the whole result of `.*`, but to each element after `[*]`.
         const enclosed = next ? parentheses(expression.range) : [];
         yield* inSplat(file, expression, direct ?? [replaceRange(expression.markerRange, "[*]"), ...enclosed]);

@@ -1,10 +1,11 @@
 import { isBuiltInProvider } from "@landform/addrs";
-import { type AnalyzedModule, textAt } from "@landform/analysis";
+import { type AnalyzedModule, blocksOf, type SourceFile, textAt } from "@landform/analysis";
 import type { RequiredProvider } from "@landform/config";
 import type { Fix } from "@landform/diagnostics";
 import { placeAt, replaceRange } from "@landform/hcl";
+import { isAlwaysAdded } from "../../context/runs.js";
 import type { Check, Rule } from "../../rule.js";
-import { isComplete } from "../../syntax.js";
+import { argumentsIn, isComplete } from "../../syntax.js";
 import { providerUses } from "./provider-uses.js";
 
 export const requiredProviders: Rule = {
@@ -20,14 +21,15 @@ export const requiredProviders: Rule = {
 };
 
 function checkWith(needsSource: boolean, needsVersion: boolean): Check {
-  return function* (module) {
-    if (!isComplete(module)) return;
+  return function* (module, context) {
+    if (!isComplete(module, context)) return;
     const { providerConfigs, requiredProviders: entries } = module.root.module;
     for (const { name, versionConstraint, range } of providerConfigs.values())
       if (versionConstraint) yield { range, detail: `Move the version of "${name}" to required_providers.` };
     for (const [name, use] of providerUses(module)) {
       const entry = entries.get(name);
       if (entry === undefined ? name === "terraform" : isBuiltInProvider(entry.source)) continue;
+      if (isAlwaysAdded(module, context, (file) => requires(file, name))) continue;
       if (entry === undefined) {
         const detail = `Add "${name}" to required_providers, with its source and a version constraint.`;
         yield { range: use, detail, about: name };
@@ -44,6 +46,11 @@ function checkWith(needsSource: boolean, needsVersion: boolean): Check {
       }
     }
   };
+}
+
+function requires({ body }: SourceFile, provider: string): boolean {
+  const blocks = blocksOf(body, "terraform").flatMap((block) => blocksOf(block.body, "required_providers"));
+  return argumentsIn(blocks, provider).length > 0;
 }
 
 function addSource({ files }: AnalyzedModule, { localName, range }: RequiredProvider): Fix | undefined {

@@ -1,3 +1,5 @@
+import { blocksOf, type SourceFile } from "@landform/analysis";
+import { isAlwaysAdded } from "../../context/runs.js";
 import type { Rule } from "../../rule.js";
 import { argumentsIn, isComplete, startOfModule, topBlocks } from "../../syntax.js";
 
@@ -7,11 +9,10 @@ export const requiredVersion: Rule = {
   description: "With `required_version`, a release that is too old says so, instead of failing on newer syntax.",
   isDefault: true,
   example: `terraform {\n  backend "local" {}\n}\n`,
-  *check(module) {
+  *check(module, context) {
+    if (!isComplete(module, context)) return;
+    if (module.files.some(requiresVersion) || isAlwaysAdded(module, context, requiresVersion)) return;
     const blocks = topBlocks(module, "terraform");
-    // OpenTofu's `language` block has the same purpose.
-    const hasVersion = argumentsIn(blocks, "required_version").length + topBlocks(module, "language").length > 0;
-    if (hasVersion || !isComplete(module)) return;
     yield {
       about: "terraform",
       range: blocks[0]?.headerRange ?? startOfModule(module, "terraform", "main"),
@@ -20,3 +21,8 @@ export const requiredVersion: Rule = {
     };
   },
 };
+
+/** OpenTofu's `language` block has the same purpose as `required_version`. */
+function requiresVersion({ body }: SourceFile): boolean {
+  return argumentsIn(blocksOf(body, "terraform"), "required_version").length + blocksOf(body, "language").length > 0;
+}

@@ -8,9 +8,9 @@ export const standardModuleStructure: Rule = {
     "By convention a module has `main.tf`, all variables in `variables.tf`, and all outputs in `outputs.tf`. The names may end in `.tofu`.",
   isDefault: false,
   example: `variable "name" {\n  type = string\n}\n`,
-  *check(module) {
+  *check(module, context) {
     const names = nativeFiles(module).map(({ path }) => stemOf(path));
-    if (!isComplete(module) || names.length === 0) return;
+    if (!isComplete(module, context) || names.length === 0) return;
     const { variables, outputs } = module.root.module;
     const homes = { main: [], variables: [...variables.values()], outputs: [...outputs.values()] };
     for (const [home, blocks] of Object.entries(homes)) {

@@ -1,0 +1,47 @@
+import { lstatSync, realpathSync } from "node:fs";
+import path from "node:path";
+import type { Environment } from "@landform/analysis";
+import type { LintContext } from "@landform/lint";
+import { openRepository, type Repository, repositoryTop } from "@landform/repository";
+import { ancestorsOf, isWithin, withSlashes } from "@landform/system";
+import { linkedFiles, repositoryOf } from "./find-modules.js";
+
+export interface ModuleSurroundings extends Pick<LintContext, "isFragment" | "isShared"> {
+  readonly environments: readonly Environment[];
+}
+
+/** The repositories that the modules of one pass are in. Each is searched once. */
+export class Repositories {
+  readonly #opened = new Map<string, Repository>();
+  readonly #linkTargets = new Map<string, ReadonlySet<string>>();
+
+  /** What the repository says about the module in `directory`. Paths are absolute if `directory` is, and else relative. */
+  async around(directory: string): Promise<ModuleSurroundings> {
+    const top = topFor(directory);
+    const repository = this.#open(top, path.isAbsolute(directory));
+    const isShared = (file: string): boolean => {
+      if (!this.#linkTargets.has(top)) this.#linkTargets.set(top, linkedFiles(top));
+      return lstatSync(file).isSymbolicLink() || this.#linkTargets.get(top)?.has(realpathSync(file)) === true;
+    };
+    const environments = await repository.ownEnvironmentsOf(directory);
+    return { environments, isFragment: await repository.isAddedToUnits(directory), isShared };
+  }
+
+  #open(top: string, isAbsolute: boolean): Repository {
+    const key = `${isAbsolute} ${top}`;
+    const spell = (file: string): string => withSlashes(isAbsolute ? file : path.relative(".", file) || ".");
+    // Without environment variables, one commit has the same findings on every machine.
+    const repository = this.#opened.get(key) ?? openRepository({ directory: top, env: {}, spell });
+    this.#opened.set(key, repository);
+    return repository;
+  }
+}
+
+/** Without Git, the working directory stands for the repository. */
+function topFor(directory: string): string {
+  const [module, working] = [path.resolve(directory), path.resolve(".")];
+  const top = repositoryOf(module) ?? repositoryTop(isWithin(module, working) ? working : module);
+  // A search from the top does not enter these directories.
+  const isSkipped = (each: string): boolean => path.basename(each).startsWith(".") || lstatSync(each).isSymbolicLink();
+  return ancestorsOf(module).find((each) => each === top || isSkipped(each)) ?? top;
+}

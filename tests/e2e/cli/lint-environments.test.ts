@@ -1,0 +1,100 @@
+import { describe, expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const versions = 'terraform {\n  required_version = ">= 1.0"\n}\n';
+const size = `variable "size" {
+  type = number
+  validation {
+    condition     = var.size < 5
+    error_message = "Too large."
+  }
+}
+output "size" { value = var.size }
+`;
+const pool = `variable "pool" {
+  type    = object({ spot = optional(bool) })
+  default = {}
+}
+output "pool" { value = var.pool }
+`;
+const unit = (rest) => `terraform {\n  source = "../../modules//app"\n}\n${rest}\n`;
+const generate = (name, text) =>
+  `generate "${name}" {\n  path = "${name}"\n  if_exists = "overwrite"\n  contents = <<E\n${text}\nE\n}\n`;
+
+async function findings(box, ...argv) {
+  const { stdout } = await box.run([...argv.slice(0, 1), "lint", "-json", ...argv.slice(1)].filter(Boolean));
+  return JSON.parse(stdout).diagnostics.map(({ code, range }) => `${range.filename}:${range.start.line} ${code}`);
+}
+
+describe("lint and the environments of a root", () => {
+  it("tries variable files in folders, and reports a mistake that they share once", async () => {
+    const box = sandbox({
+      ".git/HEAD": "",
+      "app/main.tf": versions + size + pool,
+      "app/common.auto.tfvars": "pool = { sopt = true }",
+      "app/envs/dev.tfvars": "size = 1",
+      "app/envs/prod.tfvars": "size = 7",
+      "app/env/test/terraform.tfvars": 'size = "many"',
+      "app/envs/backend.tfvars": 'sizes = "a"\nbucket = "b"',
+      ".hidden/main.tf": versions + size,
+      ".hidden/prod.tfvars": "size = 7",
+    });
+    expect(await findings(box, "-chdir=app", ".", "../.hidden")).toEqual([
+      "common.auto.tfvars:1 landform_unusable_value",
+      "env/test/terraform.tfvars:1 landform_unusable_value",
+      "envs/prod.tfvars:1 landform_rejected_value",
+      "../.hidden/prod.tfvars:1 landform_rejected_value",
+    ]);
+  });
+
+  it("tries the workspaces of a roots file", async () => {
+    const box = sandbox({
+      "landform.roots.hcl": `root "app" {\n  for_each = toset(["dev", "prod", "prod2"])\n  workspace = each.key\n}\n`,
+      "app/main.tf": `${versions}module "m" {\n  source = "../m"\n  size = terraform.workspace == "dev" ? 1 : 7\n}\n`,
+      "m/main.tf": versions + size,
+    });
+    const { stdout } = await box.run(["lint", "-recursive", "-json"]);
+    expect(JSON.parse(stdout).diagnostics).toMatchObject([
+      { detail: "var.size of module.m rejects its value in app@prod. Too large." },
+    ]);
+  });
+
+  it("tries the inputs of units, without showing their secrets", async () => {
+    const shared = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}';
+    const box = sandbox({
+      ".git/HEAD": "",
+      "modules/app/main.tf": versions + size + pool,
+      "live/root.hcl": `${generate("zones.tf", 'variable "zones" { type = list(string) }')}inputs = {\n  size = 7\n}\n`,
+      "live/a/terragrunt.hcl": unit(shared),
+      "live/b/terragrunt.hcl": unit(`${shared}\ninputs = {\n  pool = { sopt = true }\n  zones = "a"\n}`),
+      "live/c/terragrunt.hcl": unit('inputs = { size = "many", db_password = "hunter2" }'),
+      "live/d/terragrunt.hcl": unit("inputs = {\n  size = 9 # tflint-ignore: landform_rejected_value\n}"),
+      "live/e/terragrunt.hcl": unit('inputs = {\n  size = get_env("SIZE", "")\n}'),
+    });
+    expect(await findings(box, "", "-recursive")).toEqual([
+      "live/b/terragrunt.hcl:8 landform_unusable_value",
+      "live/b/terragrunt.hcl:9 landform_unusable_value",
+      "live/c/terragrunt.hcl:4 landform_unusable_value",
+      "live/root.hcl:9 landform_rejected_value",
+    ]);
+    const { stdout } = await box.run(["lint", "-recursive", "-no-color"]);
+    expect(stdout).toContain("size = 7");
+    expect(stdout).not.toContain("hunter2");
+  });
+
+  it("removes only the local values that no environment uses", async () => {
+    const locals = (...names) => `locals {\n${names.map((name) => `  ${name} = 1\n`).join("")}}\n`;
+    const kept = {
+      "live/a/terragrunt.hcl": unit(generate("a.tf", `${versions}output "a" { value = local.a }`)),
+      "live/b/terragrunt.hcl": unit(generate("b.tf", '${file("../../common/versions.tf")}')),
+      "live/b/own.tf": `${locals("x")}output "b" { value = local.b }\n`,
+      "common/versions.tf": versions + locals("y"),
+      "live/remote/terragrunt.hcl": 'terraform {\n  source = "git::https://example.test/m.git?ref=v1"\n}\n',
+      "live/remote/own.tf": locals("z"),
+    };
+    const box = sandbox({ ".git/HEAD": "", ...kept, "modules/app/main.tf": locals("a", "b", "c") });
+    expect(await findings(box, "", "-recursive", "-fix")).toEqual([]);
+    expect(box.read("modules/app/main.tf")).toBe(locals("a", "b"));
+    for (const [name, text] of Object.entries(kept)) expect(box.read(name)).toBe(text);
+  });
+});
