@@ -18,6 +18,11 @@ export { RootNames } from "./find/resolve-names.js";
 export { expandRoots, type RootInstance } from "./find/root-instances.js";
 export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName } from "./find/roots-file.js";
 export { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
+export { ChangeIndex } from "./reads/change-index.js";
+export { FileTree, textOfFile } from "./reads/file-tree.js";
+export type { Reads } from "./reads/reads.js";
+export { readsOf, settingsFiles } from "./reads/root-reads.js";
+export { rootValues } from "./reads/root-values.js";
 export { type RootSettings, rootError, someNames, type WiredInput } from "./root.js";
 export type { MoveEnd, RootMove } from "./root-move.js";
 export { copyFilter } from "./units/copy-filter.js";
@@ -28,4 +33,4 @@ export {
   unitEnvironment,
   unitOptions,
 } from "./units/unit-arguments.js";
-export { unitFileNames } from "./units/unit-file.js";
+export { localModuleOf, unitFileNames } from "./units/unit-file.js";

@@ -1,12 +1,16 @@
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
+import { type Expression, evaluate } from "@landform/hcl";
+import { evaluateSection } from "./config-file.js";
 import { decodeArguments } from "./decode-unit.js";
 import { generatedFile } from "./generated-files.js";
 import type { BlockType } from "./language.js";
+import { partialText } from "./partial-text.js";
 import { decodeRemoteState } from "./remote-state.js";
-import { isSettled, membersOf, type Section, textsIn } from "./section.js";
-import type { UnitDraft } from "./unit.js";
+import { isSettled, membersOf, type Section, textIn, textsIn } from "./section.js";
+import type { GeneratedFile, UnitDraft, UnitSource } from "./unit.js";
 import type { UnitScope } from "./unit-scope.js";
+import { unitSource } from "./unit-source.js";
 
 /** Describe a unit block by block, so that an unknown value or an error hides only what depends on it. */
 export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
@@ -15,25 +19,78 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
   const [[top], [terraform], [state]] = [sections("file"), sections("terraform"), sections("remote_state")];
   const ignored = new DiagnosticList();
   const backendFile = state && isSettled(state) ? decodeRemoteState(state, ignored).file : undefined;
-  const generated = sections("generate").map((section) => (isSettled(section) ? generatedFile(section) : undefined));
+  const generated = sections("generate").map((section) => draftFile(section, scope));
+  const isIncomplete = (pattern: RegExp): boolean =>
+    generated.some(({ name, isComplete }) => !isComplete && (name === undefined || pattern.test(name)));
   const mayApply = (section: Section): boolean =>
     !isSettled(section, "commands") || textsIn(section, "commands").includes(scope.evaluation.command);
   const blocks = sections("extra_arguments").filter(mayApply);
-  const inputs = top?.values.get("inputs");
+  const merged = top?.values.has("inputs") ? membersOf(top.values.get("inputs")) : new Map();
   // An include that cannot be read may have held anything.
   const lacksInclude = scope.includes.length < scope.file.top.blocks.filter(({ type }) => type === "include").length;
   return {
     directory: scope.directory,
-    source: scope.source(),
+    source: scope.source() ?? (terraform && possibleSource(terraform, scope)),
     dependencies: scope.dependencies,
-    inputs: inputs === undefined ? new Map() : membersOf(inputs),
+    inputs: merged ?? ownInputs(scope) ?? new Map(),
+    hasUnknownInputs: merged === undefined,
     inputExpressions: scope.mergedFiles().flatMap(({ top }) => top.attributes.get("inputs")?.expression ?? []),
-    generated: [...generated, backendFile].filter((file) => file !== undefined),
-    generatesUnknownFiles: lacksInclude || generated.includes(undefined),
+    generated: [...generated.map(({ file }) => file), backendFile].filter((file) => file !== undefined),
+    generatesUnknownFiles: lacksInclude || isIncomplete(/\.(?:tf|tofu)(?:\.json)?$/),
     extraArguments: blocks.filter((section) => isSettled(section)).map((section) => decodeArguments(section, ignored)),
-    hasUnknownArguments: lacksInclude || blocks.some((section) => !isSettled(section)),
+    hasUnknownArguments:
+      lacksInclude || isIncomplete(/\.tfvars(?:\.json)?$/) || blocks.some((section) => !isSettled(section)),
     excludeFromCopy: textsIn(terraform, "exclude_from_copy"),
   };
+}
+
+/** The inputs in the unit's own file, which replace those of its includes whatever these are, unless a merge is deep. */
+function ownInputs(scope: UnitScope): UnitDraft["inputs"] | undefined {
+  if (scope.includes.some(({ strategy }) => strategy === "deep")) return undefined;
+  const own = evaluateSection(scope.file.top, scope.scopeOf(scope.file), new DiagnosticList(), ["inputs"]);
+  return membersOf(own.values.get("inputs"));
+}
+
+interface DraftFile {
+  readonly name: string | undefined;
+  readonly file?: GeneratedFile | undefined;
+  readonly isComplete: boolean;
+}
+
+function draftFile(section: Section, scope: UnitScope): DraftFile {
+  const name = textIn(section, "path");
+  if (isSettled(section)) return { name, file: generatedFile(section), isComplete: true };
+  const isUsable = /\.(?:tf|tofu)$/.test(name ?? "") && isSettled(section, "if_exists", "disable", "if_disabled");
+  const written = isUsable ? writtenIn(section, "contents", scope) : undefined;
+  const partial = written && partialText(written.expression, written.scope);
+  return { name, file: partial && generatedFile(section, partial.text), isComplete: partial?.isComplete === true };
+}
+
+/** If an unknown condition chooses the source, a branch that is a local directory is one way in which the unit runs. */
+function possibleSource(terraform: Section, scope: UnitScope): UnitSource | undefined {
+  const written = writtenIn(terraform, "source", scope);
+  if (written === undefined) return undefined;
+  return branchesOf(written.expression)
+    .map((branch) => evaluate(branch, written.scope, new DiagnosticList()))
+    .filter(({ kind, type, marks }) => kind === "known" && type.kind === "string" && marks.size === 0)
+    .map((value) => ({ ...terraform, values: new Map([["source", value]]) }))
+    .map((section) => unitSource(scope.directory, section, undefined, scope.evaluation))
+    .find((source) => source?.package.kind === "local");
+}
+
+function branchesOf(expression: Expression): readonly Expression[] {
+  if (expression.kind === "parentheses" || expression.kind === "templateWrap") return branchesOf(expression.inner);
+  if (expression.kind !== "conditional") return [expression];
+  return [expression.whenTrue, expression.whenFalse].flatMap(branchesOf);
+}
+
+/** An argument of the block that `section` comes from, with the scope of its file. */
+function writtenIn({ range }: Section, name: string, scope: UnitScope) {
+  for (const file of scope.mergedFiles()) {
+    const expression = file.top.blocks.find((block) => block.range === range)?.attributes.get(name)?.expression;
+    if (expression !== undefined) return { expression, scope: scope.scopeOf(file) };
+  }
+  return undefined;
 }
 
 /** The draft of a unit whose own file cannot be parsed. */
@@ -42,7 +99,8 @@ export function unreadableUnit(file: string): Omit<UnitDraft, "filesRead"> {
     directory: path.dirname(file),
     source: undefined,
     dependencies: [],
-    inputs: undefined,
+    inputs: new Map(),
+    hasUnknownInputs: true,
     inputExpressions: [],
     generated: [],
     generatesUnknownFiles: true,

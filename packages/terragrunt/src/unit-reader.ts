@@ -231,7 +231,13 @@ export class UnitReader {
       noteRead,
       request,
       requestAnew: (key, start) => request(numbered(key), start),
-      builtIns: (file) => this.#builtIns(file, { ...this.#options, unitFile, diags }, notingFiles(noteRead), numbered),
+      builtIns: (file) =>
+        this.#builtIns(
+          file,
+          { ...this.#options, unitFile, diags },
+          notingFiles(noteRead, this.#options.readFile),
+          numbered,
+        ),
       load: (file, from) => {
         noteRead(file);
         const { value, diagnostics } = this.#load(file, from);
@@ -343,14 +349,21 @@ function readingFirst(template: CtyFunction, directory: string, files: FileAcces
   };
 }
 
-function notingFiles(noteRead: (file: string) => void): FileAccess {
+function notingFiles(noteRead: (file: string) => void, readFile: ReaderOptions["readFile"]): FileAccess {
   const noted = (file: string): string => {
     noteRead(file);
     return file;
   };
   return {
     ...nodeFiles,
-    read: (file, limit) => nodeFiles.read(noted(file), limit),
+    read(file, limit) {
+      const stored = nodeFiles.read(noted(file), limit);
+      try {
+        return readFile?.(path.resolve(file)) ?? stored;
+      } catch {
+        return stored;
+      }
+    },
     kindOf: (file) => nodeFiles.kindOf(noted(file)),
     list: (file) => nodeFiles.list(noted(file)),
   };

@@ -38,15 +38,19 @@ export interface UnitOutline extends Pick<Unit, "dependencies" | "filesRead"> {
 }
 
 /** All that the files alone say about how a unit runs its module. What has an error counts as unknown. */
-export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputs"> {
+export interface UnitDraft extends UnitOutline, Pick<Unit, "directory"> {
+  readonly inputs: ReadonlyMap<string, Value>;
+  /** There may be further inputs, whose names are unknown. */
+  readonly hasUnknownInputs: boolean;
   /** The `inputs` arguments of the merged files, in rising precedence. */
   readonly inputExpressions: readonly Expression[];
-  /** The generated files whose paths and texts are known. */
+  /** The generated files. In configuration, `unknownVariable` stands for the unknown parts of a text. */
   readonly generated: readonly GeneratedFile[];
+  /** It may generate configuration that `generated` lacks. */
   readonly generatesUnknownFiles: boolean;
   /** The `extra_arguments` blocks that are known. */
   readonly extraArguments: readonly ExtraArguments[];
-  /** Another block, which may apply to the command, has unknown arguments, variable files or variables. */
+  /** Unknown arguments, or a generated variable file with an unknown text, may override any input. */
   readonly hasUnknownArguments: boolean;
   readonly excludeFromCopy: readonly string[];
 }

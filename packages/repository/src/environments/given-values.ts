@@ -49,7 +49,7 @@ export function textValue(text: string, range: SourceRange | undefined): GivenVa
   return { value: stringValue(text), passedAs: { text }, nameRange: undefined, range };
 }
 
-function unplaced(value: Value): GivenValue {
+export function unplaced(value: Value): GivenValue {
   return { value, nameRange: undefined, range: undefined };
 }
 
@@ -57,25 +57,27 @@ type Place = Pick<GivenValue, "nameRange" | "range">;
 
 /**
  * The source for an object such as `inputs`, which is merged from `expressions`. `given` has the merged values, so the
- * places that a later one overrides have an unknown value.
+ * places that a later one overrides have an unknown value. With `isOpen`, `given` may lack some members.
  */
 export function objectSource(
   given: ReadonlyMap<string, Pick<GivenValue, "value" | "passedAs">>,
   expressions: readonly Expression[],
   files: FileReader,
+  isOpen = false,
 ): ValueSource {
   const spelled = (range: SourceRange | undefined) => range && spellRange(range, files);
   const places = new Map<string, Place[]>();
   for (const [name, place] of expressions.flatMap(membersWritten))
     addToGroup(places, name, { nameRange: spelled(place.nameRange), range: spelled(place.range) });
   const whole = { nameRange: undefined, range: spelled(expressions.at(-1)?.range) };
-  const values = [...given].flatMap(([name, value]) =>
+  const unknown = isOpen ? [...places.keys()].map((name) => [name, { value: dynamicUnknown }] as const) : [];
+  const values = [...new Map<string, Pick<GivenValue, "value">>([...unknown, ...given])].flatMap(([name, value]) =>
     (places.get(name) ?? [whole]).map(
       (place, index, all) =>
         [name, { ...place, ...(index === all.length - 1 ? value : { value: dynamicUnknown }) }] as const,
     ),
   );
-  return { values };
+  return { values, isOpen };
 }
 
 /** The members that are written out in an object, or in the objects that `merge` joins. */

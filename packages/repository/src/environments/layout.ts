@@ -1,15 +1,17 @@
+import { realpathSync } from "node:fs";
 import path from "node:path";
 import { isVariablesFile, variablesIn } from "@landform/analysis";
 import { compareStrings } from "@landform/cty";
 import { addToGroup, DiagnosticList, groupBy } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import { attempt, namesIn } from "../file-reader.js";
-import { findRoots } from "../find/find-roots.js";
+import { findRoots, sharesFilesWith } from "../find/find-roots.js";
 import { type Directory, listDirectories } from "../find/list-directories.js";
 import type { ModuleScanner } from "../find/module-scanner.js";
 import { pathOf } from "../find/path-patterns.js";
 import { expandRoots, noSettings } from "../find/root-instances.js";
 import { readRootsFile, rootsFileName } from "../find/roots-file.js";
+import { unitFileNames } from "../units/unit-file.js";
 import { automaticNames } from "./given-values.js";
 import { type PlainRoot, rootRun } from "./root-runs.js";
 import { type Run, variableFile } from "./run.js";
@@ -38,11 +40,13 @@ export class Layout {
     this.#directories = directories;
     this.#units = groupBy(units, ({ module }) => module);
     const unitDirectories = new Set(units.map(({ directory }) => directory));
-    this.#modules = new Set(
-      directories
-        .map(({ name }) => path.join(top, name))
-        .filter((each) => scanner.scan(each).hasConfiguration && !unitDirectories.has(each)),
-    );
+    const onlySharesFiles = sharesFilesWith(top, directories, scanner);
+    const isModule = (directory: Directory): boolean => {
+      const { hasConfiguration } = scanner.scan(path.join(top, directory.name));
+      const hasUnitFile = unitFileNames.some((name) => directory.entries.includes(name));
+      return hasConfiguration && !hasUnitFile && !onlySharesFiles(directory);
+    };
+    this.#modules = new Set(directories.filter(isModule).map(({ name }) => path.join(top, name)));
     for (const { name, entries } of directories)
       if (entries.includes(rootsFileName)) this.#readRootsFile(path.join(top, name), unitDirectories);
   }
@@ -66,6 +70,18 @@ export class Layout {
     return (roots.length > 0 ? roots : [module]).flatMap((root) => this.runsIn(root));
   }
 
+  /** The directories that have `file` among their configuration files: its own, and those with a link to it. */
+  directoriesWith(file: string): readonly string[] {
+    const target = attempt(() => realpathSync.native(file));
+    const linking = this.#directories.filter(({ name, links }) =>
+      links.some(
+        (link) =>
+          target !== undefined && attempt(() => realpathSync.native(path.join(this.#top, name, link))) === target,
+      ),
+    );
+    return [...new Set([path.dirname(file), ...linking.map(({ name }) => path.join(this.#top, name))])];
+  }
+
   allRuns(): readonly Run[] {
     const modules = [...new Set([...this.#modules, ...this.#units.keys()])].sort(compareStrings);
     return modules.filter((each) => this.#isRun(each)).flatMap((root) => this.runsIn(root));
@@ -82,7 +98,7 @@ export class Layout {
   /** A module counts as a root if `-all` takes it for one, or if nothing calls it, as with an example. */
   #isRoot(module: string): boolean {
     if (this.#listed.has(module)) return true;
-    if (this.#units.has(module)) return false;
+    if (!this.#modules.has(module) || this.#units.has(module)) return false;
     if (this.#callersOf(module).length === 0) return true;
     this.#found ??= this.#findRoots();
     return this.#found.has(module);
@@ -167,8 +183,9 @@ export class Layout {
     const named = new Set(explicit.flatMap(({ filesRead }) => filesRead));
     const readsAutomatic = new Set([...this.#modules, ...explicit.map(({ directory }) => directory)]);
     const rootsOf = variableFileRule({
-      modules: this.#modules,
-      isRoot: (module) => this.#isRoot(module),
+      top: this.#top,
+      modules: new Set([...this.#modules, ...this.#units.keys(), ...explicit.map(({ directory }) => directory)]),
+      isRoot: (module) => this.#units.has(module) || this.#isRoot(module),
       variablesOf: (module) => this.#scanner.scan(module).variables(),
     });
     const [byRoot, untied] = [new Map<string, string[]>(), [] as string[]];
@@ -178,7 +195,9 @@ export class Layout {
       for (const entry of entries.filter((each) => isVariablesFile(each) && !automatic.includes(each)).sort()) {
         const file = path.join(directory, entry);
         if (named.has(file)) continue;
-        const roots = rootsOf(file, this.#namesSetBy(file)).filter((root) => this.#isSilentOn(root));
+        const roots = rootsOf(file, this.#namesSetBy(file)).filter(
+          (root) => this.#modules.has(root) && this.#isSilentOn(root),
+        );
         if (roots.length === 0) untied.push(file);
         for (const root of roots) addToGroup(byRoot, root, file);
       }

@@ -8,7 +8,9 @@ import { attempt } from "../file-reader.js";
 import { type Directory, listDirectories } from "../find/list-directories.js";
 import { ModuleScanner } from "../find/module-scanner.js";
 import { rootsFileName } from "../find/roots-file.js";
+import type { Reads } from "../reads/reads.js";
 import { unitFileNames } from "../units/unit-file.js";
+import { automaticNames } from "./given-values.js";
 import { KeptFiles } from "./kept-files.js";
 import { Layout, nameIn } from "./layout.js";
 import type { Run, RunContext } from "./run.js";
@@ -53,6 +55,7 @@ export class Repository {
   #layout: Promise<Layout> | undefined;
   #settled: Layout | undefined;
   readonly #environments = new Map<Run, Environment>();
+  #reads = new Map<Run, Reads>();
 
   constructor({ directory, env, spell = withSlashes }: RepositoryOptions) {
     const files = new KeptFiles(spell);
@@ -85,22 +88,25 @@ export class Repository {
     return this.#describe((await this.#current()).allRuns());
   }
 
-  /** The environments that an edit of this file can reach. */
+  /**
+   * The environments that an edit of this file can reach. For configuration, variable and `.hcl` files the layout has the
+   * answer. For any other, such as a template, each environment's module is loaded and searched.
+   */
   async readersOf(file: string): Promise<readonly Environment[]> {
     const layout = await this.#current();
     const target = path.resolve(file);
-    const directory = path.dirname(target);
-    const isConfiguration = isConfigurationFile(target);
-    const users = new Set(isConfiguration ? layout.runsWith(directory) : []);
-    const spelled = this.#files.spell(target);
-    const reads = (run: Run): boolean =>
+    const directories = isConfigurationFile(target) ? layout.directoriesWith(target) : [];
+    const users = new Set(directories.flatMap((each) => layout.runsWith(each)));
+    const isAutomatic = automaticNames([path.basename(target)]).length > 0;
+    const isReader = (run: Run): boolean =>
       users.has(run) ||
       run.filesRead.includes(target) ||
-      (isConfiguration && run.directory === directory) ||
-      (isVariablesFile(target) &&
-        [run.module, run.directory].includes(directory) &&
-        this.#environmentOf(run).variableFiles.some((each) => each.path === spelled));
-    return this.#describe(layout.allRuns().filter(reads));
+      directories.includes(run.directory) ||
+      (isAutomatic && [run.module, run.directory].includes(path.dirname(target)));
+    const runs = layout.allRuns();
+    const isOther = directories.length === 0 && !isVariablesFile(target) && !/\.hcl(?:\.json)?$/.test(target);
+    const found = new Set(isOther ? await this.#searchFor(target, runs) : []);
+    return this.#describe(runs.filter((run) => found.has(run) || isReader(run)));
   }
 
   /** Whether a unit copies or reads the directory's configuration files for another module, of which they become a part. */
@@ -127,6 +133,7 @@ export class Repository {
   /** Report that a file or a directory has been changed, created or deleted. */
   invalidate(file: string): void {
     const changed = path.resolve(file);
+    this.#reads = new Map();
     const relisted = ancestorsOf(changed).filter((directory) => this.#files.listAgain(directory));
     const paths = this.#files.forget(changed);
     if (relisted.length > 0) this.#startOver();
@@ -138,6 +145,19 @@ export class Repository {
     const changed = this.#files.changedOnDisk();
     for (const file of changed) this.invalidate(file);
     return changed.length > 0;
+  }
+
+  async #searchFor(file: string, runs: readonly Run[]): Promise<readonly Run[]> {
+    const { environmentReads, includesFile } = await import("./environment-reads.js");
+    const isRead = includesFile(file, this.#top);
+    const [kept, options] = [this.#reads, { files: this.files, env: this.#context.env }];
+    const found: Run[] = [];
+    for (const run of runs) {
+      const reads = kept.get(run) ?? (await environmentReads(run, this.#environmentOf(run), options));
+      kept.set(run, reads);
+      if (isRead(reads)) found.push(run);
+    }
+    return found;
   }
 
   #startOver(): void {

@@ -6,13 +6,22 @@ import {
   isVariablesFile,
   type SourceFile,
 } from "@landform/analysis";
-import { containsMark, isWhollyKnown, type Value, withMark } from "@landform/cty";
+import { containsMark, dynamicUnknown, isWhollyKnown, type Value, withMark } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
-import { type ExtraArguments, inputText, partlyKnownInput, type UnitDraft, UnitReader } from "@landform/terragrunt";
+import {
+  type ExtraArguments,
+  generationOf,
+  inputText,
+  partlyKnownInput,
+  type UnitDraft,
+  UnitReader,
+  unknownVariable,
+} from "@landform/terragrunt";
 import { attempt, type FileReader, namesIn } from "../file-reader.js";
 import { copyFilter } from "../units/copy-filter.js";
 import { argumentsOf } from "../units/unit-arguments.js";
+import { localModuleOf } from "../units/unit-file.js";
 import {
   automaticNames,
   combineSources,
@@ -20,6 +29,7 @@ import {
   objectSource,
   processSource,
   textValue,
+  unplaced,
   type ValueSource,
 } from "./given-values.js";
 import { type Run, type RunContext, spellRange, variableFile } from "./run.js";
@@ -38,8 +48,7 @@ export function planReader(files: FileReader, env: ProcessEnvironment): UnitRead
 /** The run of a Terragrunt unit. */
 export function unitRun(name: string, unit: UnitDraft): Run {
   const { directory, source } = unit;
-  const local =
-    source?.package.kind === "local" ? path.resolve(source.package.directory, source.subdirectory) : undefined;
+  const local = localModuleOf(source);
   const module = local ?? directory;
   const given = unit.extraArguments.flatMap((block) => variableArguments(block, unit));
   const locations = (file: string): readonly string[] => locationsOf(file, unit, module);
@@ -57,10 +66,11 @@ export function unitRun(name: string, unit: UnitDraft): Run {
         if (found !== undefined) variableFiles.push(found);
         return found ? fileSource(found) : { values: [], isOpen: true };
       };
-      const inputs = new Map([...(unit.inputs ?? [])].map(([variable, value]) => [variable, passedInput(value)]));
+      const inputs = new Map([...unit.inputs].map(([variable, value]) => [variable, passedInput(value)]));
       const names = new Set([...namesIn(module, files), ...extraFiles.map((file) => file.name)]);
       const sources = [
-        { ...objectSource(inputs, unit.inputExpressions, files), isOpen: unit.inputs === undefined },
+        objectSource(inputs, unit.inputExpressions, files, unit.hasUnknownInputs),
+        unknownParts(extraFiles),
         processSource(env),
         ...unit.extraArguments.map((block) => processSource(block.env, spellRange(block.range, files))),
         ...automaticNames([...names]).map(fromFile),
@@ -149,13 +159,23 @@ function extraFilesOf(unit: UnitDraft, module: string, { files, encode }: RunCon
   for (const generated of unit.generated) {
     const name = path.normalize(generated.path);
     if (name !== path.basename(name)) continue;
-    const isPresent = extra.has(name) || ofModule.has(name);
+    const present = ofModule.has(name) ? attempt(() => files.read(path.join(module, name))) : undefined;
+    const existing = extra.get(name)?.content ?? present;
+    const action = generationOf(generated, existing && (() => Buffer.from(existing).toString()));
     const origin = { kind: "generated", block: spellRange(generated.range, files) } as const;
     // An empty text stands for a file that the unit removes.
-    if (generated.ifDisabled !== undefined) {
-      if (isPresent && generated.ifDisabled === "remove") extra.set(name, { name, content: encode(""), origin });
-    } else if (!isPresent || generated.ifExists !== "skip")
-      extra.set(name, { name, content: encode(generated.text), origin });
+    if (action === "write" || action === "remove")
+      extra.set(name, { name, content: encode(action === "write" ? generated.text : ""), origin });
+    if (action === "write" && generated.text.includes(unknownVariable))
+      extra.set(unknownFile, { name: unknownFile, content: encode(`variable "${unknownVariable}" {}\n`), origin });
   }
   return [...extra.values()];
+}
+
+/** Declares the variable that stands for the unknown parts of generated texts. */
+const unknownFile = `${unknownVariable}.tf`;
+
+function unknownParts(extraFiles: readonly ExtraFile[]): ValueSource {
+  const isDeclared = extraFiles.some(({ name }) => name === unknownFile);
+  return { values: isDeclared ? [[unknownVariable, unplaced(dynamicUnknown)]] : [] };
 }

@@ -37,9 +37,7 @@ export function findRoots(
   const hasStep = (name: string, pattern: RegExp): boolean => name.split("/").some((step) => pattern.test(step));
   const real = modules.filter(({ name }) => !hasStep(name, samples));
   const isCalled = isAmong(real.flatMap(({ name }) => scanner.modulesOf(path.join(base, name))));
-  const linked = new Set(
-    real.flatMap((each) => (each.links.length > 0 && each.hasBackend() ? linkTargets(base, each) : [])),
-  );
+  const onlySharesFiles = sharesFilesWith(base, real, scanner);
   const labelled = labelledPaths(file, names);
   const doubts = new Map(
     real
@@ -58,7 +56,7 @@ export function findRoots(
     const { name, hasBackend, hasTerragruntFile } = module;
     if (labelled.has(name) || hasTerragruntFile || doubts.has(name)) return true;
     if (isCalled(path.join(base, name))) return false;
-    if (linked.size > 0 && onlySharesFiles(base, module, linked) && !hasBackend()) return false;
+    if (onlySharesFiles(module)) return false;
     if (!hasStep(name, samples) && !hasStep(name, libraries)) return true;
     // With a backend, `envs/test` is an environment.
     return !hasStep(name.replace(environmentStep, ""), samples) && hasBackend();
@@ -95,11 +93,25 @@ function linkTargets(base: string, { name, links }: Directory): readonly string[
   return links.flatMap((link) => realPath(path.join(base, name, link)) ?? []);
 }
 
-/** Whether a directory has no local state, and roots with a backend link to each of its configuration files. */
-function onlySharesFiles(base: string, { name, entries }: Directory, linked: ReadonlySet<string>): boolean {
-  if (entries.some((entry) => entry.startsWith("terraform.tfstate"))) return false;
-  const files = entries.filter(isConfigurationFile);
-  return files.every((entry) => linked.has(realPath(path.join(base, name, entry)) ?? ""));
+/**
+ * A test for whether a directory has no backend and no local state, and each of its configuration files is linked to by
+ * one of `others` that has a backend.
+ */
+export function sharesFilesWith(
+  base: string,
+  others: readonly Directory[],
+  scanner: ModuleScanner,
+): (directory: Directory) => boolean {
+  const scan = ({ name }: Directory) => scanner.scan(path.join(base, name));
+  const linked = new Set(
+    others.flatMap((each) => (each.links.length > 0 && scan(each).hasBackend() ? linkTargets(base, each) : [])),
+  );
+  return (directory) => {
+    const { name, entries } = directory;
+    if (linked.size === 0 || entries.some((entry) => entry.startsWith("terraform.tfstate"))) return false;
+    const isLinked = (entry: string): boolean => linked.has(realPath(path.join(base, name, entry)) ?? "");
+    return entries.filter(isConfigurationFile).every(isLinked) && !scan(directory).hasBackend();
+  };
 }
 
 /** Undefined for a dangling link, which the root that has it reports. */

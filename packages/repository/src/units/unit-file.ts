@@ -1,2 +1,10 @@
+import path from "node:path";
+import type { UnitSource } from "@landform/terragrunt";
+
 /** In falling precedence. */
 export const unitFileNames = ["terragrunt.hcl.json", "terragrunt.hcl"];
+
+/** The directory of a unit's module. Undefined if its source is remote or unknown. */
+export function localModuleOf(source: UnitSource | undefined): string | undefined {
+  return source?.package.kind === "local" ? path.resolve(source.package.directory, source.subdirectory) : undefined;
+}

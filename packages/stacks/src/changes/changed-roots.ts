@@ -1,16 +1,13 @@
 import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
-import { pathOf, rootsFileName } from "@landform/repository";
+import type { Reads } from "@landform/repository";
+import { ChangeIndex, FileTree, pathOf, readsOf, rootsFileName, settingsFiles } from "@landform/repository";
 import { isWithin } from "@landform/system";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
-import { ChangeIndex } from "./change-index.js";
-import { FileTree } from "./file-tree.js";
 import { type GitChanges, GitFailure, gitChanges } from "./git-changes.js";
-import type { Reads } from "./reads.js";
 import { definesRoot, removedRoots } from "./removed-roots.js";
-import { readsOf, settingsFiles } from "./root-reads.js";
 
 export interface ChangedRoots {
   readonly names: readonly string[];

@@ -1,11 +1,9 @@
 import { realpath } from "node:fs/promises";
 import { stringsIn } from "@landform/analysis";
 import type { Value } from "@landform/cty";
+import { ChangeIndex, FileTree, readsOf } from "@landform/repository";
 import type { Root } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
-import { ChangeIndex } from "./change-index.js";
-import { FileTree } from "./file-tree.js";
-import { readsOf } from "./root-reads.js";
 
 /** Which of some files a root can read. */
 export interface FilesRead {

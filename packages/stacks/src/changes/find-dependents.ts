@@ -1,9 +1,9 @@
 import { Limiter, reachable } from "@landform/dag";
+import type { Reads } from "@landform/repository";
 import { declaredDependencies, graphOf, linkLoaded } from "../link/link-roots.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";
 import { RemoteModules } from "../link/remote-modules.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
-import type { Reads } from "./reads.js";
 import { mayReadState } from "./search-modules.js";
 
 export interface Dependents {

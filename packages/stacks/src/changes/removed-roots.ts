@@ -14,12 +14,12 @@ import {
   type RootInstance,
   readRootsFile,
   rootsFileName,
+  textOfFile,
 } from "@landform/repository";
 import { isWithin } from "@landform/system";
 import type { RootSet } from "../root.js";
 import { directoriesWithStacks, type SearchedDirectories, usableDirectories } from "../units/find-stacks.js";
 import type { GenerateOptions } from "../units/generate-stacks.js";
-import { textOfFile } from "./file-tree.js";
 import type { GitChanges } from "./git-changes.js";
 
 const definitions = ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json", "*.tf.*ts", "*.hcl", "*.hcl.json"];

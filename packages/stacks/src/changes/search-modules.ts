@@ -1,10 +1,10 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
+import type { Reads } from "@landform/repository";
 import type { RemoteModules } from "../link/remote-modules.js";
 import type { Root } from "../root.js";
 import { stateReaders } from "../state-readers.js";
-import type { Reads } from "./reads.js";
 
 const linkingText = new RegExp(`${[...stateReaders.keys()].join("|")}|\\bmodule\\b(?!\\.)`);
 
@@ -18,7 +18,8 @@ export async function mayReadState(
   modules: RemoteModules,
 ): Promise<boolean> {
   if (unit?.isExcluded) return false;
-  if (reads === undefined || reads.mayReadState) return true;
+  if (reads?.dataSourceTypes === undefined) return true;
+  if ([...reads.dataSourceTypes].some((type) => stateReaders.has(type))) return true;
   for (const request of reads.missingModules)
     if ((await modules.resolve(request, options)) !== "unrelated") return true;
   if (unit?.described === undefined) return false;

@@ -7,9 +7,9 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import type { Project } from "@landform/project";
+import { rootValues } from "@landform/repository";
 import { mergeEnvironments } from "@landform/system";
 import { stateReaders } from "../state-readers.js";
-import { rootValues } from "./root-values.js";
 
 export interface RemoteState {
   readonly block: ResourceConfig;

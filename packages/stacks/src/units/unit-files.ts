@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "n
 import path from "node:path";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { copyFilter } from "@landform/repository";
-import { type GeneratedFile, isGeneratedText, type Unit, type UnitSettings } from "@landform/terragrunt";
+import { type GeneratedFile, generationOf, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { type FoundStates, isStateFile } from "./local-states.js";
 
@@ -76,18 +76,15 @@ export function filesBelow(
 }
 
 function generate(file: GeneratedFile, target: string, all: Map<string, FileContent>, diags: DiagnosticSink): void {
-  const { text, ifExists, ifDisabled, range } = file;
   const isOutside = path.isAbsolute(file.path) && existsSync(target);
   const existing = all.get(target) ?? (isOutside ? { from: target } : undefined);
-  const rule = ifDisabled ?? ifExists;
-  const isProtected = (content: FileContent): boolean =>
-    rule === "error" || (rule.endsWith("_terragrunt") && !isGeneratedText(textOf(content)));
-  if (existing !== undefined && isProtected(existing)) {
-    const detail = `${file.path} already exists, and "${rule}" does not allow changing it. Remove that file, or change the rule.`;
-    diags.add(rootError("Generated file already exists", detail, range));
-  } else if (ifDisabled !== undefined) {
-    if (rule !== "skip") all.delete(target);
-  } else if (existing === undefined || rule !== "skip") all.set(target, { text });
+  const action = generationOf(file, existing && (() => textOf(existing)));
+  if (action === "write") all.set(target, { text: file.text });
+  if (action === "remove") all.delete(target);
+  if (action === "refuse") {
+    const detail = `${file.path} already exists, and "${file.ifDisabled ?? file.ifExists}" does not allow changing it. Remove that file, or change the rule.`;
+    diags.add(rootError("Generated file already exists", detail, file.range));
+  }
 }
 
 function textOf(content: FileContent): string {

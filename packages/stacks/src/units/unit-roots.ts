@@ -4,7 +4,7 @@ import { isConfigurationFile } from "@landform/analysis";
 import { Limiter } from "@landform/dag";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
-import type { ModuleScanner } from "@landform/repository";
+import { localModuleOf, type ModuleScanner } from "@landform/repository";
 import type { Unit, UnitOutline } from "@landform/terragrunt";
 import { defaultRootParallelism, type ModuleFetcher, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
@@ -155,7 +155,6 @@ function excludedFiles(units: readonly Unit[]): ReadonlySet<string> {
 }
 
 function localModules({ source }: UnitOutline, scanner: ModuleScanner): readonly string[] {
-  if (source?.package.kind !== "local") return [];
-  const module = path.join(source.package.directory, source.subdirectory);
-  return [module, ...scanner.modulesOf(module)];
+  const module = localModuleOf(source);
+  return module === undefined ? [] : [module, ...scanner.modulesOf(module)];
 }

@@ -1,15 +1,15 @@
-import path from "node:path";
 import { callsFileFunction, stringsIn } from "@landform/analysis";
 import { isWhollyKnown } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
-import { unitEnvironment, unitOptions } from "@landform/repository";
-import type { Root } from "../root.js";
+import { unitEnvironment, unitOptions } from "../units/unit-arguments.js";
+import { localModuleOf } from "../units/unit-file.js";
 import { textOfFile } from "./file-tree.js";
 import type { Reads } from "./reads.js";
+import type { SearchedRoot } from "./searched-root.js";
 
 /** How to load a root's configuration in order to search it. */
 export interface ModuleRun {
-  readonly options: Root["options"];
+  readonly options: SearchedRoot["options"];
   /** Where the relative paths in it start. */
   readonly directories: readonly string[];
   /** The variables that come from other roots. */
@@ -22,7 +22,7 @@ const callsLocalModule = /\bsource"?\s*[=:]\s*"(?:\.{0,2}|[A-Za-z]:)[/\\]/;
  * Add the paths in a unit's inputs, hooks and generated files. Returns how to load its module in place: a local source,
  * or else the unit's own files.
  */
-export function addUnitReads({ unit: own, options }: Root, reads: Reads): ModuleRun | undefined {
+export function addUnitReads({ unit: own, options }: SearchedRoot, reads: Reads): ModuleRun | undefined {
   const unit = own?.described;
   const { settings, inputs } = unit ?? {};
   if (unit === undefined || settings === undefined || inputs === undefined) {
@@ -30,8 +30,8 @@ export function addUnitReads({ unit: own, options }: Root, reads: Reads): Module
     reads.isIncomplete = unit === undefined;
     if (unit === undefined) return undefined;
   }
-  const { package: source, subdirectory, workingDirectory } = unit.source;
-  const module = source.kind === "local" ? path.join(source.directory, subdirectory) : undefined;
+  const { package: source, workingDirectory } = unit.source;
+  const module = localModuleOf(unit.source);
   // A path that stays inside the copy of the package names a file of the package.
   const directories = module ? [workingDirectory, module] : [workingDirectory];
   const passed = [

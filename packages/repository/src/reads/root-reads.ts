@@ -1,6 +1,6 @@
 import path from "node:path";
-import { quotedPaths, readsOfModule, readsOfScript } from "@landform/analysis";
-import { parseInputs, type ResolveModule, resolveInstalledModules } from "@landform/config";
+import { quotedPaths, readsOfScript } from "@landform/analysis";
+import { type ModuleNode, parseInputs, type ResolveModule, resolveInstalledModules } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
 import { DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { isScriptFile } from "@landform/hcl";
@@ -8,15 +8,14 @@ import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import { collectInputs, functionAccess, openProject, pinFiles } from "@landform/project";
 import { ancestorsOf } from "@landform/system";
-import { readsState } from "../link/remote-states.js";
-import { rootValues } from "../link/root-values.js";
-import type { Root } from "../root.js";
 import { type FileTree, textOfFile } from "./file-tree.js";
 import { Reads } from "./reads.js";
+import { rootValues } from "./root-values.js";
+import type { SearchedRoot } from "./searched-root.js";
 import { addUnitReads, type ModuleRun } from "./unit-reads.js";
 
 /** What the plan of a root can read. It needs no `init`, state or network. */
-export async function readsOf(root: Root, tree: FileTree): Promise<Reads> {
+export async function readsOf(root: SearchedRoot, tree: FileTree): Promise<Reads> {
   const reads = new Reads();
   const directory = tree.follow(root.unit?.described?.directory ?? path.resolve(root.options.directory)).target;
   for (const module of [directory, ...root.modules]) reads.modules.add(module);
@@ -30,7 +29,7 @@ export async function readsOf(root: Root, tree: FileTree): Promise<Reads> {
 }
 
 /** The variable files and backend files that are named for a root, and those that its settings are computed from. */
-export function settingsFiles({ options, settings, backendConfig = [] }: Root): readonly string[] {
+export function settingsFiles({ options, settings, backendConfig = [] }: SearchedRoot): readonly string[] {
   const variables = (options.variables ?? []).flatMap((each) =>
     each.kind === "file" && !each.content ? path.resolve(each.path) : [],
   );
@@ -38,7 +37,7 @@ export function settingsFiles({ options, settings, backendConfig = [] }: Root): 
 }
 
 async function addConfigurationReads(
-  { settings }: Root,
+  { settings }: SearchedRoot,
   { options, directories, unknownInputs = [] }: ModuleRun,
   tree: FileTree,
   reads: Reads,
@@ -51,7 +50,7 @@ async function addConfigurationReads(
     fileAccess: notingFiles(reads),
   });
   const { directory, env, root, sources, providerSetup } = project;
-  reads.mayReadState = hasErrors(diagnostics) || readsState(root);
+  if (!hasErrors(diagnostics)) reads.dataSourceTypes = new Set(dataSourceTypes(root));
   const scripts = [...sources.keys()].filter(isScriptFile);
   for (const file of scripts) addScriptReads(path.resolve(file), reads, "program");
   for (const file of providerSetup.sourceFiles ?? []) addScriptReads(path.resolve(file), reads, "provider");
@@ -69,12 +68,14 @@ async function addConfigurationReads(
   const inputs = parseInputs(given, root.module.variables, new DiagnosticList());
   const unknown = new Set([...settings.inputs.map(({ variable }) => variable), ...unknownInputs]);
   const values = rootValues(project, (name) => (unknown.has(name) ? dynamicUnknown : inputs.get(name)?.value));
-  const found = readsOfModule(values, (file) =>
-    directories.map((each) => textOfFile(path.resolve(each, file))).join(""),
-  );
-  for (const text of found.paths) reads.addPath(text, directories);
-  for (const text of found.mentions) reads.addMention(text, directories);
-  reads.doubt ??= found.doubt;
+  reads.addModule(values, directories);
+}
+
+function dataSourceTypes({ module, children }: ModuleNode): readonly string[] {
+  return [
+    ...[...module.dataResources.values()].map(({ type }) => type),
+    ...[...children.values()].flatMap(dataSourceTypes),
+  ];
 }
 
 const packageFiles = [
@@ -112,7 +113,7 @@ function addTsconfig(file: string, reads: Reads): void {
 
 /** Finds local modules through links as `init` does, and others if they happen to be installed. */
 async function moduleResolver(
-  { directory, dialect, env = {} }: Root["options"],
+  { directory, dialect, env = {} }: SearchedRoot["options"],
   tree: FileTree,
   reads: Reads,
 ): Promise<ResolveModule> {

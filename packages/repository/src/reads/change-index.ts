@@ -2,8 +2,14 @@ import path from "node:path";
 import { hole } from "@landform/analysis";
 import { ancestorsOf, isWithin, withSlashes } from "@landform/system";
 import type { FileTree } from "./file-tree.js";
-import type { GitChanges } from "./git-changes.js";
 import type { Reads } from "./reads.js";
+
+/** Real paths. */
+interface ChangedFiles {
+  /** The top of the repository. */
+  readonly top: string;
+  readonly files: readonly string[];
+}
 
 /** Finds the changed files behind a path, through any links. */
 export class ChangeIndex {
@@ -16,7 +22,7 @@ export class ChangeIndex {
   readonly #modules: ReadonlySet<string>;
   readonly #found = new Map<string, readonly string[]>();
 
-  constructor({ files, top }: Pick<GitChanges, "files" | "top">, modules: readonly string[], tree: FileTree) {
+  constructor({ files, top }: ChangedFiles, modules: readonly string[], tree: FileTree) {
     this.#tree = tree;
     this.#top = top;
     this.#files = new Set(files);

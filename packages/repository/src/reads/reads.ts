@@ -1,7 +1,8 @@
 import path from "node:path";
-import { hole, withHoles } from "@landform/analysis";
+import { hole, type ModuleValues, readsOfModule, withHoles } from "@landform/analysis";
 import type { ModuleRequest } from "@landform/config";
 import { withSlashes } from "@landform/system";
+import { textOfFile } from "./file-tree.js";
 
 /** What the plan of one root can read. Paths are absolute, and may lead through links. */
 export class Reads {
@@ -20,8 +21,17 @@ export class Reads {
   isIncomplete = false;
   /** The root's calls of modules that are not installed. The files that those modules read are not known. */
   readonly missingModules: ModuleRequest[] = [];
-  /** False if the configuration has been loaded, and none of its installed modules reads a state. */
-  mayReadState = true;
+  /** The types of the data sources in its installed modules. Undefined unless the configuration has loaded without errors. */
+  dataSourceTypes: ReadonlySet<string> | undefined;
+
+  /** Add what the expressions of a root module, and of the modules that it calls, can read. */
+  addModule(values: ModuleValues, directories: readonly string[]): void {
+    const template = (file: string): string => directories.map((each) => textOfFile(path.resolve(each, file))).join("");
+    const found = readsOfModule(values, template);
+    for (const text of found.paths) this.addPath(text, directories);
+    for (const text of found.mentions) this.addMention(text, directories);
+    this.doubt ??= found.doubt;
+  }
 
   /** Add the argument of a function that reads a file. `directories` are where a relative path starts. */
   addPath(text: string, directories: readonly string[]): void {

@@ -1,0 +1,13 @@
+import type { ProjectOptions } from "@landform/project";
+import type { Unit } from "@landform/terragrunt";
+import type { RootSettings } from "../root.js";
+
+/** A root of `-all`, as far as the search for the files that it reads needs it. */
+export interface SearchedRoot {
+  readonly options: ProjectOptions & { readonly directory: string; readonly workspace: string };
+  /** The absolute paths of the local modules that it calls, directly or not. */
+  readonly modules: readonly string[];
+  readonly settings: RootSettings;
+  readonly backendConfig?: readonly string[];
+  readonly unit?: { readonly described: Unit | undefined; readonly paths: readonly string[] };
+}
