@@ -33,11 +33,6 @@ const missing: readonly (readonly [step: RegExp, feature: string, advice?: strin
   [/^(agents|agent-pools)$/, "agents with tokens (tfe_agent_token)", "Start a worker with -pool=ORGANIZATION/NAME"],
   [/^no-code-modules$/, "no-code modules (tfe_no_code_module)"],
   [/^tests$/, "tests of registry modules (tfe_test_variable)"],
-  [
-    /^(agents|agent-pools)$/,
-    "agents with tokens (tfe_agent_token)",
-    "Start `landform worker -pool=ORGANIZATION/NAME` instead",
-  ],
   [/^stacks$/, "Stacks (tfe_stack)"],
   [
     /^notification-configurations$/,
