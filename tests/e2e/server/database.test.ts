@@ -135,7 +135,14 @@ ${tables.join("")}}
     const [url, old, next] = [newDatabase("rotated"), "a".repeat(64), "b".repeat(64)];
     const before = await openDatabase({ url, keys: old }, () => {});
     await createOrganization(before, "org");
-    const settings = { organization: "org", name: "", serviceProvider: "gitea", apiUrl: "", appId: null };
+    const settings = {
+      organization: "org",
+      name: "",
+      serviceProvider: "gitea",
+      apiUrl: "",
+      appId: null,
+      readableRepositories: [],
+    };
     const connection = await createConnection(before, { ...settings, kind: "gitea", url: "https://a.test" }, "token");
     const { id } = await before.transaction((transaction) => useRepository(transaction, connection, "a/b"));
     const secret = await readWebhookSecret(before, id);

@@ -56,7 +56,12 @@ describe.skipIf(!havePostgres || !haveGitea)("private modules (skipped without P
     for (const number of ["1.0.0", "1.1.0"])
       await repository.tag(`v${number}`, await repository.commit("main", release(number)));
     const settings = { "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": gitea.admin.token };
-    const connection = await server.api("POST", "/organizations/default/oauth-clients", resource(settings));
+    const listed = { "readable-repositories": ["*/terraform-*"] };
+    const connection = await server.api(
+      "POST",
+      "/organizations/default/oauth-clients",
+      resource({ ...settings, ...listed }),
+    );
     account = { "oauth-token-id": connection.relationships["oauth-tokens"].data[0].id };
     await server.api(
       "POST",

@@ -45,6 +45,7 @@ export function clientResource(connection: ForgeConnection): Resource {
       "http-url": connection.url,
       "api-url": connection.apiUrl,
       key: connection.appId,
+      "readable-repositories": connection.readableRepositories,
       "organization-scoped": true,
       "created-at": connection.createdAt,
     },

@@ -39,7 +39,16 @@ type ConnectionCall = AuthenticatedRequest & { readonly connection: ForgeConnect
 
 const address = z.url({ protocol: /^https?$/ }).max(1000);
 
+const repositoryPattern = z
+  .string()
+  .max(500)
+  .refine(
+    (text) => text === "*" || /^[\w.*-]+(\/[\w.*-]+)+$/.test(text),
+    'Write each as OWNER/NAME, without the forge\'s address. "*" stands for any text, as in "acme/terraform-*"',
+  );
+
 const changedAttributes = {
+  "readable-repositories": z.array(repositoryPattern).max(1000).optional(),
   name: z.string().max(90).optional(),
   "oauth-token-string": z.string().max(10_000).optional(),
   "private-key": z.string().max(10_000).optional(),
@@ -75,10 +84,11 @@ export const forgeRoutes: readonly Route[] = [
   route("POST /organizations/:organization/oauth-clients", "manage-vcs", wholeOrganization, async (request) => {
     const given = await readResource(request, { attributes, relationships: {} });
     const { name = "", "service-provider": serviceProvider, "http-url": url } = given;
+    const readableRepositories = given["readable-repositories"] ?? [];
     const forge = { ...forgeOf(serviceProvider, url, given["api-url"]), appId: given.key || null };
     const token = secretOf(given, forge) ?? "";
     checkSettings({ ...forge, url }, token);
-    const settings = { organization: request.organization, name, serviceProvider, url, ...forge };
+    const settings = { organization: request.organization, name, serviceProvider, url, readableRepositories, ...forge };
     return send(request, clientResource(await createConnection(request.database, settings, token)), 201);
   }),
   route("PATCH /oauth-clients/:connection", "manage-vcs", ofConnection, async (request) => {
@@ -86,7 +96,8 @@ export const forgeRoutes: readonly Route[] = [
     const given = await readResource(request, { attributes: changedAttributes, relationships: {} });
     const token = secretOf(given, connection);
     if (token !== undefined) checkSettings(connection, token);
-    const updated = await updateConnection(database, connection, { name: given.name, token });
+    const { name, "readable-repositories": readableRepositories } = given;
+    const updated = await updateConnection(database, connection, { name, readableRepositories, token });
     for (const { id } of await listRepositories(database, connection.id)) await hintRepository(database, id);
     return send(request, clientResource(updated));
   }),

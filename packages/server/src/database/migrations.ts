@@ -4,9 +4,18 @@ import { migration3 } from "./migration-3.js";
 import { migration4 } from "./migration-4.js";
 import { migration5 } from "./migration-5.js";
 import { migration6 } from "./migration-6.js";
+import { migration7 } from "./migration-7.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
  * except for the hash of a token.
  */
-export const migrations: readonly string[] = [migration1, migration2, migration3, migration4, migration5, migration6];
+export const migrations: readonly string[] = [
+  migration1,
+  migration2,
+  migration3,
+  migration4,
+  migration5,
+  migration6,
+  migration7,
+];

@@ -88,6 +88,8 @@ export interface Ingress {
   readonly commitUrl: string;
   readonly message: string;
   readonly author: string;
+  /** The repositories whose files the configuration has as submodules. */
+  readonly submoduleRepositories?: readonly string[];
   /** Set if the commit is the head of a pull request. */
   readonly pull?: { readonly number: number; readonly url: string; readonly title: string };
 }

@@ -36,6 +36,7 @@ export interface Tables {
     token: Buffer;
     createdAt: Generated<Date>;
     appId: string | null;
+    readableRepositories: Generated<readonly string[]>;
   };
   journalEntries: {
     workspaceId: string;

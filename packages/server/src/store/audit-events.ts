@@ -1,7 +1,7 @@
 import type { Store } from "../database/database.js";
 import { limitTo, type PageRequest } from "./pages.js";
 
-/** One request that was allowed to change something. It holds no setting's value, because values can be secret. */
+/** One request that was allowed to change something, or one repository that a run has fetched. It holds no setting's value, because values can be secret. */
 export interface AuditEvent {
   readonly id: number;
   /** Null for the whole server, and after the organization has been deleted. */
@@ -43,6 +43,27 @@ export async function recordAuditEvent(
   await store.query
     .insertInto("auditEvents")
     .values({ ...event, status: 200 })
+    .execute();
+}
+
+/** A repository that the server has read for a run, or has refused to. Repeating the call adds no second entry. */
+export async function recordFetch(
+  store: Store,
+  { runId, workspace }: { readonly runId: string; readonly workspace: { organization: string; name: string } },
+  repository: string,
+  outcome: "fetched" | "refused",
+): Promise<void> {
+  await store.query
+    .insertInto("auditEvents")
+    .values({
+      organization: workspace.organization,
+      actor: runId,
+      tokenId: "",
+      request: `fetch ${repository.toLowerCase()}`,
+      subject: `${workspace.name} ${repository}`,
+      status: outcome === "fetched" ? 200 : 403,
+    })
+    .onConflict((conflict) => conflict.doNothing())
     .execute();
 }
 

@@ -2,6 +2,7 @@ import type { ForgeKind } from "@landform/forge";
 import { sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
 import { newId } from "../ids.js";
+import type { Changes } from "./changes.js";
 
 /** An account on a forge. The API shows it as an OAuth client with one OAuth token, whose IDs differ only in the prefix. */
 export interface ForgeConnection {
@@ -16,6 +17,8 @@ export interface ForgeConnection {
   readonly apiUrl: string;
   /** Set for a GitHub App, whose private key is stored in place of a token. */
   readonly appId: string | null;
+  /** The names and patterns of the repositories that a run may read besides its own. */
+  readonly readableRepositories: readonly string[];
   readonly createdAt: Date;
 }
 
@@ -28,6 +31,7 @@ const selected = [
   "url",
   "apiUrl",
   "appId",
+  "readableRepositories",
   "createdAt",
 ] as const;
 
@@ -58,12 +62,12 @@ export async function createConnection(
 export async function updateConnection(
   store: Store,
   { id }: ForgeConnection,
-  { name, token }: { readonly name: string | undefined; readonly token: string | undefined },
+  { token, ...changes }: Changes<Pick<ForgeConnection, "name" | "readableRepositories"> & { token: string }>,
 ): Promise<ForgeConnection> {
   const sealed = token === undefined ? undefined : await store.keys.seal(`forge ${id}`, token);
   return store.query
     .updateTable("forgeConnections")
-    .set({ id, name, token: sealed })
+    .set({ id, ...changes, token: sealed })
     .where("id", "=", id)
     .returning(selected)
     .executeTakeFirstOrThrow();

@@ -19,7 +19,7 @@ import { findWorkspaces } from "../store/workspaces.js";
 import { Check, CheckOvertaken } from "./check.js";
 import { followBranch } from "./follow-branch.js";
 import { followTags } from "./follow-tags.js";
-import { describeFailure, openForge, repositoriesOf } from "./open-forge.js";
+import { describeFailure, openForge } from "./open-forge.js";
 import { publishTags } from "./publish-modules.js";
 import { reportPulls } from "./report-pulls.js";
 import { reportPush } from "./report-push.js";
@@ -72,8 +72,7 @@ export async function checkRepository(
       const link = links.get(workspace.id);
       return link?.tagsRegex === "" ? [{ workspace, link, branch: link.branch || defaultBranch }] : [];
     });
-    const repositories = repositoriesOf(database, connection, signal);
-    const check = new Check({ database, repository, connection, forge, repositories, defaultBranch, followers });
+    const check = new Check({ database, repository, connection, forge, signal, defaultBranch, followers });
     await attempt("No webhook could be set up, so changes are noticed later", () => keepWebhook(check));
     // Runs may need the versions that were tagged with their commit.
     for (const module of modules)

@@ -3,15 +3,16 @@ import type { Forge, Tag } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { currentConfiguration } from "../store/configurations.js";
-import type { ForgeConnection } from "../store/forge-connections.js";
+import { type ForgeConnection, findConnection } from "../store/forge-connections.js";
 import { holdsRepository, type Repository } from "../store/repositories.js";
 import type { RepositoryLink } from "../store/repository-links.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { findRun } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Origin } from "./commit-runs.js";
+import { repositoriesOf } from "./open-forge.js";
 import { type Snapshot, takeSnapshot, withAttributedFiles } from "./snapshot.js";
-import { type Repositories, withSubmodules } from "./submodules.js";
+import { withSubmodules } from "./submodules.js";
 import { isAffected, triggersOf } from "./triggers.js";
 
 /** A workspace that follows a branch. */
@@ -30,7 +31,7 @@ interface CheckParts {
   readonly repository: Repository;
   readonly connection: ForgeConnection;
   readonly forge: Forge;
-  readonly repositories: Repositories;
+  readonly signal: AbortSignal;
   readonly defaultBranch: string;
   readonly followers: readonly Follower[];
 }
@@ -45,7 +46,8 @@ export class Check {
   #tags: Promise<readonly Tag[]> | undefined;
   /** Only the last, because each holds an archive. */
   #snapshot: Snapshot | undefined;
-  readonly #withSubmodules = new WeakMap<Snapshot, Snapshot>();
+  /** By the ID of the connection that has fetched the submodules. */
+  readonly #withSubmodules = new WeakMap<Snapshot, Map<string, Snapshot>>();
 
   constructor(parts: CheckParts) {
     this.#parts = parts;
@@ -89,14 +91,21 @@ export class Check {
     return this.#snapshot;
   }
 
-  /** The files as a workspace with this link gets them. */
-  async filesFor({ hasSubmodules }: RepositoryLink, snapshot: Snapshot): Promise<Snapshot> {
+  /** The files as a workspace with this link gets them. Workspaces of one repository can have different connections. */
+  async filesFor({ hasSubmodules, connectionId }: RepositoryLink, snapshot: Snapshot): Promise<Snapshot> {
     if (!hasSubmodules) return snapshot;
-    const { repository, repositories } = this.#parts;
-    const whole =
-      this.#withSubmodules.get(snapshot) ?? (await withSubmodules(snapshot, repository.identifier, repositories));
-    this.#withSubmodules.set(snapshot, whole);
+    const known = this.#withSubmodules.get(snapshot) ?? new Map<string, Snapshot>();
+    const whole = known.get(connectionId) ?? (await this.#addSubmodules(snapshot, connectionId));
+    this.#withSubmodules.set(snapshot, known.set(connectionId, whole));
     return whole;
+  }
+
+  async #addSubmodules(snapshot: Snapshot, connectionId: string): Promise<Snapshot> {
+    const { database, repository, signal } = this.#parts;
+    const connection = await findConnection(database, connectionId);
+    if (connection === undefined) return snapshot;
+    const repositories = repositoriesOf(database, connection, repository.identifier, signal);
+    return withSubmodules(snapshot, repository.identifier, repositories);
   }
 
   async affects(workspace: Workspace, files: readonly string[] | undefined, snapshot: Snapshot): Promise<boolean> {

@@ -73,9 +73,11 @@ export async function startCommitRun(
 }
 
 function ingressOf(
-  { commit }: Snapshot,
+  snapshot: Snapshot,
   { connection, identifier, branch, isDefaultBranch, tag, pull }: Origin,
 ): Ingress {
+  const { commit } = snapshot;
+  const submoduleRepositories = snapshot.kind === "files" ? snapshot.submoduleRepositories : undefined;
   const url = repositoryUrl(connection.url, identifier);
   const linked = (given: string): string => (/^https?:\/\//.test(given) ? storable(given) : url);
   return {
@@ -89,6 +91,7 @@ function ingressOf(
     commitUrl: linked(commit.url),
     message: storable(commit.message.trim()),
     author: storable(pull?.author ?? commit.author),
+    ...(submoduleRepositories && { submoduleRepositories }),
     ...(pull && { pull: { number: pull.number, url: linked(pull.url), title: storable(pull.title) } }),
   };
 }

@@ -114,7 +114,7 @@ async function readHead(database: Database, organization: string, target: Target
     };
     const own = await takeSnapshot(forge, tag?.commit ?? (await forge.branchHead(branch)));
     const snapshot = hasSubmodules
-      ? await withSubmodules(own, identifier, repositoriesOf(database, connection, signal))
+      ? await withSubmodules(own, identifier, repositoriesOf(database, connection, identifier, signal))
       : own;
     checkUsable(snapshot, origin);
     return { snapshot, origin, seen: { seenCommit: snapshot.commit.id, seenTags: tags.map(keyOfTag) } };

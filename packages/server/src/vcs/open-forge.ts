@@ -4,6 +4,7 @@ import type { Store } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { type ForgeConnection, listConnections, readConnectionToken } from "../store/forge-connections.js";
 import { installationToken } from "./github-app.js";
+import { mayRunRead } from "./readable-repositories.js";
 import type { Repositories } from "./submodules.js";
 
 /** A client waits for the answer, so a request cannot wait out a rate limit. */
@@ -22,8 +23,18 @@ export async function openForge(
   return connectForge({ ...settings, token }, { env: process.env, signal });
 }
 
-export function repositoriesOf(store: Store, connection: ForgeConnection, signal: AbortSignal): Repositories {
-  return { forgeUrl: connection.url, open: (repository) => openForge(store, connection, repository, signal) };
+/** What the connection reads for the runs of the repository `own`. */
+export function repositoriesOf(
+  store: Store,
+  connection: ForgeConnection,
+  own: string,
+  signal: AbortSignal,
+): Repositories {
+  return {
+    forgeUrl: connection.url,
+    mayRead: (repository) => mayRunRead({ own, listed: connection.readableRepositories }, repository),
+    open: (repository) => openForge(store, connection, repository, signal),
+  };
 }
 
 /** The account's token, or one that GitHub issues to the App. Rejects with a `ForgeError`. */

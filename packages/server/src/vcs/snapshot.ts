@@ -18,6 +18,10 @@ export interface Files extends Packed {
   readonly missing: readonly string[];
   /** The commit of each submodule among them, by its path. */
   readonly submodules: ReadonlyMap<string, string>;
+  /** After `withSubmodules`: the repositories whose files it has added. */
+  readonly submoduleRepositories?: readonly string[];
+  /** After `withSubmodules`: the repository of each submodule that the connection does not list, by its path. */
+  readonly unlistedSubmodules?: ReadonlyMap<string, string>;
   /** The files that a pull request and its base have changed in different ways. */
   readonly conflicts: readonly string[];
 }
@@ -89,12 +93,7 @@ export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory"
   const reads = (file: string): boolean => isAffected(triggers, { files: [file], index, values: [] });
   const refuse = (reason: string): Snapshot => ({ commit, kind: "refused", reason });
   const absent = missing.find(reads);
-  if (absent !== undefined)
-    return refuse(
-      snapshot.submodules.has(absent)
-        ? `the forge's archive lacks the submodule ${JSON.stringify(absent)}. It needs ingress-submodules, and must be a repository on the same forge that the connection can read`
-        : `the forge's archive lacks ${JSON.stringify(absent)}, which is marked export-ignore. Remove the mark, or set trigger-patterns if the workspace does not read it`,
-    );
+  if (absent !== undefined) return refuse(whyMissing(snapshot, absent));
   const pointer = pointers.find(reads);
   if (pointer !== undefined)
     return refuse(
@@ -104,6 +103,15 @@ export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory"
   return conflict === undefined
     ? snapshot
     : refuse(`the base branch may have changed ${JSON.stringify(conflict)} too. Update the branch of the pull request`);
+}
+
+function whyMissing({ submodules, unlistedSubmodules }: Files, file: string): string {
+  const [name, repository] = [JSON.stringify(file), unlistedSubmodules?.get(file)];
+  if (repository !== undefined)
+    return `the submodule ${name} is the repository ${JSON.stringify(repository)}, which runs may not read. An administrator can add it to the connection's readable-repositories, on the organization's Forges tab`;
+  if (submodules.has(file))
+    return `the forge's archive lacks the submodule ${name}. It needs ingress-submodules, and must be a repository on the same forge that the connection can read`;
+  return `the forge's archive lacks ${name}, which is marked export-ignore. Remove the mark, or set trigger-patterns if the workspace does not read it`;
 }
 
 /** The changed files, with all those below a changed `.gitattributes`, which decides whether and how an archive has them. */

@@ -4,18 +4,20 @@ import { type Forge, ForgeError } from "@landform/forge";
 import { type ArchiveEntry, ArchiveError, readArchiveEntries } from "../archive/read-archive.js";
 import { RequestError } from "../errors.js";
 import { formatSize, limits } from "../limits.js";
+import { repositoryName } from "./readable-repositories.js";
 import { type Files, pack, type Snapshot, takeSnapshot, unlessRefused } from "./snapshot.js";
 
-/** The repositories that one connection reads. */
+/** The repositories that one connection reads for the runs of one repository. */
 export interface Repositories {
   readonly forgeUrl: string;
+  mayRead(identifier: string): boolean;
   open(identifier: string): Promise<Forge>;
 }
 
 /** At any depth. Repositories can contain each other. */
 const mostSubmodules = 100;
 
-/** Add the files of the submodules, also nested ones. One that is elsewhere or cannot be read stays missing. */
+/** Add the files of the submodules, also nested ones. One that is elsewhere, not listed or cannot be read stays missing. */
 export function withSubmodules(snapshot: Snapshot, identifier: string, repositories: Repositories): Promise<Snapshot> {
   return expand(snapshot, identifier, repositories, { count: mostSubmodules, bytes: limits.uploadBytes });
 }
@@ -29,14 +31,23 @@ async function expand(
   if (snapshot.kind === "refused" || snapshot.submodules.size === 0) return snapshot;
   const addresses = addressesIn(await textOf(snapshot.archive, ".gitmodules"));
   const added = new Map<string, Files>();
+  const fetched = new Set<string>();
+  const unlisted = new Map<string, string>();
   for (const [name, commit] of snapshot.submodules) {
     const own = identifierOf(addresses.get(name) ?? "", identifier, repositories.forgeUrl);
     if (own === undefined || room.bytes < 0 || room.count-- <= 0) continue;
+    if (!repositories.mayRead(own)) {
+      unlisted.set(name, own);
+      continue;
+    }
     const found = await readSubmodule(repositories, own, commit);
     if (found?.kind !== "files") continue;
     room.bytes -= found.archive.length;
     const inner = await expand(found, own, repositories, room);
-    if (inner.kind === "files") added.set(name, inner);
+    if (inner.kind !== "files") continue;
+    added.set(name, inner);
+    for (const repository of [own, ...(inner.submoduleRepositories ?? [])]) fetched.add(repository);
+    for (const [place, repository] of inner.unlistedSubmodules ?? []) unlisted.set(`${name}/${place}`, repository);
   }
   const parts = [...added];
   return unlessRefused(snapshot.commit, async () => {
@@ -47,6 +58,8 @@ async function expand(
         readArchiveEntries(snapshot.archive),
         ...parts.map(([name, { archive }]) => below(name, archive)),
       )),
+      submoduleRepositories: [...fetched],
+      unlistedSubmodules: unlisted,
       missing: [
         ...snapshot.missing.filter((name) => !added.has(name)),
         ...parts.flatMap(([name, { missing }]) => missing.map((each) => `${name}/${each}`)),
@@ -89,15 +102,14 @@ export function addressesIn(text: string): ReadonlyMap<string, string> {
 
 /** `OWNER/NAME` for an HTTP, SSH or relative address. Undefined if it is not on the forge. */
 export function identifierOf(address: string, parent: string, forgeUrl: string): string | undefined {
-  const bare = (name: string): string => name.replace(/^\/|(\.git)?\/?$/g, "");
-  if (/^\.\.?\//.test(address)) return bare(path.posix.join(parent, address));
+  if (/^\.\.?\//.test(address)) return repositoryName(path.posix.join(parent, address));
   const absolute = address.includes("://") ? address : `ssh://${address.replace(":", "/")}`;
   const [url, forge] = [URL.canParse(absolute) ? new URL(absolute) : undefined, new URL(forgeUrl)];
   if (url?.hostname.toLowerCase() !== forge.hostname) return undefined;
-  if (!url.protocol.startsWith("http")) return bare(url.pathname);
+  if (!url.protocol.startsWith("http")) return repositoryName(url.pathname);
   const prefix = forge.pathname.replace(/\/*$/, "/");
   return url.port === forge.port && url.pathname.startsWith(prefix)
-    ? bare(url.pathname.slice(prefix.length))
+    ? repositoryName(url.pathname.slice(prefix.length))
     : undefined;
 }
 

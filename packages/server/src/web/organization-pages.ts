@@ -45,7 +45,7 @@ export const organizationPages: readonly Route[] = [
     return sendOrganizationTab(
       request,
       "Audit log",
-      html`${tabHeading("Audit log", "Each request that could change something, from the API or these pages.")}${list}${older}`,
+      html`${tabHeading("Audit log", "Each request that could change something, from the API or these pages, and each repository that a run has fetched.")}${list}${older}`,
     );
   }),
 ];

@@ -1,7 +1,6 @@
 import { html } from "hono/html";
-import { serviceProviders } from "../api/forge-resources.js";
 import type { Ingress } from "../database/schema.js";
-import { inWorkspace, organizationMember } from "../http/finders.js";
+import { inWorkspace } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
 import { withPrefix } from "../ids.js";
 import { may } from "../security/access.js";
@@ -12,51 +11,11 @@ import { findRepository } from "../store/repositories.js";
 import { type DescribedLink, findLink, repositoryUrl } from "../store/repository-links.js";
 import type { Run } from "../store/runs.js";
 import { triggersOf } from "../vcs/triggers.js";
-import { apiForm, choiceField, deleteButton, field, hidden, switchField, textArea, textField } from "./api-forms.js";
+import { apiForm, switchField, textField } from "./api-forms.js";
 import { workspacePath } from "./describe.js";
-import { type Html, table, time } from "./layout.js";
-import { sendOrganizationTab, tabPath } from "./organization-frame.js";
-import { sshKeySection } from "./ssh-key-forms.js";
+import { type Html, time } from "./layout.js";
+import { tabPath } from "./organization-frame.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
-
-export const forgesPage: Route = route(
-  "GET /app/:organization/@forges",
-  "read",
-  organizationMember,
-  async (request) => {
-    const { database, organization, token } = request;
-    const mayManage = may(token, "manage-vcs", { organization });
-    const tokenField = html`<input type="password" name="text:attributes.oauth-token-string" aria-label="Access token" required autocomplete="off">`;
-    const keyField = field("Private key", textArea("text:attributes.private-key"), "The text of the App's .pem file.");
-    const replace = (id: string, appId: string | null): Html =>
-      appId === null
-        ? apiForm(request, `PATCH /oauth-clients/${id}`, { button: "Replace the token" }, tokenField)
-        : apiForm(
-            request,
-            `PATCH /oauth-clients/${id}`,
-            { opener: "Replace the key", heading: "Replace the key", button: "Save" },
-            keyField,
-          );
-    const rows = (await listConnections(database, organization)).map(({ id, name, serviceProvider, url, appId }) => [
-      name || (appId === null ? serviceProviders[serviceProvider]?.title : `GitHub App ${appId}`),
-      url,
-      html`<code>${withPrefix("ot", id)}</code>`,
-      mayManage && replace(id, appId),
-      mayManage && deleteButton(request, `/oauth-clients/${id}`, "this connection, and disconnect its workspaces"),
-    ]);
-    const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Kind", "service-provider", Object.keys(serviceProviders))}</div>
-    ${textField("Address, such as https://github.com", "http-url")}<label>Access token ${tokenField}</label>`;
-    const form = { heading: "Connect a forge", button: "Connect" };
-    const appFields = html`${hidden("text:attributes.service-provider", "github")}${textField("Address", "http-url", "https://github.com")}
-    ${textField("App ID", "key")}${keyField}`;
-    const appForm = { opener: "Connect a GitHub App", heading: "Connect a GitHub App", button: "Connect the App" };
-    const endpoint = `POST /organizations/${organization}/oauth-clients` as const;
-    const body = html`${table(["Name", "Address", "Token ID", "", ""], rows, "No forge is connected.")}
-    ${mayManage && html`${apiForm(request, endpoint, form, fields)}${apiForm(request, endpoint, appForm, appFields)}`}
-    ${await sshKeySection(request)}`;
-    return sendOrganizationTab(request, "Forges", body);
-  },
-);
 
 export const repositoryPage: Route = route(
   "GET /app/:organization/:workspace/repository",

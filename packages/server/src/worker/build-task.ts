@@ -7,6 +7,7 @@ import { secretsIn } from "../environment/variable-secrets.js";
 import type { RunOptions, Task, TaskVariable } from "../job/protocol.js";
 import type { Claim } from "../runs/claim.js";
 import { variablesOfRun } from "../runs/frozen-variables.js";
+import { recordFetch } from "../store/audit-events.js";
 import { findConfiguration } from "../store/configurations.js";
 import { listPolicies } from "../store/policies.js";
 import { findProject } from "../store/projects.js";
@@ -43,6 +44,8 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   invariant(project !== undefined, "a workspace has a project");
   const { identities, problems } = await issueIdentities(store, { ...claim, project }, env, settings.jobTimeoutMs);
   const { ingress } = (await findConfiguration(store, run.configurationId)) ?? {};
+  for (const repository of ingress?.submoduleRepositories ?? [])
+    await recordFetch(store, { runId: run.id, workspace }, repository, "fetched");
   const refused = [
     ...Object.entries(env).map(([key, value]) => variableProblem(key, value)),
     dialectConflict(run.options, env.LANDFORM_DIALECT),

@@ -1,0 +1,9 @@
+/** The repositories that a connection reads for runs, and their entries in the audit log. */
+export const migration7: string = `
+  -- The runs of existing connections could read every repository, and must go on. A new connection lists none.
+  ALTER TABLE forge_connections ADD readable_repositories text[] NOT NULL DEFAULT '{*}';
+  ALTER TABLE forge_connections ALTER readable_repositories SET DEFAULT '{}';
+
+  -- Git sends several requests for one fetch. See recordFetch in store/audit-events.ts.
+  CREATE UNIQUE INDEX ON audit_events (actor, request, status) WHERE request LIKE 'fetch %'
+`;

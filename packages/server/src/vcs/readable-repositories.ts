@@ -1,0 +1,34 @@
+/** What a connection's token may read on behalf of a run, through the Git relay or as a submodule. */
+export interface RunReach {
+  /** The workspace's repository, as `OWNER/NAME`. */
+  readonly own: string;
+  /** The connection's `readable-repositories`. */
+  readonly listed: readonly string[];
+}
+
+/** Forges ignore the case of names, and so does this. `repository` must come from `repositoryName`. */
+export function mayRunRead({ own, listed }: RunReach, repository: string): boolean {
+  return [own, ...listed].some((pattern) => matches(repositoryName(pattern).toLowerCase(), repository.toLowerCase()));
+}
+
+/** `OWNER/NAME` from the path of an address. Ask the forge for this name, so that it serves what has been checked. */
+export function repositoryName(path: string): string {
+  const parts = path.split("/").filter((part) => part !== "");
+  let name = parts.join("/");
+  while (name.toLowerCase().endsWith(".git")) name = name.slice(0, -".git".length);
+  return name;
+}
+
+/** `*` stands for any text, including slashes. */
+function matches(pattern: string, repository: string): boolean {
+  const [first = "", ...middle] = pattern.split("*");
+  const last = middle.pop();
+  if (last === undefined) return repository === first;
+  let position = first.length;
+  for (const part of middle) {
+    const found = repository.indexOf(part, position);
+    if (found < 0) return false;
+    position = found + part.length;
+  }
+  return repository.startsWith(first) && repository.slice(position).endsWith(last);
+}
