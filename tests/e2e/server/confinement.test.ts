@@ -58,6 +58,15 @@ describe.skipIf(!havePostgres || !haveBubblewrap)("confined runs (skipped withou
     expect(said).toEqual(["reads an exposed file", "writes 10 MB"]);
   });
 
+  it("have room for the path of a socket below HOME and TMPDIR", async () => {
+    const listen = `${process.execPath} -e 'net.createServer().listen(process.argv[1], () => process.exit())'`;
+    const sockets = ["$HOME", "$TMPDIR"].map((parent) => `${parent}/${"s".repeat(45)}`);
+    // Node cuts a path that is too long, so the socket is looked for afterwards.
+    const command = sockets.map((socket) => `${listen} ${socket} && test -S ${socket}`).join(" && ");
+    const run = await server.apply(await server.workspace(), script(`${command} && echo both listen`));
+    expect(await server.log(run, "apply")).toContain("(local-exec): both listen");
+  });
+
   it("are killed when their processes together use too much memory", async () => {
     const hold = `${process.execPath} -e 'globalThis.kept = Buffer.alloc(2e8, 1); setTimeout(() => {}, 1e5)'`;
     const run = await server.startRun(await server.workspace(), script(`(${hold} &); ${hold}`), { "auto-apply": true });

@@ -7,6 +7,7 @@ import { newId } from "../ids.js";
 import { accountFiles } from "./job-account.js";
 import type { JobUsers } from "./job-users.js";
 import type { ConfinementSettings, WorkerSettings } from "./settings.js";
+import { shortLinkOf } from "./short-path.js";
 import { withJobDirectory } from "./work-directory.js";
 
 /** How a worker confines its jobs with bubblewrap. */
@@ -37,6 +38,7 @@ export function confinedCommand(
 ): readonly [string, ...string[]] {
   const scratch = (place: string, bytes: number): readonly string[] => ["--size", String(bytes), "--tmpfs", place];
   const readable = [...programDirectories, ...systemFiles, ...readablePaths];
+  const link = shortLinkOf(directory);
   return [
     program,
     ...["--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"],
@@ -46,6 +48,7 @@ export function confinedCommand(
     ...readable.flatMap((each) => ["--ro-bind-try", each, each]),
     ...accountFiles.flatMap((name) => ["--ro-bind-try", path.join(directory, name), `/etc/${name}`]),
     ...scratch(directory, diskBytes),
+    ...(link === undefined ? [] : ["--symlink", directory, link]),
     ...["--remount-ro", "/dev", "--remount-ro", "/", "--chdir", directory, "--", ...command],
   ];
 }

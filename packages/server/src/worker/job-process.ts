@@ -11,6 +11,13 @@ import type { WorkerSettings } from "./settings.js";
 
 export type JobServices = Pick<JobSession, "answer" | "log">;
 
+interface JobPlace {
+  readonly directory: string;
+  /** Another path of the directory, for `HOME` and `TMPDIR`. */
+  readonly shortPath?: string;
+  readonly user: ProcessUser | undefined;
+}
+
 const mostStandardErrorCharacters = 64 * 1024;
 
 /** The process of one job. It dies with the worker, and its descendants with it. */
@@ -35,11 +42,11 @@ export class JobProcess {
 
   static async start(
     { jobCommand: [program, ...args], jobEnv }: WorkerSettings,
-    { directory, user }: { readonly directory: string; readonly user: ProcessUser | undefined },
+    { directory, shortPath = directory, user }: JobPlace,
     task: Task,
     session: JobServices,
   ): Promise<JobProcess> {
-    const env = { ...jobEnv, HOME: path.join(directory, "home"), TMPDIR: path.join(directory, "tmp") };
+    const env = { ...jobEnv, HOME: path.join(shortPath, "home"), TMPDIR: path.join(shortPath, "tmp") };
     const child = await startProgram(program, args, {
       env,
       directory,

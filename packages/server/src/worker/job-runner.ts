@@ -95,20 +95,24 @@ export class JobRunner {
       isOutOfMemory = true;
       job.kill();
     };
-    const { failure, hasDirectory } = await withJobDirectory(place.directory, place.user, async (isIntact) => {
-      const account = await createAccount(place.directory, place.user, confinement !== undefined);
-      const job = await JobProcess.start(
-        { ...settings, jobCommand, jobEnv: { ...settings.jobEnv, ...account } },
-        place,
-        { ...task, providerCache: providers?.directory },
-        session,
-      );
-      const watch = setInterval(
-        () => Promise.all([limitMemory(job), this.#supervise(job, claim, overtimeMs())]),
-        watchIntervalMs,
-      );
-      return { ...(await job.ended.finally(() => clearInterval(watch))), hasDirectory: await isIntact() };
-    });
+    const { failure, hasDirectory } = await withJobDirectory(
+      place.directory,
+      place.user,
+      async (isIntact, shortPath) => {
+        const account = await createAccount(place.directory, place.user, confinement !== undefined);
+        const job = await JobProcess.start(
+          { ...settings, jobCommand, jobEnv: { ...settings.jobEnv, ...account } },
+          { ...place, shortPath },
+          { ...task, providerCache: providers?.directory },
+          session,
+        );
+        const watch = setInterval(
+          () => Promise.all([limitMemory(job), this.#supervise(job, claim, overtimeMs())]),
+          watchIntervalMs,
+        );
+        return { ...(await job.ended.finally(() => clearInterval(watch))), hasDirectory: await isIntact() };
+      },
+    );
     const { outcome } = session.result;
     // Without its files, a job's errors and plan mean nothing.
     if (!hasDirectory && outcome?.kind !== "applied") return { ...session.result, outcome: undefined };

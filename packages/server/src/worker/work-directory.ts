@@ -7,6 +7,7 @@ import type { Store } from "../database/database.js";
 import { SetupError } from "../errors.js";
 import { newId } from "../ids.js";
 import { findRuns } from "../store/runs.js";
+import { createShortLink, removeShortLink } from "./short-path.js";
 
 /** Create the parent of the jobs' directories, which jobs may pass through but not list. Returns its real path. */
 export async function openWorkDirectory(directory: string): Promise<string> {
@@ -23,11 +24,12 @@ export async function openWorkDirectory(directory: string): Promise<string> {
 /**
  * Call `use` with an empty directory that only `user` can enter, and remove it afterwards. Two workers on one machine can
  * have the same run for a moment, and the one that has lost it may come last. `isIntact` is false if it took the directory.
+ * `shortPath` leads to the same directory, and leaves room for the names of sockets.
  */
 export async function withJobDirectory<T>(
   directory: string,
   user: ProcessUser | undefined,
-  use: (isIntact: () => Promise<boolean>) => Promise<T>,
+  use: (isIntact: () => Promise<boolean>, shortPath: string) => Promise<T>,
 ): Promise<T> {
   await remove(directory);
   await mkdir(directory, { mode: 0o700 });
@@ -37,7 +39,7 @@ export async function withJobDirectory<T>(
     (await lstat(directory).catch(() => undefined))?.ino === (await own.stat()).ino;
   try {
     if (user !== undefined) await own.chown(user.uid, user.gid);
-    return await use(isIntact);
+    return await use(isIntact, await createShortLink(directory));
   } finally {
     if (await isIntact()) await remove(directory).catch(() => undefined);
     await own.close();
@@ -56,6 +58,7 @@ export async function removeAbandonedDirectories(store: Store, parent: string): 
 
 /** Renames first, so that a slow removal cannot reach into a new directory of the same name. */
 async function remove(directory: string): Promise<void> {
+  await removeShortLink(directory);
   const removed = path.join(path.dirname(directory), newId(removedPrefix));
   await rename(directory, removed).catch((error: unknown) => {
     if (codeOf(error) !== "ENOENT") throw error;
