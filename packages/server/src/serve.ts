@@ -7,6 +7,7 @@ import { createApp } from "./create-app.js";
 import type { Database } from "./database/database.js";
 import { type Log, SetupError } from "./errors.js";
 import type { SingleSignOnSettings } from "./sso/identity-provider.js";
+import { type MailServer, publishMailServer } from "./store/mail-server.js";
 import { publishSetting } from "./store/settings.js";
 
 /** As PEM. */
@@ -27,6 +28,8 @@ export interface ServerSettings {
   /** Runs are deleted this long after their end. By default, and with 0, they stay. */
   readonly keptRunDays?: number;
   readonly singleSignOn?: SingleSignOnSettings | undefined;
+  /** Without one, no e-mail is sent. */
+  readonly mailServer?: MailServer | undefined;
 }
 
 export interface RunningServer {
@@ -57,6 +60,7 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   await publishSetting(database, "url", url);
   await publishSetting(database, "kept-run-days", String(settings.keptRunDays ?? 0));
   await publishSetting(database, "recheck-seconds", String(settings.singleSignOn?.recheckSeconds ?? 0));
+  await publishMailServer(database, settings.mailServer);
   return {
     url,
     async stop() {

@@ -3,9 +3,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { migrations } from "../../../packages/server/src/database/migrations.js";
 import { openDatabase } from "../../../packages/server/src/database/open-database.js";
 import { retireKeys, sealedColumns } from "../../../packages/server/src/retire-keys.js";
+import { startDueDriftChecks } from "../../../packages/server/src/runs/drift.js";
 import { currentConfiguration } from "../../../packages/server/src/store/configurations.js";
 import { createConnection, readConnectionToken } from "../../../packages/server/src/store/forge-connections.js";
-import { createOrganization } from "../../../packages/server/src/store/organizations.js";
+import { createOrganization, updateOrganization } from "../../../packages/server/src/store/organizations.js";
 import { listProjects } from "../../../packages/server/src/store/projects.js";
 import { readWebhookSecret, useRepository } from "../../../packages/server/src/store/repositories.js";
 import { publishSetting } from "../../../packages/server/src/store/settings.js";
@@ -97,9 +98,35 @@ ${tables.join("")}}
     ).toEqual(tags);
   });
 
+  it("schedules drift checks for as long as an organization enforces them", async () => {
+    const enforcing = await createOrganization(database, "enforcing", { notes: { "assessments-enforced": true } });
+    const [project] = await listProjects(database, "enforcing");
+    const all = [
+      { name: "plain" },
+      { name: "hourly", driftIntervalSeconds: 3600 },
+      { name: "local", executionMode: "local" },
+    ];
+    for (const settings of all) await createWorkspace(database, project, settings);
+    await createWorkspace(database, (await listProjects(database, "org"))[0], { name: "elsewhere" });
+    const scheduled = (shown: string) =>
+      server
+        .query(`SELECT string_agg(${shown}, ', ' ORDER BY name) FROM workspaces WHERE next_drift_at IS NOT NULL`)
+        .trim();
+    const hoursAfterChecks = async () => {
+      server.query("UPDATE workspaces SET next_drift_at = now() WHERE next_drift_at IS NOT NULL");
+      await startDueDriftChecks(database);
+      return scheduled("name || ' ' || round(extract(epoch FROM next_drift_at - now()) / 3600)");
+    };
+    await startDueDriftChecks(database);
+    expect(scheduled("name")).toBe("hourly, plain");
+    expect(await hoursAfterChecks()).toBe("hourly 1, plain 24");
+    await updateOrganization(database, enforcing, { notes: { "assessments-enforced": false } });
+    expect(await hoursAfterChecks()).toBe("hourly 1");
+  });
+
   it("cleans up only what is old and unused", async () => {
     server.query(`
-      INSERT INTO workspaces (id, organization, name, applied_run_id, project_id) SELECT 'ws', 'org', 'old', 'applied', id FROM projects;
+      INSERT INTO workspaces (id, organization, name, applied_run_id, project_id) SELECT 'ws', 'org', 'old', 'applied', id FROM projects WHERE organization = 'org';
       INSERT INTO configurations (id, workspace_id, status, is_speculative, queues_run, archive, created_at)
         SELECT id, 'ws', 'uploaded', false, false, 'x', now() - days * interval '1 day'
         FROM (VALUES ('applied', 8), ('ended', 8), ('recent', 6), ('unused', 8), ('waiting', 8)) given (id, days);

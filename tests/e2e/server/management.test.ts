@@ -264,14 +264,14 @@ resource "terraform_data" "x" {
     await until(() => server.output.includes("hopeful"));
     for (const text of [JSON.stringify(json.meta), headers.warning, event.attributes.members.join(), server.output])
       expect(text).toMatch(/cost-estimation-enabled.{1,2}without effect/);
-    expect(json.meta.warnings).toHaveLength(2);
+    expect(json.meta.warnings).toHaveLength(1);
     const changed = await server.api("PATCH", "/organizations/hopeful", resource({ "session-timeout": 20160 }));
     expect(changed.attributes).toMatchObject({ ...asked, "session-timeout": 20160 });
     expect(changed.attributes).toMatchObject({ "aggregated-commit-status-enabled": false });
   });
 
   it.each([
-    [{ url: "http://127.0.0.1:9", triggers: ["run:errored", "assessment:check_failure"] }, "assessment:check_failure"],
+    [{ url: "http://127.0.0.1:9", triggers: ["run:errored", "change_request:created"] }, "change_request:created"],
     [{ "destination-type": "email", "email-addresses": ["a@example.test"] }, "destination-type"],
   ])("stores the notification %j, and warns of %s", async (asked, attribute) => {
     const route = `/api/v2/workspaces/${(await server.workspace()).id}/notification-configurations`;

@@ -136,6 +136,30 @@ describe.skipIf(!havePostgres || !haveGitea)(
     });
     afterAll(() => gitea?.close());
 
+    it("sets a status for each workspace if the organization asks for that", async () => {
+      const choose = (isOn: boolean) =>
+        server.api(
+          "PATCH",
+          "/organizations/default",
+          resource({
+            "aggregated-commit-status-enabled": !isOn,
+            "send-passing-statuses-for-untriggered-speculative-plans": isOn,
+          }),
+        );
+      await choose(true);
+      onTestFinished(async () => void (await choose(false)));
+      const { pull, commit } = await propose("broken", { "envs/test/broken.tf": "resource {" });
+      await commentOn(pull, "Failed", commit);
+      const contexts = [context, ...["test", "prod", "dns"].map((name) => `${context}/workspaces/${name}`)];
+      expect(await Promise.all(contexts.map((name) => status(commit, name)))).toEqual([
+        "failure",
+        "failure",
+        "success",
+        "success",
+      ]);
+      await forge("PATCH", `/pulls/${pull}`, { state: "closed" });
+    });
+
     it("plans a shared module in each workspace, blocks what a policy denies, and applies the corrected version", async () => {
       const { pull, commit } = await propose("resize", { "modules/app/main.tf": app("huge") });
       const denied = await commentOn(pull, "Denied by a policy", commit);

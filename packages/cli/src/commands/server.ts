@@ -11,6 +11,7 @@ import {
 import { homeDirectory } from "@landform/system";
 import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
+import { mailFlags, mailOptions, mailSettings } from "../service/mail-flags.js";
 import { databaseSettings, readFlagFile, runService, type Service } from "../service/run-service.js";
 import { signOnFlags, signOnOptions, signOnSettings } from "../service/sign-on-flags.js";
 import { ownCommand, workerFlags, workerSettings } from "../service/worker-flags.js";
@@ -19,6 +20,7 @@ import { tooManyArguments, usageError } from "../views/usage-error.js";
 const serverFlags = {
   ...workerFlags,
   ...signOnFlags,
+  ...mailFlags,
   "create-token": flag.string(),
   data: flag.string(),
   dev: flag.bool(),
@@ -58,6 +60,7 @@ export const server: Command = {
         text: "Delete runs and their logs this long after they end. The server that starts last sets it for all.",
       },
       ...signOnOptions,
+      ...mailOptions,
       {
         flag: "-retire-keys",
         text: "Encrypt all data with the first key, so that the others can be dropped, and exit.",
@@ -87,9 +90,10 @@ function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
   if (/^(tls-|create-token|retire-keys)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
   if (name !== "retire-keys" && flags["retire-keys"]) return `-${name} cannot be used with -retire-keys.`;
-  if (/^(oidc-|keep-runs)/.test(name) && flags["create-token"] !== "")
+  if (/^(oidc-|smtp-|keep-runs)/.test(name) && flags["create-token"] !== "")
     return `-${name} cannot be used with -create-token.`;
   if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
+  if (name === "smtp-from" && flags["smtp-url"] === "") return "-smtp-from needs -smtp-url.";
   return name === "organization" && flags["create-token"] === "" ? "-organization needs -create-token." : undefined;
 }
 
@@ -111,6 +115,7 @@ async function serveAlone(service: Service, flags: Flags): Promise<number> {
   const settings = {
     ...addressOf(flags),
     singleSignOn: signOnSettings(flags, service.env),
+    mailServer: mailSettings(flags, service.env),
     tls: await certificateOf(flags),
   };
   const database = await openDatabase(connection, service.note);
@@ -133,6 +138,7 @@ async function serveForDevelopment(
     {
       ...addressOf(flags),
       singleSignOn: signOnSettings(flags, env),
+      mailServer: mailSettings(flags, env),
       dataDirectory: flags.data || defaultDataDirectory(),
       runAs,
       jobCommand,

@@ -6,10 +6,10 @@ import type { Token } from "../store/tokens.js";
 import { link, type Resource } from "./resource.js";
 import { effectiveBindingResources } from "./tags.js";
 
-/** What the server does whatever an organization asks for. None of these changes a plan, an apply or a right. */
-export const fixedSwitches: Readonly<Record<string, boolean>> = {
-  // A pull request gets one status for all its workspaces, and a new commit cancels the plans of the last.
-  "aggregated-commit-status-enabled": true,
+/** The switches that an organization keeps in its notes, with their defaults. */
+export const organizationSwitches: Readonly<Record<string, boolean>> = {
+  // The `tfe` provider leaves `false` out when it creates an organization, and would plan a change if this were true.
+  "aggregated-commit-status-enabled": false,
   "send-passing-statuses-for-untriggered-speculative-plans": false,
   "speculative-plan-management-enabled": true,
   "assessments-enforced": false,
@@ -18,12 +18,17 @@ export const fixedSwitches: Readonly<Record<string, boolean>> = {
   "registry-monorepo-support-enabled": true,
 };
 
+/** Whatever these switches say, the server behaves as with their defaults. */
+export const fixedSwitches: readonly string[] = [
+  "cost-estimation-enabled",
+  "stacks-enabled",
+  "registry-monorepo-support-enabled",
+];
+
 export function organizationResource(record: Organization, token: Token): Resource {
   const can = (permission: Permission): boolean => may(token, permission, { organization: record.name });
   const attributes = {
-    ...fixedSwitches,
-    // The `tfe` provider leaves `false` out when it creates an organization, and would then plan a change.
-    "aggregated-commit-status-enabled": false,
+    ...organizationSwitches,
     ...record.notes,
     name: record.name,
     "external-id": record.id,

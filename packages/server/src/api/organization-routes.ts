@@ -13,7 +13,7 @@ import {
 } from "../store/organizations.js";
 import { passOnExecutionModes } from "../store/projects.js";
 import { chosenPool } from "./chosen-pool.js";
-import { fixedSwitches, organizationResource } from "./organization-resources.js";
+import { fixedSwitches, organizationResource, organizationSwitches } from "./organization-resources.js";
 import { linkedId, named, only, pick, readResource, switchable } from "./read-document.js";
 import { send, sendList, sendNothing } from "./send.js";
 import { executionMode } from "./workspace-settings.js";
@@ -26,7 +26,7 @@ const notes = {
   email: z.string().max(255).optional(),
   "session-timeout": sessionLimit,
   "session-remember": sessionLimit,
-  ...Object.fromEntries(Object.keys(fixedSwitches).map((name) => [name, switchable])),
+  ...Object.fromEntries(Object.keys(organizationSwitches).map((name) => [name, switchable])),
 };
 
 const attributes = {
@@ -94,10 +94,10 @@ async function readSettings(
     attributes,
     relationships: { "default-agent-pool": linkedId.optional() },
   });
-  const unused = Object.entries(given).filter(([name, value]) => fixedSwitches[name] === !value);
+  const asked = pick(given, notes);
   noteUnused(
     request.trail,
-    unused.map(([name]) => name),
+    fixedSwitches.filter((name) => asked[name] === !organizationSwitches[name]),
   );
   const { "default-agent-pool": id, "default-execution-mode": mode = id ? before?.executionMode : undefined } = given;
   return {
@@ -110,6 +110,6 @@ async function readSettings(
       present: before?.poolId ?? null,
     }),
     allowsForceDelete: given["allow-force-delete-workspaces"],
-    notes: { ...before?.notes, ...pick(given, notes) },
+    notes: { ...before?.notes, ...asked },
   };
 }

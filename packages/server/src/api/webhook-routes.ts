@@ -4,6 +4,7 @@ import { RequestError } from "../errors.js";
 import { noteUnused } from "../http/audit-trail.js";
 import { inWorkspace, wholeOrganization, withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, demand, existing, param, type Route, route } from "../http/route.js";
+import { mailObstacles } from "../runs/mail-message.js";
 import { notifyOfTest } from "../runs/notify.js";
 import type { Scope } from "../security/access.js";
 import {
@@ -14,6 +15,7 @@ import {
   readWebhookTarget,
   updateWebhook,
   type Webhook,
+  type WebhookTarget,
 } from "../store/webhooks.js";
 import { linkedId, linkedIds, readResource, switchable } from "./read-document.js";
 import { link, links, type Resource } from "./resource.js";
@@ -95,7 +97,7 @@ export const webhookRoutes: readonly Route[] = [
       addresses: given["email-addresses"] ?? before.addresses,
       userIds: given.users ?? before.userIds,
     };
-    noteUnsent(request, webhook.format, given.triggers);
+    await noteUnsent(request, webhook.format, target, given.triggers);
     return send(request, webhookResource(request, await updateWebhook(database, webhook, changes, target)));
   }),
   route(`POST ${path}/actions/verify`, "admin", ofWebhook, async (request) => {
@@ -130,12 +132,18 @@ async function create(request: AuthenticatedRequest & { readonly owner: Owner })
     userIds: given.users,
   };
   if (target.url === "" && format !== "email") throw new RequestError(422, "url: Give the address to notify.");
-  noteUnsent(request, format, given.triggers);
+  await noteUnsent(request, format, target, given.triggers);
   return send(request, webhookResource(request, await createWebhook(request.database, settings, target)), 201);
 }
 
-function noteUnsent({ trail }: AuthenticatedRequest, format: Webhook["format"], asked: readonly string[] = []): void {
-  if (format === "email") noteUnused(trail, ["destination-type"], "this server sends no e-mail");
+async function noteUnsent(
+  { database, trail }: AuthenticatedRequest,
+  format: Webhook["format"],
+  target: WebhookTarget,
+  asked: readonly string[] = [],
+): Promise<void> {
+  const obstacles = format === "email" ? await mailObstacles(database, target) : [];
+  for (const { attribute, reason } of obstacles) noteUnused(trail, [attribute], reason);
   const unsent = asked.filter((name) => !isSent(name));
   noteUnused(trail, unsent, "this server has no such event");
 }

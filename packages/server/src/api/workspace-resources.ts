@@ -4,7 +4,7 @@ import type { Permission } from "../security/permissions.js";
 import { findProject } from "../store/projects.js";
 import { findLinks } from "../store/repository-links.js";
 import { type WorkspaceDetails, workspaceDetails } from "../store/workspace-details.js";
-import type { Workspace } from "../store/workspaces.js";
+import { effectiveDriftSeconds, type Workspace } from "../store/workspaces.js";
 import { vcsRepoAttribute } from "./forge-resources.js";
 import { link, links, type Resource } from "./resource.js";
 import { outputResources } from "./state-resources.js";
@@ -93,8 +93,9 @@ function attributesOf(workspace: Workspace): object {
     dialect: workspace.dialect,
     "global-remote-state": workspace.sharesState,
     "project-remote-state": workspace.sharesStateInProject,
+    // This one ignores `assessments-enforced`, so that a client that manages it plans no change.
     "assessments-enabled": workspace.driftIntervalSeconds > 0,
-    "drift-interval-seconds": workspace.driftIntervalSeconds,
+    "drift-interval-seconds": effectiveDriftSeconds(workspace),
     drift: drift && {
       status: drift.status,
       "checked-at": drift.checkedAt,

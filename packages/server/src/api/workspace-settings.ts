@@ -2,7 +2,7 @@ import path from "node:path";
 import { z } from "zod";
 import { type DialectName, dialectNames, isDialectName } from "../dialect-names.js";
 import type { Changes } from "../store/changes.js";
-import type { WorkspaceSettings } from "../store/workspaces.js";
+import { dailyDriftSeconds, type WorkspaceSettings } from "../store/workspaces.js";
 import { poolId } from "./chosen-pool.js";
 import { members, only, pick, switchable } from "./read-document.js";
 
@@ -86,7 +86,7 @@ export function settingsOf(
 ): Changes<WorkspaceSettings> {
   const isChecked = given["assessments-enabled"];
   const switchedInterval =
-    isChecked === true ? before?.driftIntervalSeconds || daySeconds : isChecked === false ? 0 : undefined;
+    isChecked === true ? before?.driftIntervalSeconds || dailyDriftSeconds : isChecked === false ? 0 : undefined;
   const { operations, "setting-overwrites": overwrites, "terraform-version": terraformVersion } = given;
   const switched = operations === undefined ? undefined : operations ? "remote" : "local";
   const leavesPool = given["agent-pool-id"] === "" && before?.executionMode === "agent";

@@ -61,7 +61,7 @@ type NarrowColumn<Column, Type> = [Column] extends [Generated<unknown>]
 
 export type Tags = Readonly<Record<string, string>>;
 
-/** Attributes by their names in the API, stored as clients wrote them. Only those about repositories have an effect. */
+/** Attributes by their names in the API, stored as clients wrote them. */
 export type Notes = Readonly<Record<string, unknown>>;
 
 /** What started a run, by the API's names. */
@@ -163,6 +163,7 @@ export const triggers = [
   "run:completed",
   "run:errored",
   "assessment:drifted",
+  "assessment:check_failure",
   "assessment:failed",
 ] as const;
 export type Trigger = (typeof triggers)[number];

@@ -5,7 +5,13 @@ import { RequestError } from "../errors.js";
 import { findConfiguration } from "../store/configurations.js";
 import { deleteEndedDriftChecks, findRun, type Run, readRunVariables, unfinishedRuns } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
-import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import {
+  effectiveDriftSeconds,
+  scheduleEnforcedDriftChecks,
+  updateWorkspace,
+  type Workspace,
+  workspaceForUpdate,
+} from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 import { createRun, ordinaryPlan } from "./create-run.js";
 import { notify } from "./notify.js";
@@ -28,12 +34,16 @@ export async function startDriftCheck(transaction: Transaction, workspace: Works
 
 /** Start the scheduled checks that are due. A locked workspace stays due. */
 export async function startDueDriftChecks(database: Database): Promise<void> {
+  await scheduleEnforcedDriftChecks(database);
   for (const { id } of await dueWorkspaces(database).execute()) {
     await database.transaction(async (transaction) => {
       if (!(await dueWorkspaces(transaction).where("id", "=", id).forNoKeyUpdate().executeTakeFirst())) return;
       const workspace = await workspaceForUpdate(transaction, id);
+      const seconds = effectiveDriftSeconds(workspace);
+      // The organization no longer enforces checks.
+      if (seconds === 0) return void (await updateWorkspace(transaction, workspace, { nextDriftAt: null }));
       // The schedule looks once a minute, and a check that was due just after that would be a minute late.
-      const nextDriftAt = new Date(Date.now() + (workspace.driftIntervalSeconds - 30) * 1000);
+      const nextDriftAt = new Date(Date.now() + (seconds - 30) * 1000);
       await updateWorkspace(transaction, workspace, { nextDriftAt });
       await startDriftCheck(transaction, workspace).catch((error: unknown) => {
         if (!(error instanceof RequestError)) throw error;
@@ -56,7 +66,10 @@ export async function recordDrift(change: RunChange, addresses: readonly string[
   const drift = { status, runId: run.id, checkedAt: new Date().toISOString(), addresses: addresses ?? [] };
   await change.updateWorkspace({ drift });
   if (status === "drifted") await notify(change, "assessment:drifted", { message: "Drift detected", addresses });
+  const { failedChecks } = change.workspace;
   if (status === "failed") await notify(change, "assessment:failed", { message: "Drift check failed" });
+  else if (failedChecks.length > 0)
+    await notify(change, "assessment:check_failure", { message: "Checks failed", addresses: failedChecks });
 }
 
 function dueWorkspaces(store: Store) {

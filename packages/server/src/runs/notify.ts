@@ -1,12 +1,14 @@
 import type { Transaction } from "../database/database.js";
 import type { RunStatus, Trigger } from "../database/schema.js";
 import { RequestError } from "../errors.js";
+import { publishedMailServer } from "../store/mail-server.js";
 import type { Cause } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import { listWebhooks, type Webhook } from "../store/webhooks.js";
 import type { Workspace } from "../store/workspaces.js";
 import { chatMessage } from "./chat-message.js";
+import { mailMessage, noMailServer } from "./mail-message.js";
 
 interface Subject {
   readonly transaction: Transaction;
@@ -44,11 +46,14 @@ export async function notifyOfStatus(subject: Subject, { actor }: Cause): Promis
 export async function notify(
   { transaction, workspace, run }: Subject,
   trigger: Trigger,
-  details: { readonly message: string; readonly [member: string]: unknown },
+  details: {
+    readonly message: string;
+    readonly addresses?: readonly string[] | undefined;
+    readonly [member: string]: unknown;
+  },
 ): Promise<void> {
   const webhooks = await listWebhooks(transaction, { organization: workspace.organization, workspaceId: workspace.id });
   for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
-    if (format === "email") continue;
     const payload = {
       payload_version: 1,
       notification_configuration_id: id,
@@ -65,16 +70,19 @@ export async function notify(
       ],
     };
     const heading = `${workspace.organization}/${workspace.name}: ${details.message}`;
-    const message = chatMessage(format, { heading, text: run.message, url: payload.run_url });
+    const notice = { heading, text: run.message, url: payload.run_url };
+    const message = format === "email" ? mailMessage(notice, details.addresses) : chatMessage(format, notice);
     await transaction.enqueue("webhook", {}, id, JSON.stringify(message ?? payload));
   }
 }
 
 /** Queue a delivery that only shows that the webhook works. */
 export async function notifyOfTest(transaction: Transaction, { id, name, format }: Webhook): Promise<void> {
-  if (format === "email") throw new RequestError(422, "This server sends no e-mail.");
+  if (format === "email" && (await publishedMailServer(transaction)) === undefined)
+    throw new RequestError(422, `No e-mail is sent, because ${noMailServer}.`);
   const message = `Verification of ${name}`;
-  const payload = chatMessage(format, { heading: message, text: "", url: await publishedUrl(transaction) }) ?? {
+  const notice = { heading: message, text: "", url: await publishedUrl(transaction) };
+  const payload = (format === "email" ? mailMessage(notice) : chatMessage(format, notice)) ?? {
     payload_version: 1,
     notification_configuration_id: id,
     notifications: [{ trigger: "verification", message }],

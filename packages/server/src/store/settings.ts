@@ -1,6 +1,6 @@
 import type { Store } from "../database/database.js";
 
-type SettingName = "url" | "kept-run-days" | "recheck-seconds";
+type SettingName = "url" | "kept-run-days" | "recheck-seconds" | "sealed mail server";
 
 /** Servers publish their settings for the workers. */
 export async function publishSetting(store: Store, name: SettingName, value: string): Promise<void> {

@@ -13,7 +13,6 @@ export interface Webhook {
   readonly name: string;
   /** It may name events that this server does not have. */
   readonly triggers: readonly string[];
-  /** The server sends no e-mail. */
   readonly format: WebhookFormat | "email";
   readonly isEnabled: boolean;
   /** The answer to the last attempt, or why there was none. */
@@ -24,8 +23,9 @@ export interface Webhook {
 const target = z.object({
   url: z.string(),
   secret: z.string(),
-  /** The recipients of e-mail, which are only shown again. */
+  /** The recipients of e-mail. */
   addresses: z.array(z.string()).optional(),
+  /** These are only shown again: the server has no list of members with their addresses. */
   userIds: z.array(z.string()).optional(),
 });
 export type WebhookTarget = z.infer<typeof target>;

@@ -65,6 +65,8 @@ export interface Workspace extends WorkspaceSettings {
   /** The last run that left the state matching its configuration. Drift checks repeat its plan. */
   readonly appliedRunId: string | null;
   readonly runCount: number;
+  /** The organization's `assessments-enforced`. */
+  readonly isDriftEnforced: boolean;
   readonly drift: Drift | null;
   /** The addresses of the checks that failed in the last apply or drift check. */
   readonly failedChecks: readonly string[];
@@ -74,7 +76,7 @@ export interface Workspace extends WorkspaceSettings {
 }
 
 export type WorkspaceChanges = Changes<
-  Omit<Workspace, "access" | "stateReaders" | "statusFlags"> & {
+  Omit<Workspace, "access" | "stateReaders" | "statusFlags" | "isDriftEnforced"> & {
     nextDriftAt: Date | null;
     readWorkspaces: readonly string[];
   }
@@ -94,6 +96,15 @@ const access = eb
   );
 
 const readers = eb.selectFrom("stateReaders").select("readerId").whereRef("workspaceId", "=", "workspaces.id");
+
+const enforcingOrganizations = eb
+  .selectFrom("organizations")
+  .select("organizations.name")
+  .where(sql<boolean>`organizations.notes @> '{"assessments-enforced": true}'`);
+
+const isDriftEnforced = eb.exists(
+  enforcingOrganizations.whereRef("organizations.name", "=", "workspaces.organization"),
+);
 
 const selected = [
   "id",
@@ -134,7 +145,34 @@ const selected = [
   "createdAt",
   rowsOf(access).as("access"),
   columnOf(readers).as("stateReaders"),
+  isDriftEnforced.$castTo<boolean>().as("isDriftEnforced"),
 ] as const;
+
+/** The interval of `assessments-enabled` and `assessments-enforced`. */
+export const dailyDriftSeconds = 24 * 3600;
+
+/** The workspace's own interval, or else the one that its organization enforces. 0: no scheduled checks. */
+export function effectiveDriftSeconds({ driftIntervalSeconds, isDriftEnforced, executionMode }: Workspace): number {
+  return driftIntervalSeconds || (isDriftEnforced && executionMode !== "local" ? dailyDriftSeconds : 0);
+}
+
+/** Give a first check, at a random moment of the next day, to each workspace that has only its organization's interval. */
+export async function scheduleEnforcedDriftChecks(store: Store): Promise<void> {
+  // A row that a run has locked gets its check the next time.
+  const unscheduled = store.query
+    .selectFrom("workspaces")
+    .select("id")
+    .where("organization", "in", enforcingOrganizations)
+    .where("executionMode", "<>", "local")
+    .where("nextDriftAt", "is", null)
+    .forNoKeyUpdate()
+    .skipLocked();
+  await store.query
+    .updateTable("workspaces")
+    .set({ nextDriftAt: sql`now() + random() * make_interval(secs => ${dailyDriftSeconds})` })
+    .where("id", "in", unscheduled)
+    .execute();
+}
 
 /** Matches the condition of a partial index. */
 export const hasDrifted: Expression<SqlBool> = eb(

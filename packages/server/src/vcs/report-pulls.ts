@@ -12,6 +12,7 @@ import { namesBehind, reportOf, type Standing } from "./standings.js";
 import { commentDigestOf, isCurrent } from "./track-pulls.js";
 import { triggerParagraphs } from "./triggered-runs.js";
 import { unreadParagraphs } from "./unread-files.js";
+import { setWorkspaceStatuses } from "./workspace-statuses.js";
 
 interface Subject {
   readonly pull: Pull;
@@ -148,6 +149,7 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
     const comment = await keepComment(forge, pull.number, context, body);
     await check.write((store) => updatePull(store, pull, { commentDigest: commentDigestOf(comment) }));
     await recordShown(check, subject, report);
+    if (pull.mergeCommit === null) await setWorkspaceStatuses(check, pull.baseBranch, report);
     const [first, second] = report.entries;
     statuses.push({
       commit: report.commit,

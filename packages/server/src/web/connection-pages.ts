@@ -2,14 +2,25 @@ import { html } from "hono/html";
 import { triggers, webhookFormats } from "../database/schema.js";
 import { inWorkspace } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
+import { mailObstacles } from "../runs/mail-message.js";
 import { listRunTriggers } from "../store/run-triggers.js";
-import { listWebhooks } from "../store/webhooks.js";
+import { listWebhooks, readWebhookTarget, type Webhook } from "../store/webhooks.js";
 import { findWorkspaces } from "../store/workspaces.js";
 import { accessSection } from "./access-section.js";
-import { apiForm, choiceField, deleteButton, fixedLink, itemField, textField, workspaceField } from "./api-forms.js";
-import { badge, table } from "./layout.js";
+import {
+  apiForm,
+  choiceField,
+  deleteButton,
+  field,
+  fixedLink,
+  itemField,
+  textArea,
+  textField,
+  workspaceField,
+} from "./api-forms.js";
+import { badge, type Html, notice, table } from "./layout.js";
 import { tokenFields } from "./token-pages.js";
-import { sendTab } from "./workspace-frame.js";
+import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
 const base = "/app/:organization/:workspace";
 
@@ -39,20 +50,41 @@ export const connectionPages: readonly Route[] = [
       ${apiForm(request, `POST /workspaces/${id}/run-triggers`, form, workspaceField(organization, "sourceable"))}`;
     return sendTab(request, "Triggers", body);
   }),
-  route(`GET ${base}/notifications`, "admin", inWorkspace, async (request) => {
-    const { id, organization } = request.workspace;
-    const rows = (await listWebhooks(request.database, { organization, workspaceId: id })).map((webhook) => [
+  route(`GET ${base}/notifications`, "admin", inWorkspace, showNotifications),
+];
+
+async function showNotifications(request: WorkspacePageRequest): Promise<Response> {
+  const { id, organization } = request.workspace;
+  const webhooks = await listWebhooks(request.database, { organization, workspaceId: id });
+  const rows = webhooks.map((webhook) => {
+    const path = `/notification-configurations/${webhook.id}` as const;
+    const test = apiForm(request, `POST ${path}/actions/verify`, { button: "Send a test", look: "quiet" });
+    return [
       html`${webhook.name} ${!webhook.isEnabled && badge("neutral", "Off")}`,
       webhook.triggers.join(", "),
       webhook.lastDelivery,
       webhook.workspaceId === null
         ? "Of the organization"
-        : deleteButton(request, `/notification-configurations/${webhook.id}`, webhook.name),
-    ]);
-    const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Format", "destination-type", webhookFormats)}</div>
-      ${textField("URL", "url")}<div class="row">${triggers.map((trigger) => itemField("triggers", trigger))}</div>`;
-    const body = html`${table(["Name", "Events", "Last delivery", ""], rows, "Nobody is notified.")}
-      ${apiForm(request, `POST /workspaces/${id}/notification-configurations`, { heading: "New notification", button: "Create" }, fields)}`;
-    return sendTab(request, "Notifications", body);
-  }),
-];
+        : html`<div class="row end">${test}${deleteButton(request, path, webhook.name)}</div>`,
+    ];
+  });
+  const warnings = await Promise.all(webhooks.map((webhook) => mailWarnings(request, webhook)));
+  const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Format", "destination-type", [...webhookFormats, "email"])}</div>
+    ${textField("URL", "url", "", "For every format but email.")}
+    ${field("Recipients", textArea("lines:attributes.email-addresses"), "For email: one address a line.")}
+    <div class="row">${triggers.map((trigger) => itemField("triggers", trigger))}</div>`;
+  const body = html`${warnings.flat()}${table(["Name", "Events", "Last delivery", ""], rows, "Nobody is notified.")}
+    ${apiForm(request, `POST /workspaces/${id}/notification-configurations`, { heading: "New notification", button: "Create" }, fields)}`;
+  return sendTab(request, "Notifications", body);
+}
+
+async function mailWarnings(
+  { database }: WorkspacePageRequest,
+  { id, name, format, isEnabled }: Webhook,
+): Promise<readonly Html[]> {
+  const target = format === "email" && isEnabled ? await readWebhookTarget(database, id) : undefined;
+  const obstacles = target ? await mailObstacles(database, target) : [];
+  return obstacles.map(({ reason }) =>
+    notice("attention", html`E-mail messages of <b>${name}</b> are not sent, because ${reason}.`),
+  );
+}

@@ -1,3 +1,4 @@
+import { isRecord } from "@landform/diagnostics";
 import { html, raw } from "hono/html";
 import { withModule } from "../api/module-resources.js";
 import { type Declaration, describeModule } from "../archive/describe-module.js";
@@ -16,7 +17,7 @@ import {
 } from "../store/modules.js";
 import { findRepository } from "../store/repositories.js";
 import { apiForm, type Choice, choiceField, select, textField } from "./api-forms.js";
-import { badge, type Html, table, time } from "./layout.js";
+import { badge, type Html, notice, table, time } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabPath } from "./organization-frame.js";
 import { renderReadme } from "./render-readme.js";
 
@@ -53,10 +54,16 @@ export const modulePages: readonly Route[] = [
         <p class="muted">${module.source?.identifier ?? "Uploaded"}${shown && html`, published ${time(shown.createdAt)}`}</p></div>
         <div class="row">${module.source === null && (await publishForm(request, module))}${removeButtons(request, shown)}</div></div>
       ${problems.map((problem) => html`<p class="notice bad" role="alert">${problem}</p>`)}
+      ${asksForTests(module) && notice("attention", "This module has tests-enabled, but the server runs no tests. Run landform test in the repository's own CI.")}
       ${shown ? await versionSection(request, shown, published) : html`<p class="empty">No version is published. ${hint}</p>`}`;
     return sendOrganizationTab(request, "Modules", body);
   }),
 ];
+
+function asksForTests({ notes }: ModulePageRequest["module"]): boolean {
+  const config = notes["test-config"];
+  return isRecord(config) && config["tests-enabled"] === true;
+}
 
 /** What a call without a constraint installs: the highest version that is no pre-release. */
 function latestOf(versions: readonly ModuleVersion[]): ModuleVersion | undefined {

@@ -75,7 +75,11 @@ function settingsForm(request: WorkspacePageRequest): Html {
   const { workspace } = request;
   const { id, organization, name, description, executionMode, workingDirectory, dialect, terraformVersion } = workspace;
   const seconds = workspace.driftIntervalSeconds;
-  const intervals: readonly Choice[] = Object.entries({ [seconds]: `Every ${seconds} seconds`, ...driftIntervals });
+  const intervals: readonly Choice[] = Object.entries({
+    [seconds]: `Every ${seconds} seconds`,
+    ...driftIntervals,
+    ...(workspace.isDriftEnforced && executionMode !== "local" && { 0: "Daily, as the organization enforces" }),
+  });
   // Sending an unchanged mode would end its inheritance, and sending an unchanged version would pin it.
   const shown = {
     name,

@@ -3,7 +3,9 @@ import process from "node:process";
 import { type ConnectionFailure, discardBody, HttpClient, isHttpProblem } from "@landform/http";
 import { dialects } from "landform/dialects";
 import type { Database } from "../database/database.js";
-import { readWebhookTarget, recordDelivery } from "../store/webhooks.js";
+import { publishedMailServer } from "../store/mail-server.js";
+import { findWebhook, readWebhookTarget, recordDelivery, type WebhookTarget } from "../store/webhooks.js";
+import { type Attempt, sendMail } from "./send-mail.js";
 
 const timeoutSeconds = 10;
 
@@ -21,10 +23,20 @@ const reasons: Readonly<Record<ConnectionFailure | "other", string>> = {
   other: "the TLS handshake or the worker's proxy failed, or the reply was not HTTP",
 };
 
-/** Post a payload once. False if the attempt should be repeated. */
+/** Deliver a payload once. False if the attempt should be repeated. */
 export async function deliverWebhook(database: Database, id: string, payload: string): Promise<boolean> {
+  const webhook = await database.retryTransaction((store) => findWebhook(store, id));
   const target = await database.retryTransaction((store) => readWebhookTarget(store, id));
-  if (target === undefined) return true;
+  if (webhook === undefined || target === undefined) return true;
+  const { result, isFinal } =
+    webhook.format === "email"
+      ? await sendMail(await database.retryTransaction(publishedMailServer), target.addresses ?? [], payload)
+      : await post(target, payload);
+  await database.retryTransaction((store) => recordDelivery(store, id, `${new Date().toISOString()}: ${result}`));
+  return isFinal;
+}
+
+async function post(target: WebhookTarget, payload: string): Promise<Attempt> {
   const signature = createHmac("sha512", target.secret).update(payload).digest("hex");
   const answer = await new HttpClient({ dialect: dialects.terraform, env: process.env }).send({
     url: new URL(target.url),
@@ -38,8 +50,7 @@ export async function deliverWebhook(database: Database, id: string, payload: st
     retries: 0,
     timeoutMs: timeoutSeconds * 1000,
   });
-  const result = isHttpProblem(answer) ? `no answer: ${reasons[answer.failure ?? "other"]}` : `status ${answer.status}`;
-  if (!isHttpProblem(answer)) discardBody(answer);
-  await database.retryTransaction((store) => recordDelivery(store, id, `${new Date().toISOString()}: ${result}`));
-  return !isHttpProblem(answer) && answer.status < 500 && answer.status !== 429;
+  if (isHttpProblem(answer)) return { result: `no answer: ${reasons[answer.failure ?? "other"]}`, isFinal: false };
+  discardBody(answer);
+  return { result: `status ${answer.status}`, isFinal: answer.status < 500 && answer.status !== 429 };
 }

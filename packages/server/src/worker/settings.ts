@@ -54,7 +54,8 @@ export function passedEnvironment(env: Environment, names: readonly string[]): E
   const matches = (name: string, pattern: string): boolean =>
     pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
   const isPassed = (name: string): boolean =>
-    !/^(LANDFORM_DATABASE_URL|LANDFORM_SERVER_KEYS|LANDFORM_OIDC_CLIENT_SECRET|PG[A-Z]+)$/.test(name) &&
-    [...alwaysPassed, ...names].some((pattern) => matches(name, pattern));
+    !/^(LANDFORM_DATABASE_URL|LANDFORM_SERVER_KEYS|LANDFORM_OIDC_CLIENT_SECRET|LANDFORM_SMTP_PASSWORD|PG[A-Z]+)$/.test(
+      name,
+    ) && [...alwaysPassed, ...names].some((pattern) => matches(name, pattern));
   return Object.fromEntries(Object.entries(env).filter(([name]) => isPassed(name)));
 }

@@ -27,7 +27,8 @@ export async function copyRunTriggers(copy: Copy, { from, to }: Twin, workspaces
 }
 
 /** Those of HCP Terraform's events that a landform server sends. */
-const sentEvents = /^(run:(created|planning|needs_attention|applying|completed|errored)|assessment:(drifted|failed))$/;
+const sentEvents =
+  /^(run:(created|planning|needs_attention|applying|completed|errored)|assessment:(drifted|check_failure|failed))$/;
 
 /** `path` is that of the target's workspace or organization. Notifications correspond by their names. */
 export async function copyNotifications(
@@ -45,19 +46,17 @@ export async function copyNotifications(
       textOf(original, "destination-type"),
     ];
     if (present.some((each) => textOf(each, "name") === textOf(original, "name"))) continue;
-    if (format === "email") {
-      copy.onTask(`${name} is not copied, because ${target.host} sends no e-mail`);
-      continue;
-    }
     const events = [original.attributes.triggers ?? []].flat().map(String);
     await attempt(copy, name, async () => {
       await target.create(`${path}/${type}`, type, {
-        ...attributesOf(original, ["name", "destination-type", "url", "enabled"]),
+        ...attributesOf(original, ["name", "destination-type", "url", "email-addresses", "enabled"]),
         triggers: events.filter((event) => sentEvents.test(event)),
       });
       copy.onChange(name);
       const unsent = events.filter((event) => !sentEvents.test(event));
       if (unsent.length > 0) copy.onTask(`${name} lacks ${unsent.join(", ")}, which ${target.host} does not send`);
+      if (format === "email")
+        copy.onTask(`${name} needs a mail server on ${target.host}, and reaches only its email-addresses, not users`);
       // No server hands the token out, or says whether there is one.
       if (format === "generic") copy.onTask(`${name} has no token. Set it again if the receiver checks signatures`);
     });

@@ -35,7 +35,11 @@ const original: Readonly<Record<string, object>> = {
   "workspaces/ws-b/run-triggers": [object("trigger", { "sourceable-name": "unseen" }, { sourceable: "ws-c" })],
   "workspaces/ws-b/notification-configurations": [
     object("1", { name: "mail", "destination-type": "email" }),
-    object("2", { name: "chat", "destination-type": "slack", triggers: ["run:errored", "assessment:check_failure"] }),
+    object("2", {
+      name: "chat",
+      "destination-type": "slack",
+      triggers: ["run:errored", "assessment:check_failure", "workspace:auto_destroy_reminder"],
+    }),
   ],
   "organizations/old/registry-modules": [
     object("1", { name: "vpc", provider: "aws", "registry-name": "public" }),
@@ -100,8 +104,8 @@ it("copies what both servers have, and names the rest by workspace", async () =>
     "workspace a: create its SSH key deploy on NEW, and repeat the copy",
     "workspace a: the run task scan does not check its runs on NEW",
     "workspace b: the run trigger from unseen is missing, because that workspace was not copied",
-    "workspace b: the notification mail is not copied, because NEW sends no e-mail",
-    "workspace b: the notification chat lacks assessment:check_failure, which NEW does not send",
+    "workspace b: the notification mail needs a mail server on NEW, and reaches only its email-addresses, not users",
+    "workspace b: the notification chat lacks workspace:auto_destroy_reminder, which NEW does not send",
     "workspace b: the policy set costs does not check its runs on NEW",
   ]);
   expect(failures).toEqual(["module net/aws: version 2.0.0: OLD does not offer it as one archive"]);
@@ -110,7 +114,10 @@ it("copies what both servers have, and names the rest by workspace", async () =>
     name: "devs",
     "organization-access": { "read-projects": true },
   });
-  expect(attributesAt("workspaces/b/notification-configurations").triggers).toEqual(["run:errored"]);
+  expect(attributesAt("workspaces/b/notification-configurations").triggers).toEqual([
+    "run:errored",
+    "assessment:check_failure",
+  ]);
   expect(attributesAt("organizations/new/registry-modules/private/new/net/aws/versions")).toEqual({ version: "1.0.0" });
   expect(written.upload).toBe("archive");
 });

@@ -35,7 +35,7 @@ export async function copyOrganization(copy: Copy): Promise<void> {
   const organization =
     existing ??
     (await target.create("organizations", "organizations", {
-      ...attributesOf(original, ["email"]),
+      ...attributesOf(original, ["email", "assessments-enforced"]),
       ...settings,
       name: target.name,
     }));

@@ -1,0 +1,72 @@
+import process from "node:process";
+import { codeOf, isRecord } from "@landform/diagnostics";
+import { trustedCertificates } from "@landform/http";
+import { isMailAddress, mailPayload } from "../runs/mail-message.js";
+import type { MailServer } from "../store/mail-server.js";
+
+/** The outcome of one attempt to deliver a notification. */
+export interface Attempt {
+  /** For the notification's `last-delivery`. */
+  readonly result: string;
+  /** Repeating the attempt would not help. */
+  readonly isFinal: boolean;
+}
+
+const timeoutMs = 30_000;
+
+/** By nodemailer's codes. Its messages can name the mail server and its account, which a workspace's administrator must not see. */
+const reasons: Readonly<Record<string, string>> = {
+  EAUTH: "the mail server refused the user name or the password",
+  EDNS: "the mail server's host name was not found",
+  EENVELOPE: "the mail server refused the sender or all recipients",
+  EMESSAGE: "the mail server refused the message",
+  ETIMEDOUT: "the mail server did not answer in time",
+  ETLS: "the mail server did not start TLS",
+};
+
+const otherReason = "the connection to the mail server failed, or the worker does not trust its certificate";
+
+export async function sendMail(
+  server: MailServer | undefined,
+  addresses: readonly string[],
+  payload: string,
+): Promise<Attempt> {
+  const recipients = addresses.filter(isMailAddress);
+  if (server === undefined) return { result: "not sent: no mail server is set", isFinal: true };
+  if (recipients.length === 0) return { result: "not sent: there is no recipient", isFinal: true };
+  const { subject, text } = mailPayload.parse(JSON.parse(payload));
+  const transport = await openTransport(server);
+  try {
+    const { accepted } = await transport.sendMail({
+      from: server.from,
+      to: recipients.map((address) => ({ name: "", address })),
+      subject,
+      text,
+      headers: { "Auto-Submitted": "auto-generated" },
+    });
+    return { result: `sent to ${accepted.length} of ${addresses.length} recipients`, isFinal: true };
+  } catch (error) {
+    const status = isRecord(error) && typeof error.responseCode === "number" ? error.responseCode : undefined;
+    const result = `not sent: ${reasons[codeOf(error)] ?? otherReason}${status === undefined ? "" : ` (status ${status})`}`;
+    // In SMTP, 4xx is a temporary failure and 5xx a permanent one.
+    return { result, isFinal: status !== undefined && status >= 500 };
+  } finally {
+    transport.close();
+  }
+}
+
+async function openTransport({ host, port, tls, user, password }: MailServer) {
+  const { createTransport } = await import("nodemailer");
+  return createTransport({
+    host,
+    port,
+    secure: tls === "implicit",
+    requireTLS: tls === "required",
+    // Where plain text would do as well, checking the certificate protects nothing, and local relays often sign their own.
+    tls: { ca: [...(await trustedCertificates(process.env))], rejectUnauthorized: tls !== "offered" },
+    ...(user !== "" && { auth: { user, pass: password } }),
+    connectionTimeout: timeoutMs,
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
+  });
+}
