@@ -111,9 +111,16 @@ export class RunServer {
   }
 
   /** Another worker on the same database. The caller stops it. */
-  async startWorker(...flags: string[]) {
+  startWorker(...flags: string[]) {
+    return this.startWorkerWith({}, ...flags);
+  }
+
+  async startWorkerWith(env: Record<string, string>, ...flags: string[]) {
     const before = this.output.length;
-    const worker = this.#spawn(["worker", "-run-as=self", unconfined, ...flags], this.readEnvironment("server.env"));
+    const worker = this.#spawn(["worker", "-run-as=self", unconfined, ...flags], {
+      ...env,
+      ...this.readEnvironment("server.env"),
+    });
     await until(() => / \S+ is ready\n/.test(this.output.slice(before)));
     return worker;
   }

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -34,6 +34,27 @@ async function startBucket() {
   await moto.ask("/states", { method: "PUT" });
   const credentials = { AWS_ACCESS_KEY_ID: "test", AWS_SECRET_ACCESS_KEY: "test", AWS_EC2_METADATA_DISABLED: "true" };
   return { moto, env: { AWS_ENDPOINT_URL: moto.url, ...credentials } };
+}
+
+/** A `server -dev` that has started on a stored database. */
+async function restoredServer(name: string): Promise<RunServer> {
+  const server = new RunServer();
+  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
+  const file = (each: string) => path.join(server.directory, each);
+  for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
+  writeFileSync(file("database-password"), "password");
+  const postgres = await startPostgres(file("postgres"), "password", process.env);
+  try {
+    const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
+    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
+    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
+  } finally {
+    await postgres.stop();
+  }
+  onTestFinished(() => server.remove());
+  await server.start();
+  expect(server.token).toBe(readFileSync(path.join(stored, name, "token"), "utf8").trim());
+  return server;
 }
 
 it("opens the state, saved plan, encrypted state and journal that release 0.1.0 wrote", () => {
@@ -191,23 +212,7 @@ it.skipIf(!havePostgres)(
   "continues with a released server's database (needs PostgreSQL)",
   { tags: ["long"] },
   async () => {
-    const server = new RunServer();
-    server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
-    const file = (name: string) => path.join(server.directory, name);
-    for (const name of ["server-key", "token"]) cpSync(path.join(stored, "server", name), file(name));
-    writeFileSync(file("database-password"), "password");
-    const postgres = await startPostgres(file("postgres"), "password", process.env);
-    try {
-      const dump = gunzipSync(readFileSync(path.join(stored, "server", "database.sql.gz")));
-      const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
-      execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
-    } finally {
-      await postgres.stop();
-    }
-    onTestFinished(() => server.remove());
-    await server.start();
-    expect(server.token).toBe(readFileSync(path.join(stored, "server", "token"), "utf8").trim());
-
+    const server = await restoredServer("server");
     const { run, read, write } = copyOf("server", server.env);
     write({ saved: read("saved").replace("127.0.0.1:18443", server.env.TF_CLOUD_HOSTNAME) });
     await run("init");
@@ -221,5 +226,61 @@ it.skipIf(!havePostgres)(
     expect(await server.run(waiting)).toMatchObject({ status: "planned" });
     await server.api("POST", `/runs/${waiting}/actions/apply`, {});
     await until(async () => (await server.run(waiting)).status === "applied");
+  },
+);
+
+/** A directory with a stand-in for `ssh`, which serves one repository, and only to the holder of the stored key. */
+function privateRepository(): string {
+  const lineOfKey = "2gAAAAtzc2gtZWQyNTUxOQAAACCBWtbRLOXhHQFkb5PwX+8v/5AfQMZD574qtGbQ5ZdoCw";
+  const { directory, write } = sandbox({ "private/main.tf": 'output "word" { value = "private" }' });
+  for (const line of ["init -q -b main", "add -A", "-c user.name=t -c user.email=t@example.test commit -qm start"])
+    execFileSync("git", line.split(" "), { cwd: path.join(directory, "private") });
+  write({
+    ssh: `#!/bin/sh\ncat "$HOME"/.ssh/* | grep -qF '${lineOfKey}' || exit 255\nexec git upload-pack '${directory}/private'\n`,
+  });
+  chmodSync(path.join(directory, "ssh"), 0o755);
+  return directory;
+}
+
+it.skipIf(!havePostgres)(
+  "continues with a released server's module, SSH key, pool, connection and waiting run (needs PostgreSQL)",
+  { tags: ["long"] },
+  async () => {
+    const server = await restoredServer("server-0.3");
+    const workspace = await server.api("GET", "/organizations/default/workspaces/kept");
+    const word = async () => (await server.state(workspace)).outputs.word.value;
+    const waiting = "run-sXY75KM12qiSvaK5";
+    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
+    await server.untilLogged(waiting, "Waiting for a worker of the pool inside");
+
+    const env = {
+      PATH: `${privateRepository()}${path.delimiter}${process.env.PATH}`,
+      SSL_CERT_FILE: server.env.SSL_CERT_FILE,
+    };
+    const worker = await server.startWorkerWith(env, "-pool=default/inside");
+    onTestFinished(() => void worker.kill("SIGKILL"));
+    expect(await server.settled(waiting), await server.log(waiting, "apply")).toMatchObject({ status: "applied" });
+    expect(await word()).toBe("waiting-listed-private");
+
+    const listed = `module "listed" { source = "${server.env.TF_CLOUD_HOSTNAME}/default/listed/null" }\n`;
+    await server.apply(
+      workspace,
+      `${listed}module "private" { source = "git::ssh://git@127.0.0.1/private.git" }
+      output "word" { value = "next-\${module.listed.word}-\${module.private.word}" }`,
+    );
+    expect(await word()).toBe("next-listed-private");
+    const client = sandbox({ "main.tf": listed });
+    expect(await client.run(["get"], { env: server.env })).toMatchObject({ code: 0 });
+    expect(client.read(".terraform/modules/listed/main.tf")).toContain("listed");
+
+    // That release let runs read every repository, and stored assessments-enforced and e-mail without effect.
+    const [connection] = await server.api("GET", "/organizations/default/oauth-clients");
+    expect(connection.attributes["readable-repositories"]).toEqual(["*"]);
+    expect(workspace.attributes).toMatchObject({ "assessments-enabled": false, "drift-interval-seconds": 86400 });
+    const headers = { Cookie: await server.signIn(server.token) };
+    const page = async (name: string) => (await server.send("GET", `/app/default/${name}`, { headers })).text;
+    expect(await page("@forges")).toContain("Narrow its readable repositories");
+    expect(await page("kept/notifications")).toContain("are not sent, because no mail server is set");
   },
 );
