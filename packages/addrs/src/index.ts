@@ -92,6 +92,7 @@ export {
 export {
   isProviderSourceError,
   type ProviderSourceError,
+  parseProviderNamespace,
   parseProviderPart,
   parseProviderSource,
 } from "./provider-source.js";

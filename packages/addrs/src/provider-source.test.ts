@@ -11,6 +11,7 @@ describe("parseProviderSource", () => {
     ["Foo/Bar", "registry.terraform.io/foo/bar"],
     ["Example.com:443/foo/bar", "example.com/foo/bar"],
     ["localhost:8080/foo/bar", "localhost:8080/foo/bar"],
+    ["example.com/My_Org__2/x", "example.com/my_org__2/x"],
     ["-/aws", "registry.terraform.io/-/aws"],
   ])("%s is %s", (text, want) => {
     const provider = parseProviderSource(text, host);
@@ -21,6 +22,8 @@ describe("parseProviderSource", () => {
     ["a/b/c/d", "Invalid provider source string"],
     ["a//b", "Invalid provider source string"],
     ["a/b_c", "Invalid provider type"],
+    ["_a/c", "Invalid provider namespace"],
+    ["a_/c", "Invalid provider namespace"],
     ["a--b/c", "Invalid provider namespace"],
     ["https://a/b", "Invalid provider source string"],
     ["x/terraform-provider-aws", "Invalid provider type"],

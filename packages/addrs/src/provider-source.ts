@@ -20,7 +20,7 @@ export function parseProviderSource(text: string, defaultHost: string): Provider
   if (isPartError(type)) {
     return sourceError("Invalid provider type", `The type in "${text}" is invalid: ${type.message}.`);
   }
-  const namespace = given.namespace === undefined ? "hashicorp" : parseNamespace(given.namespace);
+  const namespace = given.namespace === undefined ? "hashicorp" : parseProviderNamespace(given.namespace);
   if (isPartError(namespace)) {
     const detail = `The namespace in "${text}" is invalid: ${namespace.message}.`;
     return sourceError("Invalid provider namespace", detail);
@@ -62,8 +62,12 @@ export function parseProviderPart(given: string): string | ProviderPartError {
   return partError("use letters and digits, with single dashes between them");
 }
 
-function parseNamespace(given: string): string | ProviderPartError {
-  return given === legacyProviderNamespace ? given : parseProviderPart(given);
+/** The organizations of private registries may have inner underscores. Terraform accepts them from 1.16 on. */
+export function parseProviderNamespace(given: string): string | ProviderPartError {
+  if (given === legacyProviderNamespace) return given;
+  const withoutInnerUnderscores = given.replace(/(?<=.)_(?=.)/g, "x");
+  const parsed = parseProviderPart(withoutInnerUnderscores);
+  return isPartError(parsed) ? parsed : given.normalize("NFC").toLowerCase();
 }
 
 /** Provider repositories are called `terraform-provider-x`, which people take for the provider's name. */

@@ -32,6 +32,7 @@ export {
 export { functionAccess } from "./function-access.js";
 export { guardListener } from "./guard-listener.js";
 export type { InProcessProvider } from "./in-process-provider.js";
+export { findBackendHost } from "./init/backend-host.js";
 export { type CopiedModule, copyRootModule, hasConfiguration } from "./init/copy-root-module.js";
 export { type InitOptions, initProject } from "./init/init-project.js";
 export {

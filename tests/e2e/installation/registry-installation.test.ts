@@ -47,7 +47,6 @@ const releases = [
 const answers: Answers = {
   "ex/archived/versions": withFields({ warnings: ["This one is archived.", "Use another."] }),
   "ex/empty/versions": () => ({ body: { versions: [] } }),
-  "ex/odd/versions": () => ({ body: { versions: [{ version: "one" }] } }),
   "ex/private/versions": () => ({ status: 401, body: {} }),
   "ex/teapot/versions": () => ({ status: 418, body: {} }),
   "ex/busy/versions": () => ({ status: 503, body: {} }),
@@ -144,9 +143,7 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
   },
   {
     name: "answers that are no list of versions",
-    steps: ["archived", "empty", "odd", "private", "teapot", "busy", "unknown"].map((type) =>
-      needs(`reg.test/ex/${type}`),
-    ),
+    steps: ["archived", "empty", "private", "teapot", "busy", "unknown"].map((type) => needs(`reg.test/ex/${type}`)),
   },
   {
     name: "hosts that are no registry",

@@ -12,7 +12,7 @@ import {
   ServiceHosts,
   trustText,
 } from "@landform/installer";
-import { inProcessProviders, openProject } from "@landform/project";
+import { findBackendHost, inProcessProviders, openProject } from "@landform/project";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { invalidPlatform } from "../operations/lock-providers.js";
@@ -67,7 +67,12 @@ async function mirrorHere(context: CommandContext, values: Flags, directory: str
     requirements: [...providerRequirements(project.root).values()],
     locks: values["lock-file"] ? project.lockFile : new Map(),
     directories: directoriesIn(cliConfig?.methods ?? mirrorMethods(impliedMirrors(env, dialect, originalDirectory))),
-    hosts: new ServiceHosts({ dialect, env, ...(cliConfig && { cliConfig }) }),
+    hosts: new ServiceHosts({
+      dialect,
+      env,
+      backendHost: () => findBackendHost(project),
+      ...(cliConfig && { cliConfig }),
+    }),
     env,
     platforms: values.platform.length > 0 ? values.platform : [platformOf(process)],
     directory,

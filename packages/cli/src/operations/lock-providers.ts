@@ -22,7 +22,14 @@ import {
   ServiceHosts,
   withPredecessorLocks,
 } from "@landform/installer";
-import { inProcessProviders, openProject, type Project, saveLocks, testModuleRoots } from "@landform/project";
+import {
+  findBackendHost,
+  inProcessProviders,
+  openProject,
+  type Project,
+  saveLocks,
+  testModuleRoots,
+} from "@landform/project";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import type { CommandContext } from "../command.js";
@@ -95,7 +102,12 @@ export async function lockWithFlags(context: CommandContext, values: Flags, name
     requirements,
     locks: before.value,
     methods: methodsOf(values),
-    hosts: new ServiceHosts({ dialect: project.dialect, env: context.env, ...(cliConfig && { cliConfig }) }),
+    hosts: new ServiceHosts({
+      dialect: project.dialect,
+      env: context.env,
+      backendHost: () => findBackendHost(project),
+      ...(cliConfig && { cliConfig }),
+    }),
     env: context.env,
     platforms: values.platform.length > 0 ? values.platform : [platformOf(process)],
     hasher: project.providerSetup.packages.hasher,

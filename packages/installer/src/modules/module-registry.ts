@@ -3,6 +3,7 @@ import { messageOf } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { discardBody, type HttpAnswer, isHttpProblem, readBytes } from "@landform/http";
 import { serviceUrl } from "../services/discover-services.js";
+import { isBackendAlias } from "../services/host-aliases.js";
 import { registryProblem, type ServiceHosts } from "../services/service-hosts.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 
@@ -35,20 +36,30 @@ export interface NoSuchModule {
 /** Asks module registries (protocol `modules.v1`), each thing once. */
 export class ModuleRegistry {
   readonly #hosts: ServiceHosts;
+  readonly #shared: ModuleRegistry | undefined;
   readonly #versions = new Map<string, Promise<readonly string[] | undefined | NoSuchModule | FetchProblem>>();
   readonly #locations = new Map<string, Promise<ModuleLocation | FetchProblem>>();
 
-  constructor(hosts: ServiceHosts) {
+  /** `shared` keeps the answers for all roots of a command. */
+  constructor(hosts: ServiceHosts, shared?: ModuleRegistry) {
     this.#hosts = hosts;
+    this.#shared = shared;
   }
 
   /** In the registry's order, as it writes them; undefined when its answer makes no sense. */
   versionsOf(source: RegistryModuleSource): Promise<readonly string[] | undefined | NoSuchModule | FetchProblem> {
-    return once(this.#versions, packageName(source), () => this.#askVersions(source));
+    const keeper = this.#keeperOf(source);
+    return once(keeper.#versions, packageName(source), () => keeper.#askVersions(source));
   }
 
   locationOf(source: RegistryModuleSource, version: string): Promise<ModuleLocation | FetchProblem> {
-    return once(this.#locations, `${packageName(source)} ${version}`, () => this.#askLocation(source, version));
+    const keeper = this.#keeperOf(source);
+    return once(keeper.#locations, `${packageName(source)} ${version}`, () => keeper.#askLocation(source, version));
+  }
+
+  /** An alias of the backend's host may mean another host in each root, so its answers are not shared. */
+  #keeperOf({ hostname }: RegistryModuleSource): ModuleRegistry {
+    return isBackendAlias(hostname) ? this : (this.#shared ?? this);
   }
 
   async #askVersions(
@@ -76,7 +87,10 @@ export class ModuleRegistry {
     if (answer.status !== 200 && answer.status !== 204) {
       return fetchProblem(`error getting download location for ${name}: ${answer.statusLine} resp:${body.toString()}`);
     }
-    const readsBody = hasFeature(this.#hosts.dialect, "registryLocationInBody");
+    // OpenTofu's registry sends the address only in the body, also when it answers for another one.
+    const isSubstituted =
+      !isBackendAlias(source.hostname) && (await this.#hosts.serverOf(source.hostname)) !== source.hostname;
+    const readsBody = isSubstituted || hasFeature(this.#hosts.dialect, "registryLocationInBody");
     const header = answer.headers.get("x-terraform-get") ?? "";
     const told = readsBody && answer.status === 200 ? decodeLocation(body.toString()) : undefined;
     const location = told?.location || header;

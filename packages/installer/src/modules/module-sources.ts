@@ -35,7 +35,7 @@ export class ModuleSources {
     onDownload?: DownloadListener,
     shared?: SharedDownloads,
   ) {
-    this.registry = shared?.moduleRegistry(hosts) ?? new ModuleRegistry(hosts);
+    this.registry = new ModuleRegistry(hosts, shared?.moduleRegistry(hosts));
     this.#store = new PackageStore(shared?.modules);
     this.#hosts = hosts;
     this.#onDownload = onDownload;

@@ -2,6 +2,7 @@ import { formatProvider, formatVersion, type Provider } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
+import { isBackendAlias } from "../services/host-aliases.js";
 import { chooseRelease, constraintText, isLockAcceptable } from "./choose-release.js";
 import { type InstalledRelease, installRelease, isInstalled, type Release } from "./install-release.js";
 import type { InstallRequest } from "./install-request.js";
@@ -32,7 +33,9 @@ const atATime = 8;
 /** Choose a version of each provider and put its package in place. Goes on after failures, to report all of them. */
 export async function installProviders(request: InstallRequest): Promise<Installation> {
   const places = { methods: request.methods, hosts: request.hosts, downloadRetries: downloadRetries(request.env) };
-  const sources = request.downloads?.providerSources(places) ?? new ProviderSources(places);
+  // An alias of the backend's host may mean another host in each root, so its answers are not shared.
+  const usesAlias = request.requirements.some(({ provider }) => isBackendAlias(provider.hostname));
+  const sources = (usesAlias ? undefined : request.downloads?.providerSources(places)) ?? new ProviderSources(places);
   const steps = await mapConcurrently(request.requirements, atATime, async (requirement) => ({
     requirement,
     step: await chooseStep(requirement, sources, request),

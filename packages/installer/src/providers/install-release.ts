@@ -2,6 +2,7 @@ import path from "node:path";
 import { formatProvider, formatVersion } from "@landform/addrs";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
+import { substituteRegistry } from "../services/host-aliases.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { DownloadFailure, fetchPackage } from "./fetch-package.js";
@@ -129,8 +130,14 @@ async function checkAgainstLock(location: PackageLocation, release: Release, req
   // A zh: hash is that of an archive, so it says nothing about a directory in an unpacked mirror.
   const hashes = (release.lock?.hashes ?? []).filter((hash) => location.kind === "archive" || !hash.startsWith("zh:"));
   if (hashes.length === 0 || (await matchesHashes(location, hashes, request.hasher))) return;
+  const lock = `"${commandOf(request.dialect)} providers lock"`;
+  const substitute = substituteRegistry(release.provider.hostname, request.env);
+  const advice =
+    substitute === undefined
+      ? `If the lock file was written on another platform, add this one with ${lock}; otherwise the package has changed and should not be trusted`
+      : `LANDFORM_REGISTRY names ${substitute}, which may have its own build of this release. If you trust that build, add its checksums with ${lock}`;
   throw new Error(
-    `the package of ${formatProvider(release.provider)} ${formatVersion(release.version)} has none of the checksums in the lock file. If the lock file was written on another platform, add this one with "${commandOf(request.dialect)} providers lock"; otherwise the package has changed and should not be trusted`,
+    `the package of ${formatProvider(release.provider)} ${formatVersion(release.version)} has none of the checksums in the lock file. ${advice}`,
   );
 }
 

@@ -49,13 +49,14 @@ async function directoryHash(directory: string): Promise<string> {
 }
 
 async function archiveContentHash(file: string): Promise<string> {
-  const files: FileDigest[] = [];
+  // Of two entries with one name, only the later one is unpacked.
+  const files = new Map<string, FileDigest>();
   for await (const entry of archivedFiles(file)) {
     const digest = createHash("sha256");
     for await (const chunk of entry.read()) digest.update(chunk);
-    files.push({ name: entry.name, sha256: digest.digest("hex") });
+    files.set(entry.name, { name: entry.name, sha256: digest.digest("hex") });
   }
-  return hashOfFiles(files);
+  return hashOfFiles([...files.values()]);
 }
 
 /** The `zh:` hash of an archive: of the file itself. */

@@ -4,6 +4,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -77,15 +78,26 @@ describe("placePackage", () => {
     expect(readdirSync(folder).sort()).toEqual(["p", "p.zip", "target"]);
   });
 
-  it("refuses links in archives and leaves what was there", async () => {
-    const archive = path.join(folder, "p.zip");
+  async function archiveWith(...entries: [name: string, content: string, mode: number][]) {
     const zip = new ZipFile();
-    zip.addBuffer(Buffer.from("/etc/passwd"), "link", { mode: 0o120777 });
+    for (const [name, content, mode] of entries) zip.addBuffer(Buffer.from(content), name, { mode });
     zip.end();
-    await pipeline(zip.outputStream, createWriteStream(archive));
+    await pipeline(zip.outputStream, createWriteStream(path.join(folder, "p.zip")));
+    return { kind: "archive", path: path.join(folder, "p.zip") } as const;
+  }
+
+  it("unpacks a link as a plain file, and the last entry of a repeated name", async () => {
+    const archive = await archiveWith(["link", "../outside", 0o120777], ["a", "old", 0o100444], ["a", "new", 0o100644]);
+    const target = path.join(folder, "target");
+    await placePackage(archive, target);
+    expect(["link", "a"].map((name) => readFileSync(path.join(target, name), "utf8"))).toEqual(["../outside", "new"]);
+    expect(await packageHash(archive)).toBe(await packageHash({ kind: "directory", path: target }));
+  });
+
+  it("writes nothing through a link, and leaves what was there", async () => {
+    const archive = await archiveWith(["link", "..", 0o120777], ["link/escaped", "", 0o100644]);
     write("target/old", "");
-    const place = placePackage({ kind: "archive", path: archive }, path.join(folder, "target"));
-    await expect(place).rejects.toThrow('"link" is not a plain file');
+    await expect(placePackage(archive, path.join(folder, "target"))).rejects.toThrow(/link/);
     expect(readdirSync(folder).sort()).toEqual(["p.zip", "target"]);
     expect(readdirSync(path.join(folder, "target"))).toEqual(["old"]);
   });

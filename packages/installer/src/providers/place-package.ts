@@ -96,14 +96,16 @@ async function linkOrCopy(source: string, target: string, isRelative: boolean): 
   }
 }
 
-/** Unpack a zip archive into a new directory. Links in it are refused: a package is plain files. */
+/**
+ * Unpack a zip archive into a new directory. As in Terraform and OpenTofu, a link becomes a plain file that holds the
+ * name of its target, and of two entries with one name the later one counts.
+ */
 export async function unpackArchive(file: string, directory: string): Promise<void> {
   await makeDirectory(directory);
   for await (const entry of archivedFiles(file)) {
-    if (entry.kind === "link")
-      throw new Error(`the archive entry "${entry.name}" is not a plain file below the package`);
     const target = path.join(directory, entry.name);
     await makeDirectory(path.dirname(target));
+    await rm(target, { force: true });
     await pipeline(entry.read(), createWriteStream(target, { flags: "wx" }));
     if (entry.mode !== 0) await chmod(target, entry.mode);
   }

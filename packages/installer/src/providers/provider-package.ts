@@ -48,6 +48,8 @@ export type ArchiveCheck =
 /** What a registry says: the archive's SHA-256 in hex, which is in a list that is signed with one of the keys. */
 export interface SignedSums {
   readonly kind: "signedSums";
+  /** The host that was asked, which need not be the one in the provider's address. */
+  readonly registry: string;
   readonly filename: string;
   readonly sha256: string;
   /** Lines of a sum and a name. */

@@ -1,4 +1,4 @@
-import { normaliseHostname, type Provider, parseProviderPart } from "@landform/addrs";
+import { normaliseHostname, type Provider, parseProviderNamespace, parseProviderPart } from "@landform/addrs";
 import { quoted } from "@landform/diagnostics";
 
 /** Which providers an installation method is for; `*` in a part stands for any. */
@@ -21,11 +21,11 @@ export function parseProviderPattern(text: string, defaultHost: string): Provide
   const hostname = givenHost === undefined || givenHost === wildcard ? (givenHost ?? defaultHost) : hostOf(givenHost);
   if (hostname === undefined)
     return patternError(`invalid hostname in provider matching pattern ${quoted(text)}: ${quoted(givenHost ?? "")}`);
-  const type = partOf(givenType);
+  const type = partOf(givenType, parseProviderPart);
   if (type === undefined) {
     return patternError(`${quoted(givenType)} in the pattern ${quoted(text)} is neither a provider type nor *`);
   }
-  const namespace = partOf(givenNamespace);
+  const namespace = partOf(givenNamespace, parseProviderNamespace);
   if (namespace === undefined) {
     return patternError(`${quoted(givenNamespace)} in the pattern ${quoted(text)} is neither a namespace nor *`);
   }
@@ -55,9 +55,9 @@ function wildcardProblem(text: string, { hostname, namespace, type }: ProviderPa
     : undefined;
 }
 
-function partOf(given: string): string | undefined {
+function partOf(given: string, parse: typeof parseProviderPart): string | undefined {
   if (given === wildcard) return given;
-  const part = parseProviderPart(given);
+  const part = parse(given);
   return typeof part === "string" ? part : undefined;
 }
 

@@ -34,7 +34,7 @@ export async function discoverServices(request: DiscoveryRequest): Promise<HostS
   const url = new URL(`https://${hostname}/.well-known/terraform.json`);
   if (configured !== undefined) return { kind: "services", url, services: configured };
   const headers = { Accept: "application/json", ...(token !== undefined && { Authorization: `Bearer ${token}` }) };
-  const answer = await http.send({ url, headers, redirects: maxRedirects, timeoutMs: limits.timeoutMs });
+  const answer = await http.send({ url, headers, redirects: maxRedirects, ...limits });
   if (isHttpProblem(answer)) return discoveryError(`failed to request discovery document: ${answer.message}`);
   if (answer.url.protocol !== "https:") {
     discardBody(answer);

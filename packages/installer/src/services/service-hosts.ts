@@ -6,6 +6,7 @@ import type { RepositoryAddress } from "../oci/repository-address.js";
 import { credentialsFile, tokenFor } from "./credentials.js";
 import { type CredentialsHelper, findCredentialsHelper, type HelperError } from "./credentials-helper.js";
 import { type DiscoveryError, discoverServices, type HostServices } from "./discover-services.js";
+import { hostnameIn, isBackendAlias, substituteRegistry } from "./host-aliases.js";
 import { type RegistryLimits, registryLimits } from "./registry-limits.js";
 
 export interface ServiceHostsOptions {
@@ -16,6 +17,8 @@ export interface ServiceHostsOptions {
   readonly http?: HttpClient;
   /** Cancels requests and downloads. */
   readonly signal?: AbortSignal | undefined;
+  /** Finds the host of the `cloud` or `remote` backend. It is called only for an address at `localterraform.com`. */
+  readonly backendHost?: () => Promise<string | undefined>;
 }
 
 /**
@@ -29,33 +32,52 @@ export class ServiceHosts {
   readonly dialect: Dialect;
   readonly #env: ServiceHostsOptions["env"];
   readonly #cliConfig: CliConfig;
+  readonly #backendHost: ServiceHostsOptions["backendHost"];
+  readonly #servers = new Map<string, Promise<string>>();
   readonly #services = new Map<string, Promise<HostServices | DiscoveryError>>();
   readonly #tokens = new Map<string, Promise<string | undefined | HelperError>>();
   readonly #ociSessions = new Map<string, Promise<RegistrySession>>();
   #helper: Promise<CredentialsHelper | undefined> | undefined;
 
-  constructor({ dialect, env, cliConfig = emptyCliConfig, http, signal }: ServiceHostsOptions) {
+  constructor({ dialect, env, cliConfig = emptyCliConfig, http, signal, backendHost }: ServiceHostsOptions) {
     this.http = http ?? new HttpClient({ dialect, env, signal });
     this.limits = registryLimits(env, cliConfig.registryProtocols);
     this.dialect = dialect;
     this.#env = env;
     this.#cliConfig = cliConfig;
+    this.#backendHost = backendHost;
+  }
+
+  /** The host that answers for the addresses at `hostname`. Requests carry that host's token, and never the alias's. */
+  serverOf(hostname: string): Promise<string> {
+    return once(this.#servers, hostname, async () => {
+      // The agents of HCP Terraform define the alias with a `host` block.
+      const needsBackend = isBackendAlias(hostname) && !this.#cliConfig.hosts.has(hostname);
+      const other = needsBackend ? await this.#backendHost?.() : substituteRegistry(hostname, this.#env);
+      return other === undefined ? hostname : (hostnameIn(other) ?? other);
+    });
   }
 
   /** What a host offers; `serviceUrl` finds a service's address in that. `hostname` is normalised. */
-  discover(hostname: string): Promise<HostServices | DiscoveryError> {
-    return once(this.#services, hostname, () => this.#discover(hostname));
+  async discover(hostname: string): Promise<HostServices | DiscoveryError> {
+    const server = await this.serverOf(hostname);
+    if (server !== hostname && hostnameIn(server) === undefined) {
+      const setting = isBackendAlias(hostname) ? "the backend's hostname" : "LANDFORM_REGISTRY";
+      const message = `${setting} is ${JSON.stringify(server)}. Set it to the name of a host, without "https://" or a path`;
+      return { kind: "discoveryError", message };
+    }
+    return once(this.#services, server, () => this.#discover(server));
   }
 
   /** The user's token for a host; one that cannot be had is none (`tokenProblem` tells why). */
   async tokenFor(hostname: string): Promise<string | undefined> {
-    const token = await this.#tokenOf(hostname);
+    const token = await this.#tokenOf(await this.serverOf(hostname));
     return typeof token === "string" ? token : undefined;
   }
 
   /** Why the user's program that keeps tokens does not give one. */
   async tokenProblem(hostname: string): Promise<string | undefined> {
-    const token = await this.#tokenOf(hostname);
+    const token = await this.#tokenOf(await this.serverOf(hostname));
     return typeof token === "object" ? token.message : undefined;
   }
 
@@ -99,12 +121,12 @@ export class ServiceHosts {
 
   async #discover(hostname: string): Promise<HostServices | DiscoveryError> {
     const configured = this.#cliConfig.hosts.get(hostname);
-    const token = configured === undefined ? await this.tokenFor(hostname) : undefined;
+    const token = configured === undefined ? await this.#tokenOf(hostname) : undefined;
     return discoverServices({
       hostname,
       http: this.http,
       limits: this.limits,
-      ...(token !== undefined && { token }),
+      ...(typeof token === "string" && { token }),
       ...(configured !== undefined && { configured }),
     });
   }

@@ -36,6 +36,7 @@ import { embeddedVersion, locksEmbedded } from "../providers/embedded-locks.js";
 import { translateProviders } from "../providers/translate-providers.js";
 import { testModuleRoots } from "../test-runner/test-modules.js";
 import { defaultTestDirectory } from "../test-runner/test-project.js";
+import { findBackendHost } from "./backend-host.js";
 
 export interface InitProvidersOptions {
   readonly state?: State;
@@ -123,7 +124,13 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     requirements: toInstall,
     locks: locks.value,
     methods: methodsOf(cliConfig, project, options),
-    hosts: new ServiceHosts({ dialect, env: options.env, cliConfig, signal: options.signal }),
+    hosts: new ServiceHosts({
+      dialect,
+      env: options.env,
+      cliConfig,
+      signal: options.signal,
+      backendHost: () => findBackendHost(project),
+    }),
     env: options.env,
     upgrade: options.upgrade === true,
     directory: project.dataDirectory.providers,

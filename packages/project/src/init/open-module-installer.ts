@@ -12,6 +12,7 @@ import {
   ServiceHosts,
   type SharedDownloads,
 } from "@landform/installer";
+import { findBackendHost } from "./backend-host.js";
 
 export interface ModuleInstallOptions {
   readonly dialect: Dialect;
@@ -40,8 +41,9 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
   const { dialect, directory = ".", env = {}, cliConfig, upgrade, onEvent, signal, folder = "modules" } = options;
   const dataDirectory = dataDirectoryOf(directory, env);
   const parent = path.isAbsolute(dataDirectory.name) ? dataDirectory.name : path.join(directory, dataDirectory.name);
+  const backendHost = () => findBackendHost({ dialect, directory, env });
   const hosts = options.mayFetch
-    ? new ServiceHosts({ dialect, env, signal, ...(cliConfig && { cliConfig }) })
+    ? new ServiceHosts({ dialect, env, signal, backendHost, ...(cliConfig && { cliConfig }) })
     : undefined;
   return new ModuleInstaller({
     dialect,

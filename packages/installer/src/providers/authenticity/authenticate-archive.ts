@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import type { Provider } from "@landform/addrs";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { type Dialect, dialects, hasFeature } from "@landform/dialect";
 import { archiveFileHash } from "../package-hash.js";
 import type { PackageHasher } from "../package-hasher.js";
 import type { Platform } from "../platform.js";
@@ -107,9 +107,10 @@ async function checkReport(
 }
 
 /** OpenTofu's own registry has providers whose makers' keys it does not know. */
-function maySkipSignature({ keys }: SignedSums, { provider, dialect, env }: AuthenticationRequest): boolean {
-  if (!hasFeature(dialect, "optionalSignatures") || keys.length > 0) return false;
-  return provider.hostname === dialect.registryHost && env.OPENTOFU_ENFORCE_GPG_VALIDATION !== "true";
+function maySkipSignature({ keys, registry }: SignedSums, { provider, dialect, env }: AuthenticationRequest): boolean {
+  if (keys.length > 0 || registry !== dialects.tofu.registryHost) return false;
+  const isSubstitute = registry !== provider.hostname;
+  return (isSubstitute || hasFeature(dialect, "optionalSignatures")) && env.OPENTOFU_ENFORCE_GPG_VALIDATION !== "true";
 }
 
 /** By name of the archive. */

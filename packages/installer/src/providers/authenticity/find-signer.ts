@@ -14,19 +14,17 @@ export type SignerSearch =
   | { readonly kind: "revoked" | "invalid"; readonly message: string };
 
 /**
- * Verify a detached signature, binary or armored, with any of `keys`. Rejects if it cannot be parsed.
+ * Verify a detached signature with any of `keys`. Rejects if it cannot be parsed.
  *
  * OpenPGP.js's own `verify` requires the key to have been valid when it signed. A registry holds one copy of a key,
  * which may be older or newer than a release, so packets are verified one by one and dates are not compared.
  */
 export async function findSigner(
   data: Uint8Array,
-  signature: Uint8Array | string,
+  signature: Uint8Array,
   keys: readonly openpgp.Key[],
 ): Promise<SignerSearch> {
-  const { packets } = await (typeof signature === "string"
-    ? openpgp.readSignature({ armoredSignature: signature })
-    : openpgp.readSignature({ binarySignature: signature }));
+  const { packets } = await openpgp.readSignature({ binarySignature: signature });
   for (const packet of packets.filter((one) => one instanceof openpgp.SignaturePacket)) {
     for (const key of keys) {
       const found = await checkSignature(data, packet, key);

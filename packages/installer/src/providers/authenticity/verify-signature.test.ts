@@ -47,6 +47,22 @@ describe("verifySignature", () => {
     expect(await verifySignature({ sums, signature, keys }, lenient)).toEqual({ level: "self", keyId: maker.id });
   });
 
+  it.each([
+    { name: "a leading space", damage: (text: string) => ` ${text}` },
+    { name: "indented lines", damage: (text: string) => text.replace(/^/gm, "\t ") },
+    { name: "carriage returns", damage: (text: string) => text.replaceAll("\n", "\r\n") },
+    { name: "text around it", damage: (text: string) => `Our key:\n\n${text}\nThanks` },
+    { name: "headers", damage: (text: string) => text.replace("\n", "\nVersion:1\nOwn: x\n") },
+    { name: "a wrong checksum", damage: (text: string) => text.replace(/^=.{4}$/m, "=AAAA") },
+    { name: "a damaged last line", damage: (text: string) => text.replace(/-+\s*$/, "") },
+    { name: "no last line", damage: (text: string) => text.replace(/-----END.*/, "") },
+    { name: "neither checksum nor last line", damage: (text: string) => text.replace(/^(=.{4}|-----END.*)$/gm, "") },
+  ])("reads a key with $name", async ({ damage }) => {
+    const maker = await newKey();
+    const release = { sums, signature: await maker.sign(sums), keys: published(damage(maker.armored)) };
+    expect(await verifySignature(release, lenient)).toEqual({ level: "self", keyId: maker.id });
+  });
+
   it("tells official releases and those of partners apart", async () => {
     const [official, partners, maker] = await Promise.all([newKey(), newKey(), newKey()]);
     const options = {

@@ -2,6 +2,7 @@ import { messageOf } from "@landform/diagnostics";
 import type { Key } from "openpgp";
 import type { SignedSums, SigningKey } from "../provider-package.js";
 import type { Signer } from "./authenticity.js";
+import { decodeArmor } from "./decode-armor.js";
 import { officialKeyFingerprint, partnersKey } from "./trusted-keys.js";
 
 export interface SignatureProblem {
@@ -23,6 +24,8 @@ export interface TrustedKeys {
   readonly partnersKey: string;
 }
 
+const noArmor = "no armored data found";
+
 const hashicorp: TrustedKeys = { officialFingerprint: officialKeyFingerprint, partnersKey };
 
 /** Find who signed the list of sums, trying each key in turn. If none did, report the first failure. */
@@ -33,7 +36,8 @@ export async function verifySignature(
   const [{ readKeys }, { findSigner }] = await Promise.all([import("openpgp"), import("./find-signer.js")]);
   const problems: SignatureProblem[] = [];
   for (const key of keys) {
-    const keyring = await readKeys({ armoredKeys: key.armored }).catch(armorProblem);
+    const binaryKeys = decodeArmor(key.armored);
+    const keyring = binaryKeys === undefined ? noArmor : await readKeys({ binaryKeys }).catch(parseProblem);
     if (typeof keyring === "string") {
       problems.push(signatureProblem(`error decoding signing key: openpgp: invalid argument: ${keyring}`));
       continue;
@@ -68,21 +72,16 @@ async function levelOf(signer: Key, key: SigningKey, trusted: TrustedKeys): Prom
 
 /** Why `trustSignature` is not a signature of the key by the holder of `partners`; undefined if it is. */
 async function trustProblem({ armored, trustSignature }: SigningKey, partners: string): Promise<string | undefined> {
-  const [{ readKeys, unarmor }, { findSigner }] = await Promise.all([import("openpgp"), import("./find-signer.js")]);
+  const [{ readKeys }, { findSigner }] = await Promise.all([import("openpgp"), import("./find-signer.js")]);
   try {
-    const { data } = await unarmor(armored);
-    if (!(data instanceof Uint8Array)) return "the key cannot be read";
-    const found = await findSigner(data, trustSignature, await readKeys({ armoredKeys: partners }));
+    const [data, signature] = [decodeArmor(armored), decodeArmor(trustSignature)];
+    if (data === undefined || signature === undefined) return noArmor;
+    const found = await findSigner(data, signature, await readKeys({ armoredKeys: partners }));
     if (found.kind === "verified") return undefined;
     return found.kind === "unknown" ? "signature made by unknown entity" : found.message;
   } catch (error) {
     return parseProblem(error);
   }
-}
-
-function armorProblem(error: unknown): string {
-  const message = parseProblem(error);
-  return message.includes("armor") ? "no armored data found" : message;
 }
 
 function parseProblem(error: unknown): string {

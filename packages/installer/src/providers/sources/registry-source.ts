@@ -61,7 +61,8 @@ export class RegistrySource implements PackageSource {
     if (typeof signature === "string")
       return this.#queryFailed(provider, `failed to retrieve cryptographic signature for provider: ${signature}`);
     const { url, filename, sha256, keys, packages } = download;
-    const check = { kind: "signedSums", filename, sha256, sums, signature, keys, packages } as const;
+    const registry = await this.#hosts.serverOf(this.#hostname);
+    const check = { kind: "signedSums", registry, filename, sha256, sums, signature, keys, packages } as const;
     const location = { kind: "remote", ...url, retries: this.#retries, check } as const;
     return { provider, version, platform, location };
   }
@@ -85,14 +86,11 @@ export class RegistrySource implements PackageSource {
   async #askForReleases(provider: Provider): Promise<Releases | SourceProblem> {
     const answer = await this.#ask(`${provider.namespace}/${provider.type}/versions`, provider);
     if (answer.kind !== "document") return answer;
-    const releases: ReleaseProtocols[] = [];
-    for (const entry of objectsIn(answer.document, "versions")) {
-      const text = textIn(entry, "version");
-      const version = parseVersion(text);
-      if (version === undefined)
-        return this.#queryFailed(provider, `the registry lists "${text}", which is not a version such as 1.2.3`);
-      releases.push({ version, protocols: textsIn(entry, "protocols") });
-    }
+    // One badly named tag must not make all other releases unavailable.
+    const releases = objectsIn(answer.document, "versions").flatMap((entry): ReleaseProtocols[] => {
+      const version = parseVersion(textIn(entry, "version"));
+      return version === undefined ? [] : [{ version, protocols: textsIn(entry, "protocols") }];
+    });
     return { kind: "releases", releases, warnings: textsIn(answer.document, "warnings") };
   }
 
@@ -115,25 +113,26 @@ export class RegistrySource implements PackageSource {
   }
 
   async #address(): Promise<URL | SourceProblem> {
+    const server = await this.#hosts.serverOf(this.#hostname);
     const host = await this.#hosts.discover(this.#hostname);
-    if (host.kind === "discoveryError") return failed(`could not connect to ${this.#hostname}: ${host.message}`);
+    if (host.kind === "discoveryError") return failed(`could not connect to ${server}: ${host.message}`);
     const address = serviceUrl(host, "providers.v1");
     if (address === undefined) {
       const hasOtherVersion = [...host.services.keys()].some((id) => /^providers\.v\d+$/.test(id));
       return { kind: "noRegistry", hasOtherVersion };
     }
     const tokenProblem = await this.#hosts.tokenProblem(this.#hostname);
-    if (tokenProblem !== undefined)
-      return failed(`failed to retrieve credentials for ${this.#hostname}: ${tokenProblem}`);
+    if (tokenProblem !== undefined) return failed(`failed to retrieve credentials for ${server}: ${tokenProblem}`);
     // Paths are below it, whether or not it says so.
     return address.pathname.endsWith("/") ? address : new URL(`${address.pathname}/`, address);
   }
 
   async #refusal(): Promise<string> {
+    const server = await this.#hosts.serverOf(this.#hostname);
     const hasToken = (await this.#hosts.tokenFor(this.#hostname)) !== undefined;
     return hasToken
-      ? `host ${this.#hostname} rejected the given authentication credentials`
-      : `host ${this.#hostname} requires authentication credentials`;
+      ? `host ${server} rejected the given authentication credentials`
+      : `host ${server} requires authentication credentials`;
   }
 
   /** Of the release's checksums. Why not, in a text. */
