@@ -74,7 +74,7 @@ export async function bundleLibrary(root, outdir) {
     input: Object.fromEntries(libraryEntries(root)),
     // Bundled CommonJS libraries mention it; ssh2 only does so for a program on Windows that is not shipped.
     transform: { ...common.transform, define: { __dirname: "import.meta.dirname" } },
-    plugins: [...common.plugins, ...tools, minifiedThirdParties, webCryptoOnly, bufferAlloc, awsHome],
+    plugins: [...common.plugins, ...tools, minifiedThirdParties, webCryptoOnly, bufferAlloc, awsHome, rareCurves],
     output: {
       dir: path.join(outdir, "lib"),
       format: "esm",
@@ -157,7 +157,7 @@ function bundleVendor(vendor, specifiers, { root, outdir }) {
     preserveEntrySignatures: "strict",
     // DBOS has logs and traces of its own, which we leave off.
     external: [...optionalPackages, ...(vendor === "dbos" ? [/^winston/, vendors.opentelemetry] : [])],
-    plugins: [otherBundles, awsHome],
+    plugins: [otherBundles, awsHome, rareCurves],
     // These libraries read the names of their classes, to name errors and commands.
     output: { ...commonJs, dir: outdir, chunkFileNames: `vendor.${vendor}.[name].cjs`, keepNames: true },
   });
@@ -275,6 +275,22 @@ const bufferAlloc = {
   transform: {
     filter: { id: /\/seek-bzip\/lib\/\w+\.js$/ },
     handler: (code) => ({ code: code.replaceAll("new Buffer(", "Buffer.alloc("), map: null }),
+  },
+};
+
+/** OpenPGP.js loads its helper for Brainpool and secp256k1 keys in a way that a bundler cannot follow. */
+const rareCurves = {
+  name: "rare-curves",
+  transform: {
+    filter: { id: /[/\\]openpgp[/\\]dist[/\\]/ },
+    handler(code, id) {
+      const hiddenImport = "util.nodeRequire('eckey-utils')";
+      if (!code.includes(hiddenImport)) this.error(`${id} no longer loads eckey-utils in the known way`);
+      return {
+        code: `import curveHelper from "eckey-utils";\n${code.replaceAll(hiddenImport, "curveHelper")}`,
+        map: null,
+      };
+    },
   },
 };
 

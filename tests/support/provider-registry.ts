@@ -53,8 +53,12 @@ export interface SigningKey {
   sign(data: Uint8Array): Promise<Uint8Array>;
 }
 
-export async function generateSigningKey(name = "Example"): Promise<SigningKey> {
-  const { privateKey, publicKey } = await generateKey({ type: "ecc", userIDs: [{ name, email: "a@example.com" }] });
+export async function generateSigningKey(name = "Example", curve?: "brainpoolP256r1"): Promise<SigningKey> {
+  const { privateKey, publicKey } = await generateKey({
+    type: "ecc",
+    ...(curve && { curve }),
+    userIDs: [{ name, email: "a@example.com" }],
+  });
   const key = await readPrivateKey({ armoredKey: privateKey });
   return {
     id: key.getKeyID().toHex().toUpperCase(),

@@ -1,4 +1,4 @@
-import { hasFeature, ownNameOf } from "@landform/dialect";
+import { hasFeature, isLaterThanKnown, laterThanKnownText, ownNameOf } from "@landform/dialect";
 import { isWorkspaceName } from "@landform/project";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import type { CommandContext } from "./command.js";
@@ -80,6 +80,8 @@ async function runCommand(
     const { reportError } = await import("./views/report.js");
     return reportError(context, summary, detail);
   }
+  if (evaluatingCommands.has(name) && isLaterThanKnown(context.dialect))
+    context.terminal.err(`${laterThanKnownText(context.dialect)}\n`);
   const own = { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) };
   const unitFile = unitFileFor(name, args, context);
   const run = async (given: CommandContext): Promise<number> => {
@@ -99,6 +101,9 @@ async function runCommand(
   const { withTrace } = await import("./tracing.js");
   return withTrace(own, name.replace("_", " "), run);
 }
+
+/** The commands that say so if the dialect's rules are older than the release that was asked for. */
+const evaluatingCommands: ReadonlySet<string> = new Set(["init", "validate", "plan", "apply", "destroy", "test"]);
 
 function asksForTraces({ OTEL_TRACES_EXPORTER = "", OTEL_SDK_DISABLED = "" }: CommandContext["env"]): boolean {
   return OTEL_TRACES_EXPORTER.split(",").some((name) => name.trim() === "otlp") && !/^true$/i.test(OTEL_SDK_DISABLED);

@@ -15,5 +15,13 @@ export {
 } from "./dialects.js";
 export type { FeatureReleases } from "./feature-releases.js";
 export { type LanguageFeature, languageHas, languageNote } from "./language-features.js";
-export { compareReleases, describeSeries, findRelease, publishedReleases, usualReleases } from "./releases.js";
+export {
+  compareReleases,
+  describeSeries,
+  findRelease,
+  isLaterThanKnown,
+  laterThanKnownText,
+  publishedReleases,
+  usualReleases,
+} from "./releases.js";
 export { managedTools, toolListFiles } from "./version-managers.js";

@@ -58,11 +58,31 @@ export function releaseOf(tool: Tool, version: string): Dialect {
   return { ...tools[tool], version };
 }
 
-/** The dialect for `1.MINOR` or `1.MINOR.PATCH`. Undefined for other text, and for a series that is not known. */
+/**
+ * The dialect for `1.MINOR` or `1.MINOR.PATCH`. Undefined for other text, and for a series before the first known one.
+ * A series after the last known one keeps its number, and so has every feature of that one.
+ */
 export function findRelease(tool: Tool, version: string): Dialect | undefined {
-  const [, minor, patch] = /^1\.(0|[1-9]\d*)(?:\.(0|[1-9]\d{0,2}))?$/.exec(version) ?? [];
-  const found = knownSeries[tool].find((each) => String(each.minor) === minor);
-  return found && releaseOf(tool, `1.${minor}.${patch ?? found.usualPatch}`);
+  const [, minor, patch] = /^1\.(0|[1-9]\d?)(?:\.(0|[1-9]\d{0,2}))?$/.exec(version) ?? [];
+  const usualPatch = isLaterThanKnown({ name: tool, version })
+    ? 0
+    : knownSeries[tool].find((each) => String(each.minor) === minor)?.usualPatch;
+  if (minor === undefined || usualPatch === undefined) return undefined;
+  return releaseOf(tool, `1.${minor}.${patch ?? usualPatch}`);
+}
+
+/** Whether the release belongs to a series that came after all known ones. */
+export function isLaterThanKnown({ name, version }: Pick<Dialect, "name" | "version">): boolean {
+  return Number(version.split(".")[1]) > lastMinor(name);
+}
+
+/** The line that tells a user which rules a release that `isLaterThanKnown` gets. */
+export function laterThanKnownText({ name, productName, version }: Dialect): string {
+  return `${productName} ${version} is newer than this landform, so this run follows the rules of ${productName} 1.${lastMinor(name)}.`;
+}
+
+function lastMinor(tool: Tool): number {
+  return knownSeries[tool].at(-1)?.minor ?? 0;
 }
 
 /** Every published release of the known series, oldest first. */

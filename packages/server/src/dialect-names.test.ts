@@ -6,7 +6,7 @@ it.each([
   ["go-tfe", "1.3.0", "terraform-1.3.0"],
   ["go-tfe", "1.11.4", "terraform"],
   ["go-tfe", "1.12.0", "terraform-1.12.0"],
-  ["go-tfe", "1.99.0", "terraform-1.17"],
+  ["go-tfe", "1.99.0", "terraform-1.99"],
   ["OpenTofu/1.11.5", "1.11.5", "tofu-1.11.5"],
   ["curl/8.0", undefined, undefined],
 ])("%s %s is %s", (userAgent, version, want) => {

@@ -86,7 +86,7 @@ provider_installation {
     expect(readdirSync(box.directory, { recursive: true }).sort()).toEqual(files);
     return problem?.message.replace(/^error downloading '.*?': /, "").replaceAll(host, "HOST") ?? "installed";
   };
-  return { url, host, requests, box, pull, init: () => box.run(["init", "-no-color"], { env, dialect: "tofu" }) };
+  return { url, host, requests, box, env, pull, init: () => box.run(["init", "-no-color"], { env, dialect: "tofu" }) };
 }
 
 describe("an oci:// package", () => {
@@ -202,6 +202,23 @@ describe("init", () => {
     expect(stdout).toContain("- Installed example.com/ex/alpha v1.1.0+b (verified checksum)");
     expect(box.read(".terraform.lock.hcl")).toContain(digestOf(plugin).replace("sha256", "zh"));
     expect(elsewhere.requests).toEqual(["page"]);
+  });
+
+  it("locks the packages of the repositories that -oci-mirror names", async () => {
+    const plugin = await archiveOf({ provider: "ex/alpha", version: "1.0.0" }, platform);
+    const target = manifest("provider-target", { layers: [descriptor(plugin)] });
+    const { host, box, env } = await start({
+      "v2/ex/alpha/tags/list": tags(["1.0.0"]),
+      "v2/ex/alpha/manifests/1.0.0": index(target.body, os),
+      [`v2/ex/alpha/manifests/${digestOf(target.body)}`]: target,
+      [`v2/ex/alpha/blobs/${digestOf(plugin)}`]: { body: plugin, requires: basic },
+    });
+    box.write({ "main.tf": required("example.com/ex/alpha") });
+    const lock = (template: string) =>
+      box.run(["providers", "lock", `-oci-mirror=${host}/${template}`], { env, dialect: "tofu" });
+    expect((await lock("{name}")).stderr).toContain("Invalid OCI mirror URI template");
+    expect(await lock("{namespace}/{type}")).toMatchObject({ code: 0, stderr: "" });
+    expect(box.read(".terraform.lock.hcl")).toContain(digestOf(plugin).replace("sha256", "zh"));
   });
 
   it.each([

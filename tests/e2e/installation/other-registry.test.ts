@@ -7,12 +7,14 @@ import { platform } from "../../support/provider-mirror.js";
 import {
   type Answers,
   certificate,
+  generateSigningKey,
   type RegistryAnswer,
   startRegistry,
   startWebServer,
 } from "../../support/provider-registry.js";
 import { sandbox } from "../../support/sandbox.js";
 
+const usualKey = await generateSigningKey();
 const download = `my_org/alpha/1.0.0/download/${platform.replace("_", "/")}`;
 const withoutKeys: Answers = {
   [download]: ({ body }) => ({ body: { ...(body as object), signing_keys: { gpg_public_keys: [] } } }),
@@ -22,7 +24,7 @@ const withoutKeys: Answers = {
 async function setUp(
   addressed: string,
   asked: string,
-  { answers = {} as Answers, isOpenTofu = false, backend = "" } = {},
+  { answers = {} as Answers, isOpenTofu = false, backend = "", key = usualKey } = {},
 ) {
   const zip = new ZipFile();
   zip.addBuffer(Buffer.from('output "x" { value = 1 }\n'), "main.tf");
@@ -36,7 +38,7 @@ async function setUp(
     isOpenTofu ? { body: { location } } : { status: 204, headers: { "X-Terraform-Get": location }, body: "" },
   );
   documents.set("net.zip", { body: await buffer(zip.outputStream) });
-  const providers = await startRegistry([{ provider: "my_org/alpha", version: "1.0.0" }], { answers });
+  const providers = await startRegistry([{ provider: "my_org/alpha", version: "1.0.0" }], { answers, key });
   const box = sandbox();
   box.write({
     "main.tf": `${required(`${addressed}/my_org/alpha`)}module "net" { source = "${addressed}/ex/net/aws" }\n`,
@@ -127,4 +129,10 @@ it("passes over a listed version that does not parse", async () => {
   const answers = { "my_org/alpha/versions": () => ({ body: { versions } }) };
   const { run } = await setUp("reg.test", "reg.test", { answers });
   expect((await run(["init", "-no-color"])).stdout).toContain("Installed reg.test/my_org/alpha v1.0.0");
+});
+
+it("verifies a key on a curve for which the bundle needs a helper", async () => {
+  const key = await generateSigningKey("Example", "brainpoolP256r1");
+  const { run } = await setUp("reg.test", "reg.test", { key });
+  expect((await run(["init", "-no-color"])).stdout).toContain(`key ID ${key.id}`);
 });

@@ -42,6 +42,7 @@ export const lockFlags = {
   platform: flag.list(),
   "fs-mirror": flag.optionalString(),
   "net-mirror": flag.optionalString(),
+  "oci-mirror": flag.optionalString(),
   "enable-plugin-cache": flag.bool(),
 };
 
@@ -49,6 +50,7 @@ export const lockOptions: readonly OptionHelp[] = [
   { flag: "-enable-plugin-cache", text: "Use the configured plugin cache, and add downloaded packages to it." },
   { flag: "-fs-mirror=dir", text: "Take packages from this mirror directory." },
   { flag: "-net-mirror=url", text: "Take packages from this network mirror." },
+  { flag: "-oci-mirror=template", text: "Take packages from OCI repositories such as example.com/{namespace}/{type}." },
   {
     flag: "-platform=os_arch",
     text: "A platform to add checksums for. Defaults to the current one. Can be repeated.",
@@ -57,15 +59,23 @@ export const lockOptions: readonly OptionHelp[] = [
 
 type Flags = FlagValues<typeof lockFlags>;
 
+/** A placeholder in the template of `-oci-mirror`. An `oci_mirror` block writes it with a dollar sign before it. */
+const addressPart = /\{(?:hostname|namespace|type)\}/g;
+
 function flagProblem(values: Flags): Diagnostic | undefined {
-  if (values["fs-mirror"] !== undefined && values["net-mirror"] !== undefined) {
-    const detail = "Checksums come from one mirror. Remove either -fs-mirror or -net-mirror.";
+  const mirrors = [values["fs-mirror"], values["net-mirror"], values["oci-mirror"]];
+  if (mirrors.filter((mirror) => mirror !== undefined).length > 1) {
+    const detail = "Checksums come from one mirror. Give only one of -fs-mirror, -net-mirror and -oci-mirror.";
     return { severity: "error", summary: "Invalid installation method options", detail };
   }
   const url = values["net-mirror"];
   if (url !== undefined && !(URL.canParse(url) && new URL(url).protocol === "https:")) {
     const detail = "Give -net-mirror the mirror's URL, starting with https://.";
     return { severity: "error", summary: "Invalid network mirror URL", detail };
+  }
+  if (/[{}$]/.test(values["oci-mirror"]?.replace(addressPart, "") ?? "")) {
+    const detail = "The template of -oci-mirror may contain only the placeholders {hostname}, {namespace} and {type}.";
+    return { severity: "error", summary: "Invalid OCI mirror URI template", detail };
   }
   return invalidPlatform(values.platform);
 }
@@ -137,6 +147,9 @@ function methodsOf(values: Flags): readonly InstallationMethod[] {
   const directory = values["fs-mirror"];
   const url = values["net-mirror"];
   if (directory !== undefined) return mirrorMethods([directory]);
+  const repositoryTemplate = values["oci-mirror"]?.replace(addressPart, (part) => `$${part}`);
+  if (repositoryTemplate !== undefined)
+    return [{ source: { kind: "ociMirror", repositoryTemplate }, include: [], exclude: [] }];
   return url === undefined
     ? impliedMethods([])
     : [{ source: { kind: "networkMirror", url }, include: [], exclude: [] }];

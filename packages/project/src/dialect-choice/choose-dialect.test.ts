@@ -60,7 +60,7 @@ describe("version files", () => {
     );
   });
 
-  it.each(["0.13.7", "1.99.0", "newest", "latest:(", "latest:^0.12"])("refuses %j", async (text) => {
+  it.each(["0.13.7", "2.0.0", "newest", "latest:(", "latest:^0.12"])("refuses %j", async (text) => {
     expect(await choose({ ".terraform-version": text })).toBe("Unsupported release");
   });
 
@@ -87,6 +87,24 @@ it.each([
   ['[tools]\nterraform-docs = "0.19"\n[tasks]\nterraform = "1.5.7"', "tofu 1.12.6?"],
 ])("mise.toml with %j is %s", async (text, want) => {
   expect(await choose({ "mise.toml": text })).toBe(want);
+});
+
+it.each([
+  [{ ".terraform-version": "1.30.2" }, "terraform 1.30.2"],
+  [{ ".terraform-version": "1.30" }, "terraform 1.30.0"],
+  [{ ".terraform-version": "latest:^1\\.30" }, "terraform 1.30.0"],
+  [{ ".terraform-version": "min-required", "a.tf": requiring(">= 1.30.1") }, "terraform 1.30.1"],
+  [{ ".tool-versions": "opentofu 1.30.1" }, "tofu 1.30.1"],
+  [{ "landform.hcl": 'dialect = "tofu-1.30"' }, "tofu 1.30.0"],
+  [{ "a.tf": requiring("~> 1.30") }, "terraform 1.30.0?"],
+  [{ "a.tf": requiring("> 1.30.0, < 1.40") }, "terraform 1.30.1?"],
+  [{ "a.tf": requiring("= v1.30.4") }, "terraform 1.30.4?"],
+  [{ "a.tofu": requiring(">= 1.30") }, "tofu 1.30.0?"],
+  [{ "a.tf": requiring(">= 1.14, < 1.30") }, "terraform 1.15.5?"],
+  [{ "a.tf": requiring(">= 1.30"), ...lock("opentofu.org") }, "tofu 1.12.6?"],
+  [{ "a.tf": requiring("< 1.30"), ".terraform-version": "latest" }, "terraform 1.15.5"],
+])("with a release that is later than all known ones, %j is %s", async (files, want) => {
+  expect(await choose(files)).toBe(want);
 });
 
 describe("landform.hcl", () => {
@@ -173,7 +191,7 @@ describe("the order of the rules", () => {
     ["a compact state without providers", stored("1.9.1", "", 0), {}, "tofu 1.9.1+?"],
     ["a state that is too old", stored("0.14.11", tf), {}, "terraform 1.15.5?"],
     ["a state of an old release", stored("1.2.3", tf), {}, "terraform 1.2.3+?"],
-    ["a state that is too new", stored("1.30.0", tf), {}, "terraform 1.17.0+?"],
+    ["a state that is too new", stored("1.30.0", tf), {}, "terraform 1.30.0+?"],
     ["the state, not the last init", { ...record({ path: "s" }), s: state("1.9.8", tf) }, {}, "terraform 1.9.8+?"],
     ["no release from the last init", { ...record(), ...lock(tf) }, {}, "terraform 1.15.5?"],
   ])("%s", async (_, files, options, want) => {

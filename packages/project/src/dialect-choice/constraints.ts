@@ -36,13 +36,24 @@ export function isAllowed(dialect: Dialect, constraints: readonly Constraint[]):
   );
 }
 
-/** The published releases of a tool, and the later patch releases that `texts` name. Oldest first. */
+/** The published releases of a tool, and the later ones that `texts` name. Oldest first. */
 export function candidateReleases(tool: Tool, texts: readonly Pick<Constraint, "text">[]): readonly Dialect[] {
   const published = publishedReleases(tool);
-  const named = new Set(texts.flatMap(({ text }) => text.match(/\b1\.\d+\.\d+/g) ?? []));
+  const named = new Set(texts.flatMap(({ text }) => releasesNamedIn(text)));
   for (const { version } of published) named.delete(version);
   const later = [...named].flatMap((version) => findRelease(tool, version) ?? []);
   return [...published, ...later].sort((a, b) => compareReleases(a.version, b.version));
+}
+
+/** A version in a constraint or in a pattern of tfenv, whose dots may be escaped, and a `>` before it. */
+const namedVersion = /((?<!~)>\s*v?)?(?<![\d.])1\\?\.(\d+)(?:\\?\.(\d+))?/g;
+
+/** `> 1.18.0` names 1.18.1, which is the first release that it allows. */
+function releasesNamedIn(text: string): readonly string[] {
+  return Array.from(
+    text.matchAll(namedVersion),
+    ([, isExclusive, minor, patch = "0"]) => `1.${minor}.${Number(patch) + (isExclusive ? 1 : 0)}`,
+  );
 }
 
 /** The release of a tool that a version constraint stands for. Undefined if it allows none, or does not parse. */

@@ -102,6 +102,6 @@ export function unusablePin({ file, text, tool }: Pin): Diagnostic {
   return {
     severity: "error",
     summary: "Unsupported release",
-    detail: `${file} asks for ${JSON.stringify(text.slice(0, 80))}, which is none of the releases that landform can act as: ${describeSeries(tool)}. Correct the file, or choose a dialect with -dialect, or with dialect = "${tool}" in landform.hcl.`,
+    detail: `${file} asks for ${JSON.stringify(text.slice(0, 80))}, which is none of the releases that landform can act as: ${describeSeries(tool)}, and later 1.x releases. Correct the file, or choose a dialect with -dialect, or with dialect = "${tool}" in landform.hcl.`,
   };
 }

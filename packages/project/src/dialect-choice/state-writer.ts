@@ -1,12 +1,4 @@
-import {
-  compareReleases,
-  type Dialect,
-  dialects,
-  findRelease,
-  publishedReleases,
-  type Tool,
-  usualReleases,
-} from "@landform/dialect";
+import { type Dialect, dialects, findRelease, publishedReleases, type Tool } from "@landform/dialect";
 
 /** What a state, or the backend record that `init` leaves, tells about the program that wrote it. */
 export interface StateWriter {
@@ -45,11 +37,7 @@ function toolOfState(text: string, version: string | undefined): Tool | undefine
   return toolOfRelease(version) === undefined && text.startsWith('{"') ? "tofu" : "terraform";
 }
 
-/** The release to follow. A later one than any that is known is closest to the last; one that is too old says nothing. */
+/** The release to follow. Undefined for one that landform cannot act as, such as 0.12. */
 export function releaseOfWriter(writer: StateWriter | undefined, tool: Tool): Dialect | undefined {
-  if (writer?.version === undefined || writer.tool !== tool) return undefined;
-  const last = usualReleases(tool).at(-1);
-  return (
-    findRelease(tool, writer.version) ?? (last && compareReleases(writer.version, last.version) > 0 ? last : undefined)
-  );
+  return writer?.version === undefined || writer.tool !== tool ? undefined : findRelease(tool, writer.version);
 }

@@ -1,13 +1,6 @@
 import { parseConstraints } from "@landform/addrs";
-import {
-  type Dialect,
-  findRelease,
-  managedTools,
-  publishedReleases,
-  type Tool,
-  toolListFiles,
-} from "@landform/dialect";
-import { meetsAll } from "./constraints.js";
+import { type Dialect, findRelease, managedTools, type Tool, toolListFiles } from "@landform/dialect";
+import { candidateReleases, meetsAll } from "./constraints.js";
 
 /** The releases that a file asks for. */
 export type Selection =
@@ -22,7 +15,7 @@ export type Selection =
 export interface VersionEntry {
   readonly tool: Tool;
   readonly text: string;
-  /** Undefined if the text is not understood, or names a release that is not known. */
+  /** Undefined if the text is not understood, or names a release that is too old. */
   readonly selection: Selection | undefined;
 }
 
@@ -54,7 +47,7 @@ function selectedByOwnFile(tool: Tool, text: string): Selection | undefined {
   const [, end, pattern] = /^(latest|min):(.*)$/.exec(text) ?? [];
   if (pattern !== undefined) {
     const includes = matcherOf(pattern);
-    return end === "min" ? exactly(publishedReleases(tool).find(includes)) : { kind: "range", includes };
+    return end === "min" ? exactly(candidateReleases(tool, [{ text }]).find(includes)) : { kind: "range", includes };
   }
   if (!/^[<>=~!]/.test(text)) return selectedByNumber(tool, text);
   return parseConstraints(text) && { kind: "range", includes: (release) => meetsAll(release, [{ text }]) };

@@ -61,6 +61,8 @@ describe.skipIf(spawnSync("gpg", ["--version"]).error)("signatures made by GnuPG
 
   it.each<[string, () => Release]>([
     ["DSA", () => signedWith("dsa1024")],
+    ["Brainpool", () => signedWith("brainpoolP384r1")],
+    ["secp256k1", () => signedWith("secp256k1")],
     ["SHA-1 and a short RSA key", () => signedWith("rsa1024", "--digest-algo", "SHA1")],
     ["a text signature", () => signedWith("nistp256", "--textmode")],
     [
