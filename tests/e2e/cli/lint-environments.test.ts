@@ -69,12 +69,17 @@ describe("lint and the environments of a root", () => {
       "live/b/terragrunt.hcl": unit(`${shared}\ninputs = {\n  pool = { sopt = true }\n  zones = "a"\n}`),
       "live/c/terragrunt.hcl": unit('inputs = { size = "many", db_password = "hunter2" }'),
       "live/d/terragrunt.hcl": unit("inputs = {\n  size = 9 # tflint-ignore: landform_rejected_value\n}"),
-      "live/e/terragrunt.hcl": unit('inputs = {\n  size = get_env("SIZE", "")\n}'),
+      "live/e/terragrunt.hcl": unit(
+        'locals {\n  size = get_env("SIZE", "")\n}\ninputs = {\n  size = local.size\n  pool = 1\n}',
+      ),
+      "live/f/terragrunt.hcl": unit("locals {\n  size = 8\n}\ninputs = {\n  size = local.size\n}"),
     });
     expect(await findings(box, "", "-recursive")).toEqual([
       "live/b/terragrunt.hcl:8 landform_unusable_value",
       "live/b/terragrunt.hcl:9 landform_unusable_value",
       "live/c/terragrunt.hcl:4 landform_unusable_value",
+      "live/e/terragrunt.hcl:9 landform_unusable_value",
+      "live/f/terragrunt.hcl:8 landform_rejected_value",
       "live/root.hcl:9 landform_rejected_value",
     ]);
     const { stdout } = await box.run(["lint", "-recursive", "-no-color"]);

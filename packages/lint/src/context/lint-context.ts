@@ -2,6 +2,7 @@ import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis
 import { readSourceFiles } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { declaringFiles } from "./extra-files.js";
+import { withoutShellValues } from "./written-inputs.js";
 
 /** What the rest of the repository says about a module. */
 export interface LintContext {
@@ -24,7 +25,9 @@ export interface LoadOptions {
 }
 
 /** Read what the rules need to check the values of `environments`. Units that add the same declarations share an analysis. */
-export async function loadContext(environments: readonly Environment[], options: LoadOptions): Promise<LintContext> {
+export async function loadContext(given: readonly Environment[], options: LoadOptions): Promise<LintContext> {
+  const inputFiles = await readSourceFiles([...new Set(given.flatMap(inputPaths))], options.files);
+  const environments = given.map((environment) => withoutShellValues(environment, inputFiles));
   const modules = new Map<Environment, AnalyzedModule>();
   const analyzed = new Map<string, AnalyzedModule>();
   const numbers = new Map<Uint8Array, number>();
@@ -37,8 +40,7 @@ export async function loadContext(environments: readonly Environment[], options:
     analyzed.set(key, module);
     modules.set(environment, module);
   }
-  const paths = new Set(environments.flatMap(inputPaths));
-  return { environments, modules, inputFiles: await readSourceFiles([...paths], options.files) };
+  return { environments, modules, inputFiles };
 }
 
 function inputPaths({ values, variableFiles, extraFiles }: Environment): readonly string[] {

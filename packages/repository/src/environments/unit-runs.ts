@@ -91,11 +91,17 @@ export function unitRun(name: string, unit: UnitDraft): Run {
         workspace: unit.extraArguments.findLast((block) => block.env.TF_WORKSPACE)?.env.TF_WORKSPACE,
         variableFiles,
         ...combineSources(sources),
+        callsGetEnv: unit.filesRead.some((file) => mentionsGetEnv(file, files)),
         extraFiles,
         mayHaveOtherFiles: local === undefined || unit.generatesUnknownFiles,
       };
     },
   };
+}
+
+function mentionsGetEnv(file: string, files: FileReader): boolean {
+  const content = /\.hcl(?:\.json)?$/.test(file) ? attempt(() => files.read(file)) : undefined;
+  return content !== undefined && Buffer.from(content.buffer, content.byteOffset, content.length).includes("get_env");
 }
 
 /** An input reaches the module as a `TF_VAR_` variable, except null. */

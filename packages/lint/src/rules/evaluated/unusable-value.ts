@@ -1,11 +1,11 @@
 import type { GivenValue } from "@landform/analysis";
 import { parseInput, type VariableConfig } from "@landform/config";
-import { DiagnosticList, formatRange, type SourceRange } from "@landform/diagnostics";
-import { type Expression, placeAt } from "@landform/hcl";
+import { DiagnosticList, formatRange } from "@landform/diagnostics";
 import { checkAttributes, checkVariablesFile, typeMismatch } from "../../check-variables-file.js";
 import { writtenAt } from "../../context/extra-files.js";
 import type { LintContext } from "../../context/lint-context.js";
 import { type Run, runsOf, storedVariableFiles } from "../../context/runs.js";
+import { writtenExpression } from "../../context/written-inputs.js";
 import type { Finding, Rule } from "../../rule.js";
 
 export const unusableValue: Rule = {
@@ -43,8 +43,7 @@ function* inOtherInputs(run: Run, context: LintContext): Generator<Finding> {
     if (given?.range === undefined || stored.has(given.range.filename)) continue;
     const detail = mismatchOf(given, variable);
     if (detail !== undefined) yield { range: writtenAt(given.range, environment), detail, about: name };
-    // Without a name of its own, the range is that of all the inputs.
-    const expression = detail === undefined && given.nameRange ? expressionAt(given.range, context) : undefined;
+    const expression = detail === undefined ? writtenExpression(given, context.inputFiles ?? []) : undefined;
     for (const dropped of expression ? checkAttributes(expression, variable, true) : [])
       yield { range: dropped.subject ?? given.range, detail: dropped.detail, about: name };
   }
@@ -58,10 +57,4 @@ function mismatchOf({ value, passedAs }: GivenValue, variable: VariableConfig): 
   const read = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
   const unreadable = `The value does not fit the type of var.${variable.name}.`;
   return read ? typeMismatch(read.value, variable) : (typeMismatch(value, variable) ?? unreadable);
-}
-
-function expressionAt({ filename, start, end }: SourceRange, { inputFiles }: LintContext): Expression | undefined {
-  const file = inputFiles?.find(({ path }) => path === filename);
-  const around = file ? placeAt(file.body, start.byte).expressions : [];
-  return around.find(({ range }) => range.start.byte === start.byte && range.end.byte === end.byte);
 }
