@@ -1,13 +1,13 @@
 import { dialects } from "@landform/dialect";
 import type { Command } from "../../packages/cli/src/command.js";
-import { renderCommandList } from "../../packages/cli/src/commands/command-list.js";
+import { renderCommandsByTask } from "../../packages/cli/src/commands/command-list.js";
 import { commands, isFamily, isListed } from "../../packages/cli/src/commands/index.js";
 import { withSharedOptions } from "../../packages/cli/src/shared-options.js";
 
 /** The part of docs/reference/cli.md that is generated from the help texts. */
 export async function renderCliReference(): Promise<string> {
   const sections = await Promise.all(listedCommands().map(async ([name, load]) => renderCommand(name, await load())));
-  return ["## Commands", `\`\`\`text\n${renderCommandList("landform")}\`\`\``, ...sections].join("\n\n");
+  return ["## Commands", `\`\`\`text\n${renderCommandsByTask("landform")}\`\`\``, ...sections].join("\n\n");
 }
 
 function listedCommands(): (readonly [name: string, load: () => Promise<Command>])[] {

@@ -2,7 +2,7 @@ import { hasFeature, isLaterThanKnown, laterThanKnownText, ownNameOf } from "@la
 import { isWorkspaceName } from "@landform/project";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import type { CommandContext } from "./command.js";
-import { renderCommandList, renderFamily } from "./commands/command-list.js";
+import { renderCommandList, renderCommandsByTask, renderFamily } from "./commands/command-list.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
 import { refusedOption } from "./refused-options.js";
 import { allRootsCommand, withSharedOptions } from "./shared-options.js";
@@ -14,7 +14,8 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
   const { terminal, program } = context;
   const [name, ...rest] = options.version ? ["version", ...options.rest] : options.rest;
   if (name === undefined) {
-    terminal.out(renderCommandList(program));
+    const hasOwnName = ownNameOf(context.dialect) === "landform";
+    terminal.out(hasOwnName ? renderCommandsByTask(program) : renderCommandList(program));
     return options.help ? 0 : 127;
   }
   const found = commandNamed(name);

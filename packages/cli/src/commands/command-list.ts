@@ -1,26 +1,20 @@
 import { renderUsage } from "../views/usage.js";
-import { type CommandFamily, commands, familyUsage, isFamily, isListed } from "./index.js";
+import { type CommandFamily, commandNamed, commands, familyUsage, isFamily, isListed } from "./index.js";
 
-/** What is shown when no command is named. */
-export function renderCommandList(program: string): string {
-  const entries = Object.entries(commands);
-  const primary = entries.filter(([, entry]) => !isFamily(entry) && entry.primary);
-  const others = entries
-    .filter(([, entry]) => isListed(entry) && (isFamily(entry) || !entry.primary))
-    .sort(([a], [b]) => (a < b ? -1 : 1));
-  const list = (group: typeof entries): string =>
-    group.map(([name, { summary }]) => `  ${name.padEnd(12)}  ${summary}`).join("\n");
-  return `Usage: ${program} [global options] <subcommand> [args]
+/** Every listed command, under the task that it serves. */
+const commandsByTask: Readonly<Record<string, readonly string[]>> = {
+  "Plan and apply": ["init", "plan", "apply", "destroy"],
+  "Understand a plan or a state": ["why", "show", "output", "console", "graph"],
+  "Write and check code": ["fmt", "validate", "lint", "test", "moves", "lsp"],
+  "Manage the state": ["state", "workspace", "import", "query", "refresh", "taint", "untaint", "force-unlock"],
+  "Manage providers and modules": ["providers", "modules", "get"],
+  "Work in a team": ["ci", "server", "worker", "migrate", "login", "logout"],
+  "Use TypeScript": ["types", "synth"],
+  "Use Terragrunt's files": ["render", "stack", "backend"],
+  "About landform": ["version", "metadata"],
+};
 
-The main workflow commands are listed first, followed by the less common ones.
-
-Main commands:
-${list(primary)}
-
-All other commands:
-${list(others)}
-
-Global options (before the subcommand):
+const globalOptions = `Global options (before the subcommand):
   -chdir=DIR      Switch to another working directory first.
   -dialect=NAME   Behave like "terraform" (1.11), "tofu" (1.12) or a release
                   of either, such as "terraform-1.14.0" or "tofu-1.9".
@@ -29,8 +23,41 @@ Global options (before the subcommand):
                   Install or remove completion for bash, zsh and fish.
   -version        The same as the "version" subcommand.
 `;
+
+/** What is shown when no command is named, and landform runs under its own name. */
+export function renderCommandsByTask(program: string): string {
+  const groups = Object.entries(commandsByTask).map(([task, names]) => `${task}:\n${renderSummaries(names)}`);
+  return `Usage: ${program} [global options] <subcommand> [args]
+
+${groups.join("\n\n")}
+
+${globalOptions}
+The manual starts at docs/index.md in landform's repository.
+`;
+}
+
+/** What is shown when no command is named, and landform stands in for `terraform` or `tofu`. */
+export function renderCommandList(program: string): string {
+  const entries = Object.entries(commands);
+  const primary = entries.filter(([, entry]) => !isFamily(entry) && entry.primary).map(([name]) => name);
+  const others = entries.filter(([name, entry]) => isListed(entry) && !primary.includes(name)).map(([name]) => name);
+  return `Usage: ${program} [global options] <subcommand> [args]
+
+The main workflow commands are listed first, followed by the less common ones.
+
+Main commands:
+${renderSummaries(primary)}
+
+All other commands:
+${renderSummaries(others.sort())}
+
+${globalOptions}`;
 }
 
 export function renderFamily(name: string, family: CommandFamily, program: string): string {
   return renderUsage(familyUsage(name, family), program).replace("Options:", "Subcommands:");
+}
+
+function renderSummaries(names: readonly string[]): string {
+  return names.map((name) => `  ${name.padEnd(12)}  ${commandNamed(name)?.summary}`).join("\n");
 }

@@ -15,7 +15,8 @@ export function reportCrash(error: unknown): void {
     `This is a bug in landform ${landformVersion}, not in your configuration:`,
     `  ${message}`,
     "What was already saved stays saved. Please report it together with the output of",
-    "the same command run with the environment variable TF_LOG=debug.",
+    "the same command run with the environment variable TF_LOG=debug. The manual says how:",
+    "docs/guides/troubleshooting.md#report-a-bug",
     "",
   ];
   if ((process.env.TF_LOG ?? "") !== "" && error instanceof Error) lines.push(error.stack ?? "", "");
