@@ -1,7 +1,10 @@
 terraform {
+  required_version = ">= 1.8"
+
   required_providers {
     notes = {
-      source = "example.com/landform/notes"
+      source  = "example.com/landform/notes"
+      version = ">= 0.1.0"
     }
   }
 }

@@ -1,9 +1,11 @@
 # A small stack that touches only this folder: names from random values, one file for each, and a summary.
 
 terraform {
+  required_version = ">= 1.6"
+
   required_providers {
-    local  = { source = "hashicorp/local" }
-    random = { source = "hashicorp/random" }
+    local  = { source = "hashicorp/local", version = "~> 2.5" }
+    random = { source = "hashicorp/random", version = "~> 3.6" }
   }
 }
 

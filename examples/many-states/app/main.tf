@@ -1,3 +1,7 @@
+terraform {
+  required_version = ">= 1.6"
+}
+
 data "terraform_remote_state" "network" {
   backend = "local"
   config  = { path = "../network/terraform.tfstate" }

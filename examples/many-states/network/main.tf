@@ -1,3 +1,7 @@
+terraform {
+  required_version = ">= 1.6"
+}
+
 variable "cidr" {
   type    = string
   default = "10.0.0.0/16"

@@ -1,3 +1,11 @@
+terraform {
+  required_version = ">= 1.6"
+
+  required_providers {
+    local = { source = "hashicorp/local", version = ">= 2.5" }
+  }
+}
+
 variable "directory" {
   type = string
 }
