@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { filesBelow, read, repository } from "./repository.js";
@@ -16,26 +16,40 @@ function anchorsOf(file: string): string[] {
   );
 }
 
-it.each(["README.md", "CONTRIBUTING.md", "CHANGELOG.md", ...filesBelow("docs", /\.md$/)])(
+const pages = filesBelow("docs", /\.md$/);
+
+function relativeLinksOf(page: string): string[] {
+  const prose = withoutCodeBlocks(page).replaceAll(/`[^`\n]*`/g, "");
+  return prose.match(/(?<=\]\()(?![a-z]+:)[^)\s]+/g) ?? [];
+}
+
+function isDead(link: string, page: string): boolean {
+  const [file = "", anchor] = link.split("#");
+  const target = path.resolve(repository, path.dirname(page), file || path.basename(page));
+  return !existsSync(target) || (anchor !== undefined && target.endsWith(".md") && !anchorsOf(target).includes(anchor));
+}
+
+it.each(["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", ...pages])(
   "every relative link in %s resolves",
   (page) => {
-    const prose = withoutCodeBlocks(page).replaceAll(/`[^`\n]*`/g, "");
-    const broken = (prose.match(/(?<=\]\()(?![a-z]+:)[^)\s]+/g) ?? []).filter((link) => {
-      const [file = "", anchor] = link.split("#");
-      const target = path.resolve(repository, path.dirname(page), file || path.basename(page));
-      return (
-        !existsSync(target) || (anchor !== undefined && target.endsWith(".md") && !anchorsOf(target).includes(anchor))
-      );
-    });
-    expect(broken).toEqual([]);
+    expect(relativeLinksOf(page).filter((link) => isDead(link, page))).toEqual([]);
   },
 );
 
-it("the index lists every page of the manual", () => {
-  const pages = filesBelow("docs", /\.md$/).map((page) => path.relative("docs", page));
-  const index = read("docs/index.md");
-  const unlisted = pages.filter(
-    (page) => !/^(contributing\/decisions|index)/.test(page) && !index.includes(`(${page})`),
+it("every page and heading that landform's messages and comments name exists", () => {
+  const packages = readdirSync(path.join(repository, "packages")).map((name) => `packages/${name}/src`);
+  const sources = [...packages, "editors/vscode/src", "pipelines", "scripts", "bin"].flatMap((folder) =>
+    filesBelow(folder, /(?<!\.test)\.(?:ts|[cm]?js|yml)$/),
   );
+  const links = sources.flatMap((file) => read(file).match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []);
+  expect(links).toContain("docs/guides/troubleshooting.md#report-a-bug");
+  expect(links.filter((link) => isDead(link, "README.md"))).toEqual([]);
+});
+
+it.each(["docs", "docs/contributing/decisions"])("the index of %s lists every page", (folder) => {
+  const index = read(`${folder}/index.md`);
+  const unlisted = filesBelow(folder, /\.md$/)
+    .map((page) => path.relative(folder, page))
+    .filter((page) => page !== "index.md" && !page.includes("decisions/") && !index.includes(`(${page})`));
   expect(unlisted).toEqual([]);
 });

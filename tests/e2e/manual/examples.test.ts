@@ -1,24 +1,12 @@
-import { mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { rmSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { codeBlocks } from "../../manual/repository.js";
+import { codeBlocks, repository } from "../../manual/repository.js";
 import { startHttpStateServer } from "../../support/http-state-server.js";
 import { newUser } from "../../support/installed-command.js";
-import { haveTerraform, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 import { followTutorial } from "../../support/tutorial.js";
-
-/** A machine with `landform` on its PATH and an empty home directory. The function runs a script that must succeed. */
-function shellIn(box: Sandbox): (script: string | undefined) => Promise<string> {
-  const home = sandbox().directory;
-  mkdirSync(path.join(home, "tools"));
-  symlinkSync(landform, path.join(home, "tools", "landform"));
-  const env = { HOME: home, PATH: `${home}/tools:${process.env.PATH}`, NO_COLOR: "1", LANDFORM_LOCK_LEASE: "6" };
-  return async (script = "echo 'The page has no such example.' >&2; false") => {
-    const { code, stdout, stderr } = await box.run(["-ec", script], { program: "sh", env });
-    expect(code, stdout + stderr).toBe(0);
-    return stdout + stderr;
-  };
-}
+import { filesOf, shellIn } from "./shell.js";
 
 async function stateServer() {
   const server = await startHttpStateServer();
@@ -31,6 +19,16 @@ it("the tutorial works as it is written", async () => {
   const user = newUser(() => [process.execPath, landform]);
   await followTutorial(user, user.run);
   expect(user.read("moved.tf")).toContain("local_file.welcome");
+  expect(await user.run("lint")).toBe("");
+});
+
+it("the README shows the output of `why` that the tutorial checks", () => {
+  expect(codeBlocks("docs/getting-started/tutorial.md", "text")).toContain(codeBlocks("README.md", "text").join(""));
+});
+
+it("the examples pass lint", async () => {
+  const printed = await shellIn(sandbox())(`landform -chdir="${repository}/examples" lint -recursive`);
+  expect(printed).toBe("");
 });
 
 it("everyday-work.md works as it is written", async () => {
@@ -39,8 +37,7 @@ it("everyday-work.md works as it is written", async () => {
   await shell("touch ~/.bashrc && landform apply -auto-approve");
   const [format, look, ...rest] = codeBlocks("docs/getting-started/everyday-work.md", "sh");
   expect(await shell(`${format}${look}`)).toMatch(/^"[A-Z]+-[A-Z]+"$/m);
-  for (const file of codeBlocks("docs/getting-started/everyday-work.md", "hcl"))
-    box.write({ [file.slice(2, file.indexOf("\n"))]: file });
+  box.write(filesOf("docs/getting-started/everyday-work.md"));
   const printed = await shell(`${rest.join("")}cat ~/.bashrc`);
   for (const text of [...codeBlocks("docs/getting-started/everyday-work.md", "text"), "complete -C"])
     expect(printed).toContain(text);

@@ -1,0 +1,56 @@
+// @module-tag long
+
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { haveAws, providerMirror } from "../../interop/real-services.js";
+import { codeBlocks } from "../../manual/repository.js";
+import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
+import { sandbox } from "../../support/sandbox.js";
+import { filesOf, shellIn } from "./shell.js";
+
+describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_server)", () => {
+  let moto: MotoServer;
+  beforeAll(async () => {
+    moto = await startMoto();
+    await moto.ask("/acme-state", { method: "PUT" });
+  });
+  afterAll(() => moto?.close());
+
+  const signedIn = () => ({
+    AWS_ENDPOINT_URL: moto.url,
+    AWS_ACCESS_KEY_ID: "test",
+    AWS_SECRET_ACCESS_KEY: "test",
+    AWS_EC2_METADATA_DISABLED: "true",
+  });
+
+  it.skipIf(!haveAws)("first-cloud-run.md works as it is written (skipped without the AWS provider)", async () => {
+    const page = "docs/getting-started/first-cloud-run.md";
+    const mirror = `provider_installation {\n  filesystem_mirror { path = "${providerMirror}" }\n}\n`;
+    const box = sandbox({ ...filesOf(page), "mirror.tfrc": mirror });
+    // The mirror has the provider only under the address of Terraform's registry.
+    const shell = shellIn(box, { ...signedIn(), TF_CLI_CONFIG_FILE: "mirror.tfrc", LANDFORM_DIALECT: "terraform" });
+    const [, apply, destroy] = codeBlocks(page, "sh");
+    const [applied, destroyed] = codeBlocks(page, "text");
+    expect(await shell(`landform lint\n${apply}`)).toContain(applied);
+    expect(await moto.ask("/acme-state/first-run/terraform.tfstate")).toContain("/first-run/greeting");
+    expect(await shell(destroy)).toContain(destroyed);
+  });
+
+  it("several-environments.md reaches the same two states in both ways", async () => {
+    const page = "docs/guides/several-environments.md";
+    const { "landform.roots.hcl": roots = "", ...files } = filesOf(page);
+    const box = sandbox(files);
+    const shell = shellIn(box, signedIn());
+    const [workspaces, together] = codeBlocks(page, "sh");
+    await shell(`landform lint\n${workspaces}`);
+
+    box.write({
+      "landform.roots.hcl": roots,
+      "staging.tfvars": "replicas = 2\n",
+      "production.tfvars": "replicas = 4\n",
+    });
+    expect(await shell(together)).toContain("2 to add, 0 to change, 0 to destroy");
+    const serversOf = async (name: string) =>
+      JSON.parse(await moto.ask(`/acme-state/env:/${name}/app/terraform.tfstate`)).resources[0].instances.length;
+    expect([await serversOf("staging"), await serversOf("production")]).toEqual([2, 3]);
+  });
+});

@@ -1,0 +1,23 @@
+import { mkdirSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { expect } from "vitest";
+import { codeBlocks } from "../../manual/repository.js";
+import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+
+/** A machine with `landform` on its PATH and an empty home directory. The function runs a script that must succeed. */
+export function shellIn(box: Sandbox, extraEnv = {}): (script: string | undefined) => Promise<string> {
+  const home = sandbox().directory;
+  mkdirSync(path.join(home, "tools"));
+  symlinkSync(landform, path.join(home, "tools", "landform"));
+  const env = { HOME: home, PATH: `${home}/tools:${process.env.PATH}`, NO_COLOR: "1", LANDFORM_LOCK_LEASE: "6" };
+  return async (script = "echo 'The page has no such example.' >&2; false") => {
+    const { code, stdout, stderr } = await box.run(["-ec", script], { program: "sh", env: { ...env, ...extraEnv } });
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+}
+
+/** The HCL examples of a page, by the file name in the comment on their first line. */
+export function filesOf(page: string): Record<string, string> {
+  return Object.fromEntries(codeBlocks(page, "hcl").map((text) => [text.slice(2, text.indexOf("\n")), text]));
+}
