@@ -94,9 +94,13 @@ describe("what later releases add", () => {
   const requirement = "terraform {\nrequired_providers {\nnull = { version = var.v }\n}\n}";
   it.each([
     ["terraform-1.17 apply -policies=p", "", "Unsupported option -policies"],
-    ["tofu-1.13 plan", 'output "o" { value = base64gzip("a") }', "compresses to other bytes"],
-    ["tofu-1.13 plan", 'output "o" { value = try(base64gzip("a"), "") }', "compresses to other bytes"],
-    ["tofu-1.13 plan", 'output "o" { value = try(templatefile("t", {}), "") }', "compresses to other bytes"],
+    ["tofu-1.13 plan", 'output "o" { value = base64gzip(format("%65536s", "a")) }', "compresses more than 65535 bytes"],
+    [
+      "tofu-1.13 plan",
+      'output "o" { value = try(base64gzip(format("%65536s", "a")), "") }',
+      "compresses more than 65535 bytes",
+    ],
+    ["tofu-1.13 plan", 'output "o" { value = try(templatefile("t", {}), "") }', "compresses more than 65535 bytes"],
     ["tofu-1.13 plan", 'output "o" { value = can(length("क्ष")) }', "follows Unicode 17"],
     ["tofu-1.13 plan", 'output "o" { value = format("%5s", "क्ष") }', "follows Unicode 17"],
     ["terraform-1.5 plan", 'output "o" { value = length("a\\u1ac1") }', "later Unicode versions"],
@@ -106,8 +110,30 @@ describe("what later releases add", () => {
     ["terraform-1.17 validate", requirement, "Unsupported expression in required_providers"],
     ["tofu-1.9 validate", 'terraform { required_version = "> 9" }', "Unsupported OpenTofu Core version"],
   ])("%s refuses %j", async (line, config, want) => {
-    const run = inDirectory({ "a.tf": config, t: '${try(base64gzip("a"), "")}' });
+    const run = inDirectory({ "a.tf": config, t: '${try(base64gzip(format("%65536s", "a")), "")}' });
     expect(await run(line)).toMatchObject({ code: 1, text: expect.stringContaining(want) });
+  });
+
+  it.each([
+    {
+      dialect: "terraform-1.30.2",
+      rules: "Terraform 1.30.2 is newer than this landform, so this run follows the rules of Terraform 1.17.",
+    },
+    {
+      dialect: "tofu-1.30.2",
+      rules: "OpenTofu 1.30.2 is newer than this landform, so this run follows the rules of OpenTofu 1.13.",
+    },
+  ])("runs $dialect with the newest rules, and says so once", async ({ dialect, rules }) => {
+    const run = inDirectory({
+      "a.tf": 'terraform { required_version = "1.30.2" }\noutput "o" { value = contains([1], null) }',
+    });
+    expect(await run(`${dialect} plan -out=p`)).toMatchObject({ code: 0 });
+    const { code, text } = await run(`${dialect} apply p`);
+    expect([code, text.split(rules).length - 1]).toEqual([0, 1]);
+    expect(JSON.parse(readFileSync("terraform.tfstate", "utf8"))).toMatchObject({
+      terraform_version: "1.30.2",
+      outputs: { o: { value: false } },
+    });
   });
 
   it("versions the document of version -json", async () => {

@@ -27,7 +27,7 @@ export const languageFeatures = {
   mergedYamlSequences: { tofu: "1.12" },
   /** `element` takes a negative index into a list. */
   negativeElements: { terraform: "1.10", tofu: "1.10" },
-  /** `base64gzip` uses the compressor of Go 1.27, whose bytes differ. landform refuses the call. */
+  /** `base64gzip` uses the compressor of Go 1.27, whose bytes differ. */
   newerDeflate: { tofu: "1.13" },
   /** `nonsensitive` fails for a known value that is not sensitive. */
   redundantNonsensitiveErrors: { terraform: before("1.7"), tofu: before("1.7") },

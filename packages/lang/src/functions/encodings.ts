@@ -29,6 +29,7 @@ import { argument, defineFunction } from "./define.js";
 import { decodeBase64, encodeBase64 } from "./encoding/base64.js";
 import { findTextEncoding } from "./encoding/charsets/find-text-encoding.js";
 import { parseCsv } from "./encoding/csv.js";
+import { greedyDeflate, maxGreedyInput } from "./encoding/deflate/greedy-compress.js";
 import { gunzip, gzip } from "./encoding/deflate/gzip.js";
 import { decodeQuery, encodeQuery } from "./encoding/url.js";
 import type { FunctionContext } from "./function-context.js";
@@ -77,9 +78,16 @@ export const base64gzip = defineFunction({
 /** Other bytes than the release's would change or replace the resources that use them. */
 export function base64gzipFunction(dialect: Dialect): CtyFunction {
   if (!languageHas(dialect, "newerDeflate")) return base64gzip;
-  const problem =
-    "OpenTofu 1.13 compresses to other bytes than landform. Use the dialect tofu-1.12, or compress the data in advance and read it with filebase64";
-  return { ...base64gzip, call: () => functionRefusal(problem) };
+  return {
+    ...base64gzip,
+    call(args) {
+      const bytes = utf8Bytes(asString(argument(args, 0)));
+      if (bytes.length <= maxGreedyInput) return stringValue(encodeBase64(gzip(bytes, greedyDeflate)));
+      return functionRefusal(
+        `OpenTofu 1.13 compresses more than ${maxGreedyInput} bytes to another result than landform. Use the dialect tofu-1.12, or compress the data in advance and read it with filebase64`,
+      );
+    },
+  };
 }
 
 export const base64gunzip = defineFunction({

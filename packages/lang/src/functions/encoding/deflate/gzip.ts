@@ -17,8 +17,8 @@ export interface GunzipError {
 }
 
 /** `input` as a gzip file (RFC 1952), byte for byte what Go's compress/gzip writes. */
-export function gzip(input: Uint8Array): Uint8Array {
-  const compressed = deflate(input);
+export function gzip(input: Uint8Array, compress: typeof deflate = deflate): Uint8Array {
+  const compressed = compress(input);
   const file = new Uint8Array(header.length + compressed.length + 8);
   file.set(header);
   file.set(compressed, header.length);
