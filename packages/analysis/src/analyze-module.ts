@@ -41,7 +41,7 @@ export interface AnalysisOptions {
   readonly surroundings: StaticSurroundings;
   readonly installed?: Iterable<InstalledModule>;
   /** Its extra files are loaded with the module. */
-  readonly environment?: Pick<Environment, "extraFiles"> | undefined;
+  readonly environment?: Pick<Environment, "extraFiles" | "workingDirectory"> | undefined;
 }
 
 export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedModule> {

@@ -17,7 +17,9 @@ export interface AnalyzeOptions extends Pick<AnalysisOptions, "environment"> {
 /** Read a directory on this machine for lint or an editor, with the modules that `init` has installed there, if any. */
 export async function analyzeDirectory(directory: string, options: AnalyzeOptions): Promise<AnalyzedModule> {
   const { dialect, files, env, environment, workspace = "default" } = options;
-  const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
+  // A Terragrunt unit has its installed modules in its working copy.
+  const initialized = environment?.workingDirectory ?? directory;
+  const manifest = await readModuleManifest(dataDirectoryOf(initialized, env).modulesManifest, initialized);
   const language = languageOf(dialect);
   const functions = functionTable({ dialect: language, baseDirectory: directory, pureOnly: true, ...functionAccess });
   const workingDirectory = withSlashes(path.resolve(directory));

@@ -82,6 +82,11 @@ export class KeptFiles implements FileReader {
     return names(before) !== names(attempt(() => this.list(directory)));
   }
 
+  /** Whether a file in the listed directories is a symbolic link, or the target of one. */
+  isLinked(file: string): boolean {
+    return this.#links.size > 0 && this.#links.has(attempt(() => realpathSync.native(file)) ?? file);
+  }
+
   changedOnDisk(): readonly string[] {
     const stampNow = (file: string): string => stampOf(attempt(() => statSync(file, { throwIfNoEntry: false })));
     return [...this.#stamps].flatMap(([file, stamp]) => (stampNow(file) === stamp ? [] : file));

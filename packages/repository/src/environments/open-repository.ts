@@ -124,6 +124,11 @@ export class Repository {
     return (await this.#current()).untiedFiles().map(this.#files.spell);
   }
 
+  /** Whether a file is shared through a symbolic link. The answer holds once any environments have been asked for. */
+  isLinked(file: string): boolean {
+    return this.#files.isLinked(path.resolve(file));
+  }
+
   /** Read `content` in place of a file, which need not exist. Undefined returns to the disk. */
   edit(file: string, content: Uint8Array | undefined): void {
     this.#files.setUnsaved(path.resolve(file), content);
