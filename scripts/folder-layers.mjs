@@ -94,7 +94,7 @@ export const folderLayers = {
   "language-server": {
     order: [
       ["workspace", "log-bug.ts"],
-      ["assist", "initialize", "navigate", "plan", "formatting.ts"],
+      ["assist", "initialize", "navigate", "plan", "environment-choices.ts", "formatting.ts"],
       ["diagnostics", "values"],
       ["refactor"],
       ["requests.ts"],

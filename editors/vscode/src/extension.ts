@@ -1,4 +1,5 @@
 import { commands, type ExtensionContext, workspace } from "vscode";
+import { registerEnvironment } from "./environment.js";
 import { initialize } from "./initialize.js";
 import { LanguageServer } from "./language-server.js";
 import { registerPlan } from "./plan.js";
@@ -9,6 +10,7 @@ const server = new LanguageServer();
 /** Called by VS Code when the first file of ours is opened. */
 export async function activate(context: ExtensionContext): Promise<void> {
   context.subscriptions.push(
+    ...registerEnvironment(server),
     ...registerPlan(server),
     ...registerVariableFiles(),
     commands.registerCommand("landform.initialize", () => initialize(server)),

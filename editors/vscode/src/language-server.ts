@@ -16,15 +16,20 @@ export interface PlanStatus {
 export class LanguageServer {
   readonly #log = window.createOutputChannel("Landform", { log: true });
   readonly #plans = new EventEmitter<PlanStatus | undefined>();
+  readonly #environments = new EventEmitter<void>();
   /** Each restart waits for the one before, so two servers never run. */
   #client = Promise.resolve<LanguageClient | undefined>(undefined);
 
   /** Fires with `undefined` when the server has ended, and its plan with it. */
   readonly onPlan = this.#plans.event;
 
+  /** Fires when the server has started, and when the environments of a file may have changed. */
+  readonly onEnvironments = this.#environments.event;
+
   async restart(): Promise<void> {
     this.#client = this.stop().then(() => this.#start());
     await this.#client;
+    this.#environments.fire();
   }
 
   async stop(): Promise<void> {
@@ -53,10 +58,11 @@ export class LanguageServer {
       initializationOptions: () => {
         const settings = workspace.getConfiguration("landform");
         const [variableFiles, inlayHints] = [settings.get("variableFiles"), settings.get("inlayHints")];
-        return { variableFiles, inlayHints, trusted: workspace.isTrusted };
+        return { environment: settings.get("environment"), variableFiles, inlayHints, trusted: workspace.isTrusted };
       },
     });
     client.onNotification("landform/plan", (status: PlanStatus) => this.#plans.fire(status));
+    client.onNotification("landform/environments", () => this.#environments.fire());
     client.onDidChangeState(({ newState }) => newState === State.Stopped && this.#plans.fire(undefined));
     // The client shows the error itself.
     await client.start().catch(() => {

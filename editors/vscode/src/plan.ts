@@ -42,6 +42,7 @@ async function startPlan(server: LanguageServer): Promise<void> {
 async function choosePlanAction(): Promise<void> {
   const chosen = await window.showQuickPick([
     { label: "Refresh Plan", description: "Read objects and data sources again", command: "landform.refreshPlan" },
+    { label: "Choose Environment", command: "landform.chooseEnvironment" },
     { label: "Choose Variable Files", command: "landform.chooseVariableFiles" },
     { label: "Stop Plan", command: "landform.stopPlan" },
   ]);

@@ -17,6 +17,7 @@ import { signatureAt } from "./assist/signatures.js";
 import { searchSymbols, symbolsIn } from "./assist/symbols.js";
 import { publishDiagnostics } from "./diagnostics/diagnostics.js";
 import { quickFixes } from "./diagnostics/quick-fixes.js";
+import { environmentChoices } from "./environment-choices.js";
 import { formatDocument } from "./formatting.js";
 import { dialectChoices } from "./initialize/dialect-choices.js";
 import { definitionsAt, highlightsAt, referencesAt } from "./navigate/navigate.js";
@@ -46,7 +47,9 @@ export const capabilities: ServerCapabilities = {
   inlayHintProvider: true,
   codeLensProvider: { resolveProvider: false },
   codeActionProvider: true,
-  executeCommandProvider: { commands: [...Object.values(planCommands), "landform.dialectChoices"] },
+  executeCommandProvider: {
+    commands: [...Object.values(planCommands), "landform.dialectChoices", "landform.environments"],
+  },
 };
 
 /** The table of all requests. One about a file that cannot be read has the answer `null`. */
@@ -63,6 +66,7 @@ export function answerRequests(connection: Connection, workspace: Workspace): vo
     answer: (document: Document, byte: number, workspace: Workspace, params: Params) => Promise<Result>,
   ) => inFile((document, _, params: Params) => answer(document, document.byteAt(params.position), workspace, params));
   const plan = new PlanRequests(connection, workspace);
+  const environments = inFile(environmentChoices(connection, workspace));
 
   publishDiagnostics(connection, workspace);
   connection.onCompletion(atCursor(completionsAt));
@@ -105,6 +109,7 @@ export function answerRequests(connection: Connection, workspace: Workspace): vo
     if (command === planCommands.stop) return plan.stop();
     if (command === planCommands.refresh) return plan.refresh();
     if (command === "landform.dialectChoices") return dialectChoices(String(uri), workspace);
+    if (command === "landform.environments") return environments({ textDocument: { uri: String(uri) } });
     return new ResponseError(ErrorCodes.InvalidParams, `There is no command ${command}.`);
   });
   connection.onShutdown(() => plan.stop());

@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { PassThrough } from "node:stream";
 import { fileURLToPath } from "node:url";
@@ -45,7 +46,11 @@ const methods: Partial<Record<keyof ServerCapabilities, readonly string[]>> = {
   signatureHelpProvider: ["signatureHelp"],
 };
 
-it.each(folders)("answers every request in the half-typed files of %s", { timeout: 3_600_000 }, async (folder) => {
+it.each(folders)("answers every request in the half-typed files of %s", { timeout: 3_600_000 }, async (given) => {
+  // In place, the server would also search the checkout around the folder.
+  const folder = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-typing-")));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(given, folder, { recursive: true, filter: (file) => path.basename(file) !== "node_modules" });
   const { connection, capabilities, problems } = await start(folder);
   const random = randomFrom(Number(LANDFORM_SEED));
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" })

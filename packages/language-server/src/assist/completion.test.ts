@@ -34,6 +34,7 @@ variable "cidr" { type = object({ base = string, bits = optional(number) }) }
 resource "random_pet" "inner" {}
 output "pet" { value = random_pet.inner }
 `,
+  "app/terragrunt.hcl": "",
   "db/main.tf": 'variable "size" {}\noutput "endpoint" { value = 1 }',
 };
 

@@ -2,8 +2,7 @@ import { impliedLocalName, impliedProvider, type Provider } from "@landform/addr
 import { type AnalyzedModule, argumentOf, blocksOf, constantText } from "@landform/analysis";
 import { type Block, placeAt, traversalOf } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
-import { localModule, ownerOf } from "../workspace/owners.js";
-import { sourceOfUnit } from "../workspace/terragrunt-paths.js";
+import { localModule, moduleOfUnit, ownerOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type Cursor, cursorAt } from "./cursor.js";
 
@@ -37,7 +36,7 @@ export async function moduleOf(
   workspace: Workspace,
 ): Promise<AnalyzedModule> {
   const { kind, directory } = document;
-  const owner = await (kind === "terragrunt" ? sourceOfUnit(document, workspace) : ownerOf(document, workspace));
+  const owner = await (kind === "terragrunt" ? moduleOfUnit(directory, workspace) : ownerOf(document, workspace));
   const [other] = kind === "test" ? blocksOf(run?.body, "module") : [];
   const home = owner ?? directory;
   return workspace.module(localModule(home, constantText(argumentOf(other?.body, "source"))) ?? home);

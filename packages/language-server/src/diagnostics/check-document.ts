@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
-import { type Diagnostic, DiagnosticList, groupBy, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, groupBy, hasErrors, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
 import { checkVariablesFile } from "@landform/lint";
 import { unknownDialect } from "@landform/project";
@@ -50,11 +50,8 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
   switch (document.kind) {
     case "configuration":
       return checkDirectory(directory, workspace);
-    case "variables": {
-      const module = await moduleAround(document, workspace);
-      const others = module?.directory === directory ? await checkDirectory(directory, workspace) : [];
-      return [...checkVariablesFile(file, module), ...others];
-    }
+    case "variables":
+      return checkVariables(document, workspace);
     case "test":
       return checkTests(directory, await moduleAround(document, workspace), workspace);
     case "landform": {
@@ -83,6 +80,30 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
 async function checkDirectory(directory: string, workspace: Workspace): Promise<readonly Diagnostic[]> {
   const module = await workspace.module(directory);
   return [...(await checkModule(module, workspace)), ...(await missingModules(module, workspace))];
+}
+
+/** A file that no environment reads, such as one for the backend, gets no warnings. */
+async function checkVariables(document: Document, workspace: Workspace): Promise<readonly Diagnostic[]> {
+  const { file, directory } = document;
+  const readers = await workspace.environments.readersOf(file.path);
+  const roots = [...new Map(readers.map((each) => [each.moduleDirectory, each])).values()];
+  if (roots.length === 0)
+    return checkVariablesFile(file, await moduleAround(document, workspace)).filter(
+      ({ severity }) => severity === "error",
+    );
+  const byRoot: (readonly Diagnostic[])[] = [];
+  for (const root of roots) {
+    const module = await workspace.moduleIn(root);
+    byRoot.push(checkVariablesFile(file, module, { onlyTypos: root.mayHaveOtherFiles }));
+  }
+  // A value that one root ignores is no mistake if another root uses it.
+  const place = ({ summary, subject }: Diagnostic): string => `${summary} ${subject?.start.byte}`;
+  const reports = groupBy(byRoot.flat(), place);
+  const own = [...reports.values()].flatMap((alike) =>
+    alike.length >= roots.length || hasErrors(alike) ? alike.slice(0, 1) : [],
+  );
+  const isBesideModule = roots.some(({ moduleDirectory }) => moduleDirectory === directory);
+  return [...own, ...(isBesideModule ? await checkDirectory(directory, workspace) : [])];
 }
 
 async function moduleAround(document: Document, workspace: Workspace): Promise<AnalyzedModule | undefined> {

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import type { AnalyzedModule, SourceFile } from "@landform/analysis";
+import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { lintModule, readLintSettings } from "@landform/lint";
@@ -8,17 +8,37 @@ import type { Workspace } from "../workspace/workspace.js";
 import { type ProviderAnswers, repeating, savedAnswers } from "./provider-checks.js";
 import { validate } from "./validate.js";
 
-/** The result for a module, and the answers of providers that it includes. */
-const checked = new WeakMap<AnalyzedModule, { answers: ProviderAnswers | undefined; result: Promise<Problems> }>();
 type Problems = readonly Diagnostic[];
 
-/** What `validate` and `lint` report for a module. While it has syntax errors, there is one error for each such file. */
-export function checkModule(module: AnalyzedModule, workspace: Workspace): Promise<Problems> {
-  const answers = savedAnswers(workspace).get(module.directory);
+/** What a module's problems depend on, apart from the files that it has read. */
+interface Circumstances {
+  /** The environment that the module was loaded for. */
+  readonly own: Environment;
+  readonly environments: readonly Environment[];
+  readonly answers: ProviderAnswers | undefined;
+}
+
+const checked = new WeakMap<AnalyzedModule, Circumstances & { readonly result: Promise<Problems> }>();
+
+/**
+ * What `validate` reports for a module in the followed environment, and `lint` in all of them. While the module has
+ * syntax errors, there is one error for each such file.
+ */
+export async function checkModule(module: AnalyzedModule, workspace: Workspace): Promise<Problems> {
+  const now: Circumstances = {
+    own: await workspace.ownEnvironment(module.directory),
+    environments: await workspace.environments.of(module.directory),
+    answers: savedAnswers(workspace).get(module.directory),
+  };
   const known = checked.get(module);
-  const result = known && known.answers === answers ? known.result : check(module, workspace, answers);
-  checked.set(module, { answers, result });
+  const result = known && areAlike(known, now) ? known.result : check(module, workspace, now);
+  checked.set(module, { ...now, result });
   return result;
+}
+
+function areAlike(a: Circumstances, b: Circumstances): boolean {
+  const count = Math.max(a.environments.length, b.environments.length);
+  return a.answers === b.answers && a.environments.filter((each, at) => each === b.environments[at]).length === count;
 }
 
 /** The parser's later errors mostly follow from the first. */
@@ -26,7 +46,7 @@ export function firstSyntaxError({ syntaxProblems }: SourceFile): readonly Diagn
   return syntaxProblems.filter(({ severity }) => severity === "error").slice(0, 1);
 }
 
-async function check(module: AnalyzedModule, workspace: Workspace, answers?: ProviderAnswers): Promise<Problems> {
+async function check(module: AnalyzedModule, workspace: Workspace, { own, answers }: Circumstances): Promise<Problems> {
   const syntax = module.files.flatMap(firstSyntaxError);
   if (syntax.length > 0) return syntax;
   const read = (path: string): string => {
@@ -43,14 +63,21 @@ async function check(module: AnalyzedModule, workspace: Workspace, answers?: Pro
   };
   const isOwn = ({ subject }: Diagnostic): boolean => module.files.some(({ path }) => path === subject?.filename);
   const loading = module.diagnostics.filter((problem) => !needsInput(problem, module));
-  const isGenerated = module.hasPrograms || (await files.list(module.directory))?.includes("terragrunt.hcl") === true;
-  const isIncomplete = isGenerated || hasErrors(loading.filter(isOwn));
+  const isIncomplete = module.hasPrograms || own.mayHaveOtherFiles || hasErrors(loading.filter(isOwn));
   const validator = answers && repeating(answers);
   const found = [...loading, ...(await validate(module, workspace, { read, validator }))];
-  // The declaration may be in a program, in a generated file, or in a block that failed to load.
-  const problems = isIncomplete ? found.filter(({ extra }) => extra?.kind !== "undeclared") : found;
+  // The declaration may be in a program, in a file that is unknown here, or in a block that failed to load.
+  const isDoubtful = ({ extra }: Diagnostic): boolean => isIncomplete && extra?.kind === "undeclared";
+  // The directory does not have the text that such a problem points into.
+  const isInExtraFile = ({ subject }: Diagnostic): boolean =>
+    module.extraFiles.some(({ path }) => path === subject?.filename);
+  const problems = found.filter((problem) => !isDoubtful(problem) && !isInExtraFile(problem));
   const settings = await readLintSettings(module.directory, files);
-  return [...problems, ...settings.diagnostics, ...lintModule(module, settings.value)];
+  return [
+    ...problems,
+    ...settings.diagnostics,
+    ...lintModule(module, settings.value, { isShared: (path) => workspace.environments.isShared(path) }),
+  ];
 }
 
 /** The values of variables are not given here, not even those that the source of a module needs. */

@@ -164,7 +164,7 @@ provider "aws" { region = local.nothing }`,
     },
     {
       title: "a variables file",
-      files: variables,
+      files: { ...variables, "envs/prod.tfvars": "" },
       name: "envs/prod.tfvars",
       text: 'size = "x"\nsise = 1',
       want: ["1: Invalid value for input variable", "2: Value for undeclared variable"],

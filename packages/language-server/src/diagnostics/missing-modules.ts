@@ -11,9 +11,10 @@ export async function missingModules({ root, directory }: AnalyzedModule, worksp
   const callers = missing.length > 0 ? await workspace.callers(directory, fewCalls + 1) : [];
   // With more callers than were asked for, one of the rest may have installed it.
   if (callers.length > fewCalls) return [];
-  const place = callers[0]
-    ? `the root module "${posix.relative(directory, callers[0].module.directory)}"`
-    : "this directory";
+  if (missing.length === 0) return [];
+  const { origin, directory: runsIn } = callers[0]?.environment ?? (await workspace.ownEnvironment(directory));
+  const other = `${origin === "unit" ? "the unit" : "the root module"} "${posix.relative(directory, runsIn)}"`;
+  const place = runsIn === directory ? "this directory" : other;
   return missing
     .filter(([name]) => !callers.some(({ node }) => node.children.has(name)))
     .map(([, { sourceRange }]) => ({

@@ -11,14 +11,32 @@ import { type Document, uriOf } from "../workspace/document.js";
 import { fileAt, nodeOf } from "../workspace/owners.js";
 import { pathIn } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
+import { generatedUses } from "./generated-files.js";
 import { declarationsOf, type Found, filesAround, occurrencesAmong, occurrencesIn } from "./occurrences.js";
 
 export async function definitionsAt(document: Document, byte: number, workspace: Workspace): Promise<Location[]> {
   const symbol = await symbolAt(document, byte, workspace);
-  if (symbol !== undefined) return (await declarationsOf(symbol, workspace)).map(locationOf);
+  if (symbol !== undefined) {
+    const declarations = await declarationsOf(symbol, workspace);
+    return declarations.length > 0 ? declarations.map(locationOf) : generatingBlocks(symbol, workspace);
+  }
   const target = await pathAt(document, byte, workspace);
   const file = target && (await fileAt(target, workspace));
   return file ? [{ uri: uriOf(file), range: Range.create(0, 0, 0, 0) }] : [];
+}
+
+/** The `generate` blocks whose texts declare a symbol. */
+async function generatingBlocks(symbol: Found, workspace: Workspace): Promise<Location[]> {
+  const blocks = (await generatedUses(symbol, workspace)).flatMap(({ block, isDeclaration }) =>
+    isDeclaration ? block : [],
+  );
+  const lines = new Map(
+    blocks.map(({ filename, start }) => [`${filename}:${start.line}`, { filename, line: start.line - 1 }]),
+  );
+  return [...lines.values()].map(({ filename, line }) => ({
+    uri: uriOf(filename),
+    range: Range.create(line, 0, line, 0),
+  }));
 }
 
 export async function referencesAt(

@@ -16,7 +16,7 @@ import type { Document } from "../workspace/document.js";
 import { filesBelow } from "../workspace/files-below.js";
 import { configurationIn, localModule, nodeOf, ownerOf } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { occurrencesInUnit } from "./terragrunt-occurrences.js";
+import { assignmentsIn, occurrencesInUnit } from "./terragrunt-occurrences.js";
 
 export interface Found extends Occurrence {
   readonly document: Document;
@@ -28,9 +28,16 @@ export async function occurrencesIn(document: Document, workspace: Workspace): P
 
 /** Override files, and files that hide each other, may give a symbol several declarations. */
 export async function declarationsOf(symbol: ConfigSymbol, workspace: Workspace): Promise<readonly Found[]> {
-  const files = symbol.scope.endsWith(".hcl") ? [symbol.scope] : await configurationIn(symbol.scope, workspace);
+  const files = symbol.scope.endsWith(".hcl") ? [symbol.scope] : await filesOfModule(symbol.scope, workspace);
   const all = await occurrencesAmong(files, [nameOf(symbol)], workspace);
   return all.filter((found) => found.role === "declaration" && sameSymbol(found, symbol));
+}
+
+/** A module's configuration files, and those that the followed unit copies into it. */
+async function filesOfModule(directory: string, workspace: Workspace): Promise<readonly string[]> {
+  const { extraFiles } = await workspace.ownEnvironment(directory);
+  const copied = extraFiles.flatMap(({ origin }) => (origin.kind === "copied" ? origin.path : []));
+  return [...(await configurationIn(directory, workspace)), ...copied];
 }
 
 /** The occurrences in those of `files` that contain one of `texts`. The others are not parsed. */
@@ -58,9 +65,14 @@ export async function* documentsWith(
   }
 }
 
-/** The files that may name a symbol: those in the editor's folders, beside `document`, and in the symbol's module. */
+/** The files that may name a symbol: those in the editor's repositories, beside `document`, and in the symbol's module. */
 export async function filesAround(document: Document, scope: string, workspace: Workspace): Promise<readonly string[]> {
-  const tops = [...workspace.folders, (await ownerOf(document, workspace)) ?? document.directory, scope];
+  const tops = [
+    ...workspace.environments.tops,
+    ...workspace.folders,
+    (await ownerOf(document, workspace)) ?? document.directory,
+    scope,
+  ];
   const outermost = [...new Set(tops)].filter((top) => !tops.some((other) => isBelow(top, other)));
   const files = [document.file.path];
   for await (const file of filesBelow(outermost)) if (readable.test(file)) files.push(file);
@@ -82,7 +94,14 @@ async function read(document: Document, workspace: Workspace): Promise<readonly 
   const { kind, file } = document;
   if (kind === "terragrunt" || (kind === "other" && file.path.endsWith(".hcl")))
     return occurrencesInUnit(document, workspace);
-  const owner = kind === "roots" || kind === "other" ? undefined : await ownerOf(document, workspace);
+  if (kind === "roots") return assignmentsIn(document, workspace);
+  const isRead = kind === "variables" && (await workspace.environments.readersOf(file.path)).length > 0;
+  if (isRead) return assignmentsIn(document, workspace);
+  // A unit copies its own configuration files into its source.
+  const unit = kind === "configuration" ? await workspace.environments.unitAt(document.directory) : undefined;
+  if (unit && unit.moduleDirectory !== unit.directory)
+    return inConfiguration((await workspace.moduleIn(unit)).root)(file);
+  const owner = kind === "other" ? undefined : await ownerOf(document, workspace);
   if (owner === undefined) return [];
   const node = await nodeOf(owner, workspace);
   if (kind === "variables") return occurrencesInVariables(file, node);

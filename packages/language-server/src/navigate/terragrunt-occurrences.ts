@@ -9,17 +9,28 @@ import {
 } from "@landform/analysis";
 import { traversalsIn } from "@landform/hcl";
 import type { Document } from "../workspace/document.js";
-import { includesOf, pathIn, sourceOfUnit } from "../workspace/terragrunt-paths.js";
+import { moduleOfUnit } from "../workspace/owners.js";
+import { includesOf, pathIn } from "../workspace/terragrunt-paths.js";
 import type { Workspace } from "../workspace/workspace.js";
+
+/** The variables that a unit, an included file or a roots file sets, in the module of each environment that reads it. */
+export async function assignmentsIn({ file }: Document, workspace: Workspace): Promise<readonly Occurrence[]> {
+  const found: Occurrence[] = [];
+  const report = reportInto(found, file.source);
+  const all = await workspace.environments.assignmentsIn(file.path);
+  const distinct = new Map(
+    all.map((each) => [`${each.environment.moduleDirectory} ${each.nameRange.start.byte}`, each]),
+  );
+  for (const { environment, name, nameRange } of distinct.values())
+    report({ scope: environment.moduleDirectory, address: `var.${name}` }, "assignment", nameRange);
+  return found;
+}
 
 /** A Terragrunt file's own symbols, the variables that its `inputs` set, and the outputs that it reads. */
 export async function occurrencesInUnit(unit: Document, workspace: Workspace): Promise<readonly Occurrence[]> {
   const { body, source, path: scope } = unit.file;
-  const found: Occurrence[] = [];
+  const found = [...(await assignmentsIn(unit, workspace))];
   const report = reportInto(found, source);
-  const module = scope.endsWith("/terragrunt.hcl") && (await sourceOfUnit(unit, workspace));
-  for (const { name, nameRange } of keysOf(argumentOf(body, "inputs")))
-    if (module) report({ scope: module, address: `var.${name}` }, "assignment", nameRange);
   for (const { body: locals } of blocksOf(body, "locals"))
     for (const { name, nameRange } of contentOf(locals).attributes)
       report({ scope, address: `local.${name}` }, "declaration", nameRange);
@@ -29,8 +40,7 @@ export async function occurrencesInUnit(unit: Document, workspace: Workspace): P
     const address = `${block.type}.${block.labels[0]}`;
     report({ scope, address }, "declaration", block.labelRanges[0] ?? block.headerRange, block);
     const directory = pathIn(unit, argumentOf(block.body, "config_path"));
-    const other = directory && (await workspace.document(`${directory}/terragrunt.hcl`));
-    const target = other && (await sourceOfUnit(other, workspace));
+    const target = directory && (await moduleOfUnit(directory, workspace));
     if (!target) continue;
     targets.set(address, target);
     for (const { name, nameRange } of keysOf(argumentOf(block.body, "mock_outputs")))

@@ -1,3 +1,4 @@
+import { symlink } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { editFiles, withCursor } from "../testdata/edit-files.js";
 
@@ -117,6 +118,13 @@ describe("count to for_each", () => {
   ])("rewrites %s", async (line, want) => {
     const files = { "main.tf": counted, "v.tf": names, "use.tf": web(line).replace("web", "use") };
     expect((await after("Turn count", files))?.["use.tf"]).toBe(web(want).replace("web", "use"));
+  });
+
+  it("is not offered in a file that another module links to", async () => {
+    const { files, name, start } = withCursor({ "a/main.tf": web("‸count = 2"), "b/v.tf": "" });
+    const { actions, editor } = await editFiles(files);
+    await symlink("../a/main.tf", `${editor.folder}/b/main.tf`);
+    expect((await actions(name, start)).filter(({ title }) => title.startsWith("Turn"))).toEqual([]);
   });
 
   const caller = (list: string): string => block(`module "a"`, `source = "../"`, `names = ${list}`);

@@ -1,12 +1,13 @@
 import { nameOf, sameSymbol, textAt } from "@landform/analysis";
 import { type Expression, placeAt, touches } from "@landform/hcl";
+import { generatedUses } from "../navigate/generated-files.js";
 import { filesAround, occurrencesAmong, occurrencesIn } from "../navigate/occurrences.js";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import type { Action } from "../workspace/workspace-edit.js";
 import { type Conversion, editBlock, editUse, quotedKey } from "./count-edits.js";
 import { keysOfLists } from "./count-keys.js";
-import { everyValueOf } from "./every-value.js";
+import { everyInstanceOf } from "./every-instance.js";
 import { hasObjects, writeMoves } from "./moves.js";
 import { checkSyntax } from "./refusals.js";
 
@@ -19,14 +20,15 @@ export async function countToForEach(document: Document, byte: number, workspace
     (found) => found.block?.typeRange.start.byte === block.typeRange.start.byte,
   );
   if (declaration === undefined) return [];
-  const files = await filesAround(document, declaration.scope, workspace);
-  const conversion = await conversionOf(count.expression, document, files, workspace);
-  if (conversion === undefined) return [];
+  const conversion = await conversionOf(count.expression, document, workspace);
+  if (conversion === undefined || (await generatedUses(declaration, workspace)).length > 0) return [];
 
+  const files = await filesAround(document, declaration.scope, workspace);
   const all = await occurrencesAmong(files, [nameOf(declaration)], workspace);
   const uses = all.filter((found) => sameSymbol(found, declaration));
   const isOverridden = uses.filter(({ role }) => role === "declaration").length > 1;
-  if (isOverridden || (await hasLinks(document, files, workspace))) return [];
+  // Another module that has this file through a link may have other values.
+  if (isOverridden || workspace.environments.isShared(document.file.path)) return [];
   if (await checkSyntax(declaration, files, uses, workspace)) return [];
   const parts = [editBlock(block, count, conversion, document), ...uses.map((use) => editUse(use, conversion))];
   if (parts.includes(undefined)) return [];
@@ -42,23 +44,16 @@ export async function countToForEach(document: Document, byte: number, workspace
 async function conversionOf(
   count: Expression,
   document: Document,
-  files: readonly string[],
   workspace: Workspace,
 ): Promise<Conversion | undefined> {
   const text = textAt(document.file, count.range);
   if (/^[1-9]\d?$/.test(text)) return { keys: Array.from({ length: Number(text) }, (_, index) => String(index)) };
   const [list] = count.kind === "call" && count.name === "length" && !count.expandLast ? count.args : [];
   if (list === undefined) return undefined;
-  const keys = keysOfLists(await everyValueOf(list, document, files, workspace));
+  const instances = await everyInstanceOf(document.directory, workspace);
+  const keys = keysOfLists(instances.map((values) => values.evaluate(list)));
   if (keys === undefined) return undefined;
   const written = textAt(document.file, list.range);
   // The text must be safe to index.
   return { ...keys, list: ["conditional", "splat"].includes(list.kind) ? `(${written})` : written };
-}
-
-/** Another module that has this file through a link may have other values. */
-async function hasLinks({ file }: Document, files: readonly string[], workspace: Workspace): Promise<boolean> {
-  const native = files.filter((each) => each.endsWith(".tf") || each.endsWith(".tofu"));
-  const [own, ...all] = await Promise.all([file.path, ...native].map(async (each) => workspace.files.realPath?.(each)));
-  return own !== undefined && all.filter((each) => each === own).length > 1;
 }

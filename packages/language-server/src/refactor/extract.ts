@@ -17,6 +17,8 @@ import {
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import type { Action } from "../workspace/workspace-edit.js";
+import { scriptsIn, variablesSetIn } from "./mentions.js";
+import { isSafeEverywhere } from "./skipped-places.js";
 
 /** Extract the selected expression or, without a selection, the value that the cursor is in. */
 export async function extractions(
@@ -42,13 +44,15 @@ export async function extractions(
   const written = textAt(document.file, expression.range);
   const text = [written, `(${written})`].find((each) => !hasErrors(parseConfig(`a = ${each}\n`, "").diagnostics));
   if (text === undefined || /^(?:var|local)\.[\w-]+$/.test(text)) return [];
+  if (!(await isSafeEverywhere(expression, place, document, workspace))) return [];
 
-  const { root, files } = await workspace.module(document.directory);
+  const { files } = await workspace.module(document.directory);
+  const taken = await takenNames(document.directory, workspace);
   const action = (address: string, definition: TextEdit): Action => ({
     title: `Extract to ${address}`,
     edits: [definition, replaceRange(expression.range, address)],
   });
-  const local = freeName(place, expression, (name) => root.module.locals.has(name));
+  const local = freeName(place, expression, (name) => taken.has(`local.${name}`));
   const locals = blocksOf(body, "locals").findLast((block) => block.typeRange.start.byte < start && isOpen(block));
   const line = `${local} = ${text}`;
   const toLocal = action(
@@ -57,7 +61,7 @@ export async function extractions(
   );
   if (!isConstant(expression)) return [toLocal];
 
-  const variable = freeName(place, expression, (name) => root.module.variables.has(name) || isCallSetting(name));
+  const variable = freeName(place, expression, (name) => taken.has(`var.${name}`) || isCallSetting(name));
   // A list or map type would convert the value, and that can change a plan.
   const { kind } = evaluate(expression, undefined, new DiagnosticList()).type;
   const type = ["string", "number", "bool"].includes(kind) ? kind : "any";
@@ -95,6 +99,18 @@ function canMove(expression: Expression, { blocks, attribute, expressions }: Pla
   // Outside of `try` or `can`, nothing would catch its error.
   const isGuarded = around.some((outer) => outer.kind === "call" && ["try", "can"].includes(outer.name));
   return !roots.some((root) => bound.has(root)) && !(isGuarded && roots.length > 0);
+}
+
+/** The addresses of the variables and local values that any environment declares or sets, or that a script sets. */
+async function takenNames(directory: string, workspace: Workspace): Promise<ReadonlySet<string>> {
+  const variables = new Set(await variablesSetIn(await scriptsIn(workspace), workspace));
+  const locals = new Set<string>();
+  for (const environment of await workspace.environments.ownOf(directory)) {
+    const { module } = (await workspace.moduleIn(environment)).root;
+    for (const name of [...module.variables.keys(), ...environment.values.keys()]) variables.add(name);
+    for (const name of module.locals.keys()) locals.add(name);
+  }
+  return new Set([...[...variables].map((name) => `var.${name}`), ...[...locals].map((name) => `local.${name}`)]);
 }
 
 /** After the block and the argument or key, such as `web_instance_type`. */

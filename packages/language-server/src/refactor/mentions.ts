@@ -1,15 +1,15 @@
 import { stat } from "node:fs/promises";
-import { memoize } from "@landform/diagnostics";
+import { decodeText } from "@landform/system";
+import type { Position } from "vscode-languageserver";
 import type { Found } from "../navigate/occurrences.js";
-import type { Document } from "../workspace/document.js";
 import { filesBelow } from "../workspace/files-below.js";
 import type { Workspace } from "../workspace/workspace.js";
 
 /** A place that seems to use a symbol. Only a text search has found it, so it is never edited. */
 export interface Mention {
-  readonly document: Document;
-  /** The offset of the byte behind the name. */
-  readonly start: number;
+  readonly path: string;
+  /** It counts from 0. */
+  readonly line: number;
 }
 
 /** How files that the editor cannot interpret spell a symbol. Each pattern ends where the name ends. */
@@ -43,6 +43,8 @@ const spellings: readonly Spelling[] = [
   // `name = 1` in an object that may become `inputs`, or `input "name"` in landform.roots.hcl
   { files: terragruntFiles, kind: "var", pattern: (name) => String.raw`${startOfName}${name}(?="?\s*=[^=])` },
   { files: terragruntFiles, kind: "var", pattern: (name) => `input "${name}` },
+  // `include.root.inputs.name`
+  { files: terragruntFiles, kind: "var", pattern: (name) => String.raw`\.inputs(?:\.|\[")${name}` },
   // `.outputs.name` or `.outputs["name"]` of a remote state or a dependency, or `output = "name"` in landform.roots.hcl
   { files: hclOrJson, kind: "output", pattern: (name) => String.raw`(?:\.outputs(?:\.|\[")|\boutput\s*= ")${name}` },
   // `lifecycle "module.*.type.name"`
@@ -72,33 +74,54 @@ export async function mentionsIn(
   workspace: Workspace,
 ): Promise<readonly Mention[]> {
   const name = address.slice(address.lastIndexOf(".") + 1);
-  const searches = spellings
-    .filter(({ kind }) => kind === undefined || address.startsWith(`${kind}.`))
-    .map((each) => ({
-      ...each,
-      search: new RegExp(each.pattern(name, address.replaceAll(".", "\\.")) + endOfName, "gm"),
-    }));
-  const tiedEnds = new Set(tied.map(({ filename, end }) => `${filename}:${end}`));
+  const searches = searchesFor(address.slice(0, address.indexOf(".")), name, address.replaceAll(".", "\\."));
+  const key = (path: string, { line, character }: Position): string => `${path}:${line}:${character}`;
+  const tiedEnds = new Set(tied.map(({ filename, document, end }) => key(filename, document.positionAt(end))));
   const mentions: Mention[] = [];
-  for (const file of files) {
-    const applying = searches.filter((each) => each.files.test(file));
-    const bytes = applying.length > 0 ? await workspace.files.read(file) : undefined;
-    const text = bytes === undefined ? "" : textOf(bytes);
-    if (!text.includes(name)) continue;
-    const ends = applying
-      .flatMap(({ search }) => [...text.matchAll(search)])
-      .map((match) => Buffer.byteLength(text.slice(0, match.index + match[0].length)))
-      .filter((end) => !tiedEnds.has(`${file}:${end}`));
-    const document = ends.length > 0 && (await workspace.document(file));
-    if (document) mentions.push(...ends.sort((a, b) => a - b).map((start) => ({ document, start })));
+  for (const path of files) {
+    const ends = (await matchesIn(path, searches, workspace)).map(endOf).filter((end) => !tiedEnds.has(key(path, end)));
+    mentions.push(...ends.map(({ line }) => ({ path, line })).sort((a, b) => a.line - b.line));
   }
   return mentions;
 }
 
-/** The pipelines and scripts in the editor's folders, also those in hidden directories such as `.github`. */
-export async function scriptsIn({ folders }: Workspace): Promise<readonly string[]> {
+/** The names of the variables that scripts and variable files seem to set. */
+export async function variablesSetIn(files: readonly string[], workspace: Workspace): Promise<ReadonlySet<string>> {
+  const anyName = String.raw`(?<name>[\w-]+)`;
+  const searches = searchesFor("var", anyName, "").filter(
+    (each) => each.kind === "var" && each.files !== terragruntFiles,
+  );
+  const names = new Set<string>();
+  for (const path of files)
+    for (const { groups } of await matchesIn(path, searches, workspace)) names.add(groups?.name ?? "");
+  return names;
+}
+
+type Search = Spelling & { readonly search: RegExp };
+
+/** `name` and `address` are patterns. */
+function searchesFor(kind: string, name: string, address: string): readonly Search[] {
+  return spellings
+    .filter((each) => (each.kind ?? kind) === kind)
+    .map((each) => ({ ...each, search: new RegExp(each.pattern(name, address) + endOfName, "gm") }));
+}
+
+async function matchesIn(path: string, searches: readonly Search[], workspace: Workspace): Promise<RegExpExecArray[]> {
+  const applying = searches.filter(({ files }) => files.test(path));
+  const bytes = applying.length > 0 ? await workspace.files.read(path) : undefined;
+  const text = bytes === undefined ? "" : decodeText(bytes);
+  return applying.flatMap(({ search }) => [...text.matchAll(search)]);
+}
+
+function endOf({ input, index, 0: text }: RegExpExecArray): Position {
+  const lines = input.slice(0, index + text.length).split("\n");
+  return { line: lines.length - 1, character: lines.at(-1)?.length ?? 0 };
+}
+
+/** The pipelines and scripts in the editor's repositories, also those in hidden directories such as `.github`. */
+export async function scriptsIn({ environments }: Workspace): Promise<readonly string[]> {
   const found: string[] = [];
-  for await (const file of filesBelow(folders, (name) => !downloadsAndCaches.test(name)))
+  for await (const file of filesBelow(environments.tops, (name) => !downloadsAndCaches.test(name)))
     if (scripts.test(file) && !(await isLarge(file))) found.push(file);
   return found;
 }
@@ -111,5 +134,3 @@ const isLarge = (file: string): Promise<boolean> =>
     ({ size }) => size > 500_000,
     () => true,
   );
-
-const textOf = memoize((bytes: Uint8Array) => Buffer.from(bytes).toString());

@@ -1,10 +1,12 @@
 import { type ConfigSymbol, isCallSetting, nameOf, sameSymbol } from "@landform/analysis";
-import { hasErrors } from "@landform/diagnostics";
+import { hasErrors, type SourceRange } from "@landform/diagnostics";
 import { isValidIdentifier } from "@landform/hcl";
+import { generatedUses } from "../navigate/generated-files.js";
 import { declarationsOf, documentsWith, type Found } from "../navigate/occurrences.js";
 import { ownerOf } from "../workspace/owners.js";
 import { isInstalled, pathInFolder } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
+import type { Mention } from "./mentions.js";
 
 // Each check returns the message of a refusal, or undefined.
 
@@ -12,6 +14,9 @@ import type { Workspace } from "../workspace/workspace.js";
 const renamable = new Set([undefined, "variable", "output", "module", "resource", "data", "ephemeral"]);
 
 export async function checkDeclaration(symbol: ConfigSymbol, workspace: Workspace): Promise<string | undefined> {
+  const generated = await generatedDeclarations(symbol, workspace);
+  if (generated)
+    return `${symbol.address} is declared in the text that ${generated} generates. Rename it there by hand.`;
   const [declaration] = await declarationsOf(symbol, workspace);
   if (declaration === undefined) return `${symbol.address} is not declared in a .tf or .tofu file.`;
   if (symbol.scope.endsWith(".hcl") || !renamable.has(declaration.block?.type))
@@ -19,6 +24,40 @@ export async function checkDeclaration(symbol: ConfigSymbol, workspace: Workspac
   return isInstalled(declaration.filename, workspace)
     ? `${symbol.address} is declared in an installed module, which the next init may overwrite. Rename it in the module's source.`
     : undefined;
+}
+
+export async function checkNotGenerated(renamed: ConfigSymbol, workspace: Workspace): Promise<string | undefined> {
+  const generated = await generatedDeclarations(renamed, workspace);
+  return generated ? `${renamed.address} is already declared in the text that ${generated} generates.` : undefined;
+}
+
+/** The `generate` blocks that declare a symbol, as a list for a message. */
+async function generatedDeclarations(symbol: ConfigSymbol, workspace: Workspace): Promise<string> {
+  const declarations = (await generatedUses(symbol, workspace)).filter(({ isDeclaration }) => isDeclaration);
+  return lineList(
+    declarations.map(({ block }) => lineOf(block)),
+    workspace,
+  );
+}
+
+/**
+ * A key in a shared file is renamed for all environments that read it. That is wrong for one whose module may declare
+ * the variable where the rename cannot follow: in a remote source or in a generated file.
+ */
+export async function checkSharedValues(
+  symbol: ConfigSymbol,
+  uses: readonly Found[],
+  renamedScopes: readonly string[],
+  workspace: Workspace,
+): Promise<string | undefined> {
+  for (const use of uses.filter(({ role }) => role === "assignment"))
+    for (const { environment, name } of await workspace.environments.assignmentsIn(use.filename)) {
+      if (name !== nameOf(symbol) || renamedScopes.includes(environment.moduleDirectory)) continue;
+      const { root } = await workspace.moduleIn(environment);
+      if (environment.mayHaveOtherFiles || root.module.variables.has(name))
+        return `The value at ${placeList([use], workspace)} also goes to ${environment.name}, whose module cannot be changed from here. Give each its own value first.`;
+    }
+  return undefined;
 }
 
 export function checkName({ address }: ConfigSymbol, name: string): string | undefined {
@@ -77,18 +116,21 @@ export async function checkSyntax(
   return undefined;
 }
 
-/** The first `most` places as `file:line`. */
-export function placeList(
-  places: readonly Pick<Found, "document" | "start">[],
-  workspace: Workspace,
-  most = 3,
-): string {
-  const texts = places.map(({ document, start }) => {
-    const { path } = document.file;
-    return `${pathInFolder(path, workspace) ?? path}:${document.positionAt(start).line + 1}`;
-  });
-  const distinct = [...new Set(texts)];
+/** The first few occurrences as `file:line`. */
+function placeList(places: readonly Pick<Found, "document" | "start">[], workspace: Workspace): string {
+  const lines = places.map(({ document, start }) => ({
+    path: document.file.path,
+    line: document.positionAt(start).line,
+  }));
+  return lineList(lines, workspace);
+}
+
+/** The first `most` lines as `file:line`. */
+export function lineList(lines: readonly Mention[], workspace: Workspace, most = 3): string {
+  const distinct = [...new Set(lines.map(({ path, line }) => `${pathInFolder(path, workspace) ?? path}:${line + 1}`))];
   return (
     distinct.slice(0, most).join(", ") + (distinct.length > most ? ` and ${distinct.length - most} more places` : "")
   );
 }
+
+export const lineOf = ({ filename, start }: SourceRange): Mention => ({ path: filename, line: start.line - 1 });

@@ -126,7 +126,7 @@ describe("rename", () => {
   it("names the places that it cannot tie to the module", async () => {
     const files = {
       "m/main.tf": `variable "old" {}\n`,
-      "env/a.tfvars": "old = 1\n",
+      "env/a.tfvars": "old = 1\nb = 1\nc = 1\n",
       "root.hcl": "inputs = {\n  old = 1\n}\n",
     };
     const { rename, messages } = await editFiles(files);

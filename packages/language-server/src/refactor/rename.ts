@@ -1,11 +1,22 @@
 import { type ConfigSymbol, nameOf, sameSymbol } from "@landform/analysis";
 import { isOverrideFile } from "@landform/config";
 import type { TextEdit } from "@landform/diagnostics";
+import { generatedUses } from "../navigate/generated-files.js";
 import { type Found, filesAround, occurrencesAmong } from "../navigate/occurrences.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { mentionsIn, scriptsIn } from "./mentions.js";
+import { type Mention, mentionsIn, scriptsIn } from "./mentions.js";
 import { hasObjects, isMovedTo, writeMoves } from "./moves.js";
-import { checkDeclaration, checkEscapes, checkFree, checkName, checkSyntax, placeList } from "./refusals.js";
+import {
+  checkDeclaration,
+  checkEscapes,
+  checkFree,
+  checkName,
+  checkNotGenerated,
+  checkSharedValues,
+  checkSyntax,
+  lineList,
+  lineOf,
+} from "./refusals.js";
 
 export type Renaming = { readonly refusal: string } | { readonly edits: readonly TextEdit[]; readonly advice?: string };
 
@@ -16,6 +27,7 @@ const mostMentions = 30;
 export async function rename(start: Found, name: string, workspace: Workspace): Promise<Renaming> {
   const old = nameOf(start);
   if (name === old) return { edits: [] };
+  workspace.checkDisk(true);
   const files = await filesAround(start.document, start.scope, workspace);
   // The outputs of a module may escape in a file that names none of them.
   const all = await occurrencesAmong(files, start.address.startsWith("output.") ? [""] : [old, name], workspace);
@@ -25,7 +37,10 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
   const replace = (found: Found, text: string): unknown =>
     add(places.get(found), { filename: found.filename, start: found.start, end: found.end, text });
 
-  for (const symbol of joinedSymbols(start, all, places)) {
+  const symbols = joinedSymbols(start, all, places);
+  const scopes = symbols.map(({ scope }) => scope);
+  const generated: Mention[] = [];
+  for (const symbol of symbols) {
     const renamed = { scope: symbol.scope, address: symbol.address.slice(0, -old.length) + name };
     const own = all.filter((found) => sameSymbol(found, symbol));
     const stored = own.filter((found) => hasObjects(found) && !isOverrideFile(found.filename));
@@ -36,8 +51,11 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
       (await checkSyntax(symbol, files, own, workspace)) ??
       (await checkDeclaration(symbol, workspace)) ??
       checkFree(renamed, isBack, all, workspace) ??
+      (await checkNotGenerated(renamed, workspace)) ??
+      (await checkSharedValues(symbol, own, scopes, workspace)) ??
       checkEscapes(symbol, all, workspace);
     if (refusal !== undefined) return { refusal };
+    generated.push(...(await generatedUses(symbol, workspace)).map(({ block }) => lineOf(block)));
 
     // The moves of a whole object form a chain, which a new name extends. If the chain has that name already, the two
     // names change places. Then every name that a state may have still leads to the last one, and there is no cycle.
@@ -48,13 +66,9 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
       add(`${places.get(found)} moved`, await writeMoves(found, [[symbol.address, renamed.address]], workspace));
   }
 
-  const left = await mentionsIn(
-    [...new Set([...(await scriptsIn(workspace)), ...files])],
-    start.address,
-    all,
-    workspace,
-  );
-  const advice = `"${old}" also appears at ${placeList(left, workspace, mostMentions)}. Change it there if it means what you renamed.`;
+  const searched = [...new Set([...(await scriptsIn(workspace)), ...files])];
+  const left = [...generated, ...(await mentionsIn(searched, start.address, all, workspace))];
+  const advice = `"${old}" also appears at ${lineList(left, workspace, mostMentions)}. Change it there if it means what you renamed.`;
   return { edits: [...edits.values()], ...(left.length > 0 && { advice }) };
 }
 

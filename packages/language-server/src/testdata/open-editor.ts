@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { PassThrough } from "node:stream";
+import type { Environment } from "@landform/system";
 import { onTestFinished } from "vitest";
 import { createProtocolConnection, type Position, type ProtocolConnection } from "vscode-languageserver/node";
 import { serveLanguage } from "../serve.js";
@@ -22,14 +23,19 @@ export async function openEditor(files: Readonly<Record<string, string>> = {}, o
     await mkdir(path.dirname(path.join(folder, name)), { recursive: true });
     await writeFile(path.join(folder, name), text);
   }
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  return openFolder(folder, { HOME: folder }, options, capabilities);
+}
+
+/** A server in this process, for a folder that exists. */
+export async function openFolder(folder: string, env: Environment, options = {}, capabilities = {}): Promise<TestEditor> {
   const [input, output] = [new PassThrough(), new PassThrough()];
-  void serveLanguage({ input, output, env: { HOME: folder } });
+  void serveLanguage({ input, output, env });
   const connection = createProtocolConnection(output, input);
   connection.listen();
   onTestFinished(async () => {
     await connection.sendRequest("shutdown");
     connection.dispose();
-    await rm(folder, { recursive: true, force: true });
   });
   const workspaceFolders = [{ uri: uriOf(folder), name: "test" }];
   const start = { processId: null, rootUri: null, capabilities, workspaceFolders, initializationOptions: options };

@@ -2,48 +2,45 @@ import path from "node:path";
 import { formatInstanceKey } from "@landform/addrs";
 import {
   type AnalyzedModule,
-  automaticFiles,
   contentOf,
+  type Environment,
+  environmentInputs,
   fileInputs,
   type Instance,
   ModuleValues,
-  readSourceFiles,
 } from "@landform/analysis";
-import { type ModuleNode, parseInput, type ResourceConfig } from "@landform/config";
-import { dynamicUnknown, type Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
-import { withSlashes } from "@landform/system";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
+import type { Value } from "@landform/cty";
+import { withChosenFiles } from "../workspace/chosen-files.js";
 import { pathInFolder } from "../workspace/paths.js";
-import type { Workspace } from "../workspace/workspace.js";
+import type { Use, Workspace } from "../workspace/workspace.js";
 
 export interface ModuleInstance {
   readonly values: ModuleValues;
-  /** Such as `envs/prod module.app["a"]`. Empty for a root module. */
+  /** Such as `envs/prod module.app["a"]`. Empty for a root module in its default environment. */
   readonly label: string;
 }
 
 /** Instances beyond this number are not evaluated. */
 export const mostShown = 1000;
 
-/** The instances of a directory's module in its first `mostCalls` calls, or else the directory as a root module. */
+/** The instances of a directory's module in the followed environments, as far as its first `mostCalls` calls there. */
 export async function moduleInstances(
   directory: string,
   workspace: Workspace,
   mostCalls: number,
 ): Promise<{ readonly instances: readonly ModuleInstance[]; readonly isComplete: boolean }> {
-  const callers = await workspace.callers(directory, mostCalls + 1);
-  const own = callers.length === 0 ? await workspace.module(directory) : undefined;
-  const roots = new Map<AnalyzedModule, ModuleValues>();
+  const uses = await workspace.uses(directory, await workspace.followed(directory), mostCalls + 1);
+  const roots = new Map<Environment, ModuleInstance>();
   const found: ModuleInstance[] = [];
-  for (const { module, node } of own ? [{ module: own, node: own.root }] : callers.slice(0, mostCalls)) {
-    if (await mayLoseMarks(module, workspace)) continue;
-    const values = roots.get(module) ?? (await rootValues(module, workspace));
-    roots.set(module, values);
-    const label = own ? "" : (pathInFolder(module.directory, workspace) ?? path.posix.basename(module.directory));
-    for (const instance of instancesAt(node, { values, label }))
+  for (const use of uses.slice(0, mostCalls)) {
+    if (await mayLoseMarks(use.module, workspace)) continue;
+    const root = roots.get(use.environment) ?? (await rootInstance(use, workspace));
+    roots.set(use.environment, root);
+    for (const instance of instancesAt(use.node, root))
       if (found.push(instance) > mostShown) return { instances: found, isComplete: false };
   }
-  return { instances: found, isComplete: callers.length <= mostCalls };
+  return { instances: found, isComplete: uses.length <= mostCalls };
 }
 
 /** As in an address. `[?]` stands for the instances of an unknown `count` or `for_each`. */
@@ -64,18 +61,17 @@ export function* instancesAt(target: ModuleNode, parent: ModuleInstance): Genera
   }
 }
 
-/** Variables have the values of a plan with `-var-file` for each file in the settings. */
-async function rootValues(root: AnalyzedModule, workspace: Workspace): Promise<ModuleValues> {
-  const paths = workspace.settings.variableFiles.map((name) => withSlashes(path.resolve(root.directory, name)));
-  const chosen = await readSourceFiles(paths, workspace.files);
-  const fromFiles = fileInputs([...automaticFiles(root), ...chosen]);
-  const fromEnvironment = (name: string): Value | undefined => {
-    const [text, variable] = [workspace.env[`TF_VAR_${name}`], root.root.module.variables.get(name)];
-    if (text === undefined || variable === undefined) return undefined;
-    const input = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
-    return input?.value ?? dynamicUnknown;
-  };
-  return new ModuleValues(root.root, root.surroundings, (name) => fromFiles(name) ?? fromEnvironment(name));
+/** The values that a plan in the editor would have. Unless the environment names a workspace, the selected one counts. */
+async function rootInstance({ module, node, ...use }: Use, workspace: Workspace): Promise<ModuleInstance> {
+  const { environment, chosen } = await withChosenFiles(use.environment, workspace);
+  const { root, surroundings } = module;
+  const { workspace: name = surroundings.workspace, workingDirectory = surroundings.workingDirectory } = environment;
+  const [fromChosen, fromEnvironment] = [fileInputs(chosen), environmentInputs(root.module, environment)];
+  const input = (variable: string): Value | undefined => fromChosen(variable) ?? fromEnvironment(variable);
+  const values = new ModuleValues(root, { ...surroundings, workspace: name, workingDirectory }, input);
+  if (environment.origin !== "default") return { values, label: environment.name };
+  const folder = pathInFolder(module.directory, workspace) ?? path.posix.basename(module.directory);
+  return { values, label: node === root ? "" : folder };
 }
 
 /** Whether the block of a secret variable has an error, as while it is typed. The loader may then miss its `sensitive`. */

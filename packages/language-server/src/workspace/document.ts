@@ -35,17 +35,23 @@ export function pathOf(uri: string): string {
 }
 
 export function uriOf(file: string): string {
-  if (!file.startsWith(buffers)) return URI.file(file).toString();
+  if (!isBuffer(file)) return URI.file(file).toString();
   return decodeURIComponent(file.slice(buffers.length).replace(/\/.*/, ""));
+}
+
+/** Whether a path stands for a document that is not a file, or for its directory. */
+export function isBuffer(file: string): boolean {
+  return file.startsWith(buffers);
 }
 
 /** Whether a document shows a file apart from its module, as a comparison with an old revision does. */
 export function isCopy(file: string): boolean {
-  return file.startsWith(buffers) && !uriOf(file).startsWith("untitled:");
+  return isBuffer(file) && !uriOf(file).startsWith("untitled:");
 }
 
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const encoder = new TextEncoder();
+const byteOrderMark = [0xef, 0xbb, 0xbf];
 
 /** One version of a file. The parser counts UTF-8 bytes, and editors count lines and UTF-16 units. */
 export class Document {
@@ -54,9 +60,12 @@ export class Document {
   readonly directory: string;
   readonly kind: DocumentKind;
   /** The offset of each line's first byte. */
-  readonly #lines = [0];
+  readonly #lines: number[];
 
-  constructor(file: SourceFile) {
+  /** An editor hides a byte order mark when it opens a file. Only one that it has sent in its text counts as a character. */
+  constructor(file: SourceFile, isOpen: boolean) {
+    const hasHiddenMark = !isOpen && byteOrderMark.every((byte, at) => file.source[at] === byte);
+    this.#lines = [hasHiddenMark ? byteOrderMark.length : 0];
     const name = path.posix.basename(file.path);
     this.file = file;
     this.uri = uriOf(file.path);

@@ -1,7 +1,6 @@
 import { statSync } from "node:fs";
 import { posix } from "node:path";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
-import { plainUtf8 } from "@landform/system";
 import { Recent } from "./recent.js";
 
 export interface OpenFile {
@@ -42,7 +41,7 @@ export class EditorFiles implements ConfigFiles {
     const open = this.open.get(path);
     if (open !== undefined) return open.bytes;
     const stamp = this.diskStamp(path);
-    const read = () => ({ stamp, bytes: readAsShown(path) });
+    const read = () => ({ stamp, bytes: nodeConfigFiles.read(path) });
     return this.#contents.use(path, read, (known) => known.stamp === stamp).bytes;
   }
 
@@ -101,12 +100,6 @@ export class Reads implements ConfigFiles {
   realPath(directory: string): Promise<string | undefined> {
     return this.#files.realPath(directory);
   }
-}
-
-/** An editor shows no byte order mark, so the positions in a closed file must not count one. */
-async function readAsShown(path: string): Promise<Uint8Array | undefined> {
-  const bytes = await nodeConfigFiles.read(path);
-  return bytes && plainUtf8(bytes);
 }
 
 function stampOf(path: string): string {

@@ -60,9 +60,11 @@ export function followEditor(connection: Connection, workspace: Workspace, start
 
 /** What `given` does not set, or sets to a value of the wrong type, comes from `base`. */
 function readSettings(given: unknown, base: Settings): Settings {
-  const { trusted, variableFiles, inlayHints }: Record<string, unknown> = typeof given === "object" ? { ...given } : {};
+  const { trusted, environment, variableFiles, inlayHints }: Record<string, unknown> =
+    typeof given === "object" ? { ...given } : {};
   return {
     trusted: base.trusted && trusted !== false,
+    environment: typeof environment === "string" ? environment : base.environment,
     variableFiles: Array.isArray(variableFiles) ? variableFiles.map(String) : base.variableFiles,
     inlayHints: typeof inlayHints === "boolean" ? inlayHints : base.inlayHints,
   };

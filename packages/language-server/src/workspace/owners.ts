@@ -1,9 +1,9 @@
 import path from "node:path";
 import { cleanPath } from "@landform/addrs";
-import { isConfigurationFile, isHclConfiguration } from "@landform/analysis";
+import { type Environment, isConfigurationFile, isHclConfiguration } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
 import type { Document } from "./document.js";
-import { sourceOfUnit } from "./terragrunt-paths.js";
+import { followed } from "./followed.js";
 import type { Workspace } from "./workspace.js";
 
 const { basename, dirname } = path.posix;
@@ -24,16 +24,38 @@ export async function fileAt(target: string, workspace: Workspace): Promise<stri
   return undefined;
 }
 
-/** The module that a file belongs to: the nearest one in its directory or above it. A Terragrunt unit stands for its source. */
-export async function ownerOf({ kind, directory }: Document, workspace: Workspace): Promise<string | undefined> {
+/** The module that a file belongs to. Of the several that may read a variable file, it is that of the followed environment. */
+export async function ownerOf(document: Document, workspace: Workspace): Promise<string | undefined> {
+  const { kind, directory, file } = document;
   if (kind === "configuration" || kind === "query") return directory;
+  const readers = kind === "variables" ? await workspace.environments.readersOf(file.path) : [];
+  const [reader] = followed(readers, workspace.settings.environment);
+  return reader?.moduleDirectory ?? nearestModule(document, workspace);
+}
+
+/** The module in a file's directory or above it. A Terragrunt unit stands for its source. */
+async function nearestModule({ kind, directory }: Document, workspace: Workspace): Promise<string | undefined> {
   let at = kind === "test" && basename(directory) === "tests" ? dirname(directory) : directory;
   for (; ; at = dirname(at)) {
-    const unit = await workspace.document(`${at}/terragrunt.hcl`);
-    if (unit !== undefined) return sourceOfUnit(unit, workspace);
+    if (await workspace.environments.unitAt(at)) return moduleOfUnit(at, workspace);
     if ((await workspace.files.list(at))?.some(isConfigurationFile)) return at;
     if (kind === "landform" || workspace.folders.includes(at) || at === dirname(at)) return undefined;
   }
+}
+
+/** The module that the unit in `directory` runs. Undefined if there is no unit, or if its source is remote. */
+export async function moduleOfUnit(directory: string, workspace: Workspace): Promise<string | undefined> {
+  const module = (await workspace.environments.unitAt(directory))?.moduleDirectory;
+  return module && (await workspace.files.list(module))?.some(isConfigurationFile) ? module : undefined;
+}
+
+/** The environments that a user can choose from in a file. */
+export async function environmentsOfFile(document: Document, workspace: Workspace): Promise<readonly Environment[]> {
+  const { environments } = workspace;
+  const unit = await environments.unitAt(document.directory);
+  if (unit !== undefined) return [unit];
+  const owner = document.kind === "roots" ? undefined : await ownerOf(document, workspace);
+  return owner === undefined ? [] : environments.of(owner);
 }
 
 /** The directory that a module's `source` names, if it is a local path. */

@@ -1,26 +1,13 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { argumentOf, blocksOf, constantText, isConfigurationFile } from "@landform/analysis";
+import { argumentOf, blocksOf, constantText } from "@landform/analysis";
 import type { Expression } from "@landform/hcl";
 import { ancestorsOf } from "@landform/system";
 import type { Document } from "./document.js";
-import type { Workspace } from "./workspace.js";
 
-// Terragrunt's reader runs commands and reads states. An editor only follows the usual ways to write a path.
+// These find the targets of links in a Terragrunt file, also while it is half typed. They follow the usual ways to write a path.
 
 const { dirname, isAbsolute, join } = path.posix;
-
-/** The directory of a unit's module. Undefined if it is remote, or its path is computed in another way. */
-export async function sourceOfUnit(unit: Document, workspace: Workspace): Promise<string | undefined> {
-  const included = await Promise.all([...includesOf(unit).values()].map((file) => workspace.document(file)));
-  for (const { file } of [unit, ...included.flatMap((document) => document ?? [])]) {
-    const source = blocksOf(file.body, "terraform").flatMap(({ body }) => argumentOf(body, "source") ?? []);
-    if (source.length === 0) continue;
-    const directory = pathIn(unit, source[0]);
-    return directory !== undefined && existsSync(directory) ? directory : undefined;
-  }
-  return (await workspace.files.list(unit.directory))?.some(isConfigurationFile) ? unit.directory : undefined;
-}
 
 /** The included files, by the label of their block. */
 export function includesOf(unit: Document): ReadonlyMap<string, string> {

@@ -1,16 +1,18 @@
 import { posix } from "node:path";
 import { formatProvider, type Provider } from "@landform/addrs";
-import { type AnalyzedModule, isConfigurationFile, sourceFile } from "@landform/analysis";
+import { type AnalyzedModule, type Environment, isConfigurationFile, sourceFile } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
+import { groupBy, invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { dataDirectoryOf, lockFileName } from "@landform/installer";
 import { analyzeDirectory, chooseDialect, currentWorkspace, pinFiles } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import { ancestorsOf, type Environment, withSlashes } from "@landform/system";
+import { ancestorsOf, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
 import type { ClientCapabilities } from "vscode-languageserver";
-import { CallIndex } from "./call-index.js";
 import { Document } from "./document.js";
 import { EditorFiles, type OpenFile, Reads } from "./editor-files.js";
+import { Environments } from "./environments.js";
+import { followed } from "./followed.js";
 import { type FoundProvider, lockedVersion, ProviderFinder, type ProviderRequest } from "./providers.js";
 import { Recent } from "./recent.js";
 
@@ -18,19 +20,25 @@ import { Recent } from "./recent.js";
 export interface Settings {
   /** Providers may be started. Only `initializationOptions` can set it to false. */
   readonly trusted: boolean;
-  /** Read after the automatic ones. A relative path counts in each root module that has such a file. */
+  /** The name of the environment to follow. Empty if none is chosen. */
+  readonly environment: string;
+  /** Read after those of the environment. A relative path counts in each root module that has such a file. */
   readonly variableFiles: readonly string[];
   readonly inlayHints: boolean;
 }
 
-export interface Caller {
+/** A module as an environment runs it. */
+export interface Use {
+  readonly environment: Environment;
+  /** The environment's root module. */
   readonly module: AnalyzedModule;
-  /** The called module in the tree of `module`. */
+  /** The module in the tree of `module`. */
   readonly node: ModuleNode;
 }
 
 /** A result, with the files that it came from. */
 type Derived<T> = { readonly reads: Reads; readonly value: T };
+type LoadedModule = Derived<Promise<AnalyzedModule>> & Pick<Environment, "extraFiles">;
 type ProvidersByName = Map<string, Promise<FoundProvider | undefined>>;
 
 const mostModules = 500;
@@ -39,34 +47,45 @@ export const fewCalls = 20;
 
 /** What every request reads. Paths are absolute and have slashes. An open file is read from the editor, not the disk. */
 export class Workspace {
-  folders: readonly string[] = [];
-  settings: Settings = { trusted: true, variableFiles: [], inlayHints: true };
+  settings: Settings = { trusted: true, environment: "", variableFiles: [], inlayHints: true };
   client: ClientCapabilities = {};
   readonly files = new EditorFiles();
   readonly open: ReadonlyMap<string, OpenFile> = this.files.open;
-  readonly env: Environment;
+  readonly env: ProcessEnvironment;
   /** Aborted when the editor shuts the server down. */
   readonly signal: AbortSignal;
+  readonly environments: Environments;
+  #folders: readonly string[] = [];
   readonly #savedFiles = new EditorFiles();
-  readonly #modules = new Recent<Derived<Promise<AnalyzedModule>>>(mostModules);
+  readonly #modules = new Recent<LoadedModule>(mostModules);
   readonly #dialects = new Recent<Derived<Promise<Dialect>>>(mostModules);
   readonly #loaded = new WeakMap<AnalyzedModule, Derived<ProvidersByName>>();
   readonly #documents = new WeakMap<Uint8Array, Document>();
-  readonly #calls = new CallIndex(this.files);
   readonly #providers: ProviderFinder;
   readonly #listeners: (() => void)[] = [];
   readonly #saveListeners: ((path: string) => void)[] = [];
 
-  constructor(env: Environment, signal: AbortSignal) {
+  constructor(env: ProcessEnvironment, signal: AbortSignal) {
     this.env = env;
     this.signal = signal;
     this.#providers = new ProviderFinder(env);
+    this.environments = new Environments(this.files, env);
+  }
+
+  get folders(): readonly string[] {
+    return this.#folders;
+  }
+
+  set folders(folders: readonly string[]) {
+    this.#folders = folders;
+    this.environments.setFolders(folders);
   }
 
   /** `content` is undefined when the editor closes the file. */
   edit(path: string, content: Parameters<EditorFiles["edit"]>[1]): void {
     const wasOpen = this.open.has(path);
     this.files.edit(path, content);
+    this.environments.edited(path);
     // A file that was never saved appears in its directory while it is open.
     const changed = wasOpen === this.open.has(path) || this.files.diskStamp(path) !== "" ? path : posix.dirname(path);
     for (const [directory, { reads }] of this.#modules)
@@ -74,12 +93,12 @@ export class Workspace {
     this.notify();
   }
 
-  /** Drop the modules whose files have changed on disk. Returns whether there were any. */
+  /** Drop what came from files that have changed on disk. Returns whether there were any. */
   checkDisk(isReported = false): boolean {
-    this.#calls.expire(isReported);
+    const hasNewEnvironments = this.environments.checkDisk(isReported);
     const before = this.#modules.size;
     for (const [directory, { reads }] of this.#modules) if (!reads.isCurrent()) this.#modules.delete(directory);
-    return this.#modules.size < before;
+    return hasNewEnvironments || this.#modules.size < before;
   }
 
   notify(): void {
@@ -104,14 +123,33 @@ export class Workspace {
     const bytes = await this.files.read(path);
     if (bytes === undefined) return undefined;
     const known = this.#documents.get(bytes);
-    const document = known?.file.path === path ? known : new Document(sourceFile(path, bytes));
+    const document = known?.file.path === path ? known : new Document(sourceFile(path, bytes), this.open.has(path));
     this.#documents.set(bytes, document);
     return document;
   }
 
-  /** The directory as a root module. The same object is returned until a file that it read changes. */
-  module(directory: string): Promise<AnalyzedModule> {
-    return derive(this.#modules, directory, this.files, (reads) => this.#load(directory, reads)).value;
+  /** The directory as a root module, with the files that the followed unit adds. */
+  async module(directory: string): Promise<AnalyzedModule> {
+    return this.moduleIn(await this.ownEnvironment(directory));
+  }
+
+  /** The environment that the editor follows when it reads a directory as a root module. */
+  async ownEnvironment(directory: string): Promise<Environment> {
+    const [environment] = followed(await this.environments.ownOf(directory), this.settings.environment);
+    invariant(environment !== undefined, "every directory has an environment");
+    return environment;
+  }
+
+  /** An environment's root module. The same object is returned until a file that it read changes. */
+  moduleIn(environment: Environment): Promise<AnalyzedModule> {
+    const { moduleDirectory, directory, extraFiles } = environment;
+    const load = (): LoadedModule => {
+      const reads = new Reads(this.files);
+      return { reads, extraFiles, value: this.#load(environment, reads) };
+    };
+    const isCurrent = (known: LoadedModule): boolean =>
+      areSame(known.extraFiles, extraFiles) && known.reads.isCurrent();
+    return this.#modules.use(`${moduleDirectory} ${directory}`, load, isCurrent).value;
   }
 
   /** Count `path` among the files that `module` has read. */
@@ -119,22 +157,40 @@ export class Workspace {
     this.#loaded.get(module)?.reads.note(path);
   }
 
-  /** The first `most` calls of the directory, direct or not, from the modules in the folders that no other one calls. */
-  async callers(directory: string, most = Number.POSITIVE_INFINITY): Promise<readonly Caller[]> {
-    const possibleCallers = await this.#calls.search(this.folders);
-    const callsOf = async (called: string, caller: string): Promise<readonly Caller[]> => {
-      const module = await this.module(caller);
-      return descendants(module.root).flatMap((node) => (node.module.directory === called ? [{ module, node }] : []));
-    };
-    const isCalled = async (called: string): Promise<boolean> => {
-      for (const caller of possibleCallers(called)) if ((await callsOf(called, caller)).length > 0) return true;
-      return false;
-    };
-    const calls: Caller[] = [];
+  /** The environments of a module that the editor follows. */
+  async followed(directory: string): Promise<readonly Environment[]> {
+    return followed(await this.environments.of(directory), this.settings.environment);
+  }
+
+  /** The first `most` places of a module in `environments`: as their root module, or as one that is called, directly or not. */
+  async uses(
+    directory: string,
+    environments: readonly Environment[],
+    most = Number.POSITIVE_INFINITY,
+  ): Promise<readonly Use[]> {
+    const uses: Use[] = [];
     // One at a time, so that other requests are answered in between.
-    for (const caller of possibleCallers(directory))
-      if (calls.length < most && !(await isCalled(caller))) calls.push(...(await callsOf(directory, caller)));
-    return calls.slice(0, most);
+    for (const environment of environments) {
+      if (uses.length >= most) break;
+      const module = await this.moduleIn(environment);
+      const nodes =
+        environment.moduleDirectory === directory
+          ? [module.root]
+          : descendants(module.root).filter((node) => node.module.directory === directory);
+      uses.push(...nodes.map((node) => ({ environment, module, node })));
+    }
+    return uses.slice(0, most);
+  }
+
+  /** The first `most` calls of a module, in one environment of each root module. */
+  async callers(directory: string, most?: number): Promise<readonly Use[]> {
+    const others = (await this.environments.of(directory)).filter((each) => each.moduleDirectory !== directory);
+    const byRoot = groupBy(others, ({ moduleDirectory }) => moduleDirectory);
+    return this.uses(
+      directory,
+      [...byRoot.values()].flatMap((own) => followed(own, this.settings.environment)),
+      most,
+    );
   }
 
   /** A provider that `module` uses, if it is embedded or installed, or if its schemas are cached. */
@@ -160,13 +216,14 @@ export class Workspace {
     return { module, provider, roots: this.#rootsOf(module.directory, reads), reads, mayStart: this.settings.trusted };
   }
 
-  async #load(directory: string, reads: Reads): Promise<AnalyzedModule> {
+  async #load(environment: Environment, reads: Reads): Promise<AnalyzedModule> {
     const { env } = this;
-    const data = dataDirectoryOf(directory, env);
+    const { moduleDirectory: directory, workingDirectory = directory } = environment;
+    const data = dataDirectoryOf(workingDirectory, env);
     for (const file of [directory, data.modulesManifest, data.workspaceName]) reads.note(withSlashes(file));
     const dialect = await this.#dialect(directory, reads);
-    const workspace = await currentWorkspace(env, directory);
-    const module = await analyzeDirectory(directory, { dialect, files: reads, env, workspace });
+    const workspace = await currentWorkspace(env, workingDirectory);
+    const module = await analyzeDirectory(directory, { dialect, files: reads, env, workspace, environment });
     this.#loaded.set(module, { reads, value: new Map() });
     return module;
   }
@@ -195,15 +252,32 @@ export class Workspace {
     return own.dialect;
   }
 
-  /** A directory without a lock file borrows from the roots that contain it or call it, the initialized ones first. */
+  /**
+   * The directories whose lock files count for a module: its own, and then those of the roots and units that run it,
+   * contain it or call it. The last directory, which may lack one, decides the dialect if nothing else does.
+   */
   async *#rootsOf(directory: string, reads: Reads): AsyncGenerator<string> {
     const hasLock = (each: string): boolean => this.files.diskStamp(reads.note(`${each}/${lockFileName}`)) !== "";
+    const own = await this.ownEnvironment(directory);
+    const isRunElsewhere = own.workingDirectory !== undefined;
+    if (isRunElsewhere) yield* placesOf(own).filter(hasLock);
     yield directory;
     yield* ancestorsOf(directory).slice(1).filter(hasLock);
-    const callers = (await this.#calls.search(this.folders))(directory);
-    for (const caller of callers) if (hasLock(caller)) yield caller;
-    yield* callers.slice(-1);
+    const all = await this.environments.of(directory);
+    const roots = new Set([...followed(all, this.settings.environment), ...all].flatMap(placesOf));
+    roots.delete(directory);
+    for (const root of roots) if (hasLock(root)) yield root;
+    yield* all.slice(0, 1).map((each) => each.directory);
   }
+}
+
+/** Where `init` leaves an environment's lock file. A unit has its providers in its working copy. */
+function placesOf({ workingDirectory, directory }: Environment): readonly string[] {
+  return workingDirectory === undefined ? [directory] : [workingDirectory, directory];
+}
+
+function areSame(a: Environment["extraFiles"], b: Environment["extraFiles"]): boolean {
+  return a.length === b.length && a.every(({ name, content }, at) => name === b[at]?.name && content === b[at].content);
 }
 
 /** The kept result for `key`, unless a file that it came from has changed. */

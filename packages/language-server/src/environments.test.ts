@@ -1,0 +1,258 @@
+import { writeFile } from "node:fs/promises";
+import { describe, expect, it, vi } from "vitest";
+import type { InlayHint, Location, PublishDiagnosticsParams } from "vscode-languageserver";
+import { editFiles, withCursor } from "./testdata/edit-files.js";
+import { openEditor, type TestEditor } from "./testdata/open-editor.js";
+
+type Files = Readonly<Record<string, string>>;
+
+const unit = (module: string, inputs = ""): string =>
+  `include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\nterraform {\n  source = "../../../modules//${module}"\n}\ninputs = { ${inputs} }\n`;
+const generates = (text: string): string =>
+  `generate "common" {\n  path      = "common.tf"\n  if_exists = "overwrite"\n  contents  = <<E\n${text}\nE\n}\n`;
+const sized = `variable "size" {\n  default = "micro"\n}\nlocals {\n  shown = "\${var.size} \${terraform.workspace}"\n}\n`;
+
+const units = {
+  "live/root.hcl":
+    generates('variable "team" {}\nlocals {\n  owner = upper(var.team)\n}\nprovider "random" {\n  alias = "west"\n}') +
+    'inputs = {\n  team = "ops"\n}\n',
+  "live/dev/app/terragrunt.hcl": unit("app", 'size = "small"'),
+  "live/prod/app/terragrunt.hcl": unit("app", 'size = "large"'),
+  "live/dev/db/terragrunt.hcl": unit("db", 'size = "db-small"'),
+  "live/prod/db/terragrunt.hcl": unit("db", 'size = "db-large"'),
+  "modules/app/main.tf": sized,
+  "modules/db/main.tf": sized,
+};
+const variableFiles = {
+  "app/main.tf": sized,
+  "app/envs/dev.tfvars": 'size = "small"\n',
+  "app/envs/prod.tfvars": 'size = "large"\n',
+};
+const rootsFile = {
+  ...variableFiles,
+  "landform.roots.hcl": `root "app" {\n  for_each  = ["dev", "prod"]\n  workspace = each.key\n  var_files = ["envs/\${each.key}.tfvars"]\n}\n`,
+};
+
+async function lastHint({ connection, uri }: TestEditor, name: string): Promise<unknown> {
+  const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };
+  const hints = await connection.sendRequest<InlayHint[]>("textDocument/inlayHint", {
+    textDocument: { uri: uri(name) },
+    range,
+  });
+  return hints.at(-1)?.label;
+}
+
+const choices = ({ connection, uri }: TestEditor, name: string) =>
+  connection.sendRequest("workspace/executeCommand", { command: "landform.environments", arguments: [uri(name)] });
+
+describe("the followed environment", () => {
+  it.each<[Files, object, string, string, string]>([
+    [units, {}, "modules/app", "live/dev/app", "small default"],
+    [units, { environment: "live/prod/app" }, "modules/app", "live/prod/app", "large default"],
+    [units, { environment: "live/prod/app" }, "modules/db", "live/prod/db", "db-large default"],
+    [variableFiles, {}, "app", "app", "micro default"],
+    [variableFiles, { environment: "app (envs/prod.tfvars)" }, "app", "app (envs/prod.tfvars)", "large default"],
+    [variableFiles, { environment: "prod" }, "app", "app (envs/prod.tfvars)", "large default"],
+    [
+      variableFiles,
+      { environment: "prod", variableFiles: ["envs/dev.tfvars"] },
+      "app",
+      "app + envs/dev.tfvars",
+      "small default",
+    ],
+    [rootsFile, { environment: "gone" }, "app", "app@dev", "small dev"],
+    [rootsFile, { environment: "app@prod" }, "app", "app@prod", "large prod"],
+  ])("in case %# with %j", async (files, settings, module, name, value) => {
+    const editor = await openEditor(files, settings);
+    expect(await choices(editor, `${module}/main.tf`)).toMatchObject({ followed: [name] });
+    expect(await lastHint(editor, `${module}/main.tf`)).toBe(`= "${value}"`);
+  });
+
+  it("changes with the setting, with unsaved inputs and with the disk", async () => {
+    const editor = await openEditor(units);
+    const shows = (value: string) =>
+      vi.waitFor(async () => expect(await lastHint(editor, "modules/app/main.tf")).toBe(`= "${value} default"`), {
+        timeout: 20_000,
+      });
+    await shows("small");
+    await editor.connection.sendNotification("workspace/didChangeConfiguration", {
+      settings: { landform: { environment: "prod" } },
+    });
+    await shows("large");
+    await writeFile(`${editor.folder}/live/prod/app/terragrunt.hcl`, unit("app", 'size = "saved"'));
+    await shows("saved");
+    await editor.type("live/prod/app/terragrunt.hcl", unit("app", 'size = "typed"'));
+    await shows("typed");
+  });
+
+  it("can be each unit that runs the module, or a root that calls it", async () => {
+    const editor = await openEditor({ ...units, "example/main.tf": 'module "a" {\n  source = "../modules/app"\n}\n' });
+    expect(await choices(editor, "modules/app/main.tf")).toEqual({
+      followed: ["live/dev/app", "example"],
+      choices: [
+        { name: "live/dev/app", detail: "Terragrunt unit" },
+        { name: "live/prod/app", detail: "Terragrunt unit" },
+        { name: "example", detail: "without -var-file" },
+      ],
+    });
+  });
+});
+
+/** The first words of a file's errors, and of its warnings that are not from lint. */
+async function problemsIn(files: Files, name: string): Promise<readonly string[]> {
+  const editor = await openEditor(files);
+  const published = new Promise<PublishDiagnosticsParams>((resolve) =>
+    editor.connection.onNotification("textDocument/publishDiagnostics", (params: PublishDiagnosticsParams) => {
+      if (params.uri === editor.uri(name)) resolve(params);
+    }),
+  );
+  await editor.type(name, files[name] ?? "");
+  return (await published).diagnostics.flatMap(({ code, message }) => (code ? [] : String(message).split(":", 1)));
+}
+
+describe("what a unit generates", () => {
+  const main = `${sized}resource "random_pet" "a" {\n  provider = random.west\n  prefix   = "\${var.team} \${local.owner}"\n}\n`;
+  const files = { ...units, "modules/app/main.tf": main };
+
+  it("is declared, and nothing else is", async () => {
+    expect(await problemsIn(files, "modules/app/main.tf")).toEqual([]);
+    const misspelt = { ...units, "modules/app/main.tf": main.replace("var.team", "var.tema") };
+    expect(await problemsIn(misspelt, "modules/app/main.tf")).toEqual(["Reference to undeclared input variable"]);
+  });
+
+  it("may be anything if only a program knows its text", async () => {
+    const unknown = { ...files, "live/root.hcl": generates(`\${run_cmd("cat", "common")}`) };
+    expect(await problemsIn(unknown, "modules/app/main.tf")).toEqual([]);
+  });
+
+  it("has values, and is defined by its block", async () => {
+    const editor = await openEditor(files);
+    expect(await lastHint(editor, "modules/app/main.tf")).toBe('= "ops OPS"');
+    const at = await editor.type("modules/app/main.tf", main.replace("owner", "ow‸ner"));
+    const found = await editor.connection.sendRequest<Location[]>("textDocument/definition", at);
+    expect(found.map(({ uri, range }) => [uri, range.start.line])).toEqual([[editor.uri("live/root.hcl"), 0]]);
+  });
+});
+
+describe("a variable file", () => {
+  const roots = { "a/main.tf": 'variable "a" {\n  type = number\n}\n', "b/main.tf": 'variable "b" {}\n' };
+  it.each([
+    ["a/env/prod/backend.tfvars", 'bucket = "x"\nkey = "y"\n', []],
+    ["a/env/prod/terraform.tfvars", "a = 1\nc = 2\n", ["Value for undeclared variable"]],
+    ["envs/prod.tfvars", "a = 1\nb = 2\n", []],
+    ["envs/prod.tfvars", 'a = "x"\nb = 2\n', ["Invalid value for input variable"]],
+  ])("%s with %j", async (name, text, want) => {
+    expect(await problemsIn({ ...roots, [name]: text }, name)).toEqual(want);
+  });
+});
+
+describe("a rename", () => {
+  /** `§` stands for the name that changes from `old` to `new`. */
+  const spelt = (files: Files, name: string): Files =>
+    Object.fromEntries(Object.entries(files).map(([file, text]) => [file, text.replaceAll("§", name)]));
+  async function renamed(marked: Files) {
+    const { files, name, start } = withCursor(spelt(marked, "old"));
+    const edited = await editFiles(files);
+    await edited.rename(name, start, "new");
+    return edited;
+  }
+  const shared = {
+    "live/root.hcl": "inputs = {\n  § = 1\n}\n",
+    "live/dev/app/terragrunt.hcl": unit("app", "§ = 2"),
+    "live/dev/db/terragrunt.hcl": unit("db"),
+    "modules/app/main.tf": 'variable "‸§" {}\n',
+    "modules/db/main.tf": 'variable "§" {}\n',
+  };
+
+  it.each<[string, Files]>([
+    ["included inputs, and each module that gets them", shared],
+    [
+      "the files beside a unit",
+      { ...shared, "live/dev/app/terraform.tfvars": "§ = 3\n", "live/dev/app/more.tf": "locals {\n  a = var.§\n}\n" },
+    ],
+    [
+      "a variable file that two roots share",
+      { "envs/a.tfvars": "§ = 1\n", "a/main.tf": 'variable "‸§" {}\n', "b/main.tf": 'variable "§" {}\n' },
+    ],
+    [
+      "a roots file",
+      { "a/main.tf": 'variable "‸§" {}\n', "landform.roots.hcl": 'root "a" {\n  variables = { § = 1 }\n}\n' },
+    ],
+  ])("changes %s", async (_, marked) => {
+    const { texts, messages } = await renamed(marked);
+    expect(texts).toEqual(withCursor(spelt(marked, "new")).files);
+    expect(messages).toEqual([]);
+  });
+
+  it("lists a generated text that uses the name", async () => {
+    const { messages } = await renamed({ ...shared, "live/root.hcl": generates("locals {\n  a = var.old\n}") });
+    expect(messages).toEqual([expect.stringContaining("also appears at live/root.hcl:1.")]);
+  });
+
+  it.each<[string, Files]>([
+    [
+      "is declared in the text that live/root.hcl:1 generates",
+      { "live/root.hcl": generates('variable "old" {}'), "modules/app/main.tf": "locals {\n  a = var.‸old\n}\n" },
+    ],
+    ["is already declared in the text", { "live/root.hcl": generates('variable "new" {}') }],
+    [
+      "also goes to live/dev/db",
+      { "live/dev/db/terragrunt.hcl": unit("db").replace("../../../modules", "git::https://example.com/a.git") },
+    ],
+  ])("is refused: %s", async (message, files) => {
+    await expect(renamed({ ...shared, ...files })).rejects.toThrow(message);
+  });
+});
+
+describe("an action", () => {
+  async function titles(marked: Files): Promise<readonly string[]> {
+    const { files, name, start, end } = withCursor(marked);
+    return (await (await editFiles(files)).actions(name, start, end)).map(({ title }) => title);
+  }
+  const counted = (list: string): string =>
+    `variable "names" {\n  type    = list(string)\n  default = ["a"]\n}\nresource "a_b" "c" {\n  ‸count = length(${list})\n}\n`;
+  const byWorkspace = counted(`terraform.workspace == "prod" ? ["a", "b"] : ["a"]`);
+  const twoUnits = (dev: string, prod: string, root = ""): Files => ({
+    "live/root.hcl": root,
+    "live/dev/app/terragrunt.hcl": unit("app", `names = ${dev}`),
+    "live/prod/app/terragrunt.hcl": unit("app", `names = ${prod}`),
+    "modules/app/main.tf": counted("var.names"),
+  });
+
+  it.each<[string, Files, string | undefined]>([
+    ["any workspace", { "app/main.tf": byWorkspace }, undefined],
+    ["named workspaces that agree", { ...rootsFile, "app/main.tf": byWorkspace }, '"a", "b"'],
+    ["named workspaces that differ", { ...rootsFile, "app/main.tf": counted("[terraform.workspace]") }, undefined],
+    ["units that agree", twoUnits('["x"]', '["x", "y"]'), '"x", "y"'],
+    ["units that differ", twoUnits('["y"]', '["x", "y"]'), undefined],
+    ["a unit whose input needs a program", twoUnits('["x"]', '[run_cmd("hostname")]'), undefined],
+    ["a generated reference", twoUnits('["x"]', '["x"]', generates("locals {\n  a = a_b.c[0]\n}")), undefined],
+  ])("turns count into for_each with %s: %#", async (_, files, keys) => {
+    const offered = (await titles(files)).filter((title) => title.startsWith("Turn"));
+    expect(offered).toEqual(keys ? [`Turn count into for_each (${keys})`] : []);
+  });
+
+  const guarded =
+    'variable "db" {}\nresource "a_b" "c" {\n  count = var.db == null ? 0 : 1\n  size  = ‸var.db.size\n}\n';
+  const branch = 'variable "db" {}\nlocals {\n  size = var.db == null ? 0 : ‸var.db.size‸\n}\n';
+  it.each([
+    [guarded, "{ size = 2 }", true],
+    [guarded, "null", false],
+    [branch, "{ size = 2 }", true],
+    [branch, "null", false],
+  ])("extracts from %j if one environment has %s: %s", async (main, value, isOffered) => {
+    const files = { "main.tf": main, "dev.tfvars": `db = ${value}\n`, "prod.tfvars": "db = { size = 1 }\n" };
+    expect((await titles(files)).some((title) => title.startsWith("Extract"))).toBe(isOffered);
+  });
+
+  it("extracts to names that no environment declares or sets", async () => {
+    const files = {
+      ...twoUnits("[]", "[], c_size = 9", generates("locals {\n  c_size = 1\n}")),
+      "modules/app/main.tf": 'resource "a_b" "c" {\n  size = ‸1\n}\n',
+    };
+    expect((await titles(files)).filter((title) => title.startsWith("Extract"))).toEqual([
+      "Extract to local.c_size_2",
+      "Extract to var.c_size_2",
+    ]);
+  });
+});
