@@ -98,8 +98,7 @@ describe("the followed environment", () => {
   });
 });
 
-/** The first words of a file's errors, and of its warnings that are not from lint. */
-async function problemsIn(files: Files, name: string): Promise<readonly string[]> {
+async function diagnosticsIn(files: Files, name: string) {
   const editor = await openEditor(files);
   const published = new Promise<PublishDiagnosticsParams>((resolve) =>
     editor.connection.onNotification("textDocument/publishDiagnostics", (params: PublishDiagnosticsParams) => {
@@ -107,7 +106,12 @@ async function problemsIn(files: Files, name: string): Promise<readonly string[]
     }),
   );
   await editor.type(name, files[name] ?? "");
-  return (await published).diagnostics.flatMap(({ code, message }) => (code ? [] : String(message).split(":", 1)));
+  return (await published).diagnostics;
+}
+
+/** The first words of a file's errors, and of its warnings that are not from lint. */
+async function problemsIn(files: Files, name: string): Promise<readonly string[]> {
+  return (await diagnosticsIn(files, name)).flatMap(({ code, message }) => (code ? [] : String(message).split(":", 1)));
 }
 
 describe("what a unit generates", () => {
@@ -131,6 +135,26 @@ describe("what a unit generates", () => {
     const at = await editor.type("modules/app/main.tf", main.replace("owner", "ow‸ner"));
     const found = await editor.connection.sendRequest<Location[]>("textDocument/definition", at);
     expect(found.map(({ uri, range }) => [uri, range.start.line])).toEqual([[editor.uri("live/root.hcl"), 0]]);
+  });
+});
+
+describe("lint", () => {
+  const codes = async (files: Files, name: string) => (await diagnosticsIn(files, name)).map(({ code }) => code);
+
+  it("keeps a local value that only another unit's generated file uses", async () => {
+    const isUnused = async (files: Files) =>
+      (await codes(files, "modules/app/main.tf")).includes("terraform_unused_declarations");
+    const using = unit("app") + generates('output "a" {\n  value = local.shown\n}').replaceAll("common", "outputs");
+    expect(await isUnused(units)).toBe(true);
+    expect(await isUnused({ ...units, "live/prod/app/terragrunt.hcl": using })).toBe(false);
+  });
+
+  it("reports a rejected input in the unit, whichever environment is followed", async () => {
+    const main =
+      'variable "size" {\n  validation {\n    condition     = var.size != "large"\n    error_message = "Too large."\n  }\n}\n';
+    expect(await codes({ ...units, "modules/app/main.tf": main }, "live/prod/app/terragrunt.hcl")).toEqual([
+      "landform_rejected_value",
+    ]);
   });
 });
 
@@ -172,7 +196,7 @@ describe("a rename", () => {
     ],
     [
       "a variable file that two roots share",
-      { "envs/a.tfvars": "§ = 1\n", "a/main.tf": 'variable "‸§" {}\n', "b/main.tf": 'variable "§" {}\n' },
+      { "envs/prod.tfvars": "§ = 1\n", "a/main.tf": 'variable "‸§" {}\n', "b/main.tf": 'variable "§" {}\n' },
     ],
     [
       "a roots file",

@@ -6,7 +6,7 @@ import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialec
 import { checkVariablesFile } from "@landform/lint";
 import { unknownDialect } from "@landform/project";
 import { type Document, isCopy } from "../workspace/document.js";
-import { ownerOf } from "../workspace/owners.js";
+import { moduleOfUnit, ownerOf } from "../workspace/owners.js";
 import { isInstalled } from "../workspace/paths.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { checkModule, firstSyntaxError } from "./check-module.js";
@@ -69,7 +69,10 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
     case "terragrunt": {
       const { UnitReader } = await import("@landform/terragrunt");
       const options = { env: workspace.env, dialect: dialects.tofu, command: "validate", args: [] };
-      return new UnitReader(options).check(file.path, file.source);
+      const problems = await new UnitReader(options).check(file.path, file.source);
+      // Lint reports a wrong input where the unit sets it.
+      const module = await moduleOfUnit(directory, workspace);
+      return [...problems, ...(module === undefined ? [] : await checkDirectory(module, workspace))];
     }
     case "query":
     case "other":
@@ -84,7 +87,7 @@ async function checkDirectory(directory: string, workspace: Workspace): Promise<
 
 /** A file that no environment reads, such as one for the backend, gets no warnings. */
 async function checkVariables(document: Document, workspace: Workspace): Promise<readonly Diagnostic[]> {
-  const { file, directory } = document;
+  const { file } = document;
   const readers = await workspace.environments.readersOf(file.path);
   const roots = [...new Map(readers.map((each) => [each.moduleDirectory, each])).values()];
   if (roots.length === 0)
@@ -102,8 +105,8 @@ async function checkVariables(document: Document, workspace: Workspace): Promise
   const own = [...reports.values()].flatMap((alike) =>
     alike.length >= roots.length || hasErrors(alike) ? alike.slice(0, 1) : [],
   );
-  const isBesideModule = roots.some(({ moduleDirectory }) => moduleDirectory === directory);
-  return [...own, ...(isBesideModule ? await checkDirectory(directory, workspace) : [])];
+  const owner = await ownerOf(document, workspace);
+  return [...own, ...(owner === undefined ? [] : await checkDirectory(owner, workspace))];
 }
 
 async function moduleAround(document: Document, workspace: Workspace): Promise<AnalyzedModule | undefined> {

@@ -2,7 +2,8 @@ import { resolve } from "node:path";
 import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { lintModule, readLintSettings } from "@landform/lint";
+import { lintModule, loadContext, readLintSettings } from "@landform/lint";
+import { analyzeDirectory } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Workspace } from "../workspace/workspace.js";
 import { type ProviderAnswers, repeating, savedAnswers } from "./provider-checks.js";
@@ -46,7 +47,11 @@ export function firstSyntaxError({ syntaxProblems }: SourceFile): readonly Diagn
   return syntaxProblems.filter(({ severity }) => severity === "error").slice(0, 1);
 }
 
-async function check(module: AnalyzedModule, workspace: Workspace, { own, answers }: Circumstances): Promise<Problems> {
+async function check(
+  module: AnalyzedModule,
+  workspace: Workspace,
+  { own, environments, answers }: Circumstances,
+): Promise<Problems> {
   const syntax = module.files.flatMap(firstSyntaxError);
   if (syntax.length > 0) return syntax;
   const read = (path: string): string => {
@@ -63,7 +68,8 @@ async function check(module: AnalyzedModule, workspace: Workspace, { own, answer
   };
   const isOwn = ({ subject }: Diagnostic): boolean => module.files.some(({ path }) => path === subject?.filename);
   const loading = module.diagnostics.filter((problem) => !needsInput(problem, module));
-  const isIncomplete = module.hasPrograms || own.mayHaveOtherFiles || hasErrors(loading.filter(isOwn));
+  const isFragment = await workspace.environments.isFragment(module.directory);
+  const isIncomplete = module.hasPrograms || isFragment || own.mayHaveOtherFiles || hasErrors(loading.filter(isOwn));
   const validator = answers && repeating(answers);
   const found = [...loading, ...(await validate(module, workspace, { read, validator }))];
   // The declaration may be in a program, in a file that is unknown here, or in a block that failed to load.
@@ -71,13 +77,23 @@ async function check(module: AnalyzedModule, workspace: Workspace, { own, answer
   // The directory does not have the text that such a problem points into.
   const isInExtraFile = ({ subject }: Diagnostic): boolean =>
     module.extraFiles.some(({ path }) => path === subject?.filename);
-  const problems = found.filter((problem) => !isDoubtful(problem) && !isInExtraFile(problem));
   const settings = await readLintSettings(module.directory, files);
-  return [
-    ...problems,
-    ...settings.diagnostics,
-    ...lintModule(module, settings.value, { isShared: (path) => workspace.environments.isShared(path) }),
-  ];
+  const analyze = (environment: Pick<Environment, "extraFiles">) =>
+    analyzeDirectory(module.directory, {
+      dialect: module.surroundings.dialect,
+      files,
+      env: workspace.env,
+      environment,
+    });
+  const context = await loadContext(
+    environments.filter((each) => each.moduleDirectory === module.directory),
+    { files, analyze },
+  );
+  const isShared = (path: string): boolean => workspace.environments.isShared(path);
+  const findings = lintModule(module, settings.value, { ...context, isFragment, isShared });
+  return [...found, ...settings.diagnostics, ...findings].filter(
+    (problem) => !isDoubtful(problem) && !isInExtraFile(problem),
+  );
 }
 
 /** The values of variables are not given here, not even those that the source of a module needs. */

@@ -24,7 +24,7 @@ export async function openEditor(files: Readonly<Record<string, string>> = {}, o
     await writeFile(path.join(folder, name), text);
   }
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
-  return openFolder(folder, { HOME: folder }, options, capabilities);
+  return openFolder(folder, { HOME: path.join(folder, ".home") }, options, capabilities);
 }
 
 /** A server in this process, for a folder that exists. */

@@ -102,6 +102,11 @@ export class Environments {
     return (await this.#indexOf(posix.dirname(file)))?.readers.get(file) ?? [];
   }
 
+  /** Whether units add the directory's files to another module, so that they are no whole module. */
+  async isFragment(directory: string): Promise<boolean> {
+    return !isBuffer(directory) && this.#repositoryOf(directory).isAddedToUnits(directory);
+  }
+
   /** Whether another module has this file through a symbolic link. Ask for the environments of its module first. */
   isShared(file: string): boolean {
     return !isBuffer(file) && this.#repositoryOf(posix.dirname(file)).isLinked(file);

@@ -64,7 +64,7 @@ export async function firstLabels(site: Site, type: string, siblings: readonly M
 }
 
 export function inputsOf({ variables }: Module): readonly Member[] {
-  return [...variables.values()].map(variableMember);
+  return [...variables.values()].filter(({ name }) => name !== unknownVariable).map(variableMember);
 }
 
 function variableMember(variable: VariableConfig): Member {
@@ -157,3 +157,6 @@ async function moduleInputs({ module, workspace }: FileInModule, { labels, body 
   const directory = localModule(module.directory, constantText(argumentOf(body, "source")));
   return directory === undefined ? [] : inputsOf((await workspace.module(directory)).root.module);
 }
+
+/** It stands for the unknown parts of a generated file. `@landform/terragrunt` declares it, and is only loaded for units. */
+const unknownVariable = "landform_unknown";
