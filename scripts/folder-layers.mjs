@@ -68,7 +68,7 @@ export const folderLayers = {
       ["roots-options.ts"],
       ["units"],
       ["changes", "open-roots.ts"],
-      ["moves", "select"],
+      ["moves", "select", "watch"],
       ["run", "on-demand.ts"],
       ["index.ts"],
     ],

@@ -1,3 +1,4 @@
+import type { OpenRound } from "@landform/project/watch";
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig } from "@landform/installer";
 import type { ChooseDialectOptions, DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
@@ -33,6 +34,8 @@ export interface CommandContext extends ViewContext {
   readonly lint?: (project: Project) => Promise<readonly Diagnostic[]>;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;
+  /** Set for `plan -watch` in a Terragrunt unit, which is made ready before each plan. */
+  readonly unitRounds?: (variables: readonly VariableOption[]) => OpenRound;
   /** Set if the command runs in a Terragrunt unit: the directory of its configuration. */
   readonly unitDirectory?: string;
   /** The words after the command's first word, as they were typed: with `-no-color`, and without `TF_CLI_ARGS`. */

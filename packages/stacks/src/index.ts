@@ -8,7 +8,7 @@ export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
-export { declaredLocations, filesReadBy } from "./on-demand.js";
+export { declaredLocations, filesReadBy, unitRounds } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
 export { defaultRootParallelism, type Root, type RootSet, type RootsRun, rootError } from "./root.js";
 export type { RenderedUnit, UnitCommands } from "./root-unit.js";

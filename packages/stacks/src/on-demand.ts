@@ -1,6 +1,9 @@
-// Only the ci commands use these, so their code is loaded on demand.
+// Only the ci commands and `plan -watch` use these, so their code is loaded on demand.
 import type { declaredLocations as locate } from "./changes/declared-locations.js";
 import type { filesReadBy as search } from "./changes/file-readers.js";
+import type { unitRounds as rounds } from "./watch/unit-rounds.js";
+
+export const unitRounds: typeof rounds = (...given) => async (...args) => (await import("./watch/unit-rounds.js")).unitRounds(...given)(...args);
 
 export const filesReadBy: typeof search = async (...args) =>
   (await import("./changes/file-readers.js")).filesReadBy(...args);

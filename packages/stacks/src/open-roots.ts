@@ -2,14 +2,14 @@ import path from "node:path";
 import { compareStrings } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { formatValue, sourceLookup } from "@landform/hcl";
+import { sourceLookup } from "@landform/hcl";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
-import { currentWorkspace, type VariableOption } from "@landform/project";
 import {
   expandRoots,
   findRoots,
   ModuleScanner,
   pathOf,
+  placeOf,
   type RootInstance,
   RootNames,
   readRootsFile,
@@ -18,7 +18,7 @@ import {
   terramateOrder,
   unsharedInputs,
 } from "@landform/repository";
-import { type Environment, mergeEnvironments, withSlashes } from "@landform/system";
+import { type Environment, withSlashes } from "@landform/system";
 import { rootsOfApp } from "./cdktf/stack-roots.js";
 import { synthesize } from "./cdktf/synthesize.js";
 import { chooseDialects } from "./find/choose-dialects.js";
@@ -125,38 +125,6 @@ async function openInstances(
     roots.push({ root: opened, chooseAgain });
   }
   return roots;
-}
-
-/** Where a root runs, and with which variables and backend arguments. */
-async function placeOf(root: RootInstance, options: RootsOptions) {
-  const { instance, workspace, variableFiles, variables, backendFiles = [], backendArguments = [] } = root.settings;
-  const directory = path.join(options.directory, pathOf(root));
-  const env: Environment = mergeEnvironments(options.env, {
-    // Backends compare the workspace with this variable, and provisioners inherit it.
-    ...(workspace !== undefined && { TF_WORKSPACE: undefined }),
-    ...(instance !== undefined && {
-      TF_DATA_DIR: path.join(options.env.TF_DATA_DIR || ".terraform", "instances", instance),
-    }),
-  });
-  const own = variableFiles.map(
-    (each): VariableOption => ({ kind: "file", path: path.isAbsolute(each) ? each : path.join(directory, each) }),
-  );
-  if (variables?.size) {
-    const lines = [...variables].map(([name, value]) => `${name} = ${formatValue(value)}\n`);
-    own.push({ kind: "file", path: `<variables in ${rootsFileName}>`, content: Buffer.from(lines.join("")) });
-  }
-  return {
-    directory,
-    instance,
-    env,
-    workspace: workspace ?? (await currentWorkspace(env, directory)),
-    variables: [...own, ...options.variables],
-    backendConfig: [
-      ...(options.backendConfig ?? []),
-      ...backendFiles.map((each) => path.resolve(directory, each)),
-      ...backendArguments,
-    ],
-  };
 }
 
 async function readCliConfig(

@@ -42,7 +42,8 @@ export function refusesWatch(context: CommandContext, used: readonly string[]): 
     const detail = `${reason} Remove either -${name} or -watch.`;
     return reason === undefined ? [] : [{ severity: "error", summary: `Cannot use -${name} with -watch`, detail }];
   });
-  return report(context, context.unitDirectory === undefined ? problems : [...problems, inUnit]);
+  const isPreparedOnce = context.unitDirectory !== undefined && context.unitRounds === undefined;
+  return report(context, isPreparedOnce ? [...problems, inUnit] : problems);
 }
 
 const writesNothing = "A watched plan writes no files.";
@@ -64,5 +65,5 @@ const conflicts: ReadonlyMap<string, string> = new Map([
 const inUnit: Diagnostic = {
   severity: "error",
   summary: "Cannot use -watch in a Terragrunt unit",
-  detail: "A unit's source, inputs and hooks are prepared once for each command. Run the command without -watch.",
+  detail: "A unit's source, inputs and hooks are prepared once for this command. Run it without -watch.",
 };

@@ -30,7 +30,7 @@ export async function watchPlan(job: WatchJob): Promise<number> {
   const project = await projectOptions({ ...context, variables: args.variables });
   return untilInterrupted(async (signal) => {
     const watch = new PlanWatch({
-      project,
+      project: context.unitRounds?.(args.variables) ?? project,
       options: args.options,
       policyPaths,
       statePath: args.flags.state,
@@ -53,7 +53,8 @@ async function completeRequest(
 ): Promise<Pick<PlanRequest, "project" | "originalDirectory" | "checkMoves">> {
   const project = await followingSecrets(loaded);
   const checkMoves = pendingMovesCheck(context, project, signal);
-  return { project, originalDirectory: context.originalDirectory, checkMoves };
+  const originalDirectory = context.unitRounds ? project.directory : context.originalDirectory;
+  return { project, originalDirectory, checkMoves };
 }
 
 async function showPlans(job: WatchJob, watch: PlanWatch): Promise<void> {
@@ -73,13 +74,13 @@ async function showPlans(job: WatchJob, watch: PlanWatch): Promise<void> {
 /** Returns what the next plan is compared with, which after an error is still the last good plan. */
 async function showPlan(
   { context, explains }: WatchJob,
-  { project, plan, diagnostics, findings, sources, readAt }: WatchedPlan,
+  { project, plan, diagnostics, findings, sources, secrets = [], readAt }: WatchedPlan,
   previous: PlanLines | undefined,
 ): Promise<PlanLines | undefined> {
   const { terminal } = context;
   const { style } = terminal;
-  const show = (found: readonly Diagnostic[]): boolean => report(context, withoutRepeats(found), { sources });
-  if (plan === undefined) {
+  const show = (found: readonly Diagnostic[]): boolean => report({ ...context, secrets }, withoutRepeats(found), { sources });
+  if (project === undefined || plan === undefined) {
     show([...diagnostics, ...findings]);
     terminal.out(`\n${style.bold("No plan.")} Watching for changes. Press Enter to try again, Ctrl-C to stop.\n`);
     return previous;
@@ -87,9 +88,9 @@ async function showPlan(
   // Warnings come first, because they are the same each time and the end of the output stays in view.
   show([...diagnostics, ...((await context.lint?.(project)) ?? [])]);
   const { reviewedPlan, renderSummary } = await loadReviewViews();
-  const reviewed = withoutIdleDrift(await reviewedPlan({ project, plan }, { view: "summary", findings }));
+  const reviewed = withoutIdleDrift(await reviewedPlan({ project, plan }, { view: "summary", findings, secrets }));
   terminal.out(renderSummary([reviewed], terminal));
-  if (explains) await showExplanations(context, { project, plan });
+  if (explains) await showExplanations({ ...context, secrets }, { project, plan });
   const lines = reviewed.details && planLines(reviewed.details);
   if (previous !== undefined && lines !== undefined) terminal.out(renderPlanComparison(previous, lines, style));
   const verdict = hasErrors(findings) ? style.red(" Denied by a policy.") : "";

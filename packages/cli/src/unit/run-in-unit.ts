@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
-import { openUnit, type UnitNeeds } from "@landform/stacks";
+import { openUnit, type UnitNeeds, unitRounds } from "@landform/stacks";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
@@ -28,7 +28,7 @@ export async function runInUnit(
     showsState: /^(?:output|show|state_show)$/.test(name) && !printsStoredValues(name, args),
     onDirectory: async (directory) => !planFile || discardOlderPlan(path.resolve(directory, planFile), terminal),
   };
-  const opening = await openUnit(file, needs, {
+  const options: Parameters<typeof openUnit>[2] = {
     command,
     args: context.typedArguments ?? [...member, ...args],
     env,
@@ -39,7 +39,15 @@ export async function runInUnit(
     project: () => ({ providers, log, ...(pluginLog && { pluginLog }), ...(onNotice && { onNotice }) }),
     // Standard output may be a document.
     print: (_, text) => terminal.err(text),
-  });
+  };
+  // Terragrunt puts its arguments on the command line, where they override those of TF_CLI_ARGS.
+  const preset = countPreset([command, ...member], env, args);
+  if (command === "plan" && takeSwitch(args, "watch").value === true) {
+    const presetVariables = takeFlags(args.slice(0, preset), ["var", "var-file"]).taken.length;
+    const rounds: CommandContext["unitRounds"] = (variables) => unitRounds(file, { ...options, presetVariables }, variables);
+    return run({ ...context, unitDirectory: path.dirname(file), unitRounds: rounds }, args);
+  }
+  const opening = await openUnit(file, needs, options);
   const { value: unit, sources } = opening;
   const aside = { ...context, printsDocument: true };
   report(aside, opening.diagnostics, { sources });
@@ -81,8 +89,6 @@ export async function runInUnit(
       },
     },
   };
-  // Terragrunt puts its arguments on the command line, where they override those of TF_CLI_ARGS.
-  const preset = countPreset([command, ...member], env, args);
   const attempt = async () => {
     printed = "";
     const exitCode = await run(inner, args.toSpliced(preset, 0, ...extra.rest));

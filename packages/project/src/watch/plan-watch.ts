@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseInputs } from "@landform/config";
+import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
 import { type State, statesEqual } from "@landform/state";
@@ -11,7 +12,6 @@ import { openProject } from "../open-project.js";
 import type { StateReads } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import type { Project } from "../project.js";
-import type { ProjectOptions } from "../project-options.js";
 import type { RequestOptions } from "../request-options.js";
 import type { PlanRequest, RunHooks } from "../run/plan-request.js";
 import { openPolicies } from "../run/policies.js";
@@ -19,11 +19,11 @@ import { runPlan } from "../run/run-plan.js";
 import { KeptProviders } from "./kept-providers.js";
 import { namedPaths } from "./named-paths.js";
 import { hasRemoteState, localStateFile, remoteStateChange } from "./state-changes.js";
+import type { OpenRound, WatchedProject, WatchRound } from "./watch-round.js";
 import { WatchedDisk } from "./watched-disk.js";
 
 export interface WatchOptions {
-  /** The workspace is the one that is selected at the time of each plan. */
-  readonly project: Omit<ProjectOptions, "workspace" | "files" | "askVariable" | "askProviderArgument">;
+  readonly project: WatchedProject | OpenRound;
   readonly options?: RequestOptions;
   /** The files and directories of `-policy`. */
   readonly policyPaths?: readonly string[];
@@ -37,8 +37,9 @@ export interface WatchOptions {
   readonly statePollMs?: number;
 }
 
-export interface WatchedPlan {
-  readonly project: Project;
+export interface WatchedPlan extends Pick<WatchRound, "secrets" | "originOf"> {
+  /** Undefined if the root could not be made ready. */
+  readonly project: Project | undefined;
   /** Undefined after errors. A plan that a policy denies is still here. */
   readonly plan: ProjectPlan | undefined;
   readonly diagnostics: readonly Diagnostic[];
@@ -71,6 +72,7 @@ export class PlanWatch {
   #state: State | undefined;
   /** That of the last plan, if it came as far as reading the state. */
   #project: Project | undefined;
+  #directory = ".";
   #isAsked = false;
   #isClosed = false;
   #closing: Promise<void> | undefined;
@@ -138,21 +140,31 @@ export class PlanWatch {
     const disk = new WatchedDisk(this.#disk);
     this.#disk = disk;
     this.#project = undefined;
-    const { value: project, diagnostics } = await this.#load(disk);
+    const { project: given } = this.#options;
+    const round: WatchRound =
+      typeof given === "function" ? await given(disk, this.#interrupt.signal) : { project: given, diagnostics: [] };
+    const { sources: withOwn = (others = sourceLookup(new Map())) => others, secrets = [], originOf } = round;
     const diags = new DiagnosticList();
-    diags.addAll(diagnostics);
-    const loaded = { project, plan: undefined, findings: [], sources: project.lookup };
-    const result = diags.hasErrors ? loaded : await this.#run(project, disk, diags);
+    diags.addAll(round.diagnostics);
+    const opened = round.project && (await this.#load(round.project, disk));
+    diags.addAll(opened?.diagnostics ?? []);
+    const project = opened && (round.complete?.(opened.value) ?? opened.value);
+    const loaded = { project, plan: undefined, findings: [], sources: project?.lookup };
+    const result = project === undefined || diags.hasErrors ? loaded : await this.#run(project, round, disk, diags);
+    diags.addAll((await round.finish?.(diags.items)) ?? []);
     disk.finish();
     await this.#providers?.endPlan(result.plan === undefined);
-    return { ...result, diagnostics: diags.items, readAt: this.#providers?.since ?? new Date() };
+    const readAt = this.#providers?.since ?? new Date();
+    const shown = { sources: withOwn(result.sources), secrets, ...(originOf && { originOf }) };
+    return { ...result, ...shown, diagnostics: diags.items, readAt };
   }
 
-  async #load(disk: WatchedDisk): ReturnType<typeof openProject> {
-    const { directory = ".", env = {}, variables = [] } = this.#options.project;
+  async #load(given: WatchedProject, disk: WatchedDisk): ReturnType<typeof openProject> {
+    const { directory = ".", env = {}, variables = [] } = given;
+    this.#directory = directory;
     await disk.watchRoot(directory, env, variables);
     const opened = await openProject({
-      ...this.#options.project,
+      ...given,
       // What one version of a program sets must not reach the next.
       env: mergeEnvironments(env, {}),
       workspace: await currentWorkspace(env, directory),
@@ -166,7 +178,9 @@ export class PlanWatch {
     const code = [dataDirectory.providers, ...(providerSetup.sourceFiles ?? [])].map((file) => disk.watched.tree(file));
     if (opened.value.loadErrors.length > 0) return opened;
     const locks = Array.from(opened.value.lockFile, ([name, { version }]) => [name, version]);
-    const setup = JSON.stringify([code, locks, workspace, opened.value.env]);
+    // A unit's inputs are `TF_VAR_` variables, which reach a provider as arguments.
+    const forProviders = Object.entries(opened.value.env).filter(([name]) => !name.startsWith("TF_VAR_"));
+    const setup = JSON.stringify([code, locks, workspace, forProviders, directory]);
     if (setup !== this.#setup) await this.#forgetProviders();
     this.#setup = setup;
     return opened;
@@ -174,20 +188,25 @@ export class PlanWatch {
 
   async #run(
     loaded: Project,
+    round: WatchRound,
     disk: WatchedDisk,
     diags: DiagnosticList,
   ): Promise<Pick<WatchedPlan, "project" | "plan" | "findings" | "sources">> {
-    const { options = {}, policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
+    const { unknownVariables = [] } = round;
+ const { policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
     const { directory, env, root, onNotice } = loaded;
     const files = new Map<string, Uint8Array>();
     const given = await collectInputs({
       directory,
       env,
-      options: this.#options.project.variables ?? [],
+      options: round.project?.variables ?? [],
       sources: files,
     });
     diags.addAll(given.diagnostics);
-    const variables = parseInputs(given.value, root.module.variables, diags);
+    const isKnown = ([name]: readonly [string, unknown]): boolean => !unknownVariables.includes(name);
+    const declared = new Map([...root.module.variables].filter(isKnown));
+    const variables = new Map(parseInputs(new Map([...given.value].filter(isKnown)), declared, diags));
+    for (const name of unknownVariables) variables.set(name, { value: dynamicUnknown, source: "caller" });
     for (const source of policyPaths) disk.watched.tree(source);
     const { value: policies, diagnostics } = await openPolicies(policyPaths, env, disk.onRead);
     diags.addAll(diagnostics);
@@ -204,8 +223,9 @@ export class PlanWatch {
     const findings: Diagnostic[] = [];
     const state = { lock: false, lockTimeoutMs: 0, statePath, onNotice };
     const { signal } = this.#interrupt;
+    const options = { ...round.options, ...this.#options.options };
     const { kind, plan } = await runPlan(
-      { ...request, goal: "plan", variables, policies, options, state, signal },
+      { ...request, goal: "plan", variables, policies, options, state, signal, secrets: round.secrets },
       {
         report: (found, step) => (step === "policies" ? void findings.push(...found) : diags.addAll(found)),
         onUnsavedState() {},
@@ -226,11 +246,10 @@ export class PlanWatch {
   }
 
   #kept(): KeptProviders {
-    const { directory = "." } = this.#options.project;
     this.#providers ??= new KeptProviders(({ config, address = "" }) => [
       // A kept answer of `terraform_remote_state` needs the record of which outputs are sensitive.
       this.#stateReads.get(address),
-      ...namedPaths(config, directory).map((file) => this.#disk.watched.tree(file)),
+      ...namedPaths(config, this.#directory).map((file) => this.#disk.watched.tree(file)),
     ]);
     if (this.#isClosed) void this.#providers.close();
     return this.#providers;

@@ -1,7 +1,9 @@
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
 import { extraArguments } from "@landform/repository";
+import type { UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";
+import type { RootLink } from "../roots-plan.js";
 import { linkedOptions } from "../secrets/other-states.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -25,12 +27,17 @@ export interface UnitNeeds {
 
 /** A unit in which a command can run, in `options.directory` and with `options.env`. Its before hooks have run. */
 export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"> {
+  readonly source: UnitSource;
+  /** Where its inputs have secrets. */
+  readonly links: RootLink[];
   /** To put before the user's arguments. */
   readonly args: readonly string[];
   /** The secrets in those arguments and in its generated files. */
   readonly secrets: readonly string[];
   /** Run the command under the unit's error rules, and then the hooks that follow it. */
   readonly run: (command: () => Promise<CommandResult>, signal: AbortSignal) => Promise<WithDiagnostics<number>>;
+  /** The second half of `run`, for a command that has run once and is not retried. */
+  readonly finish: (result: CommandResult, signal: AbortSignal) => Promise<WithDiagnostics<number>>;
 }
 
 export interface CommandResult {
@@ -89,14 +96,17 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const links = needs.showsState ? await outputs.storedLinks(file) : secretLinks(prepared.unit);
   const value: OpenUnit = {
     options: { ...prepared.options, ...linkedOptions(links) },
+    source: prepared.unit.source,
+    links,
     dialectReason: prepared.dialectReason,
     args: [
       ...overrides.map((each) => `-backend-config=${each}`),
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
     secrets: secretsInSettings(prepared.unit),
-    async run(attempt, signal) {
-      const { exitCode, failure } = await withRetries(prepared, attempt, (result) => result.failure, signal);
+    run: async (attempt, signal) =>
+      value.finish(await withRetries(prepared, attempt, (result) => result.failure, signal), signal),
+    async finish({ exitCode, failure }, signal) {
       const found = new DiagnosticList();
       const ignored = failure && !signal.aborted ? await ignoreFailure(prepared, failure) : undefined;
       if (ignored) found.add(ignored);

@@ -28,6 +28,12 @@ interface Watched {
  */
 export class WatchedFiles {
   readonly #watched = new Map<string, Watched>();
+  #originsOf: (file: string) => readonly string[] = () => [];
+
+  /** From now on, also watch the paths that each added path may be a copy of. */
+  followCopies(originsOf: (file: string) => readonly string[]): void {
+    this.#originsOf = originsOf;
+  }
 
   /** Watch the content of a file, which need not exist. */
   file(file: string): void {
@@ -99,6 +105,7 @@ export class WatchedFiles {
     variant = "",
   ): Watched {
     const at = path.resolve(given);
+    for (const origin of this.#originsOf(at)) this.#add(kind, origin, stamp, directories, variant);
     const key = `${kind}${variant} ${at}`;
     const watched = this.#watched.get(key) ?? {
       kind,

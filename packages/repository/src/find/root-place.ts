@@ -1,0 +1,56 @@
+import path from "node:path";
+import { formatValue } from "@landform/hcl";
+import { currentWorkspace, type VariableOption } from "@landform/project";
+import { type Environment, mergeEnvironments } from "@landform/system";
+import { pathOf } from "./path-patterns.js";
+import type { RootInstance } from "./root-instances.js";
+import { rootsFileName } from "./roots-file.js";
+
+/** What all roots of a command share. */
+interface SharedOptions {
+  /** The directory of the roots file. */
+  readonly directory: string;
+  readonly env: Environment;
+  readonly variables: readonly VariableOption[];
+  readonly backendConfig?: readonly string[];
+}
+
+export interface RootPlace extends Required<SharedOptions> {
+  /** The root's own directory. */
+  readonly directory: string;
+  readonly instance: string | undefined;
+  readonly workspace: string;
+}
+
+/** Where a root runs, and with which variables and backend arguments. */
+export async function placeOf(root: RootInstance, options: SharedOptions): Promise<RootPlace> {
+  const { instance, workspace, variableFiles, variables, backendFiles = [], backendArguments = [] } = root.settings;
+  const directory = path.join(options.directory, pathOf(root));
+  const env: Environment = mergeEnvironments(options.env, {
+    // Backends compare the workspace with this variable, and provisioners inherit it.
+    ...(workspace !== undefined && { TF_WORKSPACE: undefined }),
+    ...(instance !== undefined && {
+      TF_DATA_DIR: path.join(options.env.TF_DATA_DIR || ".terraform", "instances", instance),
+    }),
+  });
+  const own = variableFiles.map(
+    (each): VariableOption => ({ kind: "file", path: path.isAbsolute(each) ? each : path.join(directory, each) }),
+  );
+  if (variables?.size) {
+    const lines = [...variables].map(([name, value]) => `${name} = ${formatValue(value)}\n`);
+    own.push({ kind: "file", path: `<variables in ${rootsFileName}>`, content: Buffer.from(lines.join("")) });
+  }
+  return {
+    directory,
+    instance,
+    env,
+    workspace: workspace ?? (await currentWorkspace(env, directory)),
+    variables: [...own, ...options.variables],
+    backendConfig: [
+      ...(options.backendConfig ?? []),
+      ...backendFiles.map((each) => path.resolve(directory, each)),
+      ...backendArguments,
+    ],
+  };
+}
+

@@ -1,0 +1,3 @@
+// A watched plan in any environment. This is a separate entry so that other runs do not load it.
+
+export { type EnvironmentWatchOptions, watchEnvironment } from "./watch-environment.js";

@@ -1,0 +1,86 @@
+import { existsSync, statSync } from "node:fs";
+import path from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
+import { readExtraFlags, type VariableOption } from "@landform/project";
+import type { OpenRound, WatchedDisk, WatchRound } from "@landform/project/watch";
+import { localModuleOf, ModuleScanner } from "@landform/repository";
+import { isWithin } from "@landform/system";
+import { type UnitDraft, UnitReader, type UnitSource } from "@landform/terragrunt";
+import { rootError } from "../root.js";
+import { withOtherStates } from "../secrets/other-states.js";
+import { openOneUnit } from "../units/one-unit.js";
+import { failureText } from "../units/unit-hooks.js";
+import type { RunnerOptions } from "../units/unit-runner.js";
+
+/**
+ * Before each plan of a watch, get the unit with the configuration `file` ready as `plan` does: with its dependencies'
+ * outputs, its working copy and its hooks. `variables` are the user's.
+ */
+export function unitRounds(file: string, options: RunnerOptions, variables: readonly VariableOption[]): OpenRound {
+  return async (disk, signal): Promise<WatchRound> => {
+    const draft = await new UnitReader(options).draft(file);
+    await watchConfiguration(draft, disk);
+    const needs = { inputs: "mocked", destroys: false, onDirectory: async () => true } as const;
+    const { value: unit, diagnostics, sources } = await openOneUnit(file, needs, { ...options, signal });
+    // A hook may write these, as when it decrypts a variable file, so they are watched only from here on.
+    for (const each of draft.filesRead) disk.watched.file(each);
+    const withOwn: WatchRound["sources"] = (others) => ({
+      source: (name) => others?.source(name) ?? sources.source(name),
+      blockContext: (name, byte) => (others?.source(name) ? others : sources).blockContext?.(name, byte),
+      hasSecret: (...range) => others?.hasSecret?.(...range) === true || sources.hasSecret?.(...range) === true,
+    });
+    if (unit === undefined) return { project: undefined, diagnostics, sources: withOwn };
+
+    const finish: WatchRound["finish"] = async (found) => {
+      const failure = failureText(found);
+      return (await unit.finish({ exitCode: failure === undefined ? 0 : 1, failure }, signal)).diagnostics;
+    };
+    const extra = readExtraFlags(unit.args);
+    if ("kind" in extra) {
+      const name = "name" in extra ? `"-${extra.name}"` : "An argument that is not a flag";
+      const detail = `${name} in extra_arguments is invalid, or cannot be passed to a watched plan. Remove it, or plan without -watch.`;
+      const error = rootError("Unsupported extra argument", detail);
+      return { project: undefined, diagnostics: [...diagnostics, error], sources: withOwn, finish };
+    }
+    const { directory } = unit.options;
+    const own = extra.variables.map(
+      (each): VariableOption =>
+        typeof each === "string" ? { kind: "file", path: path.resolve(directory, each) } : { kind: "value", ...each },
+    );
+    const originsOf = (copy: string): readonly string[] => originsIn(unit.source, path.dirname(file), copy);
+    disk.watched.followCopies(originsOf);
+    return {
+      project: { ...unit.options, variables: variables.toSpliced(options.presetVariables ?? 0, 0, ...own) },
+      diagnostics,
+      sources: withOwn,
+      options: extra.request,
+      secrets: unit.secrets,
+      complete: (project) => withOtherStates(project, [...unit.links]),
+      originOf(copy) {
+        const present = originsOf(path.resolve(copy)).filter((each) => existsSync(each));
+        // The unit's file replaces the source's, but a directory stands for the source's module.
+        return present.find((each) => statSync(each).isFile()) ?? present.at(-1) ?? copy;
+      },
+      finish,
+    };
+  };
+}
+
+/** These are watched before they are copied, so that an edit during `init` counts, and so does the fix for its failure. */
+async function watchConfiguration({ directory, source, filesRead }: UnitDraft, disk: WatchedDisk): Promise<void> {
+  for (const each of filesRead) if (/\.hcl(?:\.json)?$/.test(each)) disk.watched.file(each);
+  const module = localModuleOf(source) ?? directory;
+  for (const each of new Set([directory, module, ...new ModuleScanner().modulesOf(module)])) {
+    const names = (await disk.files.list(each)) ?? [];
+    for (const name of names.filter(isConfigurationFile)) disk.watched.file(path.join(each, name));
+  }
+}
+
+/** The paths that a path in the working copy may be a copy of: in the unit's directory, and then in a local source. */
+function originsIn(source: UnitSource, unitDirectory: string, copy: string): readonly string[] {
+  const moved = (from: string, to: string) => (isWithin(copy, from) ? [path.join(to, path.relative(from, copy))] : []);
+  return [
+    ...moved(source.workingDirectory, unitDirectory),
+    ...(source.package.kind === "local" ? moved(source.copyDirectory, source.package.directory) : []),
+  ];
+}

@@ -1,0 +1,79 @@
+import path from "node:path";
+import type { Environment } from "@landform/analysis";
+import { DiagnosticList } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
+import { sourceLookup } from "@landform/hcl";
+import { loadCliConfig } from "@landform/installer";
+import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
+import { PlanWatch, type WatchedDisk } from "@landform/project/watch";
+import { expandRoots, noSettings, placeOf, type RootInstance, type RootPlace, readRootsFile, rootError, rootName, rootsFileName } from "@landform/repository";
+import { type Environment as ProcessEnvironment, mergeEnvironments } from "@landform/system";
+import { withOtherStates } from "../secrets/other-states.js";
+
+export interface EnvironmentWatchOptions {
+  readonly env: ProcessEnvironment;
+  /** These override the environment's own. */
+  readonly variables?: readonly VariableOption[];
+  /** Receives the output of a unit's hooks and programs. */
+  readonly print?: (text: string) => void;
+}
+
+const program = "landform";
+
+/**
+ * A watch that plans a root module as `environment` runs it. Unlike the environment, this starts programs: providers, and
+ * a unit's hooks and `run_cmd`. A variable that a roots file takes from another root's output is unknown.
+ */
+export async function watchEnvironment(environment: Environment, options: EnvironmentWatchOptions): Promise<PlanWatch> {
+  const { env, variables = [], print = () => {} } = options;
+  const unitFile = environment.origin === "unit" ? unitFileIn(environment.directory, env) : undefined;
+  if (unitFile !== undefined) {
+    const { unitRounds } = await import("./unit-rounds.js");
+    const { value: cliConfig } = await loadCliConfig(env, dialects.tofu);
+    const command = { command: "plan", args: [], print: (_: unknown, text: string) => print(text) };
+    const runner = { ...command, env, dialect: dialects.tofu, askedDialect: undefined, program, cliConfig };
+    return new PlanWatch({ project: unitRounds(unitFile, { ...runner, project: () => ({}) }, variables) });
+  }
+  let tool: ReturnType<typeof chooseTool> | undefined;
+  return new PlanWatch({
+    // The roots file can change between plans.
+    project: async (disk) => {
+      const diags = new DiagnosticList();
+      const { root, base, sources } = rootOf(environment, disk, diags);
+      if (root === undefined || diags.hasErrors) return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
+      const { workspace, backendConfig, instance: _, ...place } = await placeOf(root, { directory: base, env, variables });
+      const named = root.settings.workspace === undefined ? {} : { TF_WORKSPACE: workspace };
+      const own = { ...place, env: mergeEnvironments(place.env, named) };
+      tool ??= chooseTool(own, backendConfig);
+ const { dialect, cliConfig } = await tool;
+      return {
+        project: { ...own, dialect, cliConfig },
+        diagnostics: [],
+        unknownVariables: root.settings.inputs.map(({ variable }) => variable),
+        complete: (project) => withOtherStates(project, []),
+      };
+    },
+  });
+}
+
+/** The root that an environment stands for, with its settings as the files have them now. */
+function rootOf({ root: listed, directory, origin, variableFiles }: Environment, disk: WatchedDisk, diags: DiagnosticList) {
+  const inferred = origin === "variableFile" ? variableFiles.slice(-1).map((file) => file.path) : undefined;
+  const withInferred = (root: RootInstance): RootInstance =>
+    inferred ? { ...root, settings: { ...root.settings, variableFiles: inferred } } : root;
+  if (listed === undefined) return { root: withInferred({ name: ".", settings: noSettings }), base: directory };
+  const { base, name } = listed;
+  disk.watched.file(path.join(base, rootsFileName));
+  const file = readRootsFile(base, diags);
+  const root = expandRoots(base, [rootName(path.relative(base, directory))], file, diags).find((each) => each.name === name);
+  for (const each of root?.settings.filesRead ?? []) disk.watched.file(each);
+  if (root === undefined && !diags.hasErrors)
+    diags.add(rootError("Root not found", `${rootsFileName} no longer has a root "${name}". Choose another environment.`));
+  return { root: root && withInferred(root), base, sources: () => sourceLookup(file.sources) };
+}
+
+async function chooseTool(place: Pick<RootPlace, "directory" | "env" | "variables">, backendConfig: readonly string[]) {
+  const { directory, env, variables } = place;
+  const { dialect } = await chooseDialect({ directory, env, program, state: { variables, backendConfig } });
+  return { dialect, cliConfig: (await loadCliConfig(env, dialect)).value };
+}
