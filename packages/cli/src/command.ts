@@ -1,7 +1,7 @@
-import type { OpenRound } from "@landform/project/watch";
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig } from "@landform/installer";
 import type { ChooseDialectOptions, DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
+import type { OpenRound } from "@landform/project/watch";
 import type { Usage } from "./arguments/help.js";
 import type { ViewContext } from "./views/view-context.js";
 

@@ -3,7 +3,10 @@ import type { declaredLocations as locate } from "./changes/declared-locations.j
 import type { filesReadBy as search } from "./changes/file-readers.js";
 import type { unitRounds as rounds } from "./watch/unit-rounds.js";
 
-export const unitRounds: typeof rounds = (...given) => async (...args) => (await import("./watch/unit-rounds.js")).unitRounds(...given)(...args);
+export const unitRounds: typeof rounds =
+  (...given) =>
+  async (...args) =>
+    (await import("./watch/unit-rounds.js")).unitRounds(...given)(...args);
 
 export const filesReadBy: typeof search = async (...args) =>
   (await import("./changes/file-readers.js")).filesReadBy(...args);

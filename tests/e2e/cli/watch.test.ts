@@ -53,6 +53,36 @@ describe("-watch", () => {
     expect([readdirSync(box.directory), box.read("terraform.tfstate")]).toEqual(before);
   });
 
+  it("follows a Terragrunt unit's source, its include and the files that its module reads", async () => {
+    const root = (size: string) => `inputs = { size = "${size}" }\n`;
+    const module = (name: string) =>
+      `variable "size" {}\nvariable "zone" {}\nresource "terraform_data" "${name}" {\n  for_each = toset(["\${var.size} \${var.zone} \${file("note.txt")}"])\n}\n`;
+    const box = sandbox({
+      "root.hcl": root("small"),
+      "app/main.tf": module("first"),
+      "app/note.txt": "old",
+      "prod/terragrunt.hcl": `include {\n  path = "../root.hcl"\n}
+        terraform {
+          source = "../app"
+          extra_arguments "zone" {
+            commands  = ["plan"]
+            arguments = ["-var=zone=a"]
+          }
+        }`,
+    });
+    const watch = start(box, ["-chdir=prod", "plan", "-watch"]);
+    expect(await watch.next()).toMatch(/first.*small a old/s);
+    box.write({ "root.hcl": "inputs = {" });
+    expect(await watch.next()).toContain("No plan.");
+    box.write({ "root.hcl": root("large") });
+    expect(await watch.next()).toContain("large a old");
+    box.write({ "app/main.tf": module("second") });
+    expect(await watch.next()).toMatch(/second.*large a old/s);
+    box.write({ "app/note.txt": "new" });
+    expect(await watch.next()).toContain("large a new");
+    expect(await watch.interrupt()).toBe(0);
+  });
+
   it("refuses to save a plan", async () => {
     const { code, stderr } = await sandbox(web("1")).run(["plan", "-watch", "-out=plan", "-no-color"]);
     expect([code, stderr]).toEqual([1, expect.stringContaining("Cannot use -out with -watch")]);

@@ -1,7 +1,13 @@
 import process from "node:process";
 import { type Diagnostic, hasErrors, withoutRepeats } from "@landform/diagnostics";
 import { type PlanLines, planLines, renderPlanComparison, totalsOf, withoutIdleDrift } from "@landform/plan-view/watch";
-import { loadReviewViews, type PlanRequest, type Project } from "@landform/project";
+import {
+  loadReviewViews,
+  optionDeclarations,
+  type PlanRequest,
+  type Project,
+  type RequestOptions,
+} from "@landform/project";
 import { PlanWatch, type WatchCause, type WatchedPlan } from "@landform/project/watch";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import type { CommandContext } from "../command.js";
@@ -31,7 +37,7 @@ export async function watchPlan(job: WatchJob): Promise<number> {
   return untilInterrupted(async (signal) => {
     const watch = new PlanWatch({
       project: context.unitRounds?.(args.variables) ?? project,
-      options: args.options,
+      options: context.unitRounds ? typedOptions(args) : args.options,
       policyPaths,
       statePath: args.flags.state,
       prepare: (loaded) => completeRequest(context, loaded, signal),
@@ -44,6 +50,13 @@ export async function watchPlan(job: WatchJob): Promise<number> {
       await watch.close();
     }
   });
+}
+
+/** The options whose flags are given. The defaults of the others must not override a unit's extra arguments. */
+function typedOptions({ options, used }: PlanArguments): RequestOptions {
+  const typed = optionDeclarations.filter(({ flags }) => flags.some(({ name }) => used.includes(name)));
+  const { targets = [], excludes = [] } = options;
+  return { ...Object.fromEntries(typed.map(({ name }) => [name, options[name]])), targets, excludes };
 }
 
 async function completeRequest(
@@ -74,12 +87,12 @@ async function showPlans(job: WatchJob, watch: PlanWatch): Promise<void> {
 /** Returns what the next plan is compared with, which after an error is still the last good plan. */
 async function showPlan(
   { context, explains }: WatchJob,
-  { project, plan, diagnostics, findings, sources, secrets = [], readAt }: WatchedPlan,
+  { project, plan, diagnostics, findings, sources, readAt }: WatchedPlan,
   previous: PlanLines | undefined,
 ): Promise<PlanLines | undefined> {
   const { terminal } = context;
   const { style } = terminal;
-  const show = (found: readonly Diagnostic[]): boolean => report({ ...context, secrets }, withoutRepeats(found), { sources });
+  const show = (found: readonly Diagnostic[]): boolean => report(context, withoutRepeats(found), { sources });
   if (project === undefined || plan === undefined) {
     show([...diagnostics, ...findings]);
     terminal.out(`\n${style.bold("No plan.")} Watching for changes. Press Enter to try again, Ctrl-C to stop.\n`);
@@ -88,9 +101,9 @@ async function showPlan(
   // Warnings come first, because they are the same each time and the end of the output stays in view.
   show([...diagnostics, ...((await context.lint?.(project)) ?? [])]);
   const { reviewedPlan, renderSummary } = await loadReviewViews();
-  const reviewed = withoutIdleDrift(await reviewedPlan({ project, plan }, { view: "summary", findings, secrets }));
+  const reviewed = withoutIdleDrift(await reviewedPlan({ project, plan }, { view: "summary", findings }));
   terminal.out(renderSummary([reviewed], terminal));
-  if (explains) await showExplanations({ ...context, secrets }, { project, plan });
+  if (explains) await showExplanations(context, { project, plan });
   const lines = reviewed.details && planLines(reviewed.details);
   if (previous !== undefined && lines !== undefined) terminal.out(renderPlanComparison(previous, lines, style));
   const verdict = hasErrors(findings) ? style.red(" Denied by a policy.") : "";

@@ -44,7 +44,8 @@ export async function runInUnit(
   const preset = countPreset([command, ...member], env, args);
   if (command === "plan" && takeSwitch(args, "watch").value === true) {
     const presetVariables = takeFlags(args.slice(0, preset), ["var", "var-file"]).taken.length;
-    const rounds: CommandContext["unitRounds"] = (variables) => unitRounds(file, { ...options, presetVariables }, variables);
+    const rounds: CommandContext["unitRounds"] = (variables) =>
+      unitRounds(file, { ...options, presetVariables }, variables);
     return run({ ...context, unitDirectory: path.dirname(file), unitRounds: rounds }, args);
   }
   const opening = await openUnit(file, needs, options);

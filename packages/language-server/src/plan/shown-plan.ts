@@ -23,13 +23,13 @@ const width = 100;
 const mostErrors = 5;
 
 export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
-  const { project, plan, diagnostics, sources, readAt } = planned;
+  const { project, plan, diagnostics, sources, readAt, originOf = (file) => file } = planned;
   const prefixes = new Map<string, string[]>();
-  addCalls(project.root, "", prefixes);
-  if (plan === undefined || hasErrors(diagnostics)) {
+  if (project !== undefined) addCalls(project.root, "", prefixes, originOf);
+  if (project === undefined || plan === undefined || hasErrors(diagnostics)) {
     const errors = diagnostics
       .filter(({ severity }) => severity === "error")
-      .map((error) => namingVariable(error, project.root));
+      .map((error) => (project ? namingVariable(error, project.root) : error));
     const texts = errors.slice(0, mostErrors).map((error) => renderDiagnostic(error, { sources, style: plain, width }));
     const text = `Plan failed: ${errors[0]?.summary}`;
     return { state: "failed", text, detail: texts.join("").trim(), prefixes, outcomeOf: undefined, errors };
@@ -54,7 +54,12 @@ function namingVariable(error: Diagnostic, { module }: ModuleNode): Diagnostic {
   return variable === undefined ? error : { ...error, summary: `${error.summary} "${variable.name}"` };
 }
 
-function addCalls({ module, children }: ModuleNode, prefix: string, prefixes: Map<string, string[]>): void {
-  addToGroup(prefixes, withSlashes(path.resolve(module.directory)), prefix);
-  for (const [name, child] of children) addCalls(child, `${prefix}module.${name}.`, prefixes);
+function addCalls(
+  { module, children }: ModuleNode,
+  prefix: string,
+  prefixes: Map<string, string[]>,
+  originOf: (file: string) => string,
+): void {
+  addToGroup(prefixes, withSlashes(path.resolve(originOf(module.directory))), prefix);
+  for (const [name, child] of children) addCalls(child, `${prefix}module.${name}.`, prefixes, originOf);
 }

@@ -37,7 +37,7 @@ export interface WatchOptions {
   readonly statePollMs?: number;
 }
 
-export interface WatchedPlan extends Pick<WatchRound, "secrets" | "originOf"> {
+export interface WatchedPlan extends Pick<WatchRound, "originOf"> {
   /** Undefined if the root could not be made ready. */
   readonly project: Project | undefined;
   /** Undefined after errors. A plan that a policy denies is still here. */
@@ -143,7 +143,7 @@ export class PlanWatch {
     const { project: given } = this.#options;
     const round: WatchRound =
       typeof given === "function" ? await given(disk, this.#interrupt.signal) : { project: given, diagnostics: [] };
-    const { sources: withOwn = (others = sourceLookup(new Map())) => others, secrets = [], originOf } = round;
+    const { sources: withOwn = (others = sourceLookup(new Map())) => others, originOf } = round;
     const diags = new DiagnosticList();
     diags.addAll(round.diagnostics);
     const opened = round.project && (await this.#load(round.project, disk));
@@ -155,7 +155,7 @@ export class PlanWatch {
     disk.finish();
     await this.#providers?.endPlan(result.plan === undefined);
     const readAt = this.#providers?.since ?? new Date();
-    const shown = { sources: withOwn(result.sources), secrets, ...(originOf && { originOf }) };
+    const shown = { sources: withOwn(result.sources), ...(originOf && { originOf }) };
     return { ...result, ...shown, diagnostics: diags.items, readAt };
   }
 
@@ -193,7 +193,7 @@ export class PlanWatch {
     diags: DiagnosticList,
   ): Promise<Pick<WatchedPlan, "project" | "plan" | "findings" | "sources">> {
     const { unknownVariables = [] } = round;
- const { policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
+    const { policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
     const { directory, env, root, onNotice } = loaded;
     const files = new Map<string, Uint8Array>();
     const given = await collectInputs({
@@ -223,7 +223,7 @@ export class PlanWatch {
     const findings: Diagnostic[] = [];
     const state = { lock: false, lockTimeoutMs: 0, statePath, onNotice };
     const { signal } = this.#interrupt;
-    const options = { ...round.options, ...this.#options.options };
+    const options = joinOptions(round.options, this.#options.options);
     const { kind, plan } = await runPlan(
       { ...request, goal: "plan", variables, policies, options, state, signal, secrets: round.secrets },
       {
@@ -260,4 +260,17 @@ export class PlanWatch {
     this.#providers = undefined;
     this.#stateReads.clear();
   }
+}
+
+/** As on one command line, the later options win, and addresses add up. */
+function joinOptions(first: RequestOptions = {}, second: RequestOptions = {}): RequestOptions {
+  const joined = <Item>(pick: (options: RequestOptions) => readonly Item[] | undefined): readonly Item[] =>
+    [first, second].flatMap((each) => pick(each) ?? []);
+  return {
+    ...first,
+    ...second,
+    targets: joined(({ targets }) => targets),
+    excludes: joined(({ excludes }) => excludes),
+    replace: joined(({ replace }) => replace),
+  };
 }

@@ -53,4 +53,3 @@ export async function placeOf(root: RootInstance, options: SharedOptions): Promi
     ],
   };
 }
-

@@ -6,8 +6,18 @@ import { sourceLookup } from "@landform/hcl";
 import { loadCliConfig } from "@landform/installer";
 import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
 import { PlanWatch, type WatchedDisk } from "@landform/project/watch";
-import { expandRoots, noSettings, placeOf, type RootInstance, type RootPlace, readRootsFile, rootError, rootName, rootsFileName } from "@landform/repository";
-import { type Environment as ProcessEnvironment, mergeEnvironments } from "@landform/system";
+import {
+  expandRoots,
+  noSettings,
+  placeOf,
+  type RootInstance,
+  type RootPlace,
+  readRootsFile,
+  rootError,
+  rootName,
+  rootsFileName,
+} from "@landform/repository";
+import { mergeEnvironments, type Environment as ProcessEnvironment } from "@landform/system";
 import { withOtherStates } from "../secrets/other-states.js";
 
 export interface EnvironmentWatchOptions {
@@ -40,12 +50,18 @@ export async function watchEnvironment(environment: Environment, options: Enviro
     project: async (disk) => {
       const diags = new DiagnosticList();
       const { root, base, sources } = rootOf(environment, disk, diags);
-      if (root === undefined || diags.hasErrors) return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
-      const { workspace, backendConfig, instance: _, ...place } = await placeOf(root, { directory: base, env, variables });
+      if (root === undefined || diags.hasErrors)
+        return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
+      const {
+        workspace,
+        backendConfig,
+        instance: _,
+        ...place
+      } = await placeOf(root, { directory: base, env, variables });
       const named = root.settings.workspace === undefined ? {} : { TF_WORKSPACE: workspace };
       const own = { ...place, env: mergeEnvironments(place.env, named) };
       tool ??= chooseTool(own, backendConfig);
- const { dialect, cliConfig } = await tool;
+      const { dialect, cliConfig } = await tool;
       return {
         project: { ...own, dialect, cliConfig },
         diagnostics: [],
@@ -57,7 +73,11 @@ export async function watchEnvironment(environment: Environment, options: Enviro
 }
 
 /** The root that an environment stands for, with its settings as the files have them now. */
-function rootOf({ root: listed, directory, origin, variableFiles }: Environment, disk: WatchedDisk, diags: DiagnosticList) {
+function rootOf(
+  { root: listed, directory, origin, variableFiles }: Environment,
+  disk: WatchedDisk,
+  diags: DiagnosticList,
+) {
   const inferred = origin === "variableFile" ? variableFiles.slice(-1).map((file) => file.path) : undefined;
   const withInferred = (root: RootInstance): RootInstance =>
     inferred ? { ...root, settings: { ...root.settings, variableFiles: inferred } } : root;
@@ -65,10 +85,14 @@ function rootOf({ root: listed, directory, origin, variableFiles }: Environment,
   const { base, name } = listed;
   disk.watched.file(path.join(base, rootsFileName));
   const file = readRootsFile(base, diags);
-  const root = expandRoots(base, [rootName(path.relative(base, directory))], file, diags).find((each) => each.name === name);
+  const root = expandRoots(base, [rootName(path.relative(base, directory))], file, diags).find(
+    (each) => each.name === name,
+  );
   for (const each of root?.settings.filesRead ?? []) disk.watched.file(each);
   if (root === undefined && !diags.hasErrors)
-    diags.add(rootError("Root not found", `${rootsFileName} no longer has a root "${name}". Choose another environment.`));
+    diags.add(
+      rootError("Root not found", `${rootsFileName} no longer has a root "${name}". Choose another environment.`),
+    );
   return { root: root && withInferred(root), base, sources: () => sourceLookup(file.sources) };
 }
 
