@@ -21,12 +21,17 @@ export function conftest(options: ConftestOptions = {}): Policy {
   const paths = [options.policy ?? []].flat().map((each) => (each instanceof URL ? fileURLToPath(each) : each));
   const own = ["test", "--output=json", "--parser=json", "--no-color", ...paths.map((each) => `--policy=${each}`)];
   const commandLine: Tool["commandLine"] = (_, args) => [...own, ...args, "-"];
+  const results: Tool["results"] = (output) => verdictOf(output, options.args ?? []);
   return toolPolicy({ name: "conftest", readsInput: true, commandLine, results }, options, ["policy"]);
 }
 
 /** The output has an entry for each namespace. */
-function results({ output }: ToolOutput): ToolVerdict {
+function verdictOf({ output }: ToolOutput, args: readonly string[]): ToolVerdict {
   const namespaces = recordsIn(output);
+  // With `combine`, `input` is a list of files, in which rules for a plan find nothing to deny.
+  const isCombined = namespaces.some(({ filename }) => filename === "Combined");
+  if (isCombined && !args.some((each) => each.startsWith("--combine")))
+    return 'Its setting "combine" wraps the plan in a list. Add args: ["--combine=false"], or ["--combine"] if the rules expect that list.';
   const found = namespaces.flatMap(({ failures, warnings }) => [
     ...recordsIn(failures).map((each) => resultOf(each, false)),
     ...recordsIn(warnings).map((each) => resultOf(each, true)),

@@ -1,5 +1,5 @@
 // @module-tag long
-// conftest is the real program. Scripts stand in for the slow Checkov 3.2 and Trivy 0.70, and print the shapes of their output.
+// Checkov and Trivy are slow, so in most cases a script prints the shapes of their output.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -80,11 +80,19 @@ describe.skipIf(!hasConftest)("conftest, if it is on the PATH", () => {
     ['deny contains "No." if true', '{ args: ["--no-fail"] }', /^warning No\.$/],
     ['warn contains "No." if true', '{ args: ["--fail-on-warn"] }', /^error No\.$/],
     ['deny contains "No." if true', '{ policy: new URL("policy", import.meta.url) }', /^error No\.$/],
+    ['deny contains "No." if input[0].contents.variables', '{ args: ["--combine"] }', /^error No\.$/],
     ["allow := true", "", /^error .*found no deny, violation or warn rule/],
     ["deny {{", "", /^error .*has not checked the plan.*a\.rego/s],
     ["", '{ policy: "missing" }', /^error .*has not checked the plan.*missing/s],
   ])("%s with conftest(%s)", async (rules, options, want) => {
     expect((await withRules(rules, options)).join("\n")).toMatch(want);
+  });
+
+  it("does not pass a plan that its settings have wrapped in a list", async () => {
+    write({ "checks/conftest.toml": "combine = true" });
+    const rules = 'deny contains "No." if input.variables';
+    expect(await withRules(rules)).toEqual([expect.stringMatching(/^error .*has not checked the plan.*"combine"/)]);
+    expect(await withRules(rules, '{ args: ["--combine=false"] }')).toEqual(["error No."]);
   });
 
   it("shortens a long failure, such as that of older Rego", async () => {
@@ -108,20 +116,70 @@ describe.skipIf(!hasConftest)("conftest, if it is on the PATH", () => {
   });
 });
 
+const isInstalled = (name) => process.env.PATH.split(path.delimiter).some((each) => existsSync(path.join(each, name)));
+const withSettings = (tool, args, settings, options = {}) => {
+  write({
+    "checks/p.ts": `import { ${tool} } from "landform/policy"; export default ${tool}({ args: ${JSON.stringify(args)} });`,
+  });
+  write(settings);
+  return findings("checks", options);
+};
+const slow = { timeout: 240_000 };
+
+describe.skipIf(!isInstalled("trivy"))("Trivy, if it is on the PATH", () => {
+  const settings = {
+    "checks/trivy.yaml": `quiet: true
+misconfiguration: { scanners: [terraform] }
+scan: { skip-files: ["**/*.json"] }`,
+  };
+  const offline = ["--skip-check-update", "--cache-dir=cache"];
+  const script = { "main.tf": 'resource "terraform_data" "a" { input = "cat <<EOF\\nx\\nEOF\\necho done\\n" }' };
+
+  it.each([
+    { what: "passes a plan to which no check applies", args: ["--quiet"], want: /^$/ },
+    { what: "denies a plan that it cannot parse", options: { files: script }, want: /^error .*skipped all resources/ },
+    { what: "denies a plan that it has skipped", args: ["--skip-files=*.json"], want: /^error .*does not say/ },
+  ])("$what, whatever its settings say", slow, async ({ args = [], options, want }) => {
+    expect((await withSettings("trivy", [...offline, ...args], settings, options)).join("\n")).toMatch(want);
+  });
+});
+
+describe.skipIf(!isInstalled("checkov"))("Checkov, if it is on the PATH", () => {
+  const settings = {
+    "checks/.checkov.yaml": "skip-download: true\nskip-path: [plan]",
+    "checks/rules/a.yaml": `metadata: { id: CKV2_OWN_1, name: Give an input, category: GENERAL_SECURITY }
+definition: { cond_type: attribute, resource_types: [terraform_data], attribute: input, operator: equals, value: x }`,
+  };
+  const options = { files: { "main.tf": 'resource "terraform_data" "a" { input = "y" }' } };
+
+  it.each([
+    { what: "passes a plan to which no check applies", args: [], want: /^$/ },
+    {
+      what: "runs a team's check",
+      args: ["--external-checks-dir=rules"],
+      want: /^error terraform_data\.a .*CKV2_OWN_1/,
+    },
+    { what: "denies a plan that it has skipped", args: ["--skip-path=plan.json"], want: /^error .*does not count/ },
+  ])("$what, whatever its settings say", slow, async ({ args, want }) => {
+    expect((await withSettings("checkov", args, settings, options)).join("\n")).toMatch(want);
+  });
+});
+
 describe.skipIf(process.platform === "win32")("a script in place of the tool", () => {
   /** It notes the file of the plan and its content in `seen`. */
-  function script(output, exitCode, more = "") {
+  function script(output, exitCode, more = "", log = "T\tDEBUG\tRead block(s) and ignore(s)\tblocks=5") {
     write({
       tool: `#!${process.execPath}
         const fs = require("node:fs"), file = process.argv.find((each) => each.endsWith("plan")).replace("--directory=", "") + "/plan.json";
         fs.appendFileSync("seen", JSON.stringify({ file, changes: JSON.parse(fs.readFileSync(file)).resource_changes.length }));
+        console.error(${JSON.stringify(log)});
         console.log(${JSON.stringify(JSON.stringify(output))}); process.exitCode = ${exitCode}; ${more}`,
     });
     return { command: path.resolve("tool") };
   }
   const seen = () => JSON.parse(readFileSync("seen", "utf8"));
 
-  const summary = { passed: 0, failed: 0, skipped: 0, parsing_errors: 0, resource_count: 0 };
+  const summary = { passed: 0, failed: 0, skipped: 0, parsing_errors: 1, resource_count: 5 };
   const failed = (resource) => ({
     check_id: "CKV_1",
     check_name: "Encrypt",
@@ -151,7 +209,7 @@ describe.skipIf(process.platform === "win32")("a script in place of the tool", (
   const inModule = "terraform_data.only_822f1ddc6b9dec89c04ae265efc0f639";
 
   it.each([
-    { make: checkov, output: summary, exitCode: 0, want: [] },
+    { make: checkov, output: report(), exitCode: 0, want: [] },
     {
       make: checkov,
       output: report(failed('module.k["y.z"].terraform_data.a'), failed("terraform_data.n[1]")),
@@ -184,15 +242,18 @@ describe.skipIf(process.platform === "win32")("a script in place of the tool", (
   });
 
   it.each([
-    { make: checkov, output: { ...summary, parsing_errors: 1 }, want: /could not read/ },
-    { make: checkov, output: summary, more: "process.exitCode = 2", want: /exit status 2/ },
+    { make: checkov, output: { ...report(), summary: { ...summary, parsing_errors: 2 } }, want: /could not read/ },
+    { make: checkov, output: { ...summary, parsing_errors: 0, resource_count: 0 }, want: /does not count/ },
+    { make: trivy, output: trivyReport(), log: "", want: /does not say/ },
+    { make: trivy, output: trivyReport(), log: "Read block(s) and ignore(s) blocks=0", want: /does not say/ },
+    { make: checkov, output: report(), more: "process.exitCode = 2", want: /exit status 2/ },
     { make: trivy, output: {}, want: /schema version/ },
     { make: trivy, output: trivyReport(), more: 'console.error("ERROR Error parsing file")', want: /skipped all/ },
     {
       make: trivy,
       output: {},
       more: 'console.log(); console.log(1); console.error(`at hunter"two`)',
-      want: /no JSON.*at \(sensitive value\)/s,
+      want: /no JSON, and ended with exit status 0\.\s+at \(sensitive value\)/,
     },
     {
       make: trivy,
@@ -201,14 +262,14 @@ describe.skipIf(process.platform === "win32")("a script in place of the tool", (
       timeoutSeconds: 3,
       want: /did not finish within 3 s/,
     },
-  ])("denies if the tool fails: $want", async ({ make, output, more, timeoutSeconds = 60, want }) => {
-    const found = await findings(make({ ...script(output, 0, more), timeoutSeconds }));
+  ])("denies if the tool fails: $want", async ({ make, output, more, log, timeoutSeconds = 60, want }) => {
+    const found = await findings(make({ ...script(output, 0, more, log), timeoutSeconds }));
     expect(found).toEqual([expect.stringMatching(want)]);
     expect([found[0].startsWith("error"), existsSync(seen().file)]).toEqual([true, false]);
   });
 
   it("runs once in an apply, from the run's PATH and outside of the usual time limit", async () => {
-    script(summary, 0, "setTimeout(() => {}, 700)");
+    script(report(), 0, "setTimeout(() => {}, 700)");
     const env = { PATH: process.cwd(), LANDFORM_TYPESCRIPT_TIMEOUT: "0.5" };
     const project = await open({ files, env, policies: [checkov({ command: "tool" })] });
     expect([await linesOf(project.apply()), seen().changes]).toEqual([[], 5]);

@@ -19,7 +19,8 @@ export async function runTool(tool: Tool, settings: Settings, context: PolicyCon
   if (run.timedOut)
     throw new Error(`${tool.name} did not finish within ${settings.timeoutSeconds} s. Raise "timeoutSeconds".`);
   const output = parsed(run.stdout);
-  const ending = `${run.failure ?? "exit status 0"}.\n\n${run.stderr}`.trim();
+  const shownLog = run.stderr.split("\n").filter((line) => tool.debugLine?.test(line) !== true);
+  const ending = `${run.failure ?? "exit status 0"}.\n\n${shownLog.join("\n")}`.trim();
   if (output === undefined) throw notChecked(tool, `It printed no JSON, and ended with ${ending}`);
   const results = await tool.results({ output, log: run.stderr }, context);
   if (typeof results === "string") throw notChecked(tool, results);
@@ -46,7 +47,8 @@ function execute(tool: Tool, settings: Settings, context: PolicyContext): Promis
     const planDirectory = path.join(temporary, "plan");
     if (tool.readsInput !== true) {
       await mkdir(planDirectory);
-      await replaceFile(path.join(planDirectory, "plan.json"), context.planJson(), { mode: 0o600 });
+      for (const [name, text] of Object.entries({ "plan.json": context.planJson(), ...tool.otherFiles }))
+        await replaceFile(path.join(planDirectory, name), text, { mode: 0o600 });
     }
     const run = await runProgram(command, tool.commandLine(planDirectory, args), {
       env: mergeEnvironments(process.env, { ...tool.env, TMPDIR: temporary, TMP: temporary, TEMP: temporary }),

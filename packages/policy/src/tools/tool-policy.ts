@@ -18,8 +18,13 @@ export interface Tool {
   readonly env?: Readonly<Record<string, string>>;
   /** It gets the plan on standard input, so the plan is never written to disk. */
   readonly readsInput?: boolean;
-  /** `planDirectory` has only the file `plan.json`. `args` are the user's. */
+  /** The texts of files to write beside `plan.json`, by name. */
+  readonly otherFiles?: Readonly<Record<string, string>>;
+  /** Matches the lines of its log that an error message leaves out. */
+  readonly debugLine?: RegExp;
+  /** `planDirectory` has only `plan.json` and `otherFiles`. `args` are the user's. */
   commandLine(planDirectory: string, args: readonly string[]): readonly string[];
+  /** A report without findings is a verdict only if something in `output` shows that the tool has read the plan. */
   results(output: ToolOutput, context: PolicyContext): ToolVerdict | Promise<ToolVerdict>;
 }
 

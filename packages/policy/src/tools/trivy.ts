@@ -14,17 +14,32 @@ import {
 /** A policy that checks the plan's JSON with `trivy config`. */
 export function trivy(options: ToolOptions = {}): Policy {
   const own = ["config", "--format=json", "--exit-code=1"];
-  const commandLine: Tool["commandLine"] = (planDirectory, args) => [...own, ...args, planDirectory];
+  // Settings about the files of a repository do not apply to the plan.
+  const onlyThePlan = ["--misconfig-scanners=terraformplan-json", "--skip-dirs=", "--skip-files="];
+  // These come last, because the log is the only evidence of what Trivy has read.
+  const fullLog = ["--quiet=false", "--debug"];
+  const commandLine: Tool["commandLine"] = (directory, args) => [
+    ...own,
+    ...onlyThePlan,
+    ...args,
+    ...fullLog,
+    directory,
+  ];
   // Releases that lack these settings ignore a variable, but would refuse a flag.
   const env = { TRIVY_SKIP_VERSION_CHECK: "true", TRIVY_DISABLE_TELEMETRY: "true" };
-  return toolPolicy({ name: "trivy", env, commandLine, results }, options);
+  return toolPolicy({ name: "trivy", env, debugLine: /\tDEBUG\t/, commandLine, results }, options);
 }
+
+const blocksRead = /Read block\(s\).*\bblocks=(\d+)/;
 
 async function results({ output, log }: ToolOutput, context: PolicyContext): Promise<ToolVerdict> {
   if (!isRecord(output) || output.SchemaVersion !== 2) return "Its report is not of schema version 2.";
-  // Trivy translates the plan to HCL. If that is invalid, it only logs an error and reports no failure.
+  // Trivy translates the plan to HCL. If that is invalid, its report is the same as for a plan to which no check applies.
   if (log.includes("Error parsing file"))
-    return 'It cannot read one of the values, and so has skipped all resources. To see which, run "trivy config" on the output of "landform show -json".';
+    return 'It cannot read one of the values, such as a text with a line "EOF", and so has skipped all resources. To see which, run "trivy config" on the output of "landform show -json".';
+  const blocks = blocksRead.exec(log)?.[1];
+  if (blocks === undefined || (blocks === "0" && context.resources.length > 0))
+    return 'Its log does not say that it has read the resources. Remove what excludes the plan from its settings and "args", and use a current release.';
   const addresses = await addressesByName(context);
   return recordsIn(output.Results)
     .flatMap(({ Misconfigurations }) => recordsIn(Misconfigurations))
