@@ -15,7 +15,7 @@ import { actionList } from "./action-list.js";
 import { type EarlyValues, nearestModule } from "./early-values.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import { plannedReads } from "./planned-reads.js";
-import type { PolicyChange, PolicyProvisioner } from "./policy.js";
+import type { PolicyChange, PolicyProvisioner, PolicyResource } from "./policy.js";
 import { keyOf, type PolicyInput } from "./policy-input.js";
 import type { PolicyObject, PolicyValue } from "./policy-value.js";
 import { SchemaFamily } from "./schema-family.js";
@@ -44,9 +44,14 @@ export function addChanges(input: PolicyInput, subject: PlanToCheck, root: Early
     input.add(change.address, range, ({ changes, resources, dataSources }) => {
       if (!isManaged) dataSources.push(change);
       if (hasEffect(each)) changes.push(change);
-      if (isManaged && each.change.after.kind !== "null" && each.change.action !== "forget") resources.push(change);
+      if (isManaged && remains(change, each)) resources.push(change);
     });
   }
+}
+
+/** Whether the object exists after the apply, so that its item has an `after`. */
+function remains(_item: PolicyChange, { change }: ResourceInstanceChange): _item is PolicyResource {
+  return change.after.kind !== "null" && change.action !== "forget";
 }
 
 export function schemaOf(

@@ -9,6 +9,7 @@ export {
   type PolicyOutput,
   type PolicyProvider,
   type PolicyProvisioner,
+  type PolicyResource,
   type ReportFinding,
 } from "./policy.js";
 export { isUnknown, type PolicyObject, type PolicyValue, type Unknown, valueAt } from "./policy-value.js";

@@ -27,7 +27,7 @@ export interface PolicyContext {
   /** The objects that change, move, are imported or are read during apply. */
   readonly changes: readonly PolicyChange[];
   /** The managed objects of the plan that exist after it is applied, also those that do not change. */
-  readonly resources: readonly PolicyChange[];
+  readonly resources: readonly PolicyResource[];
   /** All data sources. One that was read during the plan has the action `no-op`, and its result in `after`. */
   readonly dataSources: readonly PolicyChange[];
   readonly outputs: readonly PolicyOutput[];
@@ -64,6 +64,13 @@ export type PolicyAction = "no-op" | "create" | "read" | "update" | "delete" | "
 export type PolicyChange = [ChangeOfEachType] extends [never]
   ? ChangeOf<"managed" | "data", string, PolicyObject>
   : ChangeOfEachType;
+
+/** An object that exists after the plan is applied, and so has an `after`. */
+export type PolicyResource = WithAfter<PolicyChange>;
+
+type WithAfter<Change> = Change extends { readonly after: infer After }
+  ? Change & { readonly after: NonNullable<After> }
+  : never;
 
 export interface ChangeOf<Mode, Type, Attributes> {
   /** Such as `module.app.aws_instance.web[0]`. */

@@ -113,7 +113,16 @@ it("refuses -policy where there is no plan to check", async () => {
 it("types the attributes of a change by its type", async () => {
   const typed = `import { definePolicy, isUnknown, type PolicyChange, valueAt } from "landform/policy";
     export const owner = (change: PolicyChange) => valueAt(change.after, "tags", "owner");
-    export default definePolicy({ name: "typed", check({ changes, deny }) {
+    export default definePolicy({ name: "typed", check({ changes, resources, deny }) {
+      for (const resource of resources) {
+        if (owner(resource) === null && "tags" in resource.after) deny(resource, "Add an owner.");
+        if (resource.type !== "random_password") continue;
+        if (resource.after.special === false) deny(resource, "Too plain.");
+        // @ts-expect-error
+        resource.after.lenght;
+        // @ts-expect-error
+        resource.before.length;
+      }
       for (const change of changes) {
         const isTaggable = "tags" in (change.after ?? {});
         if (isTaggable && valueAt(change.after, "tags", "Owner") === null) deny(change, "Add an Owner tag.");
