@@ -40,6 +40,8 @@ export interface Plan {
   readonly skippedRefresh?: boolean;
   /** Of a saved plan: the names of the policies that read an unknown value, which must also check its apply. */
   readonly pendingPolicies?: readonly string[];
+  /** The addresses of the checks of TypeScript programs that have passed. The apply waits for all others. */
+  readonly confirmedChecks?: readonly string[];
   readonly relevantAttributes: readonly RelevantAttribute[];
   /** State when planning began, after schema upgrades and moves. */
   readonly previousRunState: State;

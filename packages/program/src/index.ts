@@ -1,3 +1,4 @@
+export { checkCounts } from "./run/checks.js";
 export { Computations } from "./run/computations.js";
 export type { FindKnown } from "./run/declaration-collector.js";
 export { toJavaScript } from "./run/engine-values.js";

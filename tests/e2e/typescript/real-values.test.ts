@@ -141,17 +141,6 @@ it.each([
 });
 
 describe("what a program takes for granted", () => {
-  it("gets a warning if a target leaves its resource out", async () => {
-    const box = sandbox({
-      "main.tf.ts": `${imports}const db = resource("terraform_data", "db", { input: { replica: null } });
-        resource("terraform_data", "app", { input: db.output.replica != null ? "replica" : "primary" });`,
-    });
-    expect((await run(box, ["plan", "-target=terraform_data.app"])).text).toContain(
-      "Program is not verified on main.tf.ts line 3",
-    );
-    expect((await run(box, ["plan", "-target=terraform_data.db"])).text).not.toContain("not verified");
-  });
-
   it("does not keep a partial destroy from being finished", async () => {
     const box = sandbox({
       "main.tf": 'provider "random" {}',

@@ -40,6 +40,11 @@ export interface ProgramRuntime {
     readonly scoped: string;
     readonly range: SourceRange;
   }[];
+  /**
+   * How many of its checks it had made when it declared `path`, such as `resource.TYPE.NAME`, `locals.NAME` or
+   * `provider.NAME.ALIAS`. 0 for what it has not declared.
+   */
+  checksBefore(path: string): number;
   /** Call one of its functions. `inputs` is a wholly known tuple, whose marks the result gets. */
   compute(id: number, inputs: Value): Promise<Value | FunctionError>;
   /** What it has declared, in JSON syntax that is simplified for a test to read. */

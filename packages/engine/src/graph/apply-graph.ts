@@ -5,6 +5,7 @@ import { connectChecks } from "./ordering/connect-checks.js";
 import { connectDestroys } from "./ordering/connect-destroys.js";
 import { connectInstanceActions } from "./ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "./ordering/connect-own-instances.js";
+import { connectProgramChecks } from "./ordering/connect-program-checks.js";
 import { connectReads } from "./ordering/connect-reads.js";
 import { connectTriggers } from "./ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "./ordering/drop-edges-between-providers.js";
@@ -28,6 +29,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectReads,
       connectTriggers,
       connectInstanceActions,
+      connectProgramChecks,
       dropIdleProviders,
       keepForDestroyChanges,
     },

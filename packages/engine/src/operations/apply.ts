@@ -4,7 +4,7 @@ import { concealingMarks, isWhollyKnown, type Value, withMarks } from "@landform
 import { DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Action, Plan } from "@landform/plan";
-import { type ApplyJournal, type ProviderOperation, WorkingState } from "@landform/state";
+import { type ApplyJournal, type ProviderOperation, type State, WorkingState } from "@landform/state";
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
@@ -29,6 +29,7 @@ import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { walk } from "../walk/walk.js";
 import { UncheckedImports } from "./unchecked-imports.js";
+import { UnverifiedResults } from "./unverified-results.js";
 
 /** Apply a plan. The returned state records every completed change, even when there are errors. */
 export function apply(context: OperationContext, request: ApplyRequest): Promise<ApplyResult> {
@@ -64,7 +65,9 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect, state: prior } = input;
   const unchecked = new UncheckedImports(context.guard === undefined ? [] : plan.changes);
-  const journal = request.onStart?.(unchecked.omitFrom(plan.priorState));
+  const unverified = new UnverifiedResults(graph, plan);
+  const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
+  const journal = request.onStart?.(storable(plan.priorState));
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
   const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
   const run: ApplyRun = {
@@ -97,8 +100,9 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     record: (effect) => {
       recordApplyEffect(effect, run);
       if (effect.kind === "providerConfigured") unchecked.allow(effect.provider.address);
+      unverified.record(effect);
       writeJournal(effect, journal);
-      if (effect.kind === "object") request.onState?.(() => unchecked.omitFrom(working.snapshot()));
+      if (effect.kind === "object") request.onState?.(() => storable(working.snapshot()));
     },
   };
   declareChecks(config, run.checks);
@@ -122,6 +126,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
   if (diags.hasErrors) unchecked.removeFrom(working);
+  unverified.removeFrom(working);
   if (journal?.halted?.aborted === true) diags.add(notRecordable);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }

@@ -38,6 +38,7 @@ import { checkInvocations } from "../walk/invocations/check-invocations.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import { deferDeletions } from "../walk/plan/defer-deletions.js";
+import { deferUnverifiable } from "../walk/plan/defer-unverifiable.js";
 import { EarlyReads } from "../walk/plan/early-reads.js";
 import { withNewMatches } from "../walk/plan/find-new-matches.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
@@ -220,6 +221,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   );
   await earlyReads?.finish();
   found.addAll(await run.openObjects.close());
+  deferUnverifiable(graph, run);
   deferDeletions(run);
   checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);
@@ -327,7 +329,10 @@ function keepNeeded({ results }: PlanRun, state: StateIndex, diags: DiagnosticLi
   diags.addAll((first.length > 0 ? first : undestroyable).flatMap(({ diagnostics }) => diagnostics));
 }
 
-/** Refresh by running a normal plan. Its errors are reported; its warnings are dropped, since that plan is internal. */
+/**
+ * Refresh by running a normal plan. Its errors are reported; its warnings are dropped, since that plan is internal. A
+ * program with a wrong assumption cannot be planned, so the objects that the walk has not reached then stay as stored.
+ */
 async function refreshAll(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, removed, selection } = planning;
   const request: PlanRequest = { ...planning.request, mode: "normal" };
@@ -336,6 +341,7 @@ async function refreshAll(planning: Planning, diags: DiagnosticList): Promise<Pl
   const results = found.hasErrors ? undefined : await planConfig(planning, found);
   if (!hasFeature(context.dialect, "missingImportTargetsStopPlan"))
     found.addAll(lostImports(context, request, selection));
-  if (found.hasErrors) diags.addAll(found.items);
+  const hasWrongAssumption = results !== undefined && results.programChecksThatAre("failed").length > 0;
+  if (found.hasErrors && !hasWrongAssumption) diags.addAll(found.items);
   return results;
 }

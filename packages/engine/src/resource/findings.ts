@@ -63,8 +63,12 @@ export type Effect =
   | ({ readonly kind: "undestroyable" } & UndestroyableObject)
   /** Follows the effects of a provider call that changes an object. */
   | { readonly kind: "journalEnd"; readonly operation: ProviderOperation }
+  | { readonly kind: "programCheck"; readonly address: string; readonly status: ProgramCheckStatus }
   | { readonly kind: "checkable"; readonly objects: CheckableObjects }
   | { readonly kind: "check"; readonly check: CheckedObject };
+
+/** What a plan has found out about an assumption of a TypeScript program. */
+export type ProgramCheckStatus = "confirmed" | "unknown" | "failed";
 
 /** An object of `resource` that can't be destroyed, and why. */
 export interface UndestroyableObject {

@@ -2,22 +2,27 @@ import type { Plan } from "../plan.js";
 import { isVariableSource } from "../variable-source.js";
 import type { ArchiveEntry } from "./archive.js";
 
-/** What a plan says beyond Terraform's format. It is only shown, and the other tools ignore the entry that holds it. */
-export type PlanNotes = Pick<Plan, "unreadObjects" | "skippedRefresh" | "variableSources">;
+/** What a plan says beyond Terraform's format. An apply is right without it, and the other tools ignore the entry that holds it. */
+export type PlanNotes = Pick<Plan, "unreadObjects" | "skippedRefresh" | "variableSources" | "confirmedChecks">;
 
 const name = "landform.json";
 const version = 1;
 
 /** No entry if there is nothing to note. */
-export function notesEntries({ unreadObjects, skippedRefresh, variableSources }: PlanNotes): readonly ArchiveEntry[] {
-  if (unreadObjects === undefined && skippedRefresh === undefined && variableSources === undefined) return [];
+export function notesEntries({
+  unreadObjects,
+  skippedRefresh,
+  variableSources,
+  confirmedChecks,
+}: PlanNotes): readonly ArchiveEntry[] {
   const notes = {
-    version,
     unread_objects: unreadObjects,
     skipped_refresh: skippedRefresh,
     variable_sources: variableSources && Object.fromEntries(variableSources),
+    confirmed_checks: confirmedChecks,
   };
-  return [{ name, content: Buffer.from(JSON.stringify(notes)) }];
+  if (Object.values(notes).every((note) => note === undefined)) return [];
+  return [{ name, content: Buffer.from(JSON.stringify({ version, ...notes })) }];
 }
 
 /** Notes that are unreadable or of another version are left out: the plan can be applied without them. */
@@ -34,6 +39,8 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
     ...("unread_objects" in notes &&
       typeof notes.unread_objects === "number" && { unreadObjects: notes.unread_objects }),
     ...("skipped_refresh" in notes && notes.skipped_refresh === true && { skippedRefresh: true }),
+    ...("confirmed_checks" in notes &&
+      Array.isArray(notes.confirmed_checks) && { confirmedChecks: notes.confirmed_checks.map(String) }),
   };
 }
 

@@ -33,6 +33,7 @@ export interface StoredPlan {
   readonly unreadObjects?: number;
   readonly skippedRefresh?: boolean;
   readonly pendingPolicies?: readonly string[];
+  readonly confirmedChecks?: readonly string[];
   readonly relevantAttributes: readonly RelevantAttribute[];
   readonly backend: { readonly type: string; readonly config: Value; readonly workspace: string };
 }

@@ -10,15 +10,22 @@ export function expressionOf(value: unknown): string | undefined {
   return typeof value === "function" ? shared.references.get(value) : undefined;
 }
 
-/** A reference to the HCL expression `code`, which must bind as tightly as an attribute access. */
+/**
+ * A reference to the HCL expression `code`, which must bind as tightly as an attribute access. A program gets the same
+ * object for the same code, so that a `Set`, a `Map` and packages see one value.
+ */
 export function reference<R>(code: string): R;
 export function reference(code: string): unknown {
   refuseUncheckedCaller();
+  const byCode = shared.scopes.getStore()?.collector.references;
+  const existing = byCode?.get(code);
+  if (existing !== undefined) return existing;
   // The target is a function so that calling a method, as in `ids.map(...)`, gets an explanation.
   const target = (): string => code;
   Reflect.set(target, inspectKey, () => `Ref<${code}>`);
   const made = new Proxy(target, handler);
   shared.references.set(made, code);
+  byCode?.set(code, made);
   return made;
 }
 

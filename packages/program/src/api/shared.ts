@@ -63,6 +63,8 @@ export interface Collector {
   readonly outer: OuterCode | undefined;
   /** By the code of a reference. */
   readonly facts: Map<string, Facts>;
+  /** The references that the program has, by their code. */
+  readonly references: Map<string, object>;
   /** The number of declarations so far. */
   readonly size: number;
   /** `path` is the block's type and labels. `isRepeatable`: several blocks may have this path. */

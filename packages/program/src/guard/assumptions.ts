@@ -93,6 +93,16 @@ export function assumeDistinct(values: readonly unknown[], collection: string): 
   );
 }
 
+/** That `wanted` equals none of `items`. */
+export function assumeAbsent(wanted: unknown, items: readonly unknown[]): void {
+  if (items.length === 0) return;
+  const texts = `[for value in ${encodeExpression(items)} : jsonencode(value)]`;
+  assume(
+    `!contains(${texts}, jsonencode(${encodeExpression(wanted)}))`,
+    "The list has an element that equals this value, but the program took them for different.",
+  );
+}
+
 /** That a string with references does not match a regular expression, in the engine's syntax. */
 export function assumeNoMatch(code: string, pattern: string, problem: string): void {
   assume(`length(regexall(${encodeExpression(pattern)}, "\${""}\${${code}}")) == 0`, problem);

@@ -1,8 +1,8 @@
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
-import { assumeWhetherArray } from "./assumptions.js";
+import { assumeAbsent, assumeWhetherArray } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
-import { compareTexts, strictlyEqual } from "./comparison.js";
+import { certainlyEqual, compareTexts, strictlyEqual } from "./comparison.js";
 import { mapLazily } from "./patterns.js";
 import { always, membersOf, moving, type RuleTable } from "./rule-table.js";
 import { hasOwnConversion, refuseSymbolic, refuseValue } from "./symbolic.js";
@@ -81,17 +81,26 @@ function flat(call: Call, checks: Checks): unknown {
   return result;
 }
 
+/** As among the keys of a map, two different references usually have different values. */
 function search(call: Call, checks: Checks): unknown {
   const { receiver, args } = call;
   const [wanted, ...rest] = args;
   if (!Array.isArray(receiver) || !(isSymbolic(wanted) || receiver.some(isSymbolic))) return moving()(call, checks);
-  const matches = (item: unknown): boolean =>
-    isSymbolic(item) || isSymbolic(wanted) ? strictlyEqual(item, wanted) : [item].includes(wanted);
+  const passedOver: unknown[] = [];
+  const matches = (item: unknown): boolean => {
+    if (!isSymbolic(item) && !isSymbolic(wanted)) return [item].includes(wanted);
+    const isOtherReference = isSymbolic(item) && isSymbolic(wanted) && certainlyEqual(item, wanted) === undefined;
+    if (!isOtherReference) return strictlyEqual(item, wanted);
+    passedOver.push(item);
+    return false;
+  };
   // A view compares only the elements that the search gets to.
   const view = new Proxy(receiver, {
     get: (items, key) => (key === "length" ? items.length : matches(Reflect.get(items, key))),
   });
-  return moving()({ ...call, receiver: view, args: [true, ...rest] }, checks);
+  const result = moving()({ ...call, receiver: view, args: [true, ...rest] }, checks);
+  assumeAbsent(wanted, passedOver);
+  return result;
 }
 
 function sort(call: Call, checks: Checks): unknown {

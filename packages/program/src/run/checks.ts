@@ -1,4 +1,6 @@
+import { isRecord } from "@landform/diagnostics";
 import { refuse } from "../api/shared.js";
+import type { Declaration } from "./program.js";
 
 /** The names that have a value only inside of a block or a loop of the engine. */
 const scopedName = /(?<![\w.-])(?:(?:each|count|item\d+)(?=\.)|(?:self|value\d+|key\d+)(?![\w-]))/g;
@@ -48,4 +50,14 @@ export class Checks<Place> {
     if (check.names.size === 0) this.complete.set(check.code, check.place);
     else if (!this.#pending.some(({ code }) => code === check.code)) this.#pending.push(check);
   }
+}
+
+/** The number of checks before each declaration, by its path, to which a provider's alias is added. */
+export function checkCounts(declarations: readonly Declaration[]): ReadonlyMap<string, number> {
+  return new Map(
+    declarations.map(({ path, body, checksBefore = 0 }) => {
+      const alias = path[0] === "provider" && isRecord(body) && typeof body.alias === "string" ? [body.alias] : [];
+      return [[...path, ...alias].join("."), checksBefore];
+    }),
+  );
 }

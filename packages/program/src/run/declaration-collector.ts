@@ -37,6 +37,7 @@ export interface Problem extends Place {
 export class DeclarationCollector implements Collector {
   readonly directory: string;
   readonly facts = new Map<string, Facts>();
+  readonly references = new Map<string, object>();
   readonly warnings: ProgramWarning[] = [];
   /** The file that is being loaded. */
   entry = "";
@@ -74,7 +75,8 @@ export class DeclarationCollector implements Collector {
         `The function of ${this.#repeating} cannot declare a ${blockPath[0]} for each element. Use for_each, or known(...) and a loop.`,
       );
     }
-    const declaration = { path: blockPath, body, isRepeatable, ...this.place() };
+    const checksBefore = this.#checks.complete.size;
+    const declaration = { path: blockPath, body, isRepeatable, checksBefore, ...this.place() };
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
   }
@@ -230,6 +232,7 @@ export class DeclarationCollector implements Collector {
         path: ["locals", `${checkLocalPrefix}${index + 1}`],
         body: `\${${code}}`,
         isRepeatable: false,
+        checksBefore: index,
         ...place,
       };
     });

@@ -19,6 +19,8 @@ export interface Declaration extends Place {
   readonly body: Json;
   /** Several blocks may have this path. */
   readonly isRepeatable: boolean;
+  /** How many checks the program had made before, any of which may have decided it. Earlier releases did not store this. */
+  readonly checksBefore?: number;
 }
 
 export interface DeferredCall extends Computation, Place {

@@ -3,6 +3,7 @@ import type { FunctionError, Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import {
   Computations,
+  checkCounts,
   formatDocument,
   formatRecord,
   guardDocument,
@@ -29,6 +30,7 @@ export class ModuleProgram implements ProgramRuntime {
   knownVariables: ReadonlySet<string> = new Set();
   componentSources: ProgramRuntime["componentSources"] = [];
   #stored: ProgramRecord;
+  #checkCounts: ReadonlyMap<string, number> | undefined;
   #sources: Sources = new Map();
   readonly #computations: Computations;
 
@@ -72,6 +74,11 @@ export class ModuleProgram implements ProgramRuntime {
     });
     const isPortable = problems.every(({ severity }) => severity !== "error");
     this.document = Buffer.from(isPortable ? formatDocument(declarations) : guardDocument);
+  }
+
+  checksBefore(path: string): number {
+    this.#checkCounts ??= checkCounts(this.#stored.declarations);
+    return this.#checkCounts.get(path) ?? 0;
   }
 
   compute(id: number, inputs: Value): Promise<Value | FunctionError> {

@@ -3,10 +3,10 @@ import { type GraphDraft, reachable } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { referencesIn } from "@landform/lang";
 import type { ConfigGraphInput } from "../config-graph-input.js";
+import { completeChecks, withChecksNeeded } from "../program-checks.js";
 import { type ConfigVertex, isEphemeral } from "../vertex.js";
 import { VertexIndex } from "../vertex-index.js";
 import { isOfResource } from "./keep-selected.js";
-import { programChecks } from "./program-checks.js";
 
 /**
  * Drop what destroying does not need: what resources refer to no longer counts, only what their providers refer to, what
@@ -33,8 +33,9 @@ export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGra
   const graph = draft.finish();
   const kept = reachable(graph, [...needed, ...triggers], "dependencies");
   // A program may have chosen a provider's settings by a resource that those do not refer to, which only the checks show.
-  const configuresProviders = [...kept].some((vertex) => vertex.kind === "provider" && vertex.config !== undefined);
-  const checks = configuresProviders ? programChecks(graph, new Set([...objects, ...kept])).complete : [];
+  const providers = [...kept].filter((vertex) => vertex.kind === "provider" && vertex.config !== undefined);
+  const deciding = reachable(withChecksNeeded(graph), providers, "dependencies");
+  const checks = completeChecks(graph, new Set([...objects, ...kept])).filter((check) => deciding.has(check));
   draft.retain(new Set([...objects, ...kept, ...reachable(graph, checks, "dependencies")]));
 }
 

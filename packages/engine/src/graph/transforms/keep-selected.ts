@@ -3,14 +3,13 @@ import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { warningAt } from "../../diagnostics.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
+import { completeChecks, isProgramCheck, withChecksNeeded } from "../program-checks.js";
 import type { Selection } from "../selection.js";
 import type { TargetSet } from "../target-set.js";
 import type { ConfigVertex } from "../vertex.js";
-import { programChecks } from "./program-checks.js";
 
-const maxWarnings = 5;
 const unverified =
-  "This line tests a value, or takes an answer about it for granted, but its resource is left out of this run. If the line decides one of the selected objects, target that resource too.";
+  "This line tests a value of a resource that is excluded, so what the program declares after it is left out of this run too. To keep that in, write the test with when(...) or compute(...).";
 
 /**
  * Drop all but the chosen resources, what they need, and the results that depend on these and nothing else.
@@ -22,16 +21,28 @@ export function keepSelected(
   diags: DiagnosticSink,
 ): void {
   if (selection === undefined && invoke === undefined) return;
-  const graph = draft.finish();
+  const plain = draft.finish();
+  const graph = withChecksNeeded(plain);
   const kept = new Set(
     reachable(withTriggersNeeded(graph), chosen(graph, invoke === undefined ? selection : undefined), "dependencies"),
   );
   for (const vertex of reachable(graph, coveredResults(graph, kept, dialect), "dependencies")) kept.add(vertex);
-  const { complete, incomplete } = programChecks(graph, kept);
-  for (const vertex of reachable(graph, complete, "dependencies")) kept.add(vertex);
-  for (const check of incomplete.slice(0, maxWarnings))
-    diags.add(warningAt(check.config.range, "Program is not verified", unverified));
+  for (const vertex of reachable(plain, completeChecks(plain, kept), "dependencies")) kept.add(vertex);
+  if (selection?.targets.isEmpty === true) warnOfExcludedCheck(plain, kept, selection, diags);
   draft.retain(kept);
+}
+
+/** Name the line for which a resource is left out although it refers to nothing that is excluded. */
+function warnOfExcludedCheck(
+  graph: ConfigGraph,
+  kept: ReadonlySet<ConfigVertex>,
+  selection: Selection,
+  diags: DiagnosticSink,
+): void {
+  if (notExcluded(graph, selection).every((vertex) => kept.has(vertex))) return;
+  const lacking = reachable(graph, targeted(graph, selection.excludes), "dependents");
+  const check = graph.vertices.filter(isProgramCheck).find((each) => lacking.has(each));
+  if (check !== undefined) diags.add(warningAt(check.config.range, "Program is not verified", unverified));
 }
 
 /** The results that depend on kept resources and on no others. */

@@ -2,12 +2,14 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
 import { unknownAsNull } from "@landform/state";
 import type { ApplyGuard } from "../../apply-guard.js";
+import { isProgramCheck } from "../../graph/program-checks.js";
 import { isEphemeral, type Vertex } from "../../graph/vertex.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
+import { evaluateProgramCheck } from "../evaluate-program-check.js";
 import { evaluateVariable } from "../evaluate-variable.js";
 import { expandModuleCall } from "../expand-module-call.js";
 import { expandAction } from "../invocations/action-config.js";
@@ -29,7 +31,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "variable":
       return evaluateVariable(vertex, run);
     case "local":
-      return evaluateLocal(vertex, run);
+      return isProgramCheck(vertex) ? evaluateProgramCheck(vertex, run) : evaluateLocal(vertex, run);
     case "output": {
       if (run.plan.mode === "destroy") return evaluateUnchecked(vertex, run);
       const options = { severity: "error", before: run.plan.priorState.outputs, planned: run.plannedOutputs } as const;

@@ -39,6 +39,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     outputChanges: changesOfOutputs(context, request, results),
   };
   const { changes, drift, outputChanges } = concealUnevaluated(planned, context, schemas, request.priorState);
+  const confirmedChecks = results.programChecksThatAre("confirmed").toSorted();
   let relevant: Plan["relevantAttributes"] | undefined;
   results.refreshed.setCheckResults(undefined);
   return {
@@ -60,6 +61,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     excludes: request.excludes,
     forceReplace: request.forceReplace,
     ...(rules.length > 0 && { lifecycleRules: rules }),
+    ...(confirmedChecks.length > 0 && { confirmedChecks }),
     ...(request.invoke !== undefined && { invoke: request.invoke }),
     ...(!request.refresh && { skippedRefresh: true }),
     // A destroy plan reads nothing.

@@ -1,4 +1,4 @@
-import { checkLocalPrefix } from "@landform/config";
+import { isProgramCheck } from "../../graph/program-checks.js";
 import { type ConfigVertex, isEphemeral, type OutputVertex } from "../../graph/vertex.js";
 import { type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
@@ -21,7 +21,7 @@ export function planDestroyVertex(vertex: ConfigVertex, run: PlanRun): Findings 
       return evaluateVariable(vertex, run);
     case "local": {
       const findings = evaluateLocal(vertex, run);
-      if (!vertex.config.name.startsWith(checkLocalPrefix)) return findings;
+      if (!isProgramCheck(vertex)) return findings;
       // After a partial destroy, a program's check may lack an instance. Only a wrong assumption counts.
       return {
         ...findings,

@@ -11,7 +11,7 @@ import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceCh
 import { type ObjectChange, type State, WorkingState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { CheckResults } from "../../resource/checks/check-results.js";
-import type { UndestroyableObject } from "../../resource/findings.js";
+import type { ProgramCheckStatus, UndestroyableObject } from "../../resource/findings.js";
 import { ResourcePlaces } from "./resource-places.js";
 
 export interface ModuleOutput {
@@ -30,6 +30,8 @@ export class PlanResults {
   /** Outputs of called modules that have a value. */
   readonly moduleOutputs: ModuleOutput[] = [];
   readonly undestroyable: UndestroyableObject[] = [];
+  /** By the address of each check. */
+  readonly programChecks = new Map<string, ProgramCheckStatus>();
   /** The number of objects that a minimal refresh has not read. */
   unreadObjects = 0;
   readonly checks: CheckResults;
@@ -49,6 +51,10 @@ export class PlanResults {
 
   get changes(): readonly ResourceInstanceChange[] {
     return this.#changes;
+  }
+
+  programChecksThatAre(wanted: ProgramCheckStatus): readonly string[] {
+    return [...this.programChecks].flatMap(([address, status]) => (status === wanted ? [address] : []));
   }
 
   addChange(change: ResourceInstanceChange): void {

@@ -1,11 +1,13 @@
 import type { OutputState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
+import { isProgramCheck } from "../../graph/program-checks.js";
 import type { ConfigVertex } from "../../graph/vertex.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
+import { evaluateProgramCheck } from "../evaluate-program-check.js";
 import { evaluateVariable } from "../evaluate-variable.js";
 import { expandModuleCall } from "../expand-module-call.js";
 import { expandResource } from "../expand-resource.js";
@@ -28,7 +30,7 @@ export function planVertex(
     case "variable":
       return evaluateVariable(vertex, run);
     case "local":
-      return evaluateLocal(vertex, run);
+      return isProgramCheck(vertex) ? evaluateProgramCheck(vertex, run) : evaluateLocal(vertex, run);
     case "output":
       return evaluateOutput(vertex, run, { severity: run.options.conditionSeverity, before: outputsBefore });
     case "moduleCall":
@@ -93,6 +95,9 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
       break;
     case "undestroyable":
       run.results.undestroyable.push(effect);
+      break;
+    case "programCheck":
+      run.results.programChecks.set(effect.address, effect.status);
       break;
     case "checkable":
       run.results.checks.expect(effect.objects);
