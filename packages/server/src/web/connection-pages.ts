@@ -2,7 +2,7 @@ import { html } from "hono/html";
 import { triggers, webhookFormats } from "../database/schema.js";
 import { inWorkspace } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
-import { mailObstacles } from "../runs/mail-message.js";
+import { mailObstacles, noMailServer } from "../runs/mail-message.js";
 import { listRunTriggers } from "../store/run-triggers.js";
 import { listWebhooks, readWebhookTarget, type Webhook } from "../store/webhooks.js";
 import { findWorkspaces } from "../store/workspaces.js";
@@ -84,7 +84,8 @@ async function mailWarnings(
 ): Promise<readonly Html[]> {
   const target = format === "email" && isEnabled ? await readWebhookTarget(database, id) : undefined;
   const obstacles = target ? await mailObstacles(database, target) : [];
-  return obstacles.map(({ reason }) =>
-    notice("attention", html`E-mail messages of <b>${name}</b> are not sent, because ${reason}.`),
-  );
+  return obstacles.map(({ reason }) => {
+    const outcome = reason === noMailServer ? "are not sent" : "do not reach everybody";
+    return notice("attention", html`E-mail messages of <b>${name}</b> ${outcome}, because ${reason}.`);
+  });
 }

@@ -28,7 +28,7 @@ async function showForges(request: OrganizationPageRequest): Promise<Response> {
     .map((connection) =>
       notice(
         "attention",
-        html`Whoever may plan in a workspace of ${titleOf(connection)} can read every repository that this connection reads.
+        html`Whoever may plan in a workspace that uses the connection <b>${titleOf(connection)}</b> can read every repository that its token reads.
           Narrow its readable repositories from <code>*</code> to those that runs need. The audit log shows what they fetch.`,
       ),
     );
