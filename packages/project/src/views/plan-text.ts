@@ -21,14 +21,19 @@ import {
 } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
+import { keepConcealed } from "./keep-concealed.js";
 
 /** The parts of the plan document that the human-readable views need. */
 export function shownDocument(planned: Plan, schemas: SchemaCatalog, showSensitive = false): PlanDocument {
   const plan = showSensitive ? planned : hideConcealed(planned);
   const documents = (changes: readonly ResourceInstanceChange[]) =>
-    changes.map((change) =>
-      resourceChangeDocument(change, schemas.blockOf(change.provider.provider, change.address.resource)),
-    );
+    changes.map((change) => {
+      const document = resourceChangeDocument(
+        change,
+        schemas.blockOf(change.provider.provider, change.address.resource),
+      );
+      return showSensitive ? document : keepConcealed(document, change.change);
+    });
   // A move without a change is shown as drift only in a refresh-only plan.
   const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");
   return {
