@@ -15,6 +15,8 @@ export {
   outputOrigin,
   type ReceivedSecrets,
   receivedOrigin,
+  type SensitiveNames,
+  secretArguments,
   secretKeyBlocks,
 } from "./secrets/concealed-parts.js";
 export { readSourceFiles, type SourceFile, sourceFile, textAt } from "./source-file.js";

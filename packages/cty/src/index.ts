@@ -131,6 +131,15 @@ export {
   tupleValue,
 } from "./values/construct.js";
 export {
+  declareSensitive,
+  distributeIngredients,
+  hasIngredients,
+  ingredientsOf,
+  markWhole,
+  withIngredients,
+  withoutIngredients,
+} from "./values/ingredients.js";
+export {
   asBool,
   asCapsule,
   asList,
@@ -176,6 +185,7 @@ export {
   type CapsuleRaw,
   containsMarks,
   containsUnknown,
+  type Ingredients,
   innerFlags,
   type KnownValue,
   type Mark,

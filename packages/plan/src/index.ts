@@ -60,7 +60,14 @@ export { maskDiagnostic } from "./secrets/mask-diagnostic.js";
 export { maskPlanJson } from "./secrets/mask-plan-json.js";
 export { mayHoldCopies } from "./secrets/may-hold-copies.js";
 export { hasOldValues, hideOldValues } from "./secrets/old-values.js";
-export { concealCopies, concealStored, objectSecrets, type ProviderObject } from "./secrets/provider-copies.js";
+export {
+  concealCopies,
+  concealEarlierCopies,
+  concealStored,
+  objectSecrets,
+  type ProviderObject,
+  secretArgumentMarks,
+} from "./secrets/provider-copies.js";
 export { createSecretMasker, type SecretMasker } from "./secrets/secret-masker.js";
 export { textOf, textsIn } from "./secrets/value-texts.js";
 export { unreadNote } from "./unread-note.js";

@@ -96,6 +96,21 @@ export function concealedParts(
   };
 }
 
+/**
+ * A function that lists the arguments of a resource which its schema calls sensitive and which are given a secret. In a
+ * state, they have the same mark as those that are given a plain value.
+ */
+export function secretArguments(
+  root: ModuleNode,
+  sensitiveNames: SensitiveNames,
+): (address: AbsResource) => readonly string[] {
+  const taints = new ModuleTaints(root, undefined, { depth: 0, sensitiveNames });
+  return ({ module, resource: { mode, type, name } }) => {
+    const inModule = module.reduce<ModuleTaints | undefined>((outer, step) => outer?.child(step.name), taints);
+    return inModule?.secretArguments(mode === "data", type, name) ?? [];
+  };
+}
+
 /** Undefined stands for a position in a list. */
 function namesOf(path: Path): readonly (string | undefined)[] {
   return path.map(plainKey).map((key) => (typeof key === "string" ? key : undefined));
@@ -198,6 +213,14 @@ class ModuleTaints {
     const taint = this.#once(`${config.mode} ${type}.${name}`, () => this.#inBody(config.body, config));
     const copiesInput = type === "terraform_data" && typeof taint === "object";
     return copiesInput ? objectOf([...taint, ["output", memberOf(taint, "input")]]) : taint;
+  }
+
+  secretArguments(isData: boolean, type: string, name: string): readonly string[] {
+    const config = this.#resourceConfig(isData, type, name);
+    if (config === undefined) return [];
+    const isGivenSecret = (argument: string): boolean =>
+      wholly([this.#of(attributesOf(config.body).get(argument)?.expression, config)]) !== false;
+    return this.#trace.sensitiveNames?.(config).filter(isGivenSecret) ?? [];
   }
 
   /** A resource's block types that contain a `dynamic` block with a secret `for_each` and nested blocks. */

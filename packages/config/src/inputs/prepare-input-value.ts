@@ -2,6 +2,7 @@ import {
   containsMark,
   conversionErrorMessage,
   convert,
+  declareSensitive,
   isConversionError,
   unknownValue,
   type Value,
@@ -67,7 +68,7 @@ export function markForValidation(variable: VariableConfig, value: Value, dialec
 
 /** Put the marks on the value that the variable is declared with. */
 export function markInput(variable: VariableConfig, value: Value): Value {
-  const sensitive = variable.sensitive ? withMark(value, "sensitive") : value;
+  const sensitive = variable.sensitive ? declareSensitive(value) : value;
   return variable.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
 }
 

@@ -17,6 +17,8 @@ export interface KnownValue {
    * them the number of nested values (see `sizeOf`). 0 for primitives.
    */
   readonly inner: number;
+  /** Only on a string or number that is derived from a secret; see `ingredients.ts`. It is no part of the value's identity. */
+  readonly ingredients?: Ingredients;
 }
 export interface NullValue {
   readonly kind: "null";
@@ -51,6 +53,14 @@ export const sizeShift = 2;
 export type Mark = string;
 export type Marks = ReadonlySet<Mark>;
 export const noMarks: Marks = new Set();
+
+/** What went into a text. */
+export interface Ingredients {
+  /** The unmarked texts. */
+  readonly plain: string;
+  /** For each marked value, its texts: one for a string, and several for a collection. */
+  readonly secrets: readonly (readonly string[])[];
+}
 
 /** Constraints on the eventual value of an unknown. Empty means unconstrained. */
 export interface Refinement {

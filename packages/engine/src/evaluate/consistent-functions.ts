@@ -41,6 +41,7 @@ function consistent(name: string, fn: CtyFunction, results: FunctionResults, cry
     description: fn.description,
     parameters: fn.parameters.map((parameter) => ({ ...parameter, ...takesAnything })),
     returnType: () => dynamic,
+    renderWithMarks: fn.renderWithMarks,
     call(args) {
       const result = callFunction(fn, args);
       if (isFunctionError(result)) return result;

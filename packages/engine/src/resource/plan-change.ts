@@ -1,8 +1,6 @@
 import {
-  concealedPaths,
   conforms,
   containsMarked,
-  markAtPaths,
   nullValue,
   type Path,
   type PathMarks,
@@ -13,7 +11,7 @@ import {
 } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, noBytes } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Action, ActionReason, ResourceInstanceChange } from "@landform/plan";
+import { type Action, type ActionReason, concealEarlierCopies, type ResourceInstanceChange } from "@landform/plan";
 import type { PlanResourceResponse } from "@landform/provider-protocol";
 import { assertPlanValid, formatProblem, plannedUnknownObject, proposedNew, withoutWriteOnly } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
@@ -92,12 +90,14 @@ export async function planChange(
   };
 }
 
-/** The state does not record what is concealed. An argument that is concealed now held the previous secret. */
-function concealedAsConfigured(instance: ConfiguredInstance, prior: DecodedObject, config: Value): DecodedObject {
-  const paths = concealedPaths(config);
-  return paths.length === 0
-    ? prior
-    : { ...prior, value: withCopiesConcealed(markAtPaths(prior.value, paths), instance) };
+/** The state does not record what is concealed. An argument that is marked now held the previous secret. */
+function concealedAsConfigured(
+  { address, block }: ConfiguredInstance,
+  prior: DecodedObject,
+  config: Value,
+): DecodedObject {
+  if (!containsMarked(config)) return prior;
+  return { ...prior, value: concealEarlierCopies(prior.value, config, { address, schema: block.schema.block }) };
 }
 
 /** A provider's validated response to a plan request. */

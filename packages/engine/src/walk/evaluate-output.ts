@@ -6,6 +6,7 @@ import {
   containsMark,
   containsMarked,
   conversionErrorMessage,
+  declareSensitive,
   deepMarksOf,
   dynamicNull,
   formatPath,
@@ -14,6 +15,7 @@ import {
   rawEquals,
   type Value,
   withMark,
+  withoutIngredients,
   withoutMarksDeep,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -173,7 +175,8 @@ function ephemeralValue({ expression }: OutputConfig, dialect: Dialect) {
 
 function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialect: Dialect): Value {
   const isLost = module.parent !== undefined && hasFeature(dialect, "moduleOutputsLoseSensitivity");
-  const hide = () => (isLost ? conceal(value, outputOrigin(module.node, config.name)) : withMark(value, "sensitive"));
+  const hide = () =>
+    isLost ? conceal(withoutIngredients(value), outputOrigin(module.node, config.name)) : declareSensitive(value);
   const sensitive = config.sensitive ? hide() : value;
   const marked = config.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   const { deprecated } = config;

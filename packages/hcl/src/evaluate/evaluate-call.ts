@@ -27,6 +27,7 @@ import { hideQuotedSecrets } from "./hide-quoted-secrets.js";
 import { reportMissingFunction } from "./missing-function.js";
 import type { Scope } from "./scope.js";
 import { dialectOf, functionNamed } from "./scope-lookup.js";
+import { traceCall } from "./trace-ingredients.js";
 
 interface Call {
   readonly expression: FunctionCallExpression;
@@ -71,7 +72,7 @@ export function evaluateCall(
     const summary = `Suspicious input to ${expression.name}`;
     diags.add({ severity: "warning", summary, detail: advice, subject: expression.range, extra: suspiciousInput });
   }
-  return result;
+  return traceCall(expression.name, callee, args, result);
 }
 
 /** The arguments, with the last one's elements in its place if it is expanded. `undefined`: they can't be told. */

@@ -6,6 +6,7 @@ import {
   dynamicUnknown,
   friendlyName,
   isConversionError,
+  isSecret,
   type Marks,
   noMarks,
   objectValue,
@@ -14,7 +15,9 @@ import {
   tupleValue,
   unionMarks,
   type Value,
+  walkValue,
   withMarks,
+  withoutIngredients,
 } from "@landform/cty";
 import { addToGroup, quoted } from "@landform/diagnostics";
 import type { Expression, ForExpression } from "../syntax/expression.js";
@@ -61,7 +64,20 @@ export function evaluateFor(expression: ForExpression, scope: Scope | undefined,
   const { length } = elements.values;
   if (length >= shortestPredicted) checkSize(length * resultsPerElement(expression, scope));
   const result = expression.key === undefined ? toTuple(loop, elements) : toObject(loop, elements, expression.key);
-  return withMarks(loop.complete ? result : dynamicUnknown, loop.marks);
+  if (!loop.complete) return withMarks(dynamicUnknown, loop.marks);
+  return withMarks(hasUnmarkedSecrets(collection) ? withoutIngredients(result) : result, loop.marks);
+}
+
+/** The elements of a marked collection have no marks, so the loop's body takes them for plain unless they have ingredients. */
+function hasUnmarkedSecrets(collection: Value): boolean {
+  if (!isSecret(collection.marks)) return false;
+  let isFound = false;
+  walkValue(collection, (_, part) => {
+    const isText = part.type.kind === "string" || part.type.kind === "number";
+    isFound ||= part.kind === "known" && isText && part.ingredients === undefined;
+    return !isFound;
+  });
+  return isFound;
 }
 
 function isIterable(collection: Value, loop: Loop): boolean {

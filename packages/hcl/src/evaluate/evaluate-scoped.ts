@@ -1,11 +1,11 @@
-import { type Value, withMarks } from "@landform/cty";
+import { markWhole, type Value } from "@landform/cty";
 import type { ScopedExpression } from "../syntax/expression.js";
 import { evaluateNode } from "./evaluate.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
 import type { Scope } from "./scope.js";
 
 export function evaluateScoped(expression: ScopedExpression, scope: Scope | undefined, diags: EvaluationSink): Value {
-  return withMarks(evaluateNode(expression.inner, scopeWith(expression.variables, scope), diags), expression.marks);
+  return markWhole(evaluateNode(expression.inner, scopeWith(expression.variables, scope), diags), expression.marks);
 }
 
 /** `scope` with `variables` besides its own. */

@@ -1,6 +1,7 @@
 import {
   asString,
   convert,
+  ingredientsOf,
   isConversionError,
   joinWithinLimit,
   type KnownValue,
@@ -13,6 +14,7 @@ import {
   unionMarks,
   unknownValue,
   type Value,
+  withIngredients,
   withMarks,
 } from "@landform/cty";
 import { byteLength } from "../scan/source-input.js";
@@ -24,6 +26,7 @@ import { evaluateFor } from "./evaluate-for.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
 import type { Scope } from "./scope.js";
+import { isTraced } from "./trace-ingredients.js";
 
 /** A longer prefix of an unknown string is not worth keeping. In bytes. */
 const longestPrefix = 128;
@@ -38,11 +41,13 @@ export function evaluateTemplate(
   if (only?.kind === "literal" && only.value.type === string) return only.value;
   const errorsBefore = diags.errorCount;
   const texts: string[] = [];
+  const values: Value[] = [];
   let marks: Marks = noMarks;
   let known = true;
   let prefixEnd: number | undefined;
   for (const part of parts) {
     const value = evaluateNode(part, scope, diags);
+    values.push(value);
     if (value.kind !== "null") marks = unionMarks(marks, value.marks);
     if (value.kind === "unknown") {
       prefixEnd ??= texts.length;
@@ -53,10 +58,16 @@ export function evaluateTemplate(
     const text = isText ? asString(value) : toText(value, part, expression, scope, diags);
     if (text !== undefined && diags.errorCount === errorsBefore) texts.push(text);
   }
-  if (known) return withMarks(stringValue(joinWithinLimit(texts)), marks);
+  if (known) return withMarks(joined(texts, values), marks);
   const trusted = diags.errorCount === errorsBefore;
   const prefix = trusted ? safePrefix(leadingBytes(texts.slice(0, prefixEnd))) : "";
   return withMarks(unknownValue(string, { notNull: true, stringPrefix: prefix }), marks);
+}
+
+/** `texts` are those of `parts`. */
+function joined(texts: readonly string[], parts: readonly Value[]): Value {
+  const text = stringValue(joinWithinLimit(texts));
+  return parts.some(isTraced) ? withIngredients(text, ingredientsOf(parts, "")) : text;
 }
 
 function toText(
@@ -117,7 +128,7 @@ export function evaluateTemplateFor(
     marks = unionMarks(marks, text.marks);
     texts.push(asString(text));
   }
-  return withMarks(stringValue(joinWithinLimit(texts)), marks);
+  return withMarks(joined(texts, [results]), marks);
 }
 
 /** One result as a string; `undefined` if that can't be, which is reported. */

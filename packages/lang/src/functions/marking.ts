@@ -3,6 +3,7 @@ import {
   bool,
   boolValue,
   type CtyFunction,
+  declareSensitive,
   dynamic,
   hasMark,
   isConcealing,
@@ -14,7 +15,7 @@ import {
   trueValue,
   unknownValue,
   type Value,
-  withMark,
+  withoutIngredients,
 } from "@landform/cty";
 import { languageHas, languageNote, toolOf } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
@@ -41,12 +42,15 @@ function remark(description: string, change: (value: Value) => Value): CtyFuncti
   });
 }
 
-export const sensitive = remark("The same value, not to be shown.", (value) => withMark(value, "sensitive"));
+export const sensitive = remark("The same value, not to be shown.", declareSensitive);
 
 export const nonsensitive = remark(
   "The same value, which may be shown; what is inside it stays as sensitive as it is.",
   (value) =>
-    replaceMarks(value, new Set([...value.marks].filter((mark) => mark !== "sensitive" && !isConcealing(mark)))),
+    replaceMarks(
+      withoutIngredients(value),
+      new Set([...value.marks].filter((mark) => mark !== "sensitive" && !isConcealing(mark))),
+    ),
 );
 
 export function nonsensitiveFunction(dialect: Dialect): CtyFunction {

@@ -7,9 +7,9 @@ import {
   functionError,
   isFunctionError,
   type Marks,
+  markWhole,
   string,
   type Value,
-  withMarks,
 } from "@landform/cty";
 import { toolOf } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
@@ -17,7 +17,7 @@ import { argument, defineFunction, isError } from "./define.js";
 import { notUtf8, readForHumans } from "./filesystem.js";
 import { readTemplate, renderTemplate } from "./render-template.js";
 import { type TemplateCall, TemplateRecursion } from "./template-recursion.js";
-import { refusals, replacing, type TemplateContext, varsParameter } from "./templates.js";
+import { refusals, replacing, type TemplateContext, traceable, varsParameter } from "./templates.js";
 import { utf8Text } from "./utf8.js";
 
 export function templatefileFunction(context: TemplateContext): CtyFunction {
@@ -26,20 +26,22 @@ export function templatefileFunction(context: TemplateContext): CtyFunction {
 
 /** The function as templates inside `depth` calls of it see it. */
 function templatefileAt(context: TemplateContext, depth: number, outer: TemplateRecursion | undefined): CtyFunction {
-  return defineFunction({
-    description: "The content of a file, rendered as a template.",
-    parameters: [
-      { name: "path", type: string, description: "The path of the file.", allowMarked: true },
-      varsParameter,
-    ],
-    mayBeNull: true,
-    returns: dynamic,
-    call(args) {
-      const recursion = outer ?? new TemplateRecursion();
-      const call = { depth, path: argument(args, 0), vars: argument(args, 1) };
-      return recursion.resultOf(call, (each) => renderFile(context, each, recursion));
-    },
-  });
+  return traceable(
+    defineFunction({
+      description: "The content of a file, rendered as a template.",
+      parameters: [
+        { name: "path", type: string, description: "The path of the file.", allowMarked: true },
+        varsParameter,
+      ],
+      mayBeNull: true,
+      returns: dynamic,
+      call(args) {
+        const recursion = outer ?? new TemplateRecursion();
+        const call = { depth, path: argument(args, 0), vars: argument(args, 1) };
+        return recursion.resultOf(call, (each) => renderFile(context, each, recursion));
+      },
+    }),
+  );
 }
 
 function renderFile(
@@ -62,7 +64,7 @@ function renderFile(
       return recursion.passOn(detail, subject) ?? (isOutOfStack ? recursion.outOfStack(subject) : undefined);
     },
   });
-  return isFunctionError(rendered) ? rendered : withMarks(rendered, path.marks);
+  return isFunctionError(rendered) ? rendered : markWhole(rendered, path.marks);
 }
 
 function readText(context: TemplateContext, path: string, marks: Marks): string | FunctionError {

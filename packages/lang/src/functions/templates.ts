@@ -22,6 +22,11 @@ export const varsParameter: Parameter = {
   description: "A map or object with the values of the names in the template.",
 };
 
+/** `template`, which is a function that renders one, with `renderWithMarks`. */
+export function traceable(template: CtyFunction): CtyFunction {
+  return { ...template, renderWithMarks: (args) => template.call(args, dynamic) };
+}
+
 /** `functions` with `others`, also under their names in the namespace `core`, in the place of those of the same name. */
 export function replacing(functions: FunctionTable, others: ReadonlyMap<string, CtyFunction>): FunctionTable {
   return {

@@ -10,21 +10,22 @@ import {
   isFunctionError,
   isKnown,
   type Marks,
+  markWhole,
   string,
   unionMarks,
   unknownValue,
   type Value,
-  withMarks,
 } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { toolOf } from "@landform/dialect";
 import { type Expression, evaluate, expressionClosureOf, expressionClosureType } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { readTemplate, renderTemplate } from "./render-template.js";
-import { refusals, replacing, type StringTemplateContext, varsParameter } from "./templates.js";
+import { refusals, replacing, type StringTemplateContext, traceable, varsParameter } from "./templates.js";
 
 export function templatestringFunction(context: StringTemplateContext): CtyFunction {
-  return toolOf(context.dialect) !== "tofu" ? templatestringOfReference(context) : templatestringOfText(context);
+  const make = toolOf(context.dialect) !== "tofu" ? templatestringOfReference : templatestringOfText;
+  return traceable(make(context));
 }
 
 /** OpenTofu's takes any string. */
@@ -44,7 +45,7 @@ function templatestringOfText(context: StringTemplateContext): CtyFunction {
       const { functions, dialect } = context;
       const rendered = renderTemplate(template, vars, { functions, dialect, showPositions: false });
       if (isFunctionError(rendered)) return rendered;
-      return withMarks(rendered, unionMarks(argument(args, 0).marks, vars.marks));
+      return markWhole(rendered, unionMarks(argument(args, 0).marks, vars.marks));
     },
   });
 }
@@ -92,7 +93,7 @@ function renderReferenced(
   const result = convert(rendered, string);
   return isConversionError(result)
     ? functionError(`template result is not a string: ${result.message}`)
-    : withMarks(result, marks);
+    : markWhole(result, marks);
 }
 
 /** What is wrong with an expression that is no reference to a template. */

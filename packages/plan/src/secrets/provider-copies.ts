@@ -3,9 +3,12 @@
 import { type AbsResource, configResourceOf, formatConfigResource } from "@landform/addrs";
 import {
   applyPath,
+  attributeStep,
+  concealedPaths,
   concealingMarks,
   containsMarked,
   formatPath,
+  hasIngredients,
   isSecret,
   type Marks,
   markAtPaths,
@@ -22,9 +25,11 @@ import {
 import { groupBy } from "@landform/diagnostics";
 import { attributeAtPath, type BlockSchema, sensitivePaths } from "@landform/schema";
 import type { StoredObject } from "@landform/state";
-import { isPlainWord, minWordLength, secretFinder } from "./find-secrets.js";
-import { spellingsOf } from "./spellings.js";
-import { keysOf, textOf, textsIn } from "./value-texts.js";
+import { outermost } from "./conceal-plan.js";
+import { copyFinder } from "./copy-finder.js";
+import { earlierSecrets } from "./earlier-secrets.js";
+import { isPlainPart, type SecretTexts, secretTextsOf } from "./secret-texts.js";
+import { keysOf, minDigits, textOf, textsIn } from "./value-texts.js";
 
 /** The object that a provider has returned a value for. */
 export interface ProviderObject {
@@ -37,15 +42,44 @@ export interface ProviderObject {
 /** A marked part of an object. `value` has no marks, and `marks` are those for its copies. */
 interface Secret extends PathMarks {
   readonly value: Value;
+  readonly texts: readonly SecretTexts[];
+  /** The places in `value` to conceal in an exact copy of it. */
+  readonly repeated: readonly Path[];
 }
 
 /** `value` with each part concealed that holds a copy of a secret which the object was given or has generated. */
 export function concealCopies(value: Value, object: ProviderObject): Value {
-  const secrets = secretsOf(value, object);
+  return withCopiesOf(secretsOf(value, object), value, object);
+}
+
+/**
+ * A stored object, concealed with the help of `config`, which it is about to be compared with. The state alone does not show
+ * which texts of a marked document are its secrets, nor that an argument which the schema calls sensitive was given one.
+ */
+export function concealEarlierCopies(stored: Value, config: Value, object: Omit<ProviderObject, "config">): Value {
+  const marked = markAtPaths(stored, concealedPaths(config));
+  const configured = markedParts(config, object.address, true).flatMap((secret) => {
+    const old = applyPath(marked, secret.path);
+    if (old.kind !== "known") return [];
+    const { value } = withoutMarksDeep(old);
+    return [{ ...secret, value, texts: [...secret.texts, earlierSecrets(value, secret.value)] }];
+  });
+  if (configured.length === 0) return marked;
+  const isConfigured = ({ path }: Secret): boolean => configured.some((each) => pathStartsWith(path, each.path));
+  const replaced = [...configured, ...markedParts(marked, object.address).filter(isConfigured)];
+  const origins = new Set(replaced.flatMap(({ marks }) => originsOf(marks)));
+  const bare = hasIngredients(config) ? withoutCopies(marked, origins, { ...object, config }) : marked;
+  const others = secretsOf(bare, object).filter((each) => !isConfigured(each));
+  return withCopiesOf([...configured, ...others], bare, object);
+}
+
+function withCopiesOf(secrets: readonly Secret[], value: Value, object: ProviderObject): Value {
   if (secrets.length === 0 || value.kind !== "known") return value;
   const copies = [...repeatedArguments(value, secrets, object)];
-  const searches = [...groupBy(secrets, ({ marks }) => [...marks].join()).values()].map(searchFor);
-  const openTexts = unmarkedTexts(object.config);
+  const openTexts = unmarkedTexts(object.config ?? value, object);
+  const searches = [...groupBy(secrets, ({ marks }) => [...marks].join()).values()].map((group) =>
+    searchFor(group, openTexts),
+  );
   walkValue(value, (path, part) => {
     if (isSecret(part.marks) || openTexts.has(textOf(part))) return false;
     if (object.config === undefined && isArgument(object.schema, path)) return false;
@@ -56,6 +90,20 @@ export function concealCopies(value: Value, object: ProviderObject): Value {
   return markAtPaths(value, copies);
 }
 
+/** Undo an earlier search for the secrets with these `origins`. */
+function withoutCopies(value: Value, origins: ReadonlySet<string>, { schema, config = value }: ProviderObject): Value {
+  const { value: plain, paths } = withoutMarksDeepWithPaths(value);
+  const isCopy = ({ path, marks }: PathMarks): boolean => {
+    const isResult = !isArgument(schema, path) && ["null", "pathError"].includes(applyPath(config, path).kind);
+    const own = originsOf(marks);
+    return isResult && own.length > 0 && !marks.has("sensitive") && own.every((origin) => origins.has(origin));
+  };
+  return markAtPaths(
+    plain,
+    paths.filter((each) => !isCopy(each)),
+  );
+}
+
 /** A decoded object of a state, with the marks that the state does not store. */
 export function concealStored(value: Value, stored: StoredObject, object: ProviderObject): Value {
   return concealCopies(markAtPaths(value, stored.concealed ?? []), object);
@@ -63,7 +111,14 @@ export function concealStored(value: Value, stored: StoredObject, object: Provid
 
 /** The texts to mask in what a provider says about an object. */
 export function objectSecrets(value: Value, object: ProviderObject): readonly string[] {
-  return secretsOf(value, object).flatMap((secret) => textsIn(secret.value));
+  const texts = secretsOf(value, object).flatMap((secret) => secret.texts);
+  return texts
+    .flatMap(({ secrets, derived }) => [...secrets.flat(), ...derived])
+    .filter((text) => !isShortNumber(text));
+}
+
+function isShortNumber(text: string): boolean {
+  return text.length < minDigits && !Number.isNaN(Number(text));
 }
 
 function secretsOf(value: Value, object: ProviderObject): readonly Secret[] {
@@ -80,16 +135,28 @@ function secretsOf(value: Value, object: ProviderObject): readonly Secret[] {
   return [...marked, ...own.filter((each) => isGenerated(each, object))];
 }
 
-function markedParts(value: Value, address: AbsResource): readonly Secret[] {
+function markedParts(value: Value, address: AbsResource, withUnknown = false): readonly Secret[] {
   if (!containsMarked(value)) return [];
   const { value: plain, paths } = withoutMarksDeepWithPaths(value);
   return paths.flatMap(({ path, marks }) => {
     const part = applyPath(plain, path);
-    if (part.kind !== "known" || !(isSecret(marks) || marks.has("ephemeral"))) return [];
+    if (!(isSecret(marks) || marks.has("ephemeral"))) return [];
+    if (part.kind !== "known" && !(part.kind === "unknown" && withUnknown)) return [];
     const origins = originsOf(marks);
-    const place = `the secret in ${formatConfigResource(configResourceOf(address))}${formatPath(path.slice(0, 1))}`;
-    return [{ path, value: part, marks: origins.length > 0 ? concealingMarks(...origins) : concealingMarks(place) }];
+    const copyMarks = origins.length > 0 ? concealingMarks(...origins) : argumentMarks(address, path);
+    return [{ path, value: part, marks: copyMarks, texts: [secretTextsOf(part)], repeated: secretPlaces(part) }];
   });
+}
+
+/** The marks that make the search take these stored arguments for secrets, although their schema calls them sensitive. */
+export function secretArgumentMarks(address: AbsResource, names: readonly string[]): readonly PathMarks[] {
+  return names.map((name) => [attributeStep(name)]).map((path) => ({ path, marks: argumentMarks(address, path) }));
+}
+
+/** The marks that name the argument at `path` as the origin of a copy. */
+function argumentMarks(address: AbsResource, path: Path): Marks {
+  const block = formatConfigResource(configResourceOf(address));
+  return concealingMarks(`the secret in ${block}${formatPath(path.slice(0, 1))}`);
 }
 
 function marksAt(value: Value, path: Path): Marks {
@@ -118,42 +185,42 @@ function repeatedArguments(value: Value, secrets: readonly Secret[], { schema }:
     const step = { kind: "attribute", name } as const;
     const copy = applyPath(plain, [step]);
     if (copy.kind !== "known" || textsIn(copy).length + keysOf(copy).length === 0) return [];
-    return secrets.flatMap(({ path: [first, ...rest], marks }) => {
+    return secrets.flatMap(({ path: [first, ...rest], marks, repeated }) => {
       if (first?.kind !== "attribute" || first.name === name) return [];
       const argument = applyPath(plain, [first]);
-      return argument.kind === "known" && rawEquals(argument, copy) ? [{ path: [step, ...rest], marks }] : [];
+      if (argument.kind !== "known" || !rawEquals(argument, copy)) return [];
+      return repeated.map((inner) => ({ path: [step, ...rest, ...inner], marks }));
     });
   });
 }
 
-/**
- * A marked string is found inside texts and keys. A marked collection also holds ordinary texts, such as a region, so a
- * copy either equals one of its texts or contains all of them.
- */
-function searchFor(secrets: readonly Secret[]): { readonly marks: Marks; readonly isCopy: (part: Value) => boolean } {
-  const searchable = (texts: readonly string[]) =>
-    texts.filter((text) => text.length >= minWordLength && !isPlainWord(text));
-  const find = secretFinder(searchable(secrets.map(({ value }) => textOf(value))));
-  const collections = secrets
-    .filter(({ value }) => textOf(value) === "")
-    .map(({ value }) => searchable(textsIn(value)))
-    .filter((texts) => texts.length > 0);
-  const elements = new Set(collections.flat());
-  const hasCollection = (text: string): boolean =>
-    collections.some((texts) => texts.every((each) => spellingsOf(each).some((spelling) => text.includes(spelling))));
-  const isInText = (text: string): boolean => elements.has(text) || find(text).length > 0 || hasCollection(text);
+/** The places in a marked value that are not known to be plain. */
+function secretPlaces(value: Value): readonly Path[] {
+  if (!hasIngredients(value)) return [[]];
+  return outermost(value, (_, part) => ["string", "number"].includes(part.type.kind) && !isPlainPart(part));
+}
+
+function searchFor(
+  secrets: readonly Secret[],
+  openTexts: ReadonlySet<string>,
+): { readonly marks: Marks; readonly isCopy: (part: Value) => boolean } {
+  const isInText = copyFinder(
+    secrets.flatMap(({ texts }) => texts),
+    openTexts,
+  );
   return {
     marks: secrets[0]?.marks ?? concealingMarks(),
     isCopy: (part) => isInText(textOf(part)) || (part.type.kind === "map" && keysOf(part).some(isInText)),
   };
 }
 
-/** What the configuration gives without a mark is no copy, even if it contains a secret. That is how `nonsensitive` works. */
-function unmarkedTexts(config: Value | undefined): ReadonlySet<string> {
+/** An argument without a mark is no copy, even if it contains a secret. That is how `nonsensitive` works. */
+function unmarkedTexts(given: Value, { schema, config }: ProviderObject): ReadonlySet<string> {
   const texts = new Set<string>();
-  if (config === undefined) return texts;
-  walkValue(config, (_, part) => {
-    if (part.marks.size === 0 && textOf(part) !== "") texts.add(textOf(part));
+  walkValue(given, (path, part) => {
+    const text = part.marks.size === 0 ? textOf(part) : "";
+    const isInArgument = () => path.some((_, depth) => isArgument(schema, path.slice(0, depth + 1)));
+    if (text !== "" && (config !== undefined || isInArgument())) texts.add(text);
     return part.marks.size === 0;
   });
   return texts;

@@ -28,7 +28,7 @@ const cases = [
   ["base64decode", [base64("hunter2")], "is hunter2", "is *"],
   ["jsondecode", ['{"user":"app","password":"hunter2"}'], "app password hunter2", "app password *"],
   ["trimspace", [" hunter2\n"], "[hunter2]", "[*]"],
-  ["indent", ["first line\nsecond line\n"], "key: first line\n  second line", "key: *\n  *"],
+  ["indent", ["first line\nsecond line\n"], "key: first line\n  second line", "key: *"],
   ["jsonencode twice", ['a"b<cdef'], String.raw`"{\"k\":\"a\\\"b\\u003ccdef\"}"`, String.raw`"{\"k\":\"*\"}"`],
   ["folded yamlencode", ["one two  three"], '"k": "one two\n  \\ three"\n', '"k": "*"\n'],
   ["folded yamlencode in JSON", ['one "two'], String.raw`"\"one\n  \\\"two\""`, String.raw`"\"*\""`],

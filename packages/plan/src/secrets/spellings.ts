@@ -8,10 +8,13 @@ export const base64Runs = /[\w+/-]{6,}={0,2}/g;
 const gzipHeader = "H4sI";
 const maxUnzippedBytes = 4 * 1024 * 1024;
 
-/** `secret` as it is, without surrounding blanks, and as `jsonencode` and `urlencode` write it. */
+/** `secret` as it is, without surrounding blanks or indentation, and as `jsonencode` and `urlencode` write it. */
 export function spellingsOf(secret: string): readonly string[] {
   const trimmed = secret.trim();
-  return [...new Set(trimmed.length < minEmbeddedLength ? [secret] : [secret, trimmed])].flatMap(escapedForms);
+  const unindented = trimmed.replace(/\n +/g, "\n");
+  return [...new Set(trimmed.length < minEmbeddedLength ? [secret] : [secret, trimmed, unindented])].flatMap(
+    escapedForms,
+  );
 }
 
 /**

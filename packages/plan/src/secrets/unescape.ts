@@ -7,6 +7,8 @@ export interface Unescaped {
 
 /** The escapes of JSON, YAML and `format("%q")`, and the line breaks with which YAML folds a long string. */
 const backslashEscapes = /\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|[^\n])|\n +/g;
+/** How YAML writes a quote between single quotes, and a line break in a block of text. */
+const yamlEscapes = /''|\n +/g;
 const urlEscapes = /%[\da-fA-F]{2}|\+/g;
 
 const namedEscapes: ReadonlyMap<string, string> = new Map(
@@ -15,7 +17,11 @@ const namedEscapes: ReadonlyMap<string, string> = new Map(
 
 /** What `text` was before the last `jsonencode` or `yamlencode`, and before the last `urlencode`, where that differs. */
 export function unescapedForms(text: string): readonly Unescaped[] {
-  const forms = [replaced(text, backslashEscapes, fromBackslash), replaced(text, urlEscapes, fromUrl)];
+  const forms = [
+    replaced(text, backslashEscapes, fromBackslash),
+    replaced(text, yamlEscapes, (sequence) => sequence.charAt(0)),
+    replaced(text, urlEscapes, fromUrl),
+  ];
   return forms.filter((form) => form !== undefined);
 }
 

@@ -1,8 +1,8 @@
 // A state stores only the marks of its release. These functions restore the others, for display.
 
-import { type ConcealedParts, concealedParts } from "@landform/analysis";
+import { type ConcealedParts, concealedParts, secretArguments } from "@landform/analysis";
 import { originsOf, type PathMarks } from "@landform/cty";
-import { concealStored, hiddenPaths, mayHoldCopies } from "@landform/plan";
+import { concealStored, hiddenPaths, mayHoldCopies, secretArgumentMarks } from "@landform/plan";
 import { hasSensitive, sensitiveNames } from "@landform/schema";
 import { decodeObject, isObjectError, type ResourceState, type State, type StoredObject } from "@landform/state";
 import { withRecordedMarks } from "../other-states.js";
@@ -14,7 +14,7 @@ type ShownProject = Pick<Project, "root" | "dialect" | "otherStates">;
 
 /** `stored`, sensitive wherever it is concealed. It must never be saved. */
 export function shownState(stored: State, project: ShownProject, schemas: SchemaCatalog): State {
-  const state = withRecordedMarks(stored, project);
+  const state = withSecretArguments(withRecordedMarks(stored, project), project, schemas);
   const parts = partsOf(state, project, schemas);
   const resources = mapValues(state.resources, (resource) => {
     const inArguments = parts?.argumentsOf(resource) ?? [];
@@ -26,12 +26,7 @@ export function shownState(stored: State, project: ShownProject, schemas: Schema
       );
       return { ...object, concealed, sensitivePaths: [...object.sensitivePaths, ...concealed.map(({ path }) => path)] };
     };
-    const instances = mapValues(resource.instances, ({ current, deposed, ...rest }) => ({
-      ...rest,
-      ...(current && { current: hide(current) }),
-      deposed: mapValues(deposed, hide),
-    }));
-    return { ...resource, instances };
+    return mapObjects(resource, hide);
   });
   const outputs = concealOutputs(state.outputs, (name) => parts?.outputOrigin(name));
   return {
@@ -69,9 +64,20 @@ export function concealedOutputs(
   project: ShownProject,
   schemas = new SchemaCatalog(),
 ): State["outputs"] {
-  const state = withRecordedMarks(stored, project);
+  const state = withSecretArguments(withRecordedMarks(stored, project), project, schemas);
   const parts = partsOf(state, project, schemas);
   return concealOutputs(state.outputs, (name) => parts?.outputOrigin(name));
+}
+
+/** Conceal the sensitive arguments that the configuration gives a secret, so that their copies are searched for. */
+function withSecretArguments(state: State, { root }: ShownProject, schemas: SchemaCatalog): State {
+  const argumentsOf = secretArguments(root, (each) => sensitiveNames(schemas.blockOf(each.provider, each)));
+  const resources = mapValues(state.resources, (resource) => {
+    const marks = secretArgumentMarks(resource, argumentsOf(resource));
+    if (marks.length === 0) return resource;
+    return mapObjects(resource, (object) => ({ ...object, concealed: [...(object.concealed ?? []), ...marks] }));
+  });
+  return { ...state, resources };
 }
 
 function partsOf(
@@ -104,6 +110,15 @@ function objectsOf({ instances }: ResourceState): readonly StoredObject[] {
     ...(current ? [current] : []),
     ...deposed.values(),
   ]);
+}
+
+function mapObjects(resource: ResourceState, change: (object: StoredObject) => StoredObject): ResourceState {
+  const instances = mapValues(resource.instances, ({ current, deposed, ...rest }) => ({
+    ...rest,
+    ...(current && { current: change(current) }),
+    deposed: mapValues(deposed, change),
+  }));
+  return { ...resource, instances };
 }
 
 function mapValues<K, V>(map: ReadonlyMap<K, V>, change: (value: V) => V): ReadonlyMap<K, V> {

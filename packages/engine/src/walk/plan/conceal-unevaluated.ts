@@ -1,7 +1,9 @@
 import type { Provider, Resource } from "@landform/addrs";
-import { concealedParts } from "@landform/analysis";
+import { concealedParts, type SensitiveNames, secretArguments } from "@landform/analysis";
 import {
+  applyPath,
   concealedPaths,
+  containsMarked,
   isWhollyKnown,
   markAtPaths,
   type Path,
@@ -9,7 +11,7 @@ import {
   type Value,
   walkValue,
 } from "@landform/cty";
-import { concealCopies, type OutputChange, type ResourceInstanceChange } from "@landform/plan";
+import { concealCopies, type OutputChange, type ResourceInstanceChange, secretArgumentMarks } from "@landform/plan";
 import { type BlockSchema, sensitiveNames } from "@landform/schema";
 import type { State } from "@landform/state";
 import type { OperationContext } from "../../operation.js";
@@ -36,9 +38,11 @@ export function concealUnevaluated(
     return (mode === "data" ? found?.dataSources : found?.resourceTypes)?.get(type)?.block;
   };
   const { changes, drift, outputChanges } = planned;
+  const namesOf: SensitiveNames = (resource) => sensitiveNames(schemaOf(resource.provider, resource));
+  const secretArgumentsOf = secretArguments(config, namesOf);
   const parts = concealedParts(config, dialect, {
     received: otherStates?.secrets(),
-    sensitiveNames: (resource) => sensitiveNames(schemaOf(resource.provider, resource)),
+    sensitiveNames: namesOf,
     copies: changes.map(({ address, change }) => ({ address, paths: concealedPaths(change.before) })),
   });
   const concealBefore = (
@@ -51,14 +55,21 @@ export function concealUnevaluated(
     const before = concealCopies(markAtPaths(change.before, paths), { address, schema });
     return { ...resource, change: { ...change, before } };
   };
+  /** An object that is concealed somewhere has been searched with the help of its configuration, which is more exact. */
+  const givenSecrets = (
+    { address, change: { before, after } }: ResourceInstanceChange,
+    isDrift = false,
+  ): readonly PathMarks[] => {
+    if (!containsMarked(before) || (!isDrift && concealedPaths(before).length > 0)) return [];
+    const isUnevaluated = ({ path }: PathMarks): boolean => isDrift || applyPath(after, path).kind !== "known";
+    return secretArgumentMarks(address, secretArgumentsOf(address)).filter(isUnevaluated);
+  };
   const concealChange = (resource: ResourceInstanceChange): ResourceInstanceChange => {
     const { address, change } = resource;
-    if (parts === undefined || change.action === "no-op" || change.before.kind === "null") return resource;
+    if (change.action === "no-op" || change.before.kind === "null") return resource;
     const isRemoval = change.after.kind === "null";
-    return concealBefore(
-      resource,
-      isRemoval ? parts.argumentsOf(address) : parts.among(address, unknownPaths(change.after)),
-    );
+    const lost = isRemoval ? parts?.argumentsOf(address) : parts?.among(address, unknownPaths(change.after));
+    return concealBefore(resource, [...(lost ?? []), ...givenSecrets(resource)]);
   };
   const concealOutput = (output: OutputChange): OutputChange => {
     const { name, action, after, before } = output;
@@ -69,7 +80,9 @@ export function concealUnevaluated(
   };
   return {
     changes: changes.map(concealChange),
-    drift: drift.map((each) => concealBefore(each, parts?.argumentsOf(each.address))),
+    drift: drift.map((each) =>
+      concealBefore(each, [...(parts?.argumentsOf(each.address) ?? []), ...givenSecrets(each, true)]),
+    ),
     outputChanges: outputChanges.map(concealOutput),
   };
 }

@@ -6,12 +6,13 @@ import {
   type InstanceKey,
   type ModuleInstance,
 } from "@landform/addrs";
-import { isWhollyKnown, type Value } from "@landform/cty";
+import { containsMarked, isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
 import { type ObjectChange, type State, WorkingState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { CheckResults } from "../../resource/checks/check-results.js";
 import type { ProgramCheckStatus, UndestroyableObject } from "../../resource/findings.js";
+import { sameSensitivity } from "../../resource/marks.js";
 import { ResourcePlaces } from "./resource-places.js";
 
 export interface ModuleOutput {
@@ -111,10 +112,22 @@ export class PlanResults {
   /** The same results, with the states of an earlier walk before this one. Nobody asks for its drift. */
   startingFrom(earlier: PlanResults): PlanResults {
     const combined = new PlanResults(earlier.refreshed.snapshot(), earlier.previousRun.snapshot(), this.checks);
-    for (const change of this.changes) combined.addChange(change);
+    for (const change of this.changes) combined.addChange(earlier.#withOwnMarks(change));
     for (const deferred of this.deferred) combined.addDeferred(deferred);
     for (const invocation of this.invocations) combined.invocations.push(invocation);
     return combined;
+  }
+
+  /** A removal has no configuration. This walk had one, which shows where the object's secrets are. */
+  #withOwnMarks(removal: ResourceInstanceChange): ResourceInstanceChange {
+    const { address, deposedKey, change } = removal;
+    if (deposedKey !== undefined || !containsMarked(change.before)) return removal;
+    const before = this.#byResource.get(formatAbsResource(absResourceOf(address)))?.get(address.key)?.change.before;
+    const isSame =
+      before !== undefined &&
+      sameSensitivity(before, change.before) &&
+      rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(change.before).value);
+    return isSame ? { ...removal, change: { ...change, before } } : removal;
   }
 
   setObject({ in: where, address, deposedKey, object, provider, providerKey }: ObjectChange): void {
