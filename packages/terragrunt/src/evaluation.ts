@@ -44,6 +44,8 @@ export interface Evaluation extends ReaderOptions {
   /** A relative path with the separator of this evaluation. */
   readonly joinSteps: (steps: readonly string[]) => string;
   readonly noteRead: (file: string) => void;
+  /** Record a marked value whose texts may end up in the unit's settings. */
+  readonly noteSecret: (secret: Value) => void;
   /** Call this when a function would read a file whose path is not known yet. */
   readonly noteUnknownPath: () => void;
   /** The language's own functions, for the expressions in `file`. */

@@ -1,6 +1,8 @@
 import path from "node:path";
+import { stringValue, type Value, withMarks } from "@landform/cty";
 import { findProgram, runProgram } from "@landform/system";
 import type { Answer, Evaluation } from "./evaluation.js";
+import { decryptedMarks } from "./noting-secrets.js";
 import { unitError } from "./section.js";
 
 const options = ["--terragrunt-quiet", "--terragrunt-global-cache", "--terragrunt-no-cache"];
@@ -27,17 +29,21 @@ export function mayBeFile(argument: string): boolean {
   return /^[^-\n\0][^\n\0]{0,1000}$/.test(argument) && /\/|\.\w+$/.test(argument);
 }
 
-/** `sops_decrypt_file`, by the `sops` program. */
-export function decryptFile(evaluation: Evaluation, file: string): Answer | undefined {
+/** `sops_decrypt_file`, by the `sops` program. The text is marked as a secret. */
+export function decryptFile(evaluation: Evaluation, file: string): Value | Answer | undefined {
   evaluation.noteRead(file);
   if (findProgram("sops", { env: evaluation.env }) === undefined) {
     // Terragrunt needs no such program, so `try` must not turn its absence into a default.
     evaluation.diags.add(unitError("Program not found", `To decrypt ${file}, install sops and put it on the PATH.`));
     return undefined;
   }
-  return evaluation.request(["sops", file], () =>
+  const answer = evaluation.request(["sops", file], () =>
     outputOf(evaluation, path.dirname(file), "sops", ["--decrypt", file]),
   );
+  if (typeof answer !== "string") return answer;
+  const text = withMarks(stringValue(answer), decryptedMarks);
+  evaluation.noteSecret(text);
+  return text;
 }
 
 async function outputOf(

@@ -178,7 +178,8 @@ export class UnitReader {
       let usesBackslash = false;
       const evaluation: Evaluation = {
         ...common,
-        ...(secrets.size > 0 && { builtIns: (each) => notingSecrets(common.builtIns(each), secrets) }),
+        builtIns: (each) => notingSecrets(common.builtIns(each), secrets),
+        noteSecret: (secret) => secrets.add(secret),
         role,
         noteUnknownPath() {
           readsUnknownPaths = true;
@@ -211,7 +212,7 @@ export class UnitReader {
     diags: DiagnosticList,
     read: Set<string>,
     pending: Map<string, () => Promise<unknown>>,
-  ): Omit<Evaluation, "role" | "outputsOf" | "noteUnknownPath" | "joinSteps"> {
+  ): Omit<Evaluation, "role" | "outputsOf" | "noteUnknownPath" | "noteSecret" | "joinSteps"> {
     const counts = new Map<string, number>();
     const numbered = (key: readonly unknown[]): readonly unknown[] => {
       const text = JSON.stringify(key);
@@ -268,6 +269,8 @@ export class UnitReader {
     let template: string | undefined;
     const rendering = (render: CtyFunction): CtyFunction => ({
       ...render,
+      // A second rendering would start the template's programs again.
+      renderWithMarks: undefined,
       call(args, type) {
         const [given] = args.slice(0, 1).map((each) => asString(withoutMarks(each).value));
         template = path.resolve(baseDirectory, given ?? "");

@@ -1,5 +1,5 @@
-import { containsMark, hasMark, isWhollyKnown, type Path, type Value } from "@landform/cty";
-import { type AttributeCause, type Cause, isReplace, type Leaf } from "@landform/plan";
+import { containsMark, deepMarksOf, hasMark, isWhollyKnown, originsOf, type Path, type Value } from "@landform/cty";
+import { type AttributeCause, type Cause, givenSecret, isReplace, type Leaf } from "@landform/plan";
 import { attributeAtPath, markSensitive } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
 import { changedLeaves, isBlank, isRefiled, leavesAt, outsidePaths, stepsOf } from "./changed-leaves.js";
@@ -151,7 +151,9 @@ function isSecretAt(value: Value, path: Path): boolean {
     return outer !== undefined && hasMark(outer, "sensitive");
   });
   const found = valueAt(value, path);
-  return isMarked || (found !== undefined && containsMark(found, "sensitive"));
+  if (isMarked || found === undefined) return isMarked;
+  // A secret of the run has no mark in the configuration, so it may be written there, as in a generated file.
+  return containsMark(found, "sensitive") || originsOf(deepMarksOf(found)).includes(givenSecret);
 }
 
 function isUnknownAt(value: Value, path: Path): boolean {

@@ -1,15 +1,16 @@
 import { childModuleInstance, configResourceOf } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Dialect } from "@landform/dialect";
-import type {
-  Action,
-  Cause,
-  Explanation,
-  Origin,
-  OutputChange,
-  OutputExplanation,
-  ResourceInstanceChange,
-  Written,
+import {
+  type Action,
+  type Cause,
+  type Explanation,
+  givenSecret,
+  type Origin,
+  type OutputChange,
+  type OutputExplanation,
+  type ResourceInstanceChange,
+  type Written,
 } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
@@ -69,7 +70,8 @@ export function createExplainer(input: ExplainInput): Explainer {
         ...origins,
         compared: change,
       });
-      return { change, written: { ...written, ...((change.sensitive || output.sensitive) && { mayBeSecret: true }) } };
+      const mayBeSecret = change.sensitive || output.sensitive || change.origins?.includes(givenSecret);
+      return { change, written: { ...written, ...(mayBeSecret && { mayBeSecret }) } };
     },
   };
 }
