@@ -15,23 +15,36 @@ export function copyFinder(
   openTexts: ReadonlySet<string> = new Set(),
 ): (text: string) => boolean {
   const secrets = texts.flatMap((each) => each.secrets);
-  const strings = [...secrets.filter(({ length }) => length === 1).flat(), ...texts.flatMap((each) => each.derived)];
-  const collections = [
-    ...secrets.filter(({ length }) => length > 1),
-    ...[...new Set(secrets.flat())].map(documentTexts),
-  ]
+  const whole = [...secrets.filter(({ length }) => length === 1).flat(), ...texts.flatMap((each) => each.derived)];
+  const strings = new Set(whole.filter(isSearchable));
+  // Many objects have no result that needs the search, so it is prepared on first use.
+  let findString: ReturnType<typeof secretFinder> | undefined;
+  let hasMember: ((text: string) => boolean) | undefined;
+  return (text) => {
+    if (text.length < minWordLength) return false;
+    if (strings.has(text)) return true;
+    findString ??= secretFinder(strings);
+    if (findString(text).length > 0) return true;
+    hasMember ??= memberFinder(secrets, openTexts);
+    return hasMember(text);
+  };
+}
+
+function memberFinder(secrets: SecretTexts["secrets"], openTexts: ReadonlySet<string>): (text: string) => boolean {
+  const documents = [...new Set(secrets.flat())].map(documentTexts);
+  const collections = [...secrets.filter(({ length }) => length > 1), ...documents]
     .map((members) => members.filter((text) => isSearchable(text) && !openTexts.has(text)))
     .filter(({ length }) => length > 0);
   const members = new Set(collections.flat());
-  const findString = secretFinder(strings.filter(isSearchable));
-  const findMember = secretFinder(members);
-  const hasCollection = (text: string): boolean =>
+  let find: ReturnType<typeof secretFinder> | undefined;
+  const hasAll = (text: string): boolean =>
     collections.some((all) => all.every((each) => spellingsOf(each).some((spelling) => text.includes(spelling))));
-  return (text) =>
-    members.has(text) ||
-    findString(text).length > 0 ||
-    (documentOrProse.test(text) && findMember(text).length > 0) ||
-    hasCollection(text);
+  return (text) => {
+    if (members.has(text) || hasAll(text)) return true;
+    if (!documentOrProse.test(text)) return false;
+    find ??= secretFinder(members);
+    return find(text).length > 0;
+  };
 }
 
 function isSearchable(text: string): boolean {
