@@ -46,6 +46,13 @@ it("every page and heading that landform's messages and comments name exists", (
   expect(links.filter((link) => isDead(link, "README.md"))).toEqual([]);
 });
 
+it("pages for users do not link to source or test files", () => {
+  const isCode = (link: string) => /\.\.\/(?:packages|providers|tests|scripts|bench)\b/.test(link);
+  const forUsers = pages.filter((page) => !page.startsWith("docs/contributing/"));
+  const links = forUsers.flatMap((page) => relativeLinksOf(page).map((link) => `${page}: ${link}`));
+  expect(links.filter(isCode)).toEqual([]);
+});
+
 it.each(["docs", "docs/contributing/decisions"])("the index of %s lists every page", (folder) => {
   const index = read(`${folder}/index.md`);
   const unlisted = filesBelow(folder, /\.md$/)
