@@ -88,6 +88,15 @@ describe("planned actions by release", () => {
   });
 });
 
+it("counts forgotten objects as OpenTofu 1.12.6 does", async () => {
+  const run = inDirectory({ "a.tf": 'resource "terraform_data" "a" {\nlifecycle { destroy = false }\n}' });
+  await run("tofu apply -auto-approve");
+  const replaced = await run("tofu apply -auto-approve -no-color -replace=terraform_data.a");
+  expect(replaced.text).toContain("Apply complete! Resources: 1 added, 0 changed, 0 destroyed.");
+  const destroyed = await run("tofu destroy -auto-approve -no-color -suppress-forget-errors");
+  expect(destroyed.text).toContain("Destroy complete! Resources: 0 destroyed.");
+});
+
 describe("what later releases add", () => {
   const winrm =
     'resource "terraform_data" "a" {\nprovisioner "remote-exec" {\ninline = []\nconnection {\ntype = "winrm"\nhost = "h"\n}\n}\n}';

@@ -39,8 +39,6 @@ export const languageFeatures = {
   markedDynamicForEach: { terraform: "1.10", tofu: always },
   /** `element` takes a negative index into a tuple. */
   negativeTupleElements: { terraform: "1.12", tofu: "1.10" },
-  /** A comparison with null is not sensitive because of a nested value. */
-  shallowNullComparisons: { tofu: "1.12" },
   shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
   /** `try` and `can` are unknown if their argument refers to anything that is not wholly known. */
   tryWaitsForReferences: { terraform: before("1.6") },

@@ -29,10 +29,8 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
-import { languageHas } from "@landform/dialect";
 import type { BinaryOperator, UnaryExpression } from "../syntax/expression.js";
 import type { Scope } from "./scope.js";
-import { dialectOf } from "./scope-lookup.js";
 
 /** An operator on values that have its operand type. */
 export interface BinaryOperation {
@@ -83,12 +81,11 @@ function unlessNull(apply: (left: Value, right: Value) => Value): BinaryOperatio
   return (left, right) => (left.kind === "null" || right.kind === "null" ? nullOperand : apply(left, right));
 }
 
-/** In most releases, nested marks count even in a comparison with null, which nested values cannot affect. */
+/** Nested marks count even in a comparison with null. They do in OpenTofu 1.12 too, although its changelog says otherwise. */
 function withAllMarks(apply: (left: Value, right: Value) => Value): BinaryOperation["apply"] {
-  return (left, right, scope) => {
+  return (left, right) => {
     const result = apply(left, right);
-    if ((left.kind === "null") === (right.kind === "null") || languageHas(dialectOf(scope), "shallowNullComparisons"))
-      return result;
+    if ((left.kind === "null") === (right.kind === "null")) return result;
     return withMarks(result, deepMarksOf(left.kind === "null" ? right : left));
   };
 }

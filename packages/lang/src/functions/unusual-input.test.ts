@@ -81,7 +81,7 @@ describe("differences between dialects", () => {
     { source: 'regex("\\\\p{ascii}\\\\p{Cased_Letter}\\\\p{Assigned}", "éaBc")', dialect: "tofu", want: '"aBc"' },
     { source: 'replace("a1", "/\\\\P{Letter}/", "")', dialect: "tofu", want: '"a"' },
     { source: 'can(regex("\\\\p{Letter}", "a"))', dialect: "terraform", want: "false" },
-    { source: "{ a = sensitive(1) } == null", dialect: "tofu", want: "false" },
+    { source: "{ a = sensitive(1) } == null", dialect: "tofu", want: "sensitive(false)" },
     { source: "sensitive({}) != null", dialect: "tofu", want: "sensitive(true)" },
     { source: "{ a = sensitive(1) } == null", dialect: "terraform-1.15", want: "sensitive(false)" },
   ])("$source in $dialect", ({ source, dialect, want }) => {

@@ -3,8 +3,8 @@ import type { AppliedCounts } from "../run/apply-counts.js";
 /** `Apply complete! Resources: 1 added, 0 changed, 0 destroyed.` */
 export function resultLine(counts: AppliedCounts, destroying: boolean): string {
   const { imported, added, changed, destroyed, forgotten, invoked } = counts;
+  if (destroying) return `Destroy complete! Resources: ${destroyed} destroyed.`;
   const forgottenPart = forgotten > 0 ? `, ${forgotten} forgotten` : "";
-  if (destroying) return `Destroy complete! Resources: ${destroyed} destroyed${forgottenPart}.`;
   const importedPart = imported > 0 ? `${imported} imported, ` : "";
   const invokedPart = invoked > 0 ? ` Actions: ${invoked} invoked.` : "";
   return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}`;
