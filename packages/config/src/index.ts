@@ -21,7 +21,8 @@ export {
   forEachProblemsInTofu,
 } from "./evaluate/for-each-problems.js";
 export { ModuleEvaluator } from "./evaluate/module-evaluator.js";
-export { StaticEvaluator, type StaticSurroundings } from "./evaluate/static-evaluator.js";
+export { StaticContext } from "./evaluate/static-context.js";
+export type { StaticSurroundings } from "./evaluate/static-module.js";
 export { undeclaredLocal, undeclaredVariable } from "./evaluate/undeclared-value.js";
 export { type AskForInputs, askForInputsIn } from "./inputs/ask-for-inputs.js";
 export type { InputSource, InputValue, RawInput } from "./inputs/input-value.js";

@@ -1,4 +1,4 @@
-import { type AskForInputs, askForInputsIn, type EncryptionConfig, type StaticEvaluator } from "@landform/config";
+import { type AskForInputs, askForInputsIn, type EncryptionConfig, type StaticContext } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { type Encryption, noEncryption } from "./encryption.js";
@@ -7,7 +7,7 @@ export interface EncryptionSource {
   /** Of the root module. */
   readonly config: EncryptionConfig | undefined;
   /** Of the root module. */
-  readonly evaluator: StaticEvaluator;
+  readonly evaluator: StaticContext;
   readonly askForInputs: AskForInputs;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The working directory of external programs. */

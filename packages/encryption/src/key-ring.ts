@@ -1,4 +1,4 @@
-import type { EncryptionConfig, KeyProviderConfig, StaticEvaluator } from "@landform/config";
+import type { EncryptionConfig, KeyProviderConfig, StaticContext } from "@landform/config";
 import { objectValue, type Value, withoutMarksDeep } from "@landform/cty";
 import { type DiagnosticList, type DiagnosticSink, messageOf, quoted } from "@landform/diagnostics";
 import { type Expression, type Traversal, traversalsIn } from "@landform/hcl";
@@ -18,11 +18,11 @@ import { partsOf } from "./methods-of-target.js";
 /** The key providers of an `encryption` block, with the keys that they have made for this run. */
 export class KeyRing {
   readonly config: EncryptionConfig;
-  readonly evaluator: StaticEvaluator;
+  readonly evaluator: StaticContext;
   readonly surroundings: KeyProviderContext;
   readonly #newKeys = new Map<string, Promise<NewKey | KeyProblem>>();
 
-  constructor(config: EncryptionConfig, evaluator: StaticEvaluator, surroundings: KeyProviderContext) {
+  constructor(config: EncryptionConfig, evaluator: StaticContext, surroundings: KeyProviderContext) {
     this.config = config;
     this.evaluator = evaluator;
     this.surroundings = surroundings;

@@ -22,7 +22,7 @@ import { referencesIn } from "@landform/lang";
 import { prepareInputValue } from "../inputs/prepare-input-value.js";
 import type { VariableConfig } from "../variable.js";
 import { ModuleEvaluator } from "./module-evaluator.js";
-import type { CallEvaluator, StaticModule, StaticSurroundings } from "./static-evaluator.js";
+import type { CallEvaluator, StaticModule, StaticSurroundings } from "./static-module.js";
 
 /** The rules of Terraform 1.15 for module sources and versions: only `const` variables have values. */
 export class ConstCalls implements CallEvaluator {

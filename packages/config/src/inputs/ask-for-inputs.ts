@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { type Body, justAttributes } from "@landform/hcl";
-import type { StaticEvaluator } from "../evaluate/static-evaluator.js";
+import type { StaticContext } from "../evaluate/static-context.js";
 
 /** Ask for the root variables that static evaluation found to have no value. Resolves to the number of answers so far. */
 export type AskForInputs = () => Promise<number>;
@@ -22,7 +22,7 @@ export async function retryWithInputs<Result extends { readonly diagnostics: rea
 /** Ask for the variables without a value that the arguments in `bodies` need. Problems are left to their real evaluation. */
 export async function askForInputsIn(
   bodies: readonly Body[],
-  { evaluator, askForInputs }: { readonly evaluator: StaticEvaluator; readonly askForInputs: AskForInputs },
+  { evaluator, askForInputs }: { readonly evaluator: StaticContext; readonly askForInputs: AskForInputs },
 ): Promise<void> {
   await retryWithInputs(() => {
     const diags = new DiagnosticList();

@@ -2,12 +2,8 @@ import { DiagnosticList, type SourceRange, type WithDiagnostics } from "@landfor
 import { hasFeature } from "@landform/dialect";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { ConstCalls } from "../evaluate/const-calls.js";
-import {
-  type CallEvaluator,
-  StaticEvaluator,
-  type StaticModule,
-  type StaticSurroundings,
-} from "../evaluate/static-evaluator.js";
+import { StaticContext } from "../evaluate/static-context.js";
+import type { CallEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-module.js";
 import { buildModuleCall } from "../merge/build-module-call.js";
 import type { ModuleDraft } from "../merge/module-draft.js";
 import type { ModuleCall } from "../module.js";
@@ -17,7 +13,7 @@ import { withProgramFunctions } from "./program-files.js";
 export interface EarlyValues {
   readonly calls: ReadonlyMap<string, ModuleCall>;
   /** For the backend and the encryption. */
-  readonly evaluator: StaticEvaluator;
+  readonly evaluator: StaticContext;
   readonly callEvaluator: CallEvaluator;
 }
 
@@ -38,7 +34,7 @@ export function evaluateEarly(
     ...(functions && { functions: withProgramFunctions(functions, module.draft.program) }),
   };
   const diags = new DiagnosticList();
-  const evaluator = new StaticEvaluator(module, surroundings);
+  const evaluator = new StaticContext(module, surroundings);
   const constants = hasFeature(context.dialect, "constModuleSources")
     ? new ConstCalls(module, surroundings)
     : undefined;

@@ -6,7 +6,8 @@ import { featureNote, hasFeature } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { joinablePath, withSlashes } from "@landform/system";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
-import type { CallEvaluator, StaticEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-evaluator.js";
+import type { StaticContext } from "../evaluate/static-context.js";
+import type { CallEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-module.js";
 import { type AskForInputs, retryWithInputs } from "../inputs/ask-for-inputs.js";
 import type { LifecycleRuleConfig } from "../lifecycle-rule.js";
 import { buildModule, buildVariable } from "../merge/build-module.js";
@@ -82,7 +83,7 @@ export interface LoadedConfig {
   /** The text of each file, by its name as in source ranges. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
   /** OpenTofu: evaluates arguments of the root module that are needed before planning, such as those of the backend. */
-  readonly evaluator: StaticEvaluator;
+  readonly evaluator: StaticContext;
 }
 
 /**
@@ -149,7 +150,7 @@ interface PendingModule {
 
 interface BuiltNode {
   readonly node: ModuleNode;
-  readonly evaluator: StaticEvaluator;
+  readonly evaluator: StaticContext;
 }
 
 /**

@@ -7,7 +7,7 @@ import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
 import { constantOf } from "../decode/literal.js";
 import { versionRequirementOf } from "../decode/version-requirement.js";
-import type { CallEvaluator } from "../evaluate/static-evaluator.js";
+import type { CallEvaluator } from "../evaluate/static-module.js";
 import type { ModuleCall } from "../module.js";
 
 /** Find out where the code of a called module is. */

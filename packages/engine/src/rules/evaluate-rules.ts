@@ -1,4 +1,4 @@
-import { type LifecycleRuleConfig, prepareInputValue, StaticEvaluator } from "@landform/config";
+import { type LifecycleRuleConfig, prepareInputValue, StaticContext } from "@landform/config";
 import { containsMarked, isWhollyKnown, unknownValue } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { LifecycleRule } from "@landform/plan";
@@ -45,7 +45,7 @@ function ruleScope(
   diags: DiagnosticSink,
 ): RuleScope {
   const { config, dialect, workspace, directories } = context;
-  const evaluator = new StaticEvaluator(
+  const evaluator = new StaticContext(
     {
       ...config.module,
       path: [],

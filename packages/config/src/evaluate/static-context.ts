@@ -1,14 +1,5 @@
-import { formatModule, formatReference, type Module as ModulePath, type Reference } from "@landform/addrs";
-import {
-  conversionErrorMessage,
-  dynamicUnknown,
-  isConversionError,
-  string,
-  stringValue,
-  unknownValue,
-  type Value,
-  withMark,
-} from "@landform/cty";
+import { formatModule, formatReference, type Reference } from "@landform/addrs";
+import { conversionErrorMessage, isConversionError, type Value, withMark } from "@landform/cty";
 import {
   type Diagnostic,
   DiagnosticList,
@@ -17,7 +8,7 @@ import {
   nowhere,
   type SourceRange,
 } from "@landform/diagnostics";
-import { type Feature, hasFeature, languageOf } from "@landform/dialect";
+import { type Feature, hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   type Body,
@@ -25,50 +16,17 @@ import {
   type Expression,
   evaluate,
   expressionError,
-  type FunctionTable,
   justAttributes,
   missingItemRange,
-  type ResolvedReference,
-  type Scope,
-  type ScopeReference,
 } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
-import type { DecodeContext } from "../decode/decode-context.js";
 import { withStaticValueNotes } from "../decode/unsupported-features.js";
-import { directoryFromRoot } from "../load/directory-from-root.js";
 import type { LocalConfig } from "../module.js";
 import type { VariableConfig } from "../variable.js";
 import { convertToConstraint } from "./convert-to-constraint.js";
 import { forEachProblemsInTofu } from "./for-each-problems.js";
-
-/** What a module can know before anything is planned: its inputs and locals, as far as they are made of constants. */
-export interface StaticModule {
-  readonly path: ModulePath;
-  readonly directory: string;
-  readonly variables: ReadonlyMap<string, VariableConfig>;
-  readonly locals: ReadonlyMap<string, LocalConfig>;
-  /** The value given for a variable; `undefined` when it could not be told, which was reported. */
-  readonly inputs: (variable: VariableConfig, diags: DiagnosticSink) => Value | undefined;
-}
-
-/** What is the same in all modules. */
-export interface StaticSurroundings extends Pick<DecodeContext, "dialect"> {
-  /** Undefined if it is not known. */
-  readonly workspace: string | undefined;
-  readonly rootDirectory: string;
-  readonly workingDirectory: string;
-  readonly functions?: FunctionTable;
-}
-
-/** Evaluates what the loader needs of one module to find the modules that it calls. */
-export interface CallEvaluator {
-  /** The `source` or `version` of a call. `undefined` when it failed, which was reported. */
-  callArgument(callName: string, attribute: Attribute, diags: DiagnosticSink): Value | undefined;
-  /** Inputs for the module that a call with this body makes, from its arguments. */
-  inputsFromCall(callName: string, body: Body): StaticModule["inputs"];
-  /** `subject` as messages have it. */
-  inModule(subject: string): string;
-}
+import { ModuleEvaluator } from "./module-evaluator.js";
+import type { CallEvaluator, StaticModule, StaticSurroundings } from "./static-module.js";
 
 /** What is being evaluated, for messages, and the one inside which that became necessary. */
 interface Frame {
@@ -80,17 +38,26 @@ interface Frame {
 }
 
 /**
- * Evaluates expressions of one module that are needed before planning. In OpenTofu they may use inputs and locals (its
+ * The rules and messages for expressions that are needed before planning. In OpenTofu they may use inputs and locals (its
  * "static context"); in Terraform they are constants.
  */
-export class StaticEvaluator implements CallEvaluator {
+export class StaticContext implements CallEvaluator {
   readonly #module: StaticModule;
   readonly #surroundings: StaticSurroundings;
-  readonly #known = new Map<string, { readonly value: Value; readonly problems: readonly Diagnostic[] }>();
+  readonly #evaluator: ModuleEvaluator;
+  readonly #variables = new Map<string, Value>();
+  /** The innermost expression that is being evaluated. */
+  #frame: Frame = { subject: "", range: nowhere };
 
   constructor(module: StaticModule, surroundings: StaticSurroundings) {
     this.#module = module;
     this.#surroundings = surroundings;
+    this.#evaluator = new ModuleEvaluator(module, surroundings, {
+      variable: (name, range, diags) => this.#variable(name, this.#frame, range, diags),
+      local: (local, diags) => this.#local(local, diags),
+      localProblem: (name, range, pending) => this.#localProblem(name, range, pending),
+      missingAttribute,
+    });
   }
 
   /**
@@ -140,7 +107,7 @@ export class StaticEvaluator implements CallEvaluator {
     for (const { detail, extra } of value === undefined ? [] : forEachProblemsInTofu(value, { unknown })) {
       const summary = "Invalid for_each argument";
       const problem = { summary, detail, subject: forEach.range, ...(extra && { extra }) };
-      diags.add(expressionError(problem, forEach, this.#scope(frame)));
+      diags.add(expressionError(problem, forEach, this.#evaluator.scope));
     }
   }
 
@@ -149,7 +116,7 @@ export class StaticEvaluator implements CallEvaluator {
     for (const { name, constant, range: declared } of this.#module.variables.values()) {
       if (constant !== true) continue;
       const frame: Frame = { subject: this.inModule(""), range: range ?? nowhere };
-      this.#named("var", name, frame, declared, diags);
+      this.#variable(name, frame, declared, diags);
     }
   }
 
@@ -180,52 +147,17 @@ export class StaticEvaluator implements CallEvaluator {
     const { names } = frame;
     const references = referencesIn(expression, problems, { dialect, ...(names && { except: names }) });
     for (const reference of references) checkAvailable(reference, frame, problems);
-    const value = problems.hasErrors ? undefined : evaluate(expression, this.#scope(frame), problems);
+    const outer = this.#frame;
+    this.#frame = frame;
+    const value = problems.hasErrors ? undefined : this.#evaluator.evaluate(expression, problems, names);
+    this.#frame = outer;
     problems.addTo(diags);
-    return problems.hasErrors ? undefined : value;
+    return value;
   }
 
-  #scope(frame: Frame): Scope {
-    const { dialect, functions } = this.#surroundings;
-    return {
-      ...(frame.names && { variables: frame.names }),
-      resolve: (reference, sink) => this.#resolve(reference, frame, sink),
-      ...(functions && { functions }),
-      dialect: languageOf(dialect),
-    };
-  }
-
-  #resolve(reference: ScopeReference, frame: Frame, diags: DiagnosticSink): ResolvedReference | undefined {
-    const [step] = reference.steps;
-    if (step?.kind !== "attribute" || !staticRoots.has(reference.root)) return undefined;
-    const { range } = reference.traversal;
-    return { value: this.#named(reference.root, step.name, frame, range, diags), stepsTaken: 1 };
-  }
-
-  #named(root: string, name: string, frame: Frame, range: SourceRange, diags: DiagnosticSink): Value {
-    switch (root) {
-      case "var":
-        return this.#once(`var.${name}`, diags, (sink) => this.#variable(name, frame, range, sink));
-      case "local":
-        return this.#once(`local.${name}`, diags, (sink) => this.#local(name, frame, range, sink));
-      case "path":
-        return this.#path(name, range, diags);
-      default:
-        return this.#program(name, range, diags);
-    }
-  }
-
-  /** Values are worked out once; what went wrong is told to each who asks. */
-  #once(name: string, diags: DiagnosticSink, compute: (diags: DiagnosticSink) => Value | undefined): Value {
-    const known = this.#known.get(name);
-    const problems = new DiagnosticList();
-    const result = known ?? { value: compute(problems) ?? dynamicUnknown, problems: problems.items };
-    if (!problems.hasErrors) this.#known.set(name, result);
-    for (const problem of result.problems) diags.add(problem);
-    return result.value;
-  }
-
+  /** A value is worked out once. A failure is reported to each reader. */
   #variable(name: string, frame: Frame, range: SourceRange, diags: DiagnosticSink): Value | undefined {
+    if (this.#variables.has(name)) return this.#variables.get(name);
     const variable = this.#module.variables.get(name);
     if (variable === undefined) {
       const detail = `Undefined variable var.${name}`;
@@ -241,6 +173,7 @@ export class StaticEvaluator implements CallEvaluator {
     const given = this.#module.inputs(variable, problems);
     const value = given && this.#prepare(variable, given, problems);
     this.#explain(`var.${name}`, frame, problems, diags);
+    if (value !== undefined && !problems.hasErrors) this.#variables.set(name, value);
     return value;
   }
 
@@ -262,22 +195,20 @@ export class StaticEvaluator implements CallEvaluator {
     return variable.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   }
 
-  #local(name: string, frame: Frame, range: SourceRange, diags: DiagnosticSink): Value | undefined {
+  #localProblem(name: string, range: SourceRange, pending: readonly string[]): Diagnostic | undefined {
     const local = this.#module.locals.get(name);
-    if (local === undefined) {
-      const detail = `Undefined local local.${name}`;
-      diags.add({ severity: "error", summary: "Undefined local", detail, subject: range });
-      return undefined;
-    }
-    const inner: Frame = { subject: this.inModule(`local.${name}`), range: local.range, outer: frame };
-    if (isInside(inner.subject, frame)) {
-      const detail = `${inner.subject} is self referential`;
-      diags.add({ severity: "error", summary: "Circular reference", detail, subject: local.range });
-      return undefined;
-    }
+    if (local === undefined)
+      return { severity: "error", summary: "Undefined local", detail: `Undefined local local.${name}`, subject: range };
+    if (!pending.includes(name)) return undefined;
+    const detail = `${this.inModule(`local.${name}`)} is self referential`;
+    return { severity: "error", summary: "Circular reference", detail, subject: local.range };
+  }
+
+  #local({ name, range, expression }: LocalConfig, diags: DiagnosticSink): Value | undefined {
+    const outer = this.#frame;
     const problems = new DiagnosticList();
-    const value = this.#evaluate(local.expression, inner, problems);
-    this.#explain(`local.${name}`, frame, problems, diags);
+    const value = this.#evaluate(expression, { subject: this.inModule(`local.${name}`), range, outer }, problems);
+    this.#explain(`local.${name}`, outer, problems, diags);
     return value;
   }
 
@@ -288,45 +219,27 @@ export class StaticEvaluator implements CallEvaluator {
     const detail = `${frame.subject} needs ${this.inModule(name)}, which has no value. Fix the error about that first.`;
     diags.add({ severity: "error", summary: "Unable to compute static value", detail, subject: frame.range });
   }
-
-  #path(name: string, subject: SourceRange, diags: DiagnosticSink): Value {
-    const { workingDirectory, rootDirectory } = this.#surroundings;
-    if (name === "module") return stringValue(directoryFromRoot(rootDirectory, this.#module.directory));
-    if (name === "root") return stringValue(".");
-    if (name === "cwd") return stringValue(workingDirectory);
-    const suggestion = didYouMean(name, ["cwd", "module", "root"]);
-    const detail = `There is no path.${name}.${suggestion || " Use path.module, path.root or path.cwd."}`;
-    diags.add({ severity: "error", summary: 'Invalid "path" attribute', detail, subject });
-    return dynamicUnknown;
-  }
-
-  #program(name: string, subject: SourceRange, diags: DiagnosticSink): Value {
-    if (name === "workspace") return workspaceValue(this.#surroundings);
-    const isApplying = name === "applying";
-    diags.add({
-      severity: "error",
-      summary: isApplying ? "Invalid attribute in static context" : 'Invalid "terraform" attribute',
-      detail: isApplying
-        ? "This value is needed before planning, when terraform.applying has no value yet. Remove the reference."
-        : `There is no terraform.${name}. For the name of the workspace, use terraform.workspace.`,
-      subject,
-    });
-    return dynamicUnknown;
-  }
 }
 
-export function workspaceValue({ workspace }: StaticSurroundings): Value {
-  return workspace === undefined ? unknownValue(string) : stringValue(workspace);
+function missingAttribute(root: string, name: string, subject: SourceRange): Diagnostic {
+  const error = (summary: string, detail: string): Diagnostic => ({ severity: "error", summary, detail, subject });
+  if (root === "path") {
+    const suggestion = didYouMean(name, ["cwd", "module", "root"]) || " Use path.module, path.root or path.cwd.";
+    return error('Invalid "path" attribute', `There is no path.${name}.${suggestion}`);
+  }
+  return name === "applying"
+    ? error(
+        "Invalid attribute in static context",
+        "This value is needed before planning, when terraform.applying has no value yet. Remove the reference.",
+      )
+    : error(
+        'Invalid "terraform" attribute',
+        `There is no terraform.${name}. For the name of the workspace, use terraform.workspace.`,
+      );
 }
 
 /** Of a longer chain of references, only the end and the outermost link are reported. */
 const longestChain = 10;
-
-const staticRoots: ReadonlySet<string> = new Set(["var", "local", "path", "terraform", "tofu"]);
-
-function isInside(subject: string, frame: Frame | undefined): boolean {
-  return frame !== undefined && (frame.subject === subject || isInside(subject, frame.outer));
-}
 
 /** Report what a static context can't refer to. */
 function checkAvailable(reference: Reference, frame: Frame, diags: DiagnosticSink): void {
