@@ -1,7 +1,7 @@
 import { type AnalyzedModule, elementsOf, type SourceFile } from "@landform/analysis";
 import type { Module } from "@landform/config";
 import { asString, containsMarked, type Value, withoutMarks } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import { groupBy, memoize } from "@landform/diagnostics";
 import { appendLineTo, nearestName } from "@landform/hcl";
 import { relativePath } from "../../baseline/baseline-file.js";
 import { writtenAt } from "../../context/extra-files.js";
@@ -63,19 +63,26 @@ export function mayShowSecret(
   first: number,
   last: number,
 ): boolean {
-  const isShown = ({ filename, start, end }: SourceRange): boolean =>
-    filename === file.path && start.line <= last && end.line >= first;
-  const shown = runsOf(module, context).flatMap(({ environment, module: { root } }) =>
-    [...environment.values].flatMap(([name, all]) =>
-      all.flatMap(({ value, nameRange, range }) => {
-        const places = [nameRange, range].flatMap((each) => (each ? writtenAt(each, environment) : []));
-        return places.some(isShown) ? [mayBeSecret(name, value, root.module.variables)] : [];
-      }),
-    ),
-  );
+  const lines = linesByFile(module)(context).get(file.path) ?? [];
+  const shown = lines.filter(({ range }) => range.start.line <= last && range.end.line >= first);
   // Nothing is known of a line that gives no value.
-  return shown.length === 0 || file.syntaxProblems.length > 0 || shown.includes(true);
+  return shown.length === 0 || file.syntaxProblems.length > 0 || shown.some(({ isSecret }) => isSecret);
 }
+
+/** The names and values that the environments write, by file. They are collected once for all snippets. */
+const linesByFile = memoize((module: AnalyzedModule) =>
+  memoize((context: LintContext) => {
+    const written = runsOf(module, context).flatMap(({ environment, module: { root } }) =>
+      [...environment.values].flatMap(([name, all]) =>
+        all.flatMap(({ value, nameRange, range }) => {
+          const isSecret = mayBeSecret(name, value, root.module.variables);
+          return [nameRange, range].flatMap((each) => (each ? { range: writtenAt(each, environment), isSecret } : []));
+        }),
+      ),
+    );
+    return groupBy(written, ({ range }) => range.filename);
+  }),
+);
 
 /** A misspelled name counts as the variable that it is close to. An unknown value may be a word whose quotes are missing. */
 function mayBeSecret(name: string, value: Value, variables: Module["variables"]): boolean {
