@@ -137,7 +137,7 @@ async function callFunction<P extends Parameters, V, W>(
     await Promise.all(args.map((arg, index) => problemsOf(parameters[index] ?? variadic, arg, index)))
   ).flat();
   const [first] = problems;
-  // All are told, and the first argument is to blame: so does the Go framework.
+  // Report all messages against the first invalid argument, as the Go framework does.
   if (first !== undefined) return { error: { ...first, message: problems.map(({ message }) => message).join("\n") } };
   const positional = parameters.map((parameter, index) => {
     const arg = args[index];

@@ -22,6 +22,6 @@ export interface Transfer {
   readonly partners: readonly string[];
   /** Empty if objects only leave. */
   readonly arrivals: readonly ObjectMove[];
-  /** Opens the state of a root that waits for the next round without a preview. */
+  /** The project through which the move opens this root's state. Set only if the root has no plan or preview with one. */
   readonly project?: Project | undefined;
 }

@@ -65,7 +65,7 @@ export class ProviderFunctions {
     const before = this.#swapPending(undefined);
     const result = work();
     const calls = this.#swapPending(before);
-    // What waits for something itself settles what it evaluates.
+    // Asynchronous work resolves its own provider function calls.
     if (calls === undefined || result instanceof Promise) return result;
     return Promise.all(Array.from(calls.values(), (call) => call())).then(() => this.settle(work));
   }
