@@ -47,6 +47,7 @@ output "open" { value = "visible" }
     expect(text, command).toContain("visible");
   }
   expect(run("state show terraform_data.a")).toContain("(sensitive value)");
-  expect(run("console", "module.m.key\n")).toBe("(sensitive value)\n");
+  // On a busy machine, a line about the lock comes first.
+  expect(run("console", "module.m.key\n")).toMatch(/^(Acquiring state lock.*\n)?\(sensitive value\)\n$/);
   expect(JSON.parse(run("output -json")).copy).toEqual({ sensitive: false, type: "string", value: "PLANTED" });
 });
