@@ -1,10 +1,8 @@
-import { existsSync } from "node:fs";
-import path from "node:path";
+import type { Environment } from "@landform/analysis";
 import { messageOf } from "@landform/diagnostics";
-import { dataDirectoryOf, loadCliConfig } from "@landform/installer";
-import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
-import { PlanWatch } from "@landform/project/watch";
-import { withOtherStates } from "@landform/stacks/other-states";
+import type { VariableOption } from "@landform/project";
+import type { PlanWatch } from "@landform/project/watch";
+import { watchEnvironment } from "@landform/stacks/watch";
 import {
   type CodeLens,
   CodeLensRefreshRequest,
@@ -13,7 +11,10 @@ import {
   ShowMessageNotification,
 } from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
+import { withChosenFiles } from "../workspace/chosen-files.js";
 import type { Document } from "../workspace/document.js";
+import { followed } from "../workspace/followed.js";
+import { environmentsOfFile } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { planLenses } from "./plan-lenses.js";
 import { type ShownPlan, shownPlan } from "./shown-plan.js";
@@ -26,15 +27,18 @@ interface PlanStatus {
 }
 
 interface Running {
-  readonly directory: string;
-  readonly variableFiles: string;
+  /** The file in which the plan was started. */
+  readonly document: Document;
+  readonly environment: Environment;
+  /** The settings that have selected the environment and its variable files. */
+  choice: string;
   /** A failure is also shown as a message. True only until the first result. */
   announcesFailure: boolean;
   watch?: PlanWatch;
   shown?: ShownPlan;
 }
 
-/** The one root module that an editor has asked to plan. */
+/** The one environment that an editor has asked to plan. */
 export class EditorPlan {
   readonly #connection: Connection;
   readonly #workspace: Workspace;
@@ -45,8 +49,9 @@ export class EditorPlan {
     this.#workspace = workspace;
     workspace.onChange(() => {
       const running = this.#running;
-      if (running !== undefined && running.variableFiles !== workspace.settings.variableFiles.join("\n"))
-        this.#run(running.directory);
+      if (running === undefined || running.choice === choiceIn(workspace)) return;
+      running.choice = choiceIn(workspace);
+      this.#followChoice(running).catch((bug) => logBug(connection, bug));
     });
   }
 
@@ -54,13 +59,14 @@ export class EditorPlan {
     return this.#running !== undefined;
   }
 
-  /** Start to plan the root module of `file`, in place of any other. Returns the reason if it cannot be planned. */
+  /** Start to plan the environment that a file follows, in place of any other. Returns the reason if there is none. */
   async start(file: string, announcesFailure: boolean): Promise<string | undefined> {
-    const directory = await this.#rootOf(path.posix.dirname(file));
-    if (directory === undefined) return undefined;
-    if (unitFileIn(directory, this.#workspace.env) !== undefined)
-      return 'A Terragrunt unit cannot be planned in the editor. Run "landform plan" there.';
-    this.#run(directory, announcesFailure);
+    const document = await this.#workspace.document(file);
+    const candidates = document ? await this.#followedIn(document) : [];
+    if (document === undefined || candidates.length === 0)
+      return "This file belongs to no single module. Open a file of the module or the unit that you want to plan.";
+    const environment = await this.#chooseFrom(candidates);
+    if (environment !== undefined) this.#run(document, environment, announcesFailure);
     return undefined;
   }
 
@@ -81,26 +87,33 @@ export class EditorPlan {
     return shown === undefined ? [] : planLenses(document, shown);
   }
 
-  /** A directory that is initialized, or that nothing calls, is a root module. Undefined if the user chooses none. */
-  async #rootOf(directory: string): Promise<string | undefined> {
-    const { path: data } = dataDirectoryOf(directory, this.#workspace.env);
-    if (existsSync(data) || existsSync(path.join(directory, "terraform.tfstate"))) return directory;
-    const roots = [...new Set((await this.#workspace.callers(directory)).map(({ module }) => module.directory))].sort();
-    if (roots.length <= 1) return roots[0] ?? directory;
-    const [folder = directory] = this.#workspace.folders;
-    const choices = roots.map((root) => ({ title: path.relative(folder, root) || ".", root }));
-    const question = "Several root modules call this module. Which one do you want to plan?";
-    const answer = await this.#connection.window.showInformationMessage(question, ...choices);
-    return choices.find(({ title }) => title === answer?.title)?.root;
+  async #followedIn(document: Document): Promise<readonly Environment[]> {
+    return followed(await environmentsOfFile(document, this.#workspace), this.#workspace.settings.environment);
   }
 
-  #run(directory: string, announcesFailure = false): void {
+  /** Undefined if the user chooses none. */
+  async #chooseFrom(candidates: readonly Environment[]): Promise<Environment | undefined> {
+    if (candidates.length === 1) return candidates[0];
+    const question = "Several root modules use this module. Which one do you want to plan?";
+    const titles = candidates.map(({ name }) => ({ title: name }));
+    const answer = await this.#connection.window.showInformationMessage(question, ...titles);
+    return candidates.find(({ name }) => name === answer?.title);
+  }
+
+  /** Plan again after the settings have changed. The root module stays the same if the new choice allows that. */
+  async #followChoice(running: Running): Promise<void> {
+    const candidates = await this.#followedIn(running.document);
+    const { moduleDirectory } = running.environment;
+    const environment =
+      candidates.find((each) => each.moduleDirectory === moduleDirectory) ?? (await this.#chooseFrom(candidates));
+    if (this.#running !== running) return;
+    if (environment === undefined) await this.stop();
+    else this.#run(running.document, environment);
+  }
+
+  #run(document: Document, environment: Environment, announcesFailure = false): void {
     void this.#running?.watch?.close();
-    const running: Running = {
-      directory,
-      announcesFailure,
-      variableFiles: this.#workspace.settings.variableFiles.join("\n"),
-    };
+    const running: Running = { document, environment, announcesFailure, choice: choiceIn(this.#workspace) };
     this.#running = running;
     this.#follow(running).catch(async (bug: unknown) => {
       logBug(this.#connection, bug);
@@ -113,9 +126,9 @@ export class EditorPlan {
 
   async #follow(running: Running): Promise<void> {
     const planning = (): void =>
-      this.#show(running, { state: "planning", text: "Planning", detail: running.directory });
+      this.#show(running, { state: "planning", text: "Planning", detail: running.environment.name });
     planning();
-    const watch = await openWatch(running.directory, this.#workspace);
+    const watch = await openWatch(running.environment, this.#workspace);
     if (this.#running !== running) return;
     running.watch = watch;
     for (let planned = await watch.plan(); planned !== undefined; planned = await watch.plan()) {
@@ -128,7 +141,7 @@ export class EditorPlan {
     }
   }
 
-  #show({ directory, announcesFailure }: Running, { state, text, detail }: PlanStatus): void {
+  #show({ environment: { directory }, announcesFailure }: Running, { state, text, detail }: PlanStatus): void {
     // The editor may be gone.
     const ignore = (): void => {};
     this.#connection.sendNotification("landform/plan", { state, directory, text, detail }).catch(ignore);
@@ -141,15 +154,12 @@ export class EditorPlan {
   }
 }
 
-async function openWatch(directory: string, { env, settings }: Workspace): Promise<PlanWatch> {
-  const variables = settings.variableFiles
-    .map((name) => path.resolve(directory, name))
-    .filter((file) => existsSync(file))
-    .map((file): VariableOption => ({ kind: "file", path: file }));
-  const { dialect } = await chooseDialect({ directory, env, program: "landform", state: { variables } });
-  const { value: cliConfig } = await loadCliConfig(env, dialect);
-  return new PlanWatch({
-    project: { directory, dialect, env, variables, cliConfig },
-    prepare: async (project) => ({ project: withOtherStates(project, []) }),
-  });
+function choiceIn({ settings }: Workspace): string {
+  return [settings.environment, ...settings.variableFiles].join("\n");
+}
+
+async function openWatch(given: Environment, workspace: Workspace): Promise<PlanWatch> {
+  const { environment, chosen } = await withChosenFiles(given, workspace);
+  const variables = chosen.map(({ path }): VariableOption => ({ kind: "file", path }));
+  return watchEnvironment(environment, { env: workspace.env, variables });
 }

@@ -141,6 +141,36 @@ describe("the plan in the editor", () => {
     expect(messages).toEqual(Array(count).fill(`Plan failed: ${problem}`));
   });
 
+  it("plans the followed unit, and another after the choice has changed", async () => {
+    const unit = (size: number) => `terraform {\n  source = "../../app"\n}\ninputs = { size = ${size} }\n`;
+    const text = 'variable "size" { type = number }\nresource "terraform_data" "a" {\n  count = var.size\n}\n';
+    const editor = await openEditor(
+      {
+        "app/main.tf": text,
+        "live/dev/terragrunt.hcl": unit(1),
+        "live/prod/terragrunt.hcl": unit(3),
+        "live/bad/terragrunt.hcl": unit(-1),
+      },
+      { environment: "dev" },
+    );
+    const choose = (environment: string) =>
+      editor.connection.sendNotification("workspace/didChangeConfiguration", {
+        settings: { landform: { environment } },
+      });
+    const next = statuses(editor);
+    await editor.connection.sendRequest(ExecuteCommandRequest.type, {
+      command: "landform.plan.start",
+      arguments: [editor.uri("app/main.tf")],
+    });
+    expect(await next()).toBe("planned: Plan: 1 to add, 0 to change, 0 to destroy");
+    await choose("live/prod");
+    expect(await next()).toBe("planned: Plan: 3 to add, 0 to change, 0 to destroy");
+    expect(await lenses(editor, "app/main.tf")).toContain("2: 3 will be created");
+    await choose("bad");
+    expect(await next()).toBe("failed: Plan failed: Invalid count argument");
+    expect(await lenses(editor, "app/main.tf")).toContain("3: Error: Invalid count argument");
+  });
+
   it("is refused in a folder that is not trusted", async () => {
     const editor = await openEditor(files, { trusted: false });
     await expect(command(editor, "landform.plan.start")).rejects.toThrow("Trust this folder first.");

@@ -13,7 +13,7 @@ import type { Workspace } from "../workspace/workspace.js";
 import type { EditorPlan } from "./editor-plan.js";
 import { planCommands } from "./plan-commands.js";
 
-/** A watched plan of one root module, shown as code lenses. Nothing is loaded or runs until the user gives the command. */
+/** A watched plan of one environment, shown as code lenses. Nothing is loaded or runs until the user gives the command. */
 export class PlanRequests {
   readonly #connection: Connection;
   readonly #workspace: Workspace;
@@ -31,7 +31,11 @@ export class PlanRequests {
   /** For editors without an extension. An action that is always there must not light the bulb, so it has to be asked for. */
   async actions(document: Document, { context }: CodeActionParams): Promise<CodeAction[]> {
     const isAsked = context.triggerKind === CodeActionTriggerKind.Invoked || context.only !== undefined;
-    if (!isAsked || !this.#workspace.settings.trusted || !/^(?:configuration|variables)$/.test(document.kind))
+    if (
+      !isAsked ||
+      !this.#workspace.settings.trusted ||
+      !/^(?:configuration|variables|terragrunt)$/.test(document.kind)
+    )
       return [];
     const action = (title: string, command: string): CodeAction => ({
       title,

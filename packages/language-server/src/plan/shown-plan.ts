@@ -31,8 +31,20 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
       .filter(({ severity }) => severity === "error")
       .map((error) => (project ? namingVariable(error, project.root) : error));
     const texts = errors.slice(0, mostErrors).map((error) => renderDiagnostic(error, { sources, style: plain, width }));
+    // A unit is planned in a copy of its module.
+    const inOriginalFile = ({ subject, ...error }: Diagnostic): Diagnostic =>
+      subject
+        ? { ...error, subject: { filename: originOf(subject.filename), start: subject.start, end: subject.end } }
+        : error;
     const text = `Plan failed: ${errors[0]?.summary}`;
-    return { state: "failed", text, detail: texts.join("").trim(), prefixes, outcomeOf: undefined, errors };
+    return {
+      state: "failed",
+      text,
+      detail: texts.join("").trim(),
+      prefixes,
+      outcomeOf: undefined,
+      errors: errors.map(inOriginalFile),
+    };
   }
   const { reviewedPlan, renderSummary } = await loadReviewViews();
   const reviewed = await reviewedPlan({ project, plan }, { view: "summary" });
