@@ -142,6 +142,12 @@ export class VsCode {
     await this.page.locator(".quick-input-widget").getByRole("button", { name: "OK" }).click();
   }
 
+  /** Click the environment in the status bar, and choose the one whose row has `text`. */
+  async chooseEnvironment(text: string): Promise<void> {
+    await this.page.locator(".statusbar-item", { has: this.page.locator(".codicon-server-environment") }).click();
+    await this.page.locator(".quick-input-list .monaco-list-row:visible", { hasText: text }).first().click();
+  }
+
   /** The visible lines with their inlay hints, in no fixed order. */
   lines(): Promise<string[]> {
     return this.texts(".editor-instance .view-line");

@@ -3,9 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { valueToJson } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
-import { evaluate, parseConfig, parseExpression } from "@landform/hcl";
+import { parseConfig } from "@landform/hcl";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import type { Hover } from "vscode-languageserver";
 import { openEditor } from "../../../packages/language-server/src/testdata/open-editor.js";
@@ -13,6 +11,7 @@ import { createRandom, type Random } from "../../conformance/differential/random
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
+import { notShown, shownIn } from "./hover-values.js";
 import { prepareStage, writeFiles } from "./play.js";
 import { randomStack } from "./random-stack.js";
 import { randomValues } from "./random-values.js";
@@ -23,7 +22,6 @@ const stackCount = Number(process.env.LANDFORM_CASES ?? 4);
 
 const fixtures = inject("fixtures");
 const title = "the editor's values on random stacks (skipped without terraform or the fixtures)";
-const notShown = "not shown";
 
 describe.skipIf(fixtures === "" || !haveSameTerraform())(title, () => {
   let stage = "";
@@ -99,21 +97,6 @@ function* placesIn(name: string, text: string, plan) {
         }));
       yield { position, planned };
     }
-}
-
-/** The values of a hover, each with the address of its instance. */
-function* shownIn(hover: Hover | null) {
-  const markdown = (hover?.contents as { value: string } | undefined)?.value ?? "";
-  const section = /Value:\n```terraform\n(.*?\n)```/s.exec(markdown)?.[1] ?? "";
-  for (const [, comments = "", text = ""] of section.matchAll(/((?:^#.*\n)*)((?:^[^#].*\n)+)/gm)) {
-    if (text.includes("…")) continue;
-    const { value: expression } = parseExpression(text.trim().replace(/\?|\(sensitive\)/g, `"${notShown}"`), "hover");
-    const parsed = evaluate(expression, undefined, new DiagnosticList());
-    const value = JSON.parse(valueToJson(parsed, parsed.type));
-    const labels = comments.split("\n").filter((line) => line !== "" && !line.startsWith("# and "));
-    for (const label of labels.length > 0 ? labels : [""])
-      yield { value, label: label.replace(/^# (landform-editor-\w+ )?/, "").replace(" ", ".") };
-  }
 }
 
 function isPartOf(address: string, module: string): boolean {
