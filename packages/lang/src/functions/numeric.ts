@@ -18,7 +18,6 @@ import {
   functionError,
   infinity,
   intValue,
-  isFunctionError,
   isKnown,
   isNull,
   isWhollyKnown,
@@ -32,7 +31,6 @@ import {
   type Value,
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
-import { type Language, languageHas } from "@landform/dialect";
 import { argument, defineFunction } from "./define.js";
 import { goLog, goPow } from "./go-math.js";
 import { isProblem, toFloat, toInteger } from "./number-arguments.js";
@@ -106,23 +104,6 @@ export const pow = ofFloats(
   { name: "power", type: number, description: "The exponent." },
   goPow,
 );
-
-/** `log` or `pow` as `dialect` has it. */
-export function finiteIn(dialect: Language, fn: CtyFunction): CtyFunction {
-  if (!languageHas(dialect, "infiniteResultErrors")) return fn;
-  return {
-    ...fn,
-    call(args, type) {
-      const result = fn.call(args, type);
-      const isInfinite = !isFunctionError(result) && isKnown(result) && isProblemOrInfinite(toFloat(result));
-      return isInfinite ? functionError("the result is infinite") : result;
-    },
-  };
-}
-
-function isProblemOrInfinite(float: ReturnType<typeof toFloat>): boolean {
-  return isProblem(float) || !Number.isFinite(float);
-}
 
 /** The first of the numbers that no other comes before. */
 function extreme(description: string, start: CtyNumber, isBetter: (order: number) => boolean): CtyFunction {
