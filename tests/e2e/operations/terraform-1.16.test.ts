@@ -21,7 +21,19 @@ const signIn = defineAction({
   schema: { token: attr.string({ optional: true, writeOnly: true }) },
   invoke: ({ config, progress }) => progress(`using ${config.token}`),
 });
-const demo = defineProvider({ name: "demo", version: "1.0.0", actions: [say, signIn], ephemeralResources: [token] });
+const fail = defineAction({
+  type: "demo_fail",
+  schema: {},
+  invoke: () => {
+    throw new Error("out of order");
+  },
+});
+const demo = defineProvider({
+  name: "demo",
+  version: "1.0.0",
+  actions: [say, signIn, fail],
+  ephemeralResources: [token],
+});
 
 async function run(command: string, code = 0): Promise<string> {
   const result = await runInProcess(["terraform-1.16", ...command.split(" ")], {}, [demo]);
@@ -66,6 +78,12 @@ describe("destroy = false", () => {
       expect(state()).not.toContain(id);
     }),
   );
+
+  it("logs a replacement that forgets first as a replacement", () =>
+    planned(kept(), kept("triggers_replace = 1"), "", async () => {
+      const { stdout } = await runInProcess(["terraform-1.17", "plan", "-json"], {});
+      expect(stdout).toContain("terraform_data.r: Plan to replace");
+    }));
 
   it("ends with the resource block", () => planned(kept(), "", "", async (actions) => expect(actions).toBe("delete")));
 });
@@ -127,6 +145,18 @@ it.each(["-destroy", "-invoke=action.demo_say.a -target=terraform_data.r"])(
     });
   },
 );
+
+it("counts the actions that failed with on_failure = continue", () => {
+  const trigger = "events = [after_create]\nactions = [action.demo_fail.a]\non_failure = continue";
+  const text = `action "demo_fail" "a" {}\n${data(`lifecycle {\naction_trigger {\n${trigger}\n}\n}`)}`;
+  return inFolder({ "main.tf": text }, async () => {
+    await run("init");
+    expect(await run("apply -auto-approve")).toContain("0 destroyed. Actions: 1 invoked, 1 failed.");
+    const log = await run("apply -auto-approve -json -replace=terraform_data.r");
+    expect(log).toContain("1 destroyed. Actions: 1 invoked, 1 failed.");
+    expect(log).toContain('"action_invocation":1,"action_fail":1,"operation":"apply"');
+  });
+});
 
 it("hides an ephemeral resource's value in an action's progress", () => {
   const text =

@@ -41,6 +41,8 @@ export interface ChangeSummaryDocument {
   readonly forget?: number;
   /** Dialects that have actions. */
   readonly action_invocation?: number;
+  /** How many of those invocations failed. Dialects that have `on_failure` in action triggers. */
+  readonly action_fail?: number;
   readonly operation: "plan" | "apply" | "destroy";
 }
 
@@ -98,7 +100,7 @@ function plannedChangeDocument(
   return {
     resource,
     ...(isMoved && { previous_resource: previous }),
-    action: plannedAction(change, isMoved),
+    action: plannedAction(change, isMoved, dialect),
     ...(reason !== undefined && { reason: reasonWords.get(reason) ?? reason }),
     ...(change.importing !== undefined && { importing: importingDocument(change.importing, dialect) }),
     ...(change.generatedConfig !== undefined && { generated_config: change.generatedConfig }),
@@ -106,7 +108,13 @@ function plannedChangeDocument(
 }
 
 /** A move or an import without a change counts as the action; a move before an import. */
-function plannedAction({ action, importing }: Change, isMoved: boolean): PlannedAction {
+function plannedAction(
+  { action, importing }: Change,
+  isMoved: boolean,
+  { name }: Pick<Dialect, "name">,
+): PlannedAction {
+  // OpenTofu's log calls this replacement "noop".
+  if (action === "forget-then-create" && name === "terraform") return "replace";
   if (action !== "no-op") return actionWord(action);
   if (isMoved) return "move";
   return importing === undefined ? "noop" : "import";
@@ -161,6 +169,7 @@ function countChanges(
     remove: count("delete", "delete-then-create", "create-then-delete"),
     ...(hasFeature(dialect, "forgetCounts") && { forget: count("forget", "forget-then-create") }),
     ...(hasFeature(dialect, "actions") && { action_invocation: invocations }),
+    ...(hasFeature(dialect, "triggerFailureModes") && { action_fail: 0 }),
     operation: "plan",
   };
 }
@@ -178,6 +187,7 @@ function summaryMessage({
   remove,
   forget = 0,
   action_invocation: invocations = 0,
+  action_fail: failures = 0,
 }: ChangeSummaryDocument): string {
   switch (operation) {
     case "plan": {
@@ -189,7 +199,8 @@ function summaryMessage({
     case "apply": {
       const importing = imported > 0 ? `${imported} imported, ` : "";
       const forgetting = forget > 0 ? `, ${forget} forgotten` : "";
-      const invoked = invocations > 0 ? ` Actions: ${invocations} invoked.` : "";
+      const failed = failures > 0 ? `, ${failures} failed` : "";
+      const invoked = invocations > 0 ? ` Actions: ${invocations} invoked${failed}.` : "";
       return `Apply complete! Resources: ${importing}${add} added, ${change} changed, ${remove} destroyed${forgetting}.${invoked}`;
     }
     case "destroy":

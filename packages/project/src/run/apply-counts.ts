@@ -9,6 +9,8 @@ export interface AppliedCounts {
   readonly forgotten: number;
   /** Action invocations that completed. */
   readonly invoked: number;
+  /** Action invocations that failed, if any did. With `on_failure = continue` the apply succeeds all the same. */
+  readonly failedInvocations?: number;
 }
 
 export interface AppliedCounter {
@@ -23,6 +25,9 @@ export function countApplied(): AppliedCounter {
       if (event.kind === "importDone") counts = { ...counts, imported: counts.imported + 1 };
       if (event.kind === "forgotten") counts = { ...counts, forgotten: counts.forgotten + 1 };
       if (event.kind === "invocationDone") counts = { ...counts, invoked: counts.invoked + 1 };
+      if (event.kind === "invocationFailed") {
+        counts = { ...counts, failedInvocations: (counts.failedInvocations ?? 0) + 1 };
+      }
       if (event.kind !== "applyDone") return;
       if (event.action === "create") counts = { ...counts, added: counts.added + 1 };
       else if (event.action === "update") counts = { ...counts, changed: counts.changed + 1 };

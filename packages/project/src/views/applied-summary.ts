@@ -4,7 +4,7 @@ import type { AppliedCounts } from "../run/apply-counts.js";
 
 /** The counts in the format of the JSON log. */
 export function appliedSummary(
-  { imported, added, changed, destroyed, forgotten, invoked }: AppliedCounts,
+  { imported, added, changed, destroyed, forgotten, invoked, failedInvocations = 0 }: AppliedCounts,
   destroying: boolean,
   dialect: Pick<Dialect, "name" | "version">,
 ): ChangeSummaryDocument {
@@ -14,7 +14,8 @@ export function appliedSummary(
     import: imported,
     remove: destroyed,
     ...(hasFeature(dialect, "forgetCounts") && { forget: forgotten }),
-    ...(hasFeature(dialect, "actions") && { action_invocation: invoked }),
+    ...(hasFeature(dialect, "actions") && { action_invocation: invoked + failedInvocations }),
+    ...(hasFeature(dialect, "triggerFailureModes") && { action_fail: failedInvocations }),
     operation: destroying ? "destroy" : "apply",
   };
 }

@@ -2,10 +2,12 @@ import type { AppliedCounts } from "../run/apply-counts.js";
 
 /** `Apply complete! Resources: 1 added, 0 changed, 0 destroyed.` */
 export function resultLine(counts: AppliedCounts, destroying: boolean): string {
-  const { imported, added, changed, destroyed, forgotten, invoked } = counts;
+  const { imported, added, changed, destroyed, forgotten, invoked, failedInvocations = 0 } = counts;
   if (destroying) return `Destroy complete! Resources: ${destroyed} destroyed.`;
   const forgottenPart = forgotten > 0 ? `, ${forgotten} forgotten` : "";
   const importedPart = imported > 0 ? `${imported} imported, ` : "";
-  const invokedPart = invoked > 0 ? ` Actions: ${invoked} invoked.` : "";
+  const invocations = invoked + failedInvocations;
+  const failedPart = failedInvocations > 0 ? `, ${failedInvocations} failed` : "";
+  const invokedPart = invocations > 0 ? ` Actions: ${invocations} invoked${failedPart}.` : "";
   return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}`;
 }
