@@ -116,12 +116,19 @@ describe("what later releases add", () => {
     ["terraform-1.5 plan", 'output "o" { value = length("a\\u1ac1") }', "later Unicode versions"],
     ["terraform plan", 'output "o" { value = upper("ƛ") }', "later Unicode versions"],
     ["tofu-1.13 validate", "language { experiments = [symbol_libraries] }", 'no experiment "symbol_libraries"'],
-    ["tofu-1.13 validate", winrm, "WinRM connection type is not supported"],
     ["terraform-1.17 validate", requirement, "Unsupported expression in required_providers"],
     ["tofu-1.9 validate", 'terraform { required_version = "> 9" }', "Unsupported OpenTofu Core version"],
   ])("%s refuses %j", async (line, config, want) => {
     const run = inDirectory({ "a.tf": config, t: '${try(base64gzip(format("%65536s", "a")), "")}' });
     expect(await run(line)).toMatchObject({ code: 1, text: expect.stringContaining(want) });
+  });
+
+  it.each(["tofu-1.12", "tofu-1.13"])("%s plans a WinRM connection, with a warning", async (dialect) => {
+    const run = inDirectory({ "a.tf": winrm });
+    expect(await run(`${dialect} plan`)).toMatchObject({
+      code: 0,
+      text: expect.stringContaining("WinRM connection type is deprecated"),
+    });
   });
 
   it.each([

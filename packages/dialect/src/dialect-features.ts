@@ -133,7 +133,6 @@ export const featureReleases = {
   variableCheckResults: { terraform: "1.7", tofu: always },
   /** `version -json` has a `format_version`. */
   versionFormatVersion: { terraform: "1.17" },
-  winrmRemoved: { tofu: "1.13" },
   /** `test -verbose` shows the failures that a run expects, and the state of a run that misses one. */
   verboseExpectedFailures: { terraform: "1.14" },
   /** The state omits a data source's schema-sensitive paths, and `show` hides them in a set without hiding the set. */

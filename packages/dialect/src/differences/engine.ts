@@ -135,5 +135,5 @@ export const engineDifferences = {
   /** Graphs and cycles show a variable as its input and its reference, instead of its value and its validation. */
   variableReferenceVertices: onlyTofu,
   /** A WinRM connection gets a deprecation warning. */
-  winrmDeprecated: { tofu: before("1.13", "1.12") },
+  winrmDeprecated: { tofu: "1.12" },
 } as const;

@@ -97,13 +97,8 @@ function isEmpty(text: Value): boolean {
 function checkWinrm(type: Value, body: Body, dialect: Dialect, diags: DiagnosticList): void {
   if (type.kind !== "known" || type.raw !== "winrm") return;
   const subject = justAttributes(body, new DiagnosticList()).get("type")?.expression.range;
-  if (hasFeature(dialect, "winrmRemoved")) {
-    const advice =
-      'OpenTofu 1.13 has no WinRM connections. Enable OpenSSH on the Windows machine and set type = "ssh", or use the dialect tofu-1.12.';
-    diags.add(errorAt(subject, "WinRM connection type is not supported", advice));
-  }
   if (!hasFeature(dialect, "winrmDeprecated")) return;
   const detail =
-    'OpenTofu plans to drop WinRM connections. To stay compatible with it, enable OpenSSH on the Windows machine and set type = "ssh".';
+    'From 1.13 on, OpenTofu cannot run a provisioner over WinRM. To stay compatible with it, enable OpenSSH on the Windows machine and set type = "ssh".';
   diags.add(warningAt(subject, "WinRM connection type is deprecated", detail));
 }
