@@ -62,6 +62,19 @@ describe("a variable file without a roots file", () => {
       untied: ["env/prod/backend.tfvars"],
     },
     {
+      is: "tied by one name inside its root's directory, and by half of its names elsewhere",
+      files: {
+        "app/main.tf": declares("region"),
+        "app/prod.tfvars": "region = 1\nb = 1\nc = 1\nd = 1",
+        "app/envs/dev.tfvars": "region = 1\nbucket = 1\nc = 1\nd = 1",
+        "app/other.tfvars": "b = 1",
+        "app/state.tfvars": "region = 1\nbucket = 1\nkey = 1\nmax_retries = 1",
+        "vars/test.tfvars": "region = 1\nb = 1\nc = 1",
+      },
+      want: ["app (prod.tfvars)", "app (envs/dev.tfvars)"],
+      untied: ["app/other.tfvars", "app/state.tfvars", "vars/test.tfvars"],
+    },
+    {
       is: "tied despite a misspelt name and a syntax error",
       files: { "main.tf": declares("a"), "envs/prod.tfvars": "a = 1\nb = [" },
       want: [". (envs/prod.tfvars)"],

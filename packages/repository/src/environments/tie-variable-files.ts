@@ -11,7 +11,8 @@ export interface Candidates {
 }
 
 /**
- * A variable file belongs to the nearest roots that declare at least half of the variables that it sets.
+ * A variable file belongs to the nearest roots that declare at least half of the variables that it sets. Inside a
+ * root's directory one is enough, unless the file has mostly settings of a backend.
  *
  * The nearest is the module that has the file in or below its directory. Without one, they are the roots whose directory
  * is named in the file's path, as `live/prod` is in `vars/prod.tfvars`, or else all, below the closest directory that
@@ -31,7 +32,8 @@ export function variableFileRule({ top, modules, isRoot, variablesOf }: Candidat
       2 * names.filter((name) => variablesOf(root).has(name)).length >= names.length;
     const above = names.length === 0 ? [] : ancestorsOf(path.dirname(file)).filter((each) => isWithin(each, top));
     const owner = above.find((each) => modules.has(each));
-    if (owner !== undefined) return [owner].filter(fits);
+    const hasOne = (root: string): boolean => names.some((name) => variablesOf(root).has(name));
+    if (owner !== undefined) return [owner].filter(isMostlyForBackend(names) ? fits : hasOne);
     for (const directory of above) {
       if (!below.has(directory)) continue;
       const { byName, byVariable } = indexAt(directory);
@@ -44,6 +46,26 @@ export function variableFileRule({ top, modules, isRoot, variablesOf }: Candidat
     return [];
   };
 }
+
+/** A file for `-backend-config` often shares a name with its root, such as `region`. */
+function isMostlyForBackend(names: readonly string[]): boolean {
+  return 2 * names.filter((name) => backendSettings.has(name)).length > names.length;
+}
+
+/** The usual ones. The backends' own schemas are complete, but are loaded on demand together with their SDKs. */
+const backendSettings = new Set(
+  Object.values({
+    s3: "bucket key region profile encrypt acl kms_key_id dynamodb_table use_lockfile workspace_key_prefix role_arn assume_role access_key secret_key token endpoint endpoints use_path_style force_path_style skip_credentials_validation skip_metadata_api_check skip_region_validation skip_requesting_account_id skip_s3_checksum",
+    azurerm:
+      "resource_group_name storage_account_name container_name subscription_id tenant_id client_id client_secret sas_token use_azuread_auth use_msi use_oidc",
+    gcs: "prefix credentials impersonate_service_account",
+    http: "address lock_address unlock_address lock_method unlock_method username password",
+    remote: "hostname organization workspaces",
+    consul: "path scheme datacenter access_token",
+    kubernetes: "secret_suffix namespace config_path config_context",
+    pg: "conn_str schema_name",
+  }).flatMap((names) => names.split(" ")),
+);
 
 interface RootIndex {
   /** By the name of the directory. */
