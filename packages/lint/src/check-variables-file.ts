@@ -1,9 +1,10 @@
 import type { AnalyzedModule, SourceFile } from "@landform/analysis";
 import { conversionMessage, convertToConstraint, parseVariablesFile, type VariableConfig } from "@landform/config";
 import { containsMarked, isConversionError, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, quoted, type SourceRange } from "@landform/diagnostics";
 import { type Attribute, didYouMean, type Expression, evaluate, justAttributes } from "@landform/hcl";
 import { droppedAttributes } from "./dropped-attributes.js";
+import { wrongPart } from "./wrong-part.js";
 
 /**
  * Without `module`, only the values themselves are checked. With `onlyTypos`, an undeclared name is reported only if it is
@@ -18,7 +19,7 @@ export function checkVariablesFile(
   parseVariablesFile(file.source, file.path, diags);
   if (diags.hasErrors) return diags.items.slice(0, 1);
   const variables = module?.root.module.variables;
-  const isComplete = module?.hasPrograms === false && !hasErrors(module.diagnostics);
+  const isComplete = module !== undefined && hasAllVariables(module);
   const attributes = justAttributes(file.body, diags);
   const unset = [...(variables?.keys() ?? [])].filter((name) => !attributes.has(name));
   return [...attributes.values()].flatMap((attribute): readonly Diagnostic[] => {
@@ -41,13 +42,16 @@ function checkValue(
 ): readonly Diagnostic[] {
   const diags = new DiagnosticList();
   const value = evaluate(expression, undefined, diags);
-  const detail = variable === undefined || diags.hasErrors ? undefined : typeMismatch(value, variable);
-  if (detail !== undefined)
-    diags.add({ severity: "error", summary: "Invalid value for input variable", detail, subject: expression.range });
+  if (variable === undefined) return diags.items;
+  const mismatch = diags.hasErrors ? undefined : typeMismatch(value, variable, expression);
+  if (mismatch !== undefined) {
+    const { detail, range = expression.range } = mismatch;
+    diags.add({ severity: "error", summary: "Invalid value for input variable", detail, subject: range });
+  }
   const problems = diags.items.map((problem) =>
-    variable && isSecret(variable) ? { ...problem, detail: secretDetail(name) } : problem,
+    isSecret(variable) ? { ...problem, detail: secretDetail(name) } : problem,
   );
-  return problems.length > 0 || variable === undefined ? problems : checkAttributes(expression, variable, onlyTypos);
+  return [...problems, ...checkAttributes(expression, variable, onlyTypos)];
 }
 
 /** The detail does not quote the written key, which may be a part of a secret. */
@@ -67,12 +71,25 @@ export function checkAttributes(
   );
 }
 
-/** The explanation why `value` does not fit the type of `variable`. Undefined if it fits. */
-export function typeMismatch(value: Value, variable: VariableConfig): string | undefined {
+export interface Mismatch {
+  readonly detail: string;
+  /** The part of the written value that is wrong. Absent if that is the value as a whole. */
+  readonly range?: SourceRange;
+}
+
+/** Why `value` does not fit the type of `variable`. Undefined if it fits. */
+export function typeMismatch(value: Value, variable: VariableConfig, written?: Expression): Mismatch | undefined {
   const converted = convertToConstraint(value, variable);
   if (!isConversionError(converted)) return undefined;
-  if (isSecret(variable) || containsMarked(value)) return secretDetail(variable.name);
-  return `The value does not fit the type of var.${variable.name}: ${conversionMessage(converted)}.`;
+  if (isSecret(variable) || containsMarked(value)) return { detail: secretDetail(variable.name) };
+  const part = written && wrongPart(written, variable.constraint);
+  const detail = `The value does not fit the type of var.${variable.name}: ${conversionMessage(part?.error ?? converted)}.`;
+  return { detail, ...(part && { range: part.range }) };
+}
+
+/** Whether all declarations of the module were read, so that a variable that it lacks is undeclared. */
+export function hasAllVariables({ hasPrograms, diagnostics }: AnalyzedModule): boolean {
+  return !hasPrograms && !hasErrors(diagnostics);
 }
 
 function isSecret({ sensitive, ephemeral }: VariableConfig): boolean {

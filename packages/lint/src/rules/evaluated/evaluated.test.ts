@@ -223,9 +223,28 @@ variable "db_password" {}
     ],
     ["prod.tfvars", "pools = { sopt = { size = 1, spot = true, spots = 2 } }", []],
     ["prod.tfvars", "pools = { a = { sise = 1 } }", ["does not fit"]],
+    ["prod.tfvars", 'pools = { a = { size = "x", sopt = true } }', ['["a"].size: a number', 'Did you mean "spot"?']],
   ])("%s with %j", async (name, text, want) => {
     const details = await detailsOf(unusableValue, { "main.tf": main, [name]: text });
     expect(details).toEqual(want.map((part) => expect.stringContaining(part)));
+  });
+
+  it.each([
+    ["a.tfvars", 'pools = {\na = { size = 1 }\nb = {\nsize = "x"\n}\n}', "4-4", '["b"].size: a number'],
+    [
+      "a.tfvars",
+      "pools = {\na = {\nsize = 1\ndisks = [\n{},\n{ encrypted = [] }\n]\n}\n}",
+      "6-6",
+      ".disks[1].encrypted:",
+    ],
+    ["a.tfvars", "pools = {\na = { size = 1 }\nb = {\nspot = true\n}\n}", "3-3", '"size"'],
+    ["a.tfvars", "topics = {\na = []\n}", "1-3", "var.topics: "],
+    ["a.tfvars.json", '{"topics": [\n"a",\n{}\n]}', "3-3", "var.topics: [1]:"],
+  ])("points at the wrong part of %s with %j", async (name, text, lines, part) => {
+    const found = await findingsOf(unusableValue, { "main.tf": main, [name]: text });
+    expect(found.map(({ subject, detail }) => [`${subject?.start.line}-${subject?.end.line}`, detail])).toEqual([
+      [lines, expect.stringContaining(part)],
+    ]);
   });
 
   it.each([

@@ -1,7 +1,8 @@
 import type { GivenValue } from "@landform/analysis";
 import { parseInput, type VariableConfig } from "@landform/config";
 import { DiagnosticList, formatRange } from "@landform/diagnostics";
-import { checkAttributes, checkVariablesFile, typeMismatch } from "../../check-variables-file.js";
+import type { Expression } from "@landform/hcl";
+import { checkAttributes, checkVariablesFile, type Mismatch, typeMismatch } from "../../check-variables-file.js";
 import { writtenAt } from "../../context/extra-files.js";
 import type { LintContext } from "../../context/lint-context.js";
 import { type Run, runsOf, storedVariableFiles } from "../../context/runs.js";
@@ -41,20 +42,25 @@ function* inOtherInputs(run: Run, context: LintContext): Generator<Finding> {
   for (const [name, variable] of module.root.module.variables) {
     const given = environment.values.get(name)?.at(-1);
     if (given?.range === undefined || stored.has(given.range.filename)) continue;
-    const detail = mismatchOf(given, variable);
-    if (detail !== undefined) yield { range: writtenAt(given.range, environment), detail, about: name };
-    const expression = detail === undefined ? writtenExpression(given, context.inputFiles ?? []) : undefined;
+    const expression = writtenExpression(given, context.inputFiles ?? []);
+    const mismatch = mismatchOf(given, variable, expression);
+    if (mismatch !== undefined)
+      yield { range: mismatch.range ?? writtenAt(given.range, environment), detail: mismatch.detail, about: name };
     for (const dropped of expression ? checkAttributes(expression, variable, true) : [])
       yield { range: dropped.subject ?? given.range, detail: dropped.detail, about: name };
   }
 }
 
-function mismatchOf({ value, passedAs }: GivenValue, variable: VariableConfig): string | undefined {
-  if (passedAs === undefined) return typeMismatch(value, variable);
+function mismatchOf(
+  { value, passedAs }: GivenValue,
+  variable: VariableConfig,
+  written: Expression | undefined,
+): Mismatch | undefined {
+  if (passedAs === undefined) return typeMismatch(value, variable, written);
   const { text } = passedAs;
   // The text of a value that is partly unknown would fit a variable of type string.
   if (text === undefined) return undefined;
   const read = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
-  const unreadable = `The value does not fit the type of var.${variable.name}.`;
-  return read ? typeMismatch(read.value, variable) : (typeMismatch(value, variable) ?? unreadable);
+  const unreadable = { detail: `The value does not fit the type of var.${variable.name}.` };
+  return read ? typeMismatch(read.value, variable, written) : (typeMismatch(value, variable, written) ?? unreadable);
 }
