@@ -149,6 +149,11 @@ describe("lint", () => {
     expect(await isUnused({ ...units, "live/prod/app/terragrunt.hcl": using })).toBe(false);
   });
 
+  it("reports a misspelt input in the unit", async () => {
+    const name = "live/prod/app/terragrunt.hcl";
+    expect(await codes({ ...units, [name]: unit("app", 'szie = "large"') }, name)).toEqual(["landform_unusable_value"]);
+  });
+
   it("reports a rejected input in the unit, whichever environment is followed", async () => {
     const main =
       'variable "size" {\n  validation {\n    condition     = var.size != "large"\n    error_message = "Too large."\n  }\n}\n';

@@ -87,6 +87,30 @@ describe("lint and the environments of a root", () => {
     expect(stdout).not.toContain("hunter2");
   });
 
+  it("reports a misspelt input, and leaves the inputs of other modules alone", async () => {
+    const including = (name, rest) => unit(`include "root" {\n  path = "../${name}.hcl"\n}\n${rest}`);
+    const cases = [
+      ["required", unit("inputs = { szie = 1 }"), 'live/required/terragrunt.hcl: Did you mean "size"?'],
+      ["optional", unit("inputs = { size = 1, pol = {} }"), 'live/optional/terragrunt.hcl: Did you mean "pool"?'],
+      ["set", unit("inputs = { size = 1, sizes = [1] }")],
+      ["unlike", unit('inputs = { size = 1, owner = "a" }')],
+      ["in-file", unit("inputs = { size = 1, pools = [] }")],
+      ["shared", including("pools", "inputs = { size = 1 }")],
+      ["shared-required", including("sise", ""), 'live/sise.hcl: Did you mean "size"?'],
+    ];
+    const box = sandbox({
+      ".git/HEAD": "",
+      "modules/app/main.tf": versions + size + pool,
+      "live/pools.hcl": "inputs = { pools = [] }",
+      "live/sise.hcl": "inputs = { sise = 1 }",
+      "live/in-file/terraform.tfvars": "pool = {}",
+      ...Object.fromEntries(cases.map(([name, text]) => [`live/${name}/terragrunt.hcl`, text])),
+    });
+    const { diagnostics } = JSON.parse((await box.run(["lint", "-recursive", "-json"])).stdout);
+    const found = diagnostics.map(({ range, detail }) => `${range.filename}: ${detail.split("ignored. ")[1]}`);
+    expect(found).toEqual(cases.flatMap(([, , want]) => want ?? []).sort());
+  });
+
   it("removes only the local values that no environment uses", async () => {
     const locals = (...names) => `locals {\n${names.map((name) => `  ${name} = 1\n`).join("")}}\n`;
     const kept = {

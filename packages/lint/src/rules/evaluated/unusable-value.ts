@@ -1,8 +1,15 @@
+import { cleanPath } from "@landform/addrs";
 import type { GivenValue } from "@landform/analysis";
 import { parseInput, type VariableConfig } from "@landform/config";
-import { DiagnosticList, formatRange } from "@landform/diagnostics";
-import type { Expression } from "@landform/hcl";
-import { checkAttributes, checkVariablesFile, type Mismatch, typeMismatch } from "../../check-variables-file.js";
+import { DiagnosticList, formatRange, quoted } from "@landform/diagnostics";
+import { didYouMean, type Expression } from "@landform/hcl";
+import {
+  checkAttributes,
+  checkVariablesFile,
+  hasAllVariables,
+  type Mismatch,
+  typeMismatch,
+} from "../../check-variables-file.js";
 import { writtenAt } from "../../context/extra-files.js";
 import type { LintContext } from "../../context/lint-context.js";
 import { type Run, runsOf, storedVariableFiles } from "../../context/runs.js";
@@ -13,7 +20,7 @@ export const unusableValue: Rule = {
   id: "landform_unusable_value",
   summary: "Unusable value in a variable file",
   description:
-    "A variable file has invalid syntax, a value that does not fit its variable's type, or a misspelled variable or optional attribute, whose value a plan drops. Roots may share a file, so an unknown name is reported only if it is close to one that is not set. The types and attributes of a unit's inputs are checked too.",
+    "A variable file has invalid syntax, a value that does not fit its variable's type, or a misspelled variable or optional attribute, whose value a plan drops. Roots may share a file, so an unknown name is reported only if it is close to one that is not set. A unit's inputs are checked in the same way. An input from an included file may be for other modules, so it is reported only if it is close to a required variable that is not set.",
   isDefault: true,
   example: {
     "main.tf": `variable "pool" {\n  type = object({ size = number, spot = optional(bool) })\n}\n`,
@@ -28,7 +35,7 @@ export const unusableValue: Rule = {
       const inFiles = files
         .flatMap((file) => checkVariablesFile(file, run.module, { onlyTypos: true }))
         .flatMap(({ subject, detail }): readonly Finding[] => (subject ? [{ range: subject, detail }] : []));
-      for (const finding of [...inFiles, ...inOtherInputs(run, context)])
+      for (const finding of [...inFiles, ...inOtherInputs(run, context), ...misspeltInputs(run)])
         findings.set(`${formatRange(finding.range)} ${finding.about}`, finding);
     }
     return findings.values();
@@ -48,6 +55,25 @@ function* inOtherInputs(run: Run, context: LintContext): Generator<Finding> {
       yield { range: mismatch.range ?? writtenAt(given.range, environment), detail: mismatch.detail, about: name };
     for (const dropped of expression ? checkAttributes(expression, variable, true) : [])
       yield { range: dropped.subject ?? given.range, detail: dropped.detail, about: name };
+  }
+}
+
+/** The inputs whose names are close to a variable that the environment does not set. */
+function* misspeltInputs(run: Run): Generator<Finding> {
+  const { environment, module } = run;
+  if (environment.mayHaveOtherFiles || !hasAllVariables(module)) return;
+  const { variables } = module.root.module;
+  const stored = new Set(storedVariableFiles(run).map(({ path }) => path));
+  const unset = [...variables.keys()].filter((name) => !environment.values.has(name));
+  const missing = environment.maySetAnyVariable ? [] : unset.filter((name) => !variables.get(name)?.default);
+  for (const [name, all] of environment.values) {
+    const nameRange = all.findLast((given) => given.nameRange)?.nameRange;
+    if (variables.has(name) || nameRange === undefined || stored.has(nameRange.filename)) continue;
+    const range = writtenAt(nameRange, environment);
+    const isOwn = cleanPath(`${range.filename}/..`) === environment.directory;
+    const suggestion = didYouMean(name, isOwn ? unset : missing);
+    const detail = `The module has no variable ${quoted(name)}, so the value is ignored.${suggestion}`;
+    if (suggestion !== "") yield { range, detail, about: name };
   }
 }
 
