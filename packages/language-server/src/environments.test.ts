@@ -213,9 +213,13 @@ describe("a rename", () => {
     expect(messages).toEqual([]);
   });
 
-  it("lists a generated text that uses the name", async () => {
-    const { messages } = await renamed({ ...shared, "live/root.hcl": generates("locals {\n  a = var.old\n}") });
-    expect(messages).toEqual([expect.stringContaining("also appears at live/root.hcl:1.")]);
+  it.each([
+    ["locals {\n  a = var.old\n}", "live/root.hcl:6"],
+    ['locals {\n  a = var.older\n  b = var.old\n  c = "$${var.old}"\n}', "live/root.hcl:7, live/root.hcl:8"],
+    ['locals {\n  a = var.${lower("OLD")}\n}', "live/root.hcl:1"],
+  ])("lists the lines of the generated text %j", async (text, lines) => {
+    const { messages } = await renamed({ ...shared, "live/root.hcl": generates(text) });
+    expect(messages).toEqual([expect.stringContaining(`also appears at ${lines}.`)]);
   });
 
   it.each<[string, Files]>([

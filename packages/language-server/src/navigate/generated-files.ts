@@ -1,5 +1,6 @@
 import { type ConfigSymbol, nameOf, occurrencesInConfiguration, sameSymbol } from "@landform/analysis";
 import type { SourceRange } from "@landform/diagnostics";
+import { placeAt } from "@landform/hcl";
 import type { Workspace } from "../workspace/workspace.js";
 
 /** A symbol's name in the text of a `generate` block, which no edit changes. */
@@ -21,4 +22,22 @@ export async function generatedUses(symbol: ConfigSymbol, workspace: Workspace):
       uses.push(...found.map(({ role }) => ({ block: origin.block, isDeclaration: role === "declaration" })));
     }
   return uses;
+}
+
+/**
+ * The lines of a use's `generate` block that refer to the symbol, counted from 0. If none does, as when the text comes from
+ * another file, the result is the block's first line.
+ */
+export async function linesOfUse(
+  { block }: GeneratedUse,
+  symbol: ConfigSymbol,
+  workspace: Workspace,
+): Promise<readonly number[]> {
+  const document = await workspace.document(block.filename);
+  const whole = document && placeAt(document.file.body, block.start.byte).blocks[0]?.range;
+  const first = (whole ?? block).start.line - 1;
+  const reference = new RegExp(String.raw`(?<![\w.-])${symbol.address.replaceAll(".", "\\.")}(?![\w-])`);
+  const lines = whole ? document.text(whole.start.byte, whole.end.byte).split("\n") : [];
+  const found = lines.flatMap((line, index) => (reference.test(line) ? first + index : []));
+  return found.length > 0 ? found : [first];
 }

@@ -1,7 +1,7 @@
 import { type ConfigSymbol, nameOf, sameSymbol } from "@landform/analysis";
 import { isOverrideFile } from "@landform/config";
 import type { TextEdit } from "@landform/diagnostics";
-import { generatedUses } from "../navigate/generated-files.js";
+import { generatedUses, linesOfUse } from "../navigate/generated-files.js";
 import { type Found, filesAround, occurrencesAmong } from "../navigate/occurrences.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type Mention, mentionsIn, scriptsIn } from "./mentions.js";
@@ -15,7 +15,6 @@ import {
   checkSharedValues,
   checkSyntax,
   lineList,
-  lineOf,
 } from "./refusals.js";
 
 export type Renaming = { readonly refusal: string } | { readonly edits: readonly TextEdit[]; readonly advice?: string };
@@ -55,7 +54,8 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
       (await checkSharedValues(symbol, own, scopes, workspace)) ??
       checkEscapes(symbol, all, workspace);
     if (refusal !== undefined) return { refusal };
-    generated.push(...(await generatedUses(symbol, workspace)).map(({ block }) => lineOf(block)));
+    for (const use of await generatedUses(symbol, workspace))
+      for (const line of await linesOfUse(use, symbol, workspace)) generated.push({ path: use.block.filename, line });
 
     // The moves of a whole object form a chain, which a new name extends. If the chain has that name already, the two
     // names change places. Then every name that a state may have still leads to the last one, and there is no cycle.
@@ -72,7 +72,7 @@ export async function rename(start: Found, name: string, workspace: Workspace): 
   return { edits: [...edits.values()], ...(left.length > 0 && { advice }) };
 }
 
-/** A name for each place that is the same through every link to its file. */
+/** Gives each occurrence a key, which is the same for all links to its file. */
 async function placesOf(all: readonly Found[], { files }: Workspace): Promise<ReadonlyMap<Found, string>> {
   const names = [...new Set(all.map(({ filename }) => filename))];
   const real = new Map(await Promise.all(names.map(async (name) => [name, await files.realPath?.(name)] as const)));
