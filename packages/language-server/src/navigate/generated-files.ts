@@ -1,6 +1,5 @@
-import { type ConfigSymbol, nameOf, occurrencesInConfiguration, sameSymbol } from "@landform/analysis";
+import { blocksOf, type ConfigSymbol, nameOf, occurrencesInConfiguration, sameSymbol } from "@landform/analysis";
 import type { SourceRange } from "@landform/diagnostics";
-import { placeAt } from "@landform/hcl";
 import type { Workspace } from "../workspace/workspace.js";
 
 /** A symbol's name in the text of a `generate` block, which no edit changes. */
@@ -34,10 +33,13 @@ export async function linesOfUse(
   workspace: Workspace,
 ): Promise<readonly number[]> {
   const document = await workspace.document(block.filename);
-  const whole = document && placeAt(document.file.body, block.start.byte).blocks[0]?.range;
-  const first = (whole ?? block).start.line - 1;
+  const first = block.start.line - 1;
+  const written = blocksOf(document?.file.body, "generate").find(
+    (each) => each.typeRange.start.byte === block.start.byte,
+  );
   const reference = new RegExp(String.raw`(?<![\w.-])${symbol.address.replaceAll(".", "\\.")}(?![\w-])`);
-  const lines = whole ? document.text(whole.start.byte, whole.end.byte).split("\n") : [];
+  const lines =
+    document && written ? document.text(block.start.byte, written.closeBraceRange.end.byte).split("\n") : [];
   const found = lines.flatMap((line, index) => (reference.test(line) ? first + index : []));
   return found.length > 0 ? found : [first];
 }
