@@ -19,7 +19,7 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Body, Expression, FunctionTable, TraversalStep } from "@landform/hcl";
 import { argumentOf } from "../syntax.js";
 import { collectInstances, countedInstances, type Instance, keyedInstances, type Names, noNames } from "./instances.js";
@@ -81,6 +81,13 @@ export class ModuleValues {
 
   evaluate(expression: Expression, names: Names = noNames): Value {
     return this.#evaluator.evaluate(expression, new DiagnosticList(), names) ?? dynamicUnknown;
+  }
+
+  /** The errors that make `expression` unknown. Those of the local values that it refers to are not among them. */
+  errorsOf(expression: Expression, names: Names = noNames): readonly Diagnostic[] {
+    const diags = new DiagnosticList();
+    this.#evaluator.evaluate(expression, diags, names);
+    return diags.items.filter(({ severity }) => severity === "error");
   }
 
   /** The value of an argument, if `body` has it. */

@@ -1,4 +1,5 @@
 import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
+import { relativePath } from "../baseline/baseline-file.js";
 import { extraFileAt, extraSources } from "./extra-files.js";
 import type { LintContext } from "./lint-context.js";
 
@@ -30,6 +31,14 @@ export function runWithoutValues(module: AnalyzedModule): Run {
     mayHaveOtherFiles: false,
   };
   return { environment, module };
+}
+
+/** The words that name an environment in a sentence, with the space before them. */
+export function usingWords({ environment, module }: Run): string {
+  const { origin, name, variableFiles } = environment;
+  const file = origin === "variableFile" ? variableFiles.at(-1) : undefined;
+  if (file !== undefined) return ` with ${relativePath(module.directory, file.path)}`;
+  return origin === "default" ? "" : ` in ${name}`;
 }
 
 /** The variable files of a run, except the generated ones. */

@@ -3,6 +3,7 @@ import { countInsteadEnabled } from "./declarations/count-instead-enabled.js";
 import { noTypeVariable, typedVariables } from "./declarations/typed-variables.js";
 import { unusedDeclarations, unusedLocal, unusedVariable } from "./declarations/unused-declarations.js";
 import { changingValue } from "./evaluated/changing-value.js";
+import { failingExpression } from "./evaluated/failing-expression.js";
 import { impossibleComparison } from "./evaluated/impossible-comparison.js";
 import { quotedReference } from "./evaluated/quoted-reference.js";
 import { rejectedValue } from "./evaluated/rejected-value.js";
@@ -36,6 +37,7 @@ export const rules: readonly Rule[] = [
   quotedReference,
   rejectedValue,
   unusableValue,
+  failingExpression,
   unmarkedSecret,
   typedVariables,
   unusedDeclarations,

@@ -6,7 +6,7 @@ import { formatRange, type SourceRange } from "@landform/diagnostics";
 import { traversalsIn } from "@landform/hcl";
 import { relativePath } from "../../baseline/baseline-file.js";
 import { extraFileAt, writtenAt } from "../../context/extra-files.js";
-import { type Run, runsOf, runWithoutValues } from "../../context/runs.js";
+import { type Run, runsOf, runWithoutValues, usingWords } from "../../context/runs.js";
 import type { Finding, Rule } from "../../rule.js";
 
 export const rejectedValue: Rule = {
@@ -66,14 +66,6 @@ function* inInputs(values: ModuleValues, run: Run): Generator<readonly [string, 
       : variable.name;
     yield [`${formatRange(written)} ${formatRange(rule.range)}`, { range, detail, about }];
   }
-}
-
-/** The words that name an environment in a sentence, with the space before them. */
-function usingWords({ environment, module }: Run): string {
-  const { origin, name, variableFiles } = environment;
-  const file = origin === "variableFile" ? variableFiles.at(-1) : undefined;
-  if (file !== undefined) return ` with ${relativePath(module.directory, file.path)}`;
-  return origin === "default" ? "" : ` in ${name}`;
 }
 
 interface Rejection {
