@@ -47,7 +47,8 @@ function execute(tool: Tool, settings: Settings, context: PolicyContext): Promis
     const planDirectory = path.join(temporary, "plan");
     if (tool.readsInput !== true) {
       await mkdir(planDirectory);
-      for (const [name, text] of Object.entries({ "plan.json": context.planJson(), ...tool.otherFiles }))
+      const plan = tool.adaptPlan?.(context.planJson()) ?? context.planJson();
+      for (const [name, text] of Object.entries({ "plan.json": plan, ...tool.otherFiles }))
         await replaceFile(path.join(planDirectory, name), text, { mode: 0o600 });
     }
     const run = await runProgram(command, tool.commandLine(planDirectory, args), {

@@ -18,6 +18,8 @@ export interface Tool {
   readonly env?: Readonly<Record<string, string>>;
   /** It gets the plan on standard input, so the plan is never written to disk. */
   readonly readsInput?: boolean;
+  /** Rewrites the plan's JSON for `plan.json`, if the tool cannot read all of it. */
+  readonly adaptPlan?: (json: string) => string;
   /** The texts of files to write beside `plan.json`, by name. */
   readonly otherFiles?: Readonly<Record<string, string>>;
   /** Matches the lines of its log that an error message leaves out. */

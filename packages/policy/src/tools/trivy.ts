@@ -27,7 +27,14 @@ export function trivy(options: ToolOptions = {}): Policy {
   ];
   // Releases that lack these settings ignore a variable, but would refuse a flag.
   const env = { TRIVY_SKIP_VERSION_CHECK: "true", TRIVY_DISABLE_TELEMETRY: "true" };
-  return toolPolicy({ name: "trivy", env, debugLine: /\tDEBUG\t/, commandLine, results }, options);
+  return toolPolicy({ name: "trivy", env, debugLine: /\tDEBUG\t/, adaptPlan, commandLine, results }, options);
+}
+
+/** A plan has null for an unknown element of a list, such as a new bucket's ARN. Trivy cannot parse a list with one. */
+function adaptPlan(json: string): string {
+  const withoutNulls = (_: string, value: unknown): unknown =>
+    Array.isArray(value) ? value.filter((element) => element !== null) : value;
+  return JSON.stringify(JSON.parse(json, withoutNulls));
 }
 
 const blocksRead = /Read block\(s\).*\bblocks=(\d+)/;
