@@ -45,7 +45,11 @@ export async function selectionProblems(project: ProvidersToCheck): Promise<read
     lockFile.size === 0
       ? `To install the providers and create the lock file, run:\n  ${commandOf(dialect)} init`
       : `To select versions that fit the configuration, run:\n  ${commandOf(dialect)} init -upgrade`;
-  return [inconsistent(`The lock file does not fit the configuration:${listed(lines)}\n\n${advice}`)];
+  const variablesNote =
+    project.root.module.program === undefined
+      ? ""
+      : "\n\nIf the TypeScript program needs a provider only for some values of its variables, give init the same -var and -var-file options.";
+  return [inconsistent(`The lock file does not fit the configuration:${listed(lines)}\n\n${advice}${variablesNote}`)];
 }
 
 /** Check that the lock file still selects the versions that it did when the plan was saved. */
