@@ -49,7 +49,8 @@ export function decodeUnit(
     [...scope.includes.map(({ file }) => file), scope.file]
       .flatMap((file) => file.top.attributes.get(name) ?? [])
       .at(-1)?.range;
-  checkVersion(textIn(top, "terragrunt_version_constraint"), rangeOf("terragrunt_version_constraint"), diags);
+  const constraint = textIn(top, "terragrunt_version_constraint");
+  checkVersion(constraint, rangeOf("terragrunt_version_constraint"), diags);
   const waitsFor = order
     ? textsIn(order, "paths").map((each) => ({ file: scope.configFileAt(each), range: order.range }))
     : [];
@@ -64,7 +65,8 @@ export function decodeUnit(
     settings: hasKnownSettings(config) ? decodeSettings(config, env, diags) : undefined,
     rendered: () => scope.rendered(config),
     exclusion:
-      (flagIn(top, "skip") ? skipExclusion(scope, rangeOf("skip")) : undefined) ?? exclusionOf(exclude, command),
+      (flagIn(top, "skip") ? skipExclusion(scope, rangeOf("skip"), constraint) : undefined) ??
+      exclusionOf(exclude, command),
     tool: toolOf(env.TG_TF_PATH || textIn(top, "terraform_binary"), rangeOf("terraform_binary"), diags),
   };
 }
@@ -203,14 +205,27 @@ export function roleOf(top: Section | undefined, env: Environment): UnitRole | u
   };
 }
 
-/** The effect of `skip = true` at `range`. Before Terragrunt 0.68, a unit did not inherit it from an included file. */
+/** The effect of `skip = true` at `range`, given the unit's merged `terragrunt_version_constraint`. */
 function skipExclusion(
-  { file, directory, evaluation }: UnitScope,
+  scope: UnitScope,
   range: SourceRange | undefined,
+  constraint: string | undefined,
 ): Exclusion | undefined {
-  const isInherited = !file.top.attributes.has("skip");
-  if (isInherited && pinsReleaseBefore(directory, [0, 68], evaluation.noteRead)) return undefined;
+  const isInherited = !scope.file.top.attributes.has("skip");
+  if (isInherited && !inheritsSkip(scope, range?.filename ?? "", constraint)) return undefined;
   return { setting: isInherited ? "inherited skip" : "skip", range, withDependencies: false, noRun: true };
+}
+
+/**
+ * Terragrunt began to inherit `skip` in 0.68. Before that, a shared file named terragrunt.hcl had it so as not to run as a
+ * unit itself. In a file of another name, `skip` can only be meant for the units that include it.
+ */
+function inheritsSkip({ directory, evaluation }: UnitScope, from: string, constraint: string | undefined): boolean {
+  const isOlder = pinsReleaseBefore(directory, [0, 68], evaluation.noteRead);
+  if (isOlder !== undefined) return !isOlder;
+  const [lastOlder, constraints] = [parseVersion("0.67.16"), parseConstraints(constraint || ">= 0")];
+  const allowsOlder = lastOlder !== undefined && constraints !== undefined && satisfies(lastOlder, constraints);
+  return !allowsOlder || path.basename(from) !== "terragrunt.hcl";
 }
 
 function exclusionOf(section: Section | undefined, command: string): Exclusion | undefined {

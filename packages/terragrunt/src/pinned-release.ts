@@ -8,15 +8,15 @@ const versionFiles = [".terragrunt-version", ...toolListFiles];
 
 /**
  * Whether the nearest version file at or above `directory`, within its repository, pins a Terragrunt before
- * `major.minor`. Without a pin, a repository follows the newest release. `noteRead` gets the file that pins one.
+ * `major.minor`. Undefined without a pin. `noteRead` gets the file that pins one.
  */
 export function pinsReleaseBefore(
   directory: string,
   [major, minor]: readonly [number, number],
   noteRead?: (file: string) => void,
-): boolean {
+): boolean | undefined {
   const pin = findPin(directory);
-  if (pin === undefined) return false;
+  if (pin === undefined) return undefined;
   noteRead?.(pin.file);
   // The number may stand in a pattern or a constraint, such as `latest:^0.58` or `~> 0.58.0`.
   const [, pinnedMajor, pinnedMinor] = /(\d+)\\?\.(\d+)/.exec(pin.version) ?? [];

@@ -45,11 +45,23 @@ describe("skip in an included file", () => {
     );
   });
 
+  it.each([
+    ["", true],
+    [">= 0.66", true],
+    [">= 0.68", false],
+  ])("named terragrunt.hcl, with no pin and the constraint %j, runs the unit: %s", async (constraint, runs) => {
+    const { run } = repository({
+      "terragrunt.hcl": `skip = true\nterragrunt_version_constraint = "${constraint}"`,
+      ...unit("a", "include { path = find_in_parent_folders() }"),
+    });
+    expect((await run("plan -all")).output).toContain(runs ? "1 to add" : "Left out by skip in terragrunt.hcl: a.");
+  });
+
   it("leaves the units in the graph", async () => {
     const { run } = repository({ ...files, ...unit("c", 'dependencies { paths = ["../a"] }') });
     expect(JSON.parse((await run("graph -all -json")).stdout).roots).toEqual([
-      { path: "a", depends_on: [] },
-      { path: "b", depends_on: [] },
+      { path: "a", depends_on: [], excluded: true },
+      { path: "b", depends_on: [], excluded: true },
       { path: "c", depends_on: ["a"] },
     ]);
   });

@@ -126,12 +126,17 @@ export const graph = rootsCommand({
     const linked = await selectRoots(set, { ...selection, withExcluded: true }, run, "graph");
     if (linked === undefined) return 1;
     const roots = linked.selected.map((name) => {
-      const { dependsOn = [], diagnostics = [] } = linked.roots.get(name) ?? {};
+      const { dependsOn = [], diagnostics = [], unit } = linked.roots.get(name) ?? {};
       const unresolved = diagnostics.map(({ summary, detail }) => ({ summary, detail }));
-      return { path: name, depends_on: dependsOn, ...(unresolved.length > 0 && { unresolved }) };
+      return {
+        path: name,
+        depends_on: dependsOn,
+        ...(unit?.isExcluded && { excluded: true }),
+        ...(unresolved.length > 0 && { unresolved }),
+      };
     });
-    const lines = roots.flatMap(({ path: name, depends_on }) => [
-      `  ${JSON.stringify(name)};\n`,
+    const lines = roots.flatMap(({ path: name, depends_on, excluded }) => [
+      `  ${JSON.stringify(name)}${excluded ? " [style=dashed]" : ""};\n`,
       ...depends_on.map((other) => `  ${JSON.stringify(name)} -> ${JSON.stringify(other)};\n`),
     ]);
     const dot = `digraph G {\n  rankdir = "RL";\n${lines.join("")}}\n`;
