@@ -21,6 +21,11 @@ it("runs the example of three roots with -all", { timeout: 120_000 }, () => {
   expect(run("apply", 1, "no\n")).toContain("Nothing was changed.");
   expect(run("apply", 0, "yes\n")).toContain("app: 2 added, 0 changed, 0 destroyed");
   run("plan -detailed-exitcode -var cidr=10.1.0.0/16 -out=all.plan", 2);
+  for (const line of ["why terraform_data.server", "show", "apply"]) {
+    const argv = [landform, "-chdir=app", ...line.split(" "), "../all.plan"];
+    const { stderr } = spawnSync(process.execPath, argv, { cwd: directory, env: cleanEnvironment({ NO_COLOR: "1" }) });
+    expect(String(stderr)).toContain("This file has the plans of several roots. Add -all");
+  }
   expect(run("why app:terraform_data.server all.plan")).toContain("network: terraform_data.vpc must be replaced");
   expect(JSON.parse(run("show -json all.plan")).roots.map(({ path }) => path)).toEqual(["network", "data", "app"]);
   write({

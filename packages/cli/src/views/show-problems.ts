@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { cloudPlanProblem, planProblem } from "@landform/plan";
-import { discardedPlanDetail, isDiscardedPlan } from "@landform/project";
+import { otherPlanFileDetail } from "@landform/project";
 
 /** The error for a file that `show` cannot open. */
 export function unreadableFile(file: string, info: { isDirectory(): boolean } | undefined): Diagnostic {
@@ -18,7 +18,8 @@ export function unreadablePlan(file: string, info: { isDirectory(): boolean } | 
 
 /** The error for a file that should be a plan and is not. */
 export function noPlan(content: Uint8Array): Diagnostic {
-  if (isDiscardedPlan(content)) return discardedPlan;
+  const otherKind = otherPlanFile(content);
+  if (otherKind !== undefined) return otherKind;
   const asCloudPlan = cloudPlanProblem(new TextDecoder().decode(content));
   return { severity: "error", summary: planProblem("zip: not a valid zip file", asCloudPlan), detail: "" };
 }
@@ -30,7 +31,8 @@ function whyUnreadable(file: string, info: { isDirectory(): boolean } | undefine
 
 /** The error for a file that is neither a state nor a plan. `problems` says why it is not a state. */
 export function neitherStateNorPlan(file: string, problems: readonly Diagnostic[], content: Uint8Array): Diagnostic {
-  if (isDiscardedPlan(content)) return discardedPlan;
+  const otherKind = otherPlanFile(content);
+  if (otherKind !== undefined) return otherKind;
   const texts = problems.map(({ summary, detail }) => `${summary}: ${detail}`);
   const [first = "no state"] = texts;
   const list = texts.map((text) => `\n- ${text}`).join("");
@@ -39,11 +41,10 @@ export function neitherStateNorPlan(file: string, problems: readonly Diagnostic[
   return problem(`Error reading ${file} as a statefile: ${why}`, "zip: not a valid zip file", asCloudPlan);
 }
 
-const discardedPlan: Diagnostic = {
-  severity: "error",
-  summary: "Failed to read plan file",
-  detail: discardedPlanDetail,
-};
+function otherPlanFile(content: Uint8Array): Diagnostic | undefined {
+  const detail = otherPlanFileDetail(content);
+  return detail === undefined ? undefined : { severity: "error", summary: "Failed to read plan file", detail };
+}
 
 function problem(asState: string, asPlan: string, asCloudPlan: string): Diagnostic {
   return {

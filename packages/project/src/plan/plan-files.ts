@@ -36,7 +36,7 @@ import {
   snapshotFiles,
   snapshotOf,
 } from "./config-snapshot.js";
-import { discardedPlanDetail, isDiscardedPlan } from "./discard-plan.js";
+import { otherPlanFileDetail } from "./other-plan-files.js";
 import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
 import { pendingChecks } from "./policy-checks.js";
 import { readAsItsRelease } from "./read-as-its-release.js";
@@ -183,7 +183,8 @@ async function readSavedPlan(
   } catch (error) {
     return failed(notLoaded(file, `Error: ${fileProblem(error, file)}`));
   }
-  if (isDiscardedPlan(bytes)) return failed(notLoaded(file, discardedPlanDetail));
+  const otherKind = otherPlanFileDetail(bytes);
+  if (otherKind !== undefined) return failed(notLoaded(file, otherKind));
   const decrypted = await (encryption.plan?.decrypt(bytes) ?? { plain: bytes });
   if (isEncryptionProblem(decrypted)) return failed(unusable(file, decrypted.message));
   const { read, dialect } = await readAsItsRelease(decrypted.plain, options.dialect);
