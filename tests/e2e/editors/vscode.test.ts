@@ -84,6 +84,10 @@ it.skipIf(codeServer === undefined || !haveBrowser)(
     await sees(editor.lines, /"shop-prod"/);
     await sees(editor.lenses, /replaced: triggers_replace/);
     await sees(editor.statusBar, /Plan: .*1 to destroy/);
+    await sees(editor.statusBar, /root \+ envs\/prod.tfvars/);
+    await editor.chooseEnvironment("without -var-file");
+    await sees(editor.lines, /"shop-dev"/);
+    await sees(editor.statusBar, /Plan: .*0 to destroy/);
     await editor.command("Landform: Stop Plan");
     await expect.poll(() => editor.lenses()).toEqual([]);
 
