@@ -20,7 +20,9 @@ if (!willBePacked) {
 function installBuildTools() {
   const local = ["--global=false", "--location=project", `--prefix=${root}`];
   const argv = [env.npm_execpath, "ci", "--ignore-scripts", "--include=dev", "--include=optional", ...local];
-  execFileSync(process.execPath, argv, { cwd: root, stdio: ["ignore", "ignore", "inherit"] });
+  // It also passes `--allow-scripts` on, which npm refuses in an installation that is not global.
+  const { npm_config_allow_scripts: _, ...ownEnv } = env;
+  execFileSync(process.execPath, argv, { cwd: root, env: ownEnv, stdio: ["ignore", "ignore", "inherit"] });
 }
 
 /** For the same reason npm links the clone where it is about to unpack the package, and then deletes the clone. */
