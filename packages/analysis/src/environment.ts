@@ -53,3 +53,19 @@ export interface ExtraFile {
     | { readonly kind: "copied"; readonly path: string }
     | { readonly kind: "generated"; readonly block: SourceRange };
 }
+
+/** The environment of a module in `directory` that nothing gives values or files. */
+export function plainEnvironment(name: string, directory: string): Environment {
+  return {
+    name,
+    origin: "default",
+    moduleDirectory: directory,
+    directory,
+    workspace: undefined,
+    variableFiles: [],
+    values: new Map(),
+    maySetAnyVariable: false,
+    extraFiles: [],
+    mayHaveOtherFiles: false,
+  };
+}

@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import type { Environment } from "@landform/analysis";
+import { plainEnvironment } from "@landform/analysis";
 import { addToGroup, type SourceRange } from "@landform/diagnostics";
 import { openRepository, type Repository, repositoryTop } from "@landform/repository";
 import { homeDirectory, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
@@ -171,16 +172,5 @@ function indexOf(environments: readonly Environment[]): Index {
 
 /** For a module that is not on disk, such as a new buffer. */
 function alone(directory: string): Environment {
-  return {
-    name: ".",
-    origin: "default",
-    moduleDirectory: directory,
-    directory,
-    workspace: undefined,
-    variableFiles: [],
-    values: new Map(),
-    maySetAnyVariable: false,
-    extraFiles: [],
-    mayHaveOtherFiles: false,
-  };
+  return plainEnvironment(".", directory);
 }

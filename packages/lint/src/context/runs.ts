@@ -1,4 +1,5 @@
 import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
+import { plainEnvironment } from "@landform/analysis";
 import { relativePath } from "../baseline/baseline-file.js";
 import { extraFileAt, extraSources } from "./extra-files.js";
 import type { LintContext } from "./lint-context.js";
@@ -17,20 +18,7 @@ export function runsOf(module: AnalyzedModule, { environments = [], modules }: L
 }
 
 export function runWithoutValues(module: AnalyzedModule): Run {
-  const { directory } = module;
-  const environment: Environment = {
-    name: directory,
-    origin: "default",
-    moduleDirectory: directory,
-    directory,
-    workspace: undefined,
-    variableFiles: [],
-    values: new Map(),
-    maySetAnyVariable: false,
-    extraFiles: [],
-    mayHaveOtherFiles: false,
-  };
-  return { environment, module };
+  return { environment: plainEnvironment(module.directory, module.directory), module };
 }
 
 /** The words that name an environment in a sentence, with the space before them. */
