@@ -32,6 +32,7 @@ const layers = [
   ["project"],
   ["repository"],
   ["stacks", "authoring"],
+  ["edits"],
   ["landform"],
   ["forge", "language-server"],
   ["server"],

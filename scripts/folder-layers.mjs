@@ -73,6 +73,9 @@ export const folderLayers = {
       ["index.ts"],
     ],
   },
+  edits: {
+    order: [["*"], ["files"], ["proof"], ["adopt", "drift", "upgrade"], ["index.ts"]],
+  },
   server: {
     order: [
       ["*"],

@@ -22,6 +22,8 @@ export interface CollectOptions {
   readonly options: readonly VariableOption[];
   /** Receives the contents of the files that are read, for diagnostic snippets. */
   readonly sources: Map<string, Uint8Array>;
+  /** Contents to use in place of those on disk, by absolute path. */
+  readonly unsaved?: ReadonlyMap<string, Uint8Array>;
 }
 
 const environmentPrefix = "TF_VAR_";
@@ -65,7 +67,7 @@ function addFile(
   given: Map<string, RawInput>,
   diags: DiagnosticSink,
 ): void {
-  const content = file.content ?? readVariablesFile(file.path, diags);
+  const content = collect.unsaved?.get(path.resolve(file.path)) ?? file.content ?? readVariablesFile(file.path, diags);
   if (content === undefined) return;
   for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) given.set(name, input);
 }

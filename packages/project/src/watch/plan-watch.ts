@@ -19,6 +19,7 @@ import { runPlan } from "../run/run-plan.js";
 import { KeptProviders } from "./kept-providers.js";
 import { namedPaths } from "./named-paths.js";
 import { hasRemoteState, localStateFile, remoteStateChange } from "./state-changes.js";
+import { nothingUnsaved, type UnsavedFiles } from "./unsaved-files.js";
 import type { OpenRound, WatchedProject, WatchRound } from "./watch-round.js";
 import { WatchedDisk } from "./watched-disk.js";
 
@@ -85,12 +86,12 @@ export class PlanWatch {
     this.#options = options;
   }
 
-  /** Plan from the files as they are now. Undefined after `close`. */
-  async plan(): Promise<WatchedPlan | undefined> {
+  /** Plan from the files as they are now, or as they would be with `unsaved`. Undefined after `close`. */
+  async plan(unsaved = nothingUnsaved): Promise<WatchedPlan | undefined> {
     if (this.#isClosed) return undefined;
     this.#interrupt = new AbortController();
     const { signal } = this.#interrupt;
-    const planning = this.#plan();
+    const planning = this.#plan(unsaved);
     this.#planning = planning;
     const planned = await unlessAborted(planning, signal);
     return signal.aborted ? undefined : planned;
@@ -132,12 +133,12 @@ export class PlanWatch {
     await this.#providers?.close();
   }
 
-  async #plan(): Promise<WatchedPlan> {
+  async #plan(unsaved: UnsavedFiles): Promise<WatchedPlan> {
     if (this.#isAsked) {
       this.#isAsked = false;
       await this.#forgetProviders();
     }
-    const disk = new WatchedDisk(this.#disk);
+    const disk = new WatchedDisk(this.#disk, unsaved);
     this.#disk = disk;
     this.#project = undefined;
     const { project: given } = this.#options;
@@ -201,6 +202,7 @@ export class PlanWatch {
       env,
       options: round.project?.variables ?? [],
       sources: files,
+      unsaved: disk.unsaved,
     });
     diags.addAll(given.diagnostics);
     const isKnown = ([name]: readonly [string, unknown]): boolean => !unknownVariables.includes(name);

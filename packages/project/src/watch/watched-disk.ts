@@ -6,6 +6,7 @@ import { type Environment, WatchedFiles } from "@landform/system";
 import { functionAccess } from "../function-access.js";
 import type { ProjectOptions } from "../project-options.js";
 import type { VariableOption } from "../variable-option.js";
+import { nothingUnsaved, type UnsavedFiles, unsavedConfigFiles, unsavedFileAccess } from "./unsaved-files.js";
 
 /** The files whose arrival in a module's directory can change a result. Editors' swap and backup files do not match. */
 const moduleFileNames = /^[^.#].*\.(?:tf|tofu|tfvars|tf(?:vars|test|mock)\.json|(?:tf|tofu)\.json|hcl|[cm]?[jt]s)$/;
@@ -14,12 +15,16 @@ const variablesFileName = /^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$/i;
 /** The local disk for one run of a watched command. Whatever is read through it is added to `watched`. */
 export class WatchedDisk {
   readonly watched = new WatchedFiles();
+  readonly unsaved: UnsavedFiles;
+  readonly #disk: ConfigFiles;
   readonly #contents = new Map<string, Uint8Array>();
   readonly #earlier: ReadonlyMap<string, Uint8Array>;
   readonly #deferred: (() => void)[] = [];
 
   /** A file that is as it was in the `previous` run gets the same bytes, which `parseFile` does not parse again. */
-  constructor(previous?: WatchedDisk) {
+  constructor(previous?: WatchedDisk, unsaved = nothingUnsaved) {
+    this.unsaved = unsaved;
+    this.#disk = unsavedConfigFiles(nodeConfigFiles, unsaved);
     this.#earlier = previous === undefined ? new Map() : previous.#contents;
   }
 
@@ -27,11 +32,11 @@ export class WatchedDisk {
     ...nodeConfigFiles,
     list: (directory) => {
       this.watched.names(directory, moduleFileNames);
-      return nodeConfigFiles.list(directory);
+      return this.#disk.list(directory);
     },
     read: async (file) => {
       this.watched.file(file);
-      const [bytes, earlier] = [await nodeConfigFiles.read(file), this.#earlier.get(file)];
+      const [bytes, earlier] = [await this.#disk.read(file), this.#earlier.get(file)];
       if (bytes === undefined) return undefined;
       const kept = earlier !== undefined && Buffer.compare(bytes, earlier) === 0 ? earlier : bytes;
       this.#contents.set(file, kept);
@@ -48,7 +53,7 @@ export class WatchedDisk {
   }
 
   #fileAccess(mayWrite: boolean): FileAccess {
-    const { files } = functionAccess;
+    const files = unsavedFileAccess(functionAccess.files, this.unsaved);
     const add = (watch: () => void): void => void (mayWrite ? this.#deferred.push(watch) : watch());
     return {
       ...files,

@@ -1,0 +1,4 @@
+// Edits that a plan has proved. Start with files/draft.ts.
+
+export { Draft, type FileChange } from "./files/draft.js";
+export { writeDraft } from "./files/write-draft.js";

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { keepProved } from "./keep-proved.js";
+
+const numbers = Array.from({ length: 64 }, (_, index) => index);
+
+it.each([
+  [[], 1],
+  [[40], 13],
+])("drops %j in %i trials", async (bad, wantedTrials) => {
+  let trials = 0;
+  const { kept, dropped } = await keepProved(numbers, async (batch) => {
+    trials++;
+    return !batch.some((each) => bad.includes(each));
+  });
+  expect({ dropped, kept: kept.length, trials }).toEqual({ dropped: bad, kept: 64 - bad.length, trials: wantedTrials });
+});
+
+it("keeps the first of two candidates that exclude each other", async () => {
+  const result = await keepProved(["a", "b"], async (batch, kept) => batch.length + kept.length < 2);
+  expect(result).toEqual({ kept: ["a"], dropped: ["b"] });
+});
