@@ -4,6 +4,13 @@ export {
   type InvocationEvent,
   type InvocationTrigger,
 } from "./action-invocation.js";
+export {
+  type DriftedObject,
+  driftedObjects,
+  isRefiled,
+  type OutsideChange,
+  undoneDrift,
+} from "./drift/outside-changes.js";
 export type { AttributeCause, Cause, Explanation, Origin, OutputExplanation, Written } from "./explanation.js";
 export type { ConfigSnapshot, ModuleSnapshot } from "./file/config-snapshot.js";
 export { decodePlan, type PlanStates, type SchemaLookup } from "./file/decode-plan.js";
