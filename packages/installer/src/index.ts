@@ -4,6 +4,7 @@ export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-confi
 export { type DataDirectory, dataDirectoryName, dataDirectoryOf } from "./data-directory.js";
 export { findPlugin, userPluginDirectories } from "./find-plugin.js";
 export { copyPackage } from "./modules/copy-package.js";
+export { gitRefOf, listRemoteRefs, type RemoteRefs, withoutRef } from "./modules/git-refs.js";
 export type { ModuleEvent } from "./modules/module-events.js";
 export { ModuleInstaller, type ModuleInstallerOptions } from "./modules/module-installer.js";
 export {
@@ -13,6 +14,7 @@ export {
   writeModuleManifest,
 } from "./modules/module-manifest.js";
 export { ModuleSources } from "./modules/module-sources.js";
+export { publicAddress } from "./modules/package-url.js";
 export { type Authenticity, keyToShow, trustText } from "./providers/authenticity/authenticity.js";
 export { constraintText, isLockAcceptable } from "./providers/choose-release.js";
 export {
@@ -43,6 +45,7 @@ export { PackageHasher } from "./providers/package-hasher.js";
 export { type Platform, platformOf, platformProblem } from "./providers/platform.js";
 export { readPluginPath, writePluginPath } from "./providers/plugin-path.js";
 export { withPredecessorLocks } from "./providers/predecessor-locks.js";
+export { type ProviderConstraint, providerConstraints } from "./providers/provider-constraints.js";
 export { type ExecutableSearch, findExecutable } from "./providers/provider-executable.js";
 export type { ProviderLock } from "./providers/provider-lock.js";
 export {
@@ -60,6 +63,8 @@ export {
   selectedDirectory,
   selectedProblem,
 } from "./providers/selected-packages.js";
+export { downloadRetries } from "./providers/sources/download-retries.js";
+export { unavailableText } from "./providers/sources/source-problem.js";
 export type { Download, DownloadProgress } from "./save-download.js";
 export { type DiscoveryError, type HostServices, serviceUrl } from "./services/discover-services.js";
 export { type LoginService, loginServiceOf } from "./services/login-service.js";

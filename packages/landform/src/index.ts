@@ -2,6 +2,7 @@
 
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";
+export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releases";
 export type { PlanDocument } from "@landform/json-output";
 export type { MarkdownOptions } from "@landform/plan-view/review";
 export type {

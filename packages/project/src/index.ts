@@ -39,6 +39,7 @@ export {
   type InitializedProviders,
   type InitProvidersOptions,
   initProviders,
+  installationMethods,
   type ProviderEvent,
 } from "./init/init-providers.js";
 export { installProjectModules } from "./init/install-project-modules.js";

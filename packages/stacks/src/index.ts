@@ -4,13 +4,22 @@ export { isSameLocation, type StateLocation, stateLocation } from "@landform/bac
 // Part of what the released `loadStacks` returns.
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { parseRootsFile } from "@landform/repository";
+export { openUninitialized } from "./link/sketch-root.js";
 export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
 export { declaredLocations, filesReadBy, unitRounds } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
-export { defaultRootParallelism, type Root, type RootSet, type RootsRun, rootError } from "./root.js";
+export {
+  defaultRootParallelism,
+  loneRoot,
+  type ModuleFetcher,
+  type Root,
+  type RootSet,
+  type RootsRun,
+  rootError,
+} from "./root.js";
 export type { RenderedUnit, UnitCommands } from "./root-unit.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export {
@@ -32,3 +41,4 @@ export { splitRootAddress } from "./select/root-addresses.js";
 export { affectedRoots, type RootSelection, selectNames, selectRoots } from "./select/select-roots.js";
 export type { OpenUnit, UnitNeeds } from "./units/one-unit.js";
 export { cleanStacks, generateStacks, openUnit, openUnitCommands } from "./units/open-unit.js";
+export { fetchPackage as fetchUnitSource } from "./units/unit-packages.js";

@@ -1,7 +1,7 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
-import type { Unit } from "@landform/terragrunt";
+import type { Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
 import type { ModuleFetcher, Root, RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
@@ -40,6 +40,10 @@ export interface RenderedUnit {
 export interface RootUnit extends UnitCommands {
   /** The unit's configuration, evaluated without the outputs of other units. Undefined after errors. */
   readonly described: Unit | undefined;
+  /** Where its configuration is. */
+  readonly directory: string;
+  /** Often known even after errors. */
+  readonly source: UnitSource | undefined;
   /** The files and directories that it is made from, as absolute paths. */
   readonly paths: readonly string[];
   /** An `exclude` block keeps it out of this command. */

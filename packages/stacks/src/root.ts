@@ -1,8 +1,10 @@
 import type { ModuleRequest, ResolvedModule } from "@landform/config";
 import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
+import type { ServiceHostsOptions } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
-import type { RootSettings } from "@landform/repository";
+import { noSettings, type RootSettings } from "@landform/repository";
+import type { UnitSource } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
 import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootUnit } from "./root-unit.js";
@@ -27,6 +29,16 @@ export interface Root {
    * The root's project, if it has just been opened without errors. This saves `loadRoot` from reading the files again.
    */
   readonly opened?: WithDiagnostics<Project> | undefined;
+}
+
+/** A directory that is run by itself, for the functions that take roots. */
+export function loneRoot(options: ProjectOptions): Root {
+  return {
+    name: ".",
+    options: { directory: ".", workspace: "default", ...options },
+    modules: [],
+    settings: noSettings,
+  };
 }
 
 /** The roots below one directory, by name and in name order. */
@@ -54,6 +66,8 @@ export interface RootSet {
 export interface ModuleFetcher {
   /** `unrelated`: it reads no state, so a root's edges do not depend on it. Undefined if it cannot be fetched. */
   resolve(request: ModuleRequest, options: Root["options"]): Promise<ResolvedModule | "unrelated" | undefined>;
+  /** The directory of a unit's package. Without this, the package is fetched into the unit's cache. */
+  fetchSource?(source: UnitSource, hosts: ServiceHostsOptions): Promise<string | undefined>;
 }
 
 /** How an operation on many roots runs, and where it reports. */

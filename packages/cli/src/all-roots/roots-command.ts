@@ -41,7 +41,12 @@ const commonFlags = {
 export const selectionFlags: readonly string[] = ["root", "changed-since", "with-dependencies", "with-dependents"];
 
 /** The commands that Terragrunt units take for another. */
-const unitCommands: Readonly<Record<string, string>> = { why: "plan", moves: "plan", stack: "output" };
+const unitCommands: Readonly<Record<string, string>> = {
+  why: "plan",
+  moves: "plan",
+  stack: "output",
+  upgrade: "graph",
+};
 
 const formatNames: readonly string[] = ["summary", "markdown", "html", "json"];
 

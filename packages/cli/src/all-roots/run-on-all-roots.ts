@@ -3,6 +3,7 @@ import type { Command } from "../command.js";
 import { apply, destroy, plan } from "./change-commands.js";
 import { providersLock, stateList } from "./each-root-commands.js";
 import { graph, init, output, show, validate, why } from "./inspect-commands.js";
+import { upgradesOfAllRoots } from "./list-upgrades.js";
 import { moves } from "./moves-command.js";
 import { backendBootstrap, render } from "./unit-commands.js";
 
@@ -20,6 +21,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     why,
     state_list: stateList,
     providers_lock: providersLock,
+    upgrade: upgradesOfAllRoots,
     render: render.all,
     backend_bootstrap: backendBootstrap.all,
   }),

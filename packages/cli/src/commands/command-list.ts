@@ -7,7 +7,7 @@ const commandsByTask: Readonly<Record<string, readonly string[]>> = {
   "Understand a plan or a state": ["why", "show", "output", "console", "graph"],
   "Write and check code": ["fmt", "validate", "lint", "test", "moves", "lsp"],
   "Manage the state": ["state", "workspace", "import", "query", "refresh", "taint", "untaint", "force-unlock"],
-  "Manage providers and modules": ["providers", "modules", "get"],
+  "Manage providers and modules": ["providers", "modules", "get", "upgrade"],
   "Work in a team": ["ci", "server", "worker", "migrate", "login", "logout"],
   "Use TypeScript": ["types", "synth"],
   "Use Terragrunt's files": ["render", "stack", "backend"],

@@ -163,6 +163,7 @@ export const commands: CommandTable = {
   test: entry("Execute integration tests for modules", async () => (await manage()).test),
   types: entry("Write TypeScript declarations for providers and modules", async () => (await manage()).types),
   untaint: entry("Stop a tainted object from being replaced", async () => (await manage()).untaint),
+  upgrade: entry("Find newer releases of modules and providers", async () => (await allRoots()).upgrade),
   why: entry("Tell why something is planned for a resource", async () => (await manage()).why),
   worker: entry("Execute the runs of a server", async () => (await serve()).worker),
   workspace,

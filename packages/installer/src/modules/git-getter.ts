@@ -27,20 +27,36 @@ async function clone(
   // Git would take it for an option.
   if (ref.startsWith("-")) return fetchProblem(`invalid ref: ${JSON.stringify(ref)}`);
   // The path is absolute because Git runs in another directory for submodules.
-  const key = await placeKey(parameterOf(url, "sshkey"), path.resolve(`${target}.key`));
-  if (typeof key === "object") return key;
-  try {
-    const options = { env: key === undefined ? env : withKey(env, key), signal };
+  return withSshKey(url, path.resolve(`${target}.key`), env, async (own) => {
+    const options = { env: own, signal };
     const depth = depthOf(url);
     const shallow = depth === 0 ? [] : ["--depth", String(depth), ...(ref === "" ? [] : ["--branch", ref])];
-    const address = formatPackageUrl(withoutParameters(url, "ref", "depth", "sshkey"));
-    const cloned = await runProgram(git, ["clone", ...shallow, "--", address, target], options);
+    const cloned = await runProgram(git, ["clone", ...shallow, "--", repositoryOf(url), target], options);
     if (cloned !== undefined) return depth > 0 && looksLikeCommit(ref) ? withHint(cloned) : cloned;
     const inside = { ...options, directory: target };
     const checkedOut = ref === "" ? undefined : await runProgram(git, ["checkout", ref], inside);
     if (checkedOut !== undefined) return checkedOut;
     const shallowParts = depth === 0 ? [] : ["--depth", String(depth)];
     return await runProgram(git, ["submodule", "update", "--init", "--recursive", ...shallowParts], inside);
+  });
+}
+
+/** The address as Git takes it. */
+export function repositoryOf(url: PackageUrl): string {
+  return formatPackageUrl(withoutParameters(url, "ref", "depth", "sshkey"));
+}
+
+/** Call `work` with the environment in which Git uses the address's `sshkey`, which is in `file` meanwhile. */
+export async function withSshKey<T>(
+  url: PackageUrl,
+  file: string,
+  env: Environment,
+  work: (env: Environment) => Promise<T>,
+): Promise<T | FetchProblem> {
+  const key = await placeKey(parameterOf(url, "sshkey"), file);
+  if (typeof key === "object") return key;
+  try {
+    return await work(key === undefined ? env : withKey(env, key));
   } finally {
     if (key !== undefined) await rm(key, { force: true });
   }

@@ -78,6 +78,18 @@ export function redactedAddress(address: string): string {
     .replaceAll(/([?&](?:sshkey|aws_access_key_id|aws_access_key_secret|aws_access_token)=)[^&#]*/g, "$1redacted");
 }
 
+/** Parameters that grant access, and so differ between users or over time. */
+const accessParameter =
+  /^(?:sshkey|sig|s[etpvr]|spr|expires|aws_.*|x-(?:amz|goog)-.*|.*(?:token|signature|secret|password|key_?id|api_?key))$/i;
+
+/** An address without credentials, for a file that is committed. The user of SSH stays, because it is no secret. */
+export function publicAddress(address: string): string {
+  const [, location = "", query = ""] = /^([^?]*)\??(.*)$/s.exec(address) ?? [];
+  const kept = query.split("&").filter((pair) => pair !== "" && !accessParameter.test(pair.replace(/=.*/s, "")));
+  const anonymous = location.replace(/^([^/]*https?:\/\/)[^/]*@/i, "$1").replace(/^([^/]*\/\/[^/:]*):[^/]*@/, "$1@");
+  return kept.length === 0 ? anonymous : `${anonymous}?${kept.join("&")}`;
+}
+
 /** The host with its port; empty without. */
 export function hostOf({ location }: PackageUrl): string {
   return /^\/\/(?:[^/]*@)?([^/]*)/.exec(location)?.[1] ?? "";

@@ -57,7 +57,7 @@ export async function chooseRelease(
   const constraints = constraintsOf(requirement);
   if (lock !== undefined && !isLockAcceptable(lock, requirement)) {
     const name = formatProviderForDisplay(provider, dialect.registryHost);
-    return none(
+    return ruledOut(
       `the lock file selects ${name} ${lock.version}, but the configuration requires ${constraintText(requirement)}; run "${commandOf(dialect)} init -upgrade" to select another version`,
     );
   }
@@ -70,13 +70,14 @@ export async function chooseRelease(
     .sort(compareVersions)
     .at(-1);
   if (newest !== undefined) return { kind: "chosen", version: newest, warnings: list.warnings };
-  return none(
-    lock === undefined
-      ? `no available releases match the given constraints ${constraintText(requirement)}`
-      : `version ${lock.version}, which the lock file selects, is not offered any more`,
-  );
+  if (lock === undefined)
+    return ruledOut(`no available releases match the given constraints ${constraintText(requirement)}`);
+  return {
+    kind: "none",
+    problem: failed(`version ${lock.version}, which the lock file selects, is not offered any more`),
+  };
 }
 
-function none(reason: string): ReleaseChoice {
-  return { kind: "none", problem: failed(reason) };
+function ruledOut(message: string): ReleaseChoice {
+  return { kind: "none", problem: { kind: "failed", message, isAboutConstraints: true } };
 }

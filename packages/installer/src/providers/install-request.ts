@@ -8,11 +8,14 @@ import type { InstallationMethod } from "./installation-method.js";
 import type { LockFile } from "./lock-file.js";
 import type { PackageHasher } from "./package-hasher.js";
 import type { Platform } from "./platform.js";
+import type { ProviderConstraint } from "./provider-constraints.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
 
 export interface InstallRequest {
   /** Without those that are built in. */
   readonly requirements: readonly ProviderRequirement[];
+  /** Where the constraints on a provider are written, for the error when no version meets them. */
+  readonly constraintsOn?: (provider: Provider) => readonly ProviderConstraint[];
   readonly locks: LockFile;
   readonly methods: readonly InstallationMethod[];
   /** Registries and mirrors are asked through it, where `methods` has any. */

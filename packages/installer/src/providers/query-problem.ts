@@ -1,6 +1,7 @@
 import { formatProvider, formatProviderForDisplay, type Provider } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf, type Dialect } from "@landform/dialect";
+import { constraintLines, type ProviderConstraint } from "./provider-constraints.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import type { ProviderSources } from "./sources/provider-sources.js";
 import { type SourceProblem, sourceProblemText } from "./sources/source-problem.js";
@@ -9,6 +10,7 @@ export interface QueryContext {
   readonly sources: ProviderSources;
   readonly requirements: readonly ProviderRequirement[];
   readonly dialect: Dialect;
+  readonly constraintsOn?: (provider: Provider) => readonly ProviderConstraint[];
 }
 
 const summary = "Failed to query available provider packages";
@@ -32,18 +34,13 @@ export async function queryProblem(
       return { severity: "error", summary, detail: `${start}\n\n${await unknownAdvice(provider, context)}` };
     case "noRegistry":
       return noRegistryProblem(provider, problem.hasOtherVersion);
-    default:
-      if (dialect.name === "tofu")
-        return {
-          severity: "error",
-          summary: "Failed to resolve provider packages",
-          detail: `${start}\n\n${whoRequires(dialect)}`,
-        };
-      return {
-        severity: "error",
-        summary,
-        detail: `${start}\n\n${whoRequires(dialect)}`,
-      };
+    default: {
+      const isRuledOut = problem.kind === "failed" && problem.isAboutConstraints === true;
+      const lines = isRuledOut ? constraintLines(context.constraintsOn?.(provider) ?? []) : "";
+      const advice = lines === "" ? whoRequires(dialect) : `The version must meet each of these:\n${lines}`;
+      const title = dialect.name === "tofu" ? "Failed to resolve provider packages" : summary;
+      return { severity: "error", summary: title, detail: `${start}\n\n${advice}` };
+    }
   }
 }
 

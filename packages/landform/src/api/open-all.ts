@@ -4,6 +4,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import { nameOf } from "@landform/dialect";
+import type { AvailableUpgrade } from "@landform/edits/releases";
 import {
   type ApplyingOptions,
   declaredOptions,
@@ -35,6 +36,7 @@ import {
   type RootsReview,
   type RootsRun,
   rootError,
+  selectNames,
   selectRoots,
   validateRoots,
 } from "@landform/stacks";
@@ -151,6 +153,21 @@ export class LandformRoots {
     return this.#call(options, selectKeys, async (call, run) =>
       plainOutputs([...((await outputsOfRoots(await this.#setFor(call, "output"), options, run)) ?? [])]),
     );
+  }
+
+  /** The modules, sources and providers of the selected roots that have newer releases. It needs no initialization. */
+  listUpgrades(options: SelectSettings = {}): Promise<readonly AvailableUpgrade[]> {
+    return this.#call(options, selectKeys, async (call, run) => {
+      const { listUpgrades } = await import("@landform/edits/releases");
+      const { roots, directory } = this.#set;
+      const names = (await selectNames(this.#set, { ...options, withExcluded: true }, run)) ?? [];
+      const selected = names.flatMap((name) => roots.get(name) ?? []);
+      const { dialect } = this.#options;
+      const askedDialect = typeof dialect === "object" ? nameOf(dialect) : dialect;
+      const { upgrades } = await listUpgrades(selected, { ...run, directory, askedDialect });
+      call.checkSignal();
+      return upgrades;
+    });
   }
 
   plan(options: PlanAllSettings = {}): Promise<LandformRootsPlan> {

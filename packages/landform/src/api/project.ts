@@ -1,5 +1,6 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { AvailableUpgrade } from "@landform/edits/releases";
 import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
 import {
   type ApplySettings,
@@ -137,6 +138,27 @@ export class LandformProject {
   /** The root module's outputs in the stored state. */
   outputs(options: CallOptions = {}): Promise<PlainObject> {
     return readState(this.#runner, options, async ({ manager }) => outputsOf(manager.state));
+  }
+
+  /** The modules and providers that have newer releases, as `landform upgrade` lists them. It needs no initialization. */
+  listUpgrades(options: CallOptions = {}): Promise<readonly AvailableUpgrade[]> {
+    return this.#runner.call(options, callKeys, async (call) => {
+      const [{ listUpgrades }, { loneRoot }] = await Promise.all([
+        import("@landform/edits/releases"),
+        import("@landform/stacks"),
+      ]);
+      const root = loneRoot(this.#runner.projectOptions(this.#runner.variables(call, {})));
+      const { upgrades } = await listUpgrades([root], {
+        directory: this.directory,
+        signal: call.signal,
+        report(_, diagnostics, sources) {
+          call.sources = sources ?? call.sources;
+          call.record(diagnostics);
+        },
+      });
+      call.checkSignal();
+      return upgrades;
+    });
   }
 
   /** Run the project's `.tftest.hcl` files with their mocks and overrides. Throws if a run fails. */

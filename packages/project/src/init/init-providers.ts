@@ -21,6 +21,7 @@ import {
   mirrorMethods,
   type ProviderLock,
   type ProviderRequirement,
+  providerConstraints,
   providerRequirements,
   ServiceHosts,
   type SharedDownloads,
@@ -122,8 +123,9 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   const isLocking = options.upgrade === true || options.pluginDirectories !== undefined || locksEmbedded(project);
   const installed = await installProviders({
     requirements: toInstall,
+    constraintsOn: (provider) => [project.root, ...testModules].flatMap((root) => providerConstraints(root, provider)),
     locks: locks.value,
-    methods: methodsOf(cliConfig, project, options),
+    methods: installationMethods(cliConfig, project, options),
     hosts: new ServiceHosts({
       dialect,
       env: options.env,
@@ -177,10 +179,15 @@ function builtInProblem(
   };
 }
 
-function methodsOf(
+/** Where `init` looks for providers. */
+export function installationMethods(
   { methods }: CliConfig,
   { dialect }: Pick<Project, "dialect">,
-  { pluginDirectories, env, launchDirectory }: InitProvidersOptions,
+  {
+    pluginDirectories,
+    env,
+    launchDirectory,
+  }: Pick<InitProvidersOptions, "pluginDirectories" | "env" | "launchDirectory">,
 ): readonly InstallationMethod[] {
   if (pluginDirectories !== undefined) return mirrorMethods(pluginDirectories);
   return methods ?? impliedMethods(impliedMirrors(env, dialect, launchDirectory));

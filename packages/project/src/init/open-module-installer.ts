@@ -27,7 +27,7 @@ export interface ModuleInstallOptions {
   readonly mayFetch?: boolean;
   /** Replaces the directory's records of installed modules. */
   readonly installed?: ModuleManifest;
-  /** The folder for packages in the data directory. Defaults to `modules`. */
+  /** The folder for packages in the data directory, or an absolute path. Defaults to `modules`. */
   readonly folder?: string;
   readonly downloads?: SharedDownloads | undefined;
   /** Cancels downloads. */
@@ -47,7 +47,7 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
     : undefined;
   return new ModuleInstaller({
     dialect,
-    directory: path.join(parent, folder),
+    directory: path.isAbsolute(folder) ? folder : path.join(parent, folder),
     installed: options.installed ?? (await readModuleManifest(dataDirectory.modulesManifest, directory)).value,
     ...(upgrade !== undefined && { upgrade }),
     ...(hosts && { sources: new ModuleSources(hosts, env, signal, options.onDownload, options.downloads) }),

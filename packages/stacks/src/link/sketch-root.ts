@@ -53,7 +53,7 @@ export async function sketchRoot(root: Root, remote?: ModuleFetcher): Promise<Ro
 }
 
 /** Load the root with its local modules, and with those that happen to be installed. */
-async function openUninitialized({ options }: Root, remote: ModuleFetcher | undefined) {
+export async function openUninitialized({ options }: Root, remote: ModuleFetcher | undefined) {
   const { directory, dialect, env = {} } = options;
   const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
   const resolveInstalled = resolveInstalledModules(manifest.value.values(), { dialect });

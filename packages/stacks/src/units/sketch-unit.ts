@@ -26,7 +26,7 @@ export async function sketchUnit(
   const { unit, source } = known;
   const settings = unit?.settings;
   const present = source.package.kind === "local" ? source.package.directory : fetchedPackage(source);
-  const packageDirectory = present ?? (remote && (await tree.runner.fetchSource(source)));
+  const packageDirectory = present ?? (remote && (await tree.runner.fetchSource(source, remote)));
   const { files, gaps } = workingCopyOf(known, settings, packageDirectory);
   const extra = (command: string) => unit && settings && unitOptions(unit, settings, command, new DiagnosticList());
   const given = tree.runner.options.env;

@@ -104,6 +104,8 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
   const common = {
     ...unitCommands(file, tree.runner, tree.outputs),
     described: unit,
+    directory: path.dirname(file),
+    source,
     paths,
     isExcluded,
     unprepared: diagnostics,

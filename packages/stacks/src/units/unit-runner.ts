@@ -39,7 +39,7 @@ import {
   type UnitSettings,
   type UnitSource,
 } from "@landform/terragrunt";
-import { type Root, rootError } from "../root.js";
+import { type ModuleFetcher, type Root, rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";
 import { withRetries } from "./error-rules.js";
 import { adoptStates, type FoundStates, offerForMigration } from "./local-states.js";
@@ -109,13 +109,15 @@ export class UnitRunner {
   }
 
   /** The directory of a source's package, without running a hook. Undefined if it cannot be fetched, which is tried once. */
-  fetchSource(source: UnitSource): Promise<string | undefined> {
+  fetchSource(source: UnitSource, remote?: ModuleFetcher): Promise<string | undefined> {
     const { dialect, env, cliConfig, signal } = this.options;
+    const hosts = { dialect, env, signal, ...(cliConfig && { cliConfig }) };
+    if (remote?.fetchSource) return remote.fetchSource(source, hosts);
     const key = JSON.stringify(source.package);
     const found =
       this.#sources.get(key) ??
       this.#packages
-        .directoryOf(source, { dialect, env, signal, ...(cliConfig && { cliConfig }) }, false)
+        .directoryOf(source, hosts, false)
         .then((origin) => ("problem" in origin ? undefined : origin.packageDirectory));
     this.#sources.set(key, found);
     return found;

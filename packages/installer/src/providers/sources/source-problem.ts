@@ -13,7 +13,8 @@ export type SourceProblem =
   | { readonly kind: "noPlatform"; readonly platform: Platform }
   /** The version speaks a protocol that we do not; `closest` is one that speaks ours. */
   | { readonly kind: "wrongProtocol"; readonly closest?: Version }
-  | { readonly kind: "failed"; readonly message: string };
+  /** With `isAboutConstraints`, the sources have answered, and the configuration allows no answer. */
+  | { readonly kind: "failed"; readonly message: string; readonly isAboutConstraints?: true };
 
 export function failed(message: string): SourceProblem {
   return { kind: "failed", message };

@@ -1,0 +1,132 @@
+import path from "node:path";
+import { Limiter } from "@landform/dag";
+import { abridge, type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import { SharedDownloads, withTemporaryDirectory } from "@landform/installer";
+import type { Root } from "@landform/stacks";
+import { withSlashes } from "@landform/system";
+import type { Constraint, Dependency, Releases } from "./dependency.js";
+import { type ReadOptions, type RootDependencies, readDependencies } from "./read-dependencies.js";
+import { ReleaseFinder, type Unlisted } from "./release-finder.js";
+import { type Standing, standingOf } from "./standing.js";
+
+/** A module, a unit's source or a provider that has a newer release. */
+export interface AvailableUpgrade {
+  /** `.` for a single root. */
+  readonly root: string;
+  readonly kind: Dependency["kind"];
+  /** `module.vpc`, `source` or `hashicorp/aws`. */
+  readonly name: string;
+  readonly address: string;
+  /** Undefined if `init` has still to choose. */
+  readonly present: string | undefined;
+  /** The newest release that the constraints allow. Undefined if they allow none. */
+  readonly allowed: string | undefined;
+  readonly newest: string;
+  /** The constraints that rule out `newest`. */
+  readonly heldBy: readonly HoldingConstraint[];
+}
+
+export interface HoldingConstraint {
+  readonly constraint: string;
+  /** From the directory of the command, or from that of `download`. */
+  readonly file: string;
+  readonly line: number;
+  /** Set if the file is a downloaded one: the name of the module that it came with, or `source`. */
+  readonly download: string | undefined;
+}
+
+export interface UpgradeListing {
+  readonly upgrades: readonly AvailableUpgrade[];
+  /** How many modules and providers have been compared with their releases. */
+  readonly checked: number;
+  /** False after errors. */
+  readonly isComplete: boolean;
+}
+
+export interface ListOptions extends Pick<ReadOptions, "askedDialect" | "signal"> {
+  /** The paths in the result start here. */
+  readonly directory: string;
+  readonly launchDirectory?: string;
+  /** `root` is undefined for a registry or a repository that does not answer, which is reported once. */
+  readonly report: (root: string | undefined, diagnostics: readonly Diagnostic[], sources?: SourceLookup) => void;
+}
+
+const requestsAtOnce = 8;
+
+/** Find what has newer releases in these roots. It needs no `init`, state or cloud credentials. */
+export function listUpgrades(roots: readonly Root[], options: ListOptions): Promise<UpgradeListing> {
+  return withTemporaryDirectory(async (temporary) => {
+    const finder = new ReleaseFinder(options);
+    const limiter = new Limiter(requestsAtOnce);
+    const shared = { ...options, downloads: new SharedDownloads(temporary), unitSources: new Map() };
+    const answers: Answer[] = [];
+    let isComplete = true;
+    for (const [index, root] of roots.entries()) {
+      if (options.signal?.aborted) break;
+      const read = await readDependencies(root, { ...shared, aside: path.join(temporary, String(index)) });
+      const { project, dependencies } = read;
+      const own =
+        project === undefined
+          ? []
+          : dependencies.map(async (dependency): Promise<Answer> => {
+              const found = await limiter.run(() => finder.releasesOf(dependency, project));
+              return { root: root.name, dependency, found };
+            });
+      const problems = [...(root.problems ?? []), ...problemsOf(read, await Promise.all(own))];
+      options.report(root.name, problems, project?.lookup ?? root.unit?.sources());
+      isComplete &&= !hasErrors(problems);
+      answers.push(...(await Promise.all(own)));
+    }
+    const unlisted = answers.flatMap(({ dependency, found }) => ("reason" in found ? { ...found, dependency } : []));
+    options.report(undefined, unlistedErrors(unlisted));
+    const compared = answers.flatMap(({ found, ...rest }) =>
+      "reason" in found || found.all.length === 0 ? [] : { ...rest, standing: standingOf(rest.dependency, found) },
+    );
+    return {
+      upgrades: compared.flatMap(({ root, dependency, standing }) => upgradeOf(root, dependency, standing, options)),
+      checked: compared.length,
+      isComplete: isComplete && unlisted.length === 0 && options.signal?.aborted !== true,
+    };
+  });
+}
+
+interface Answer {
+  readonly root: string;
+  readonly dependency: Dependency;
+  readonly found: Releases | Unlisted;
+}
+
+/** A module whose releases are not known cannot be fetched either, which needs no second message. */
+function problemsOf({ diagnostics, unfetched }: RootDependencies, answers: readonly Answer[]): readonly Diagnostic[] {
+  const unlisted = new Set(answers.flatMap(({ dependency, found }) => ("reason" in found ? dependency.name : [])));
+  return [
+    ...diagnostics,
+    ...[...(unfetched ?? [])].flatMap(([name, problems]) => (unlisted.has(name) ? [] : problems)),
+  ];
+}
+
+function upgradeOf(root: string, dependency: Dependency, standing: Standing, { directory }: ListOptions) {
+  const { kind, name, address, isIndirect } = dependency;
+  const { present, allowed, newest, hasNewer } = standing;
+  // What a downloaded module pins changes only with that module.
+  const isOutOfReach = isIndirect && (present === undefined || allowed === present);
+  if (!hasNewer || newest === undefined || isOutOfReach) return [];
+  const holding = ({ text, file, line, download }: Constraint): HoldingConstraint => ({
+    constraint: text,
+    file: withSlashes(download === undefined ? path.relative(directory, file) : file),
+    line,
+    download,
+  });
+  const heldBy = [...new Map(standing.heldBy.map(holding).map((each) => [JSON.stringify(each), each])).values()];
+  const versions = { present: present?.name, allowed: allowed?.name, newest: newest.name };
+  return [{ root, kind, name, address, ...versions, heldBy } satisfies AvailableUpgrade];
+}
+
+/** One error for each place, with the first of its reasons. */
+function unlistedErrors(unlisted: readonly (Unlisted & { readonly dependency: Dependency })[]): readonly Diagnostic[] {
+  return [...groupBy(unlisted, ({ place }) => place).values()].map((group) => {
+    const names = abridge([...new Set(group.map(({ dependency }) => dependency.address))], 5).join(", ");
+    const detail = `The releases of ${names} are not known: ${group[0]?.reason.trim().replace(/\.$/, "")}.\n\nCheck the address and your access to it, and run the command again.`;
+    return { severity: "error", summary: "Failed to list releases", detail };
+  });
+}

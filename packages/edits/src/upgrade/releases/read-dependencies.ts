@@ -1,0 +1,119 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { formatModule } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList, hasErrors, type SourceRange } from "@landform/diagnostics";
+import { loadCliConfig, lockFileName, readLockFile, type SharedDownloads } from "@landform/installer";
+import { chooseDialect, openModuleInstaller, type Project } from "@landform/project";
+import { fetchUnitSource, type ModuleFetcher, openUninitialized, type Root, rootError } from "@landform/stacks";
+import type { UnitSource } from "@landform/terragrunt";
+import { type DependencyOptions, dependenciesOf, ownPlace, sourceDependency } from "./dependencies-of.js";
+import type { Dependency } from "./dependency.js";
+
+export interface ReadOptions {
+  /** An absolute path of the root's own, for what has not been installed. */
+  readonly aside: string;
+  readonly downloads: SharedDownloads;
+  /** The directories of the sources that have been fetched for other units, by package. */
+  readonly unitSources: Map<string, ReturnType<typeof fetchUnitSource>>;
+  /** The value of `-dialect`. Other roots than units have their dialect already. */
+  readonly askedDialect?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface RootDependencies {
+  /** Undefined for a unit whose source is not known. */
+  readonly project: Project | undefined;
+  readonly dependencies: readonly Dependency[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** What went wrong in fetching, by the name of the dependency. */
+  readonly unfetched?: ReadonlyMap<string, readonly Diagnostic[]>;
+}
+
+/**
+ * The dependencies of a root, which need not be initialized. Modules that are not installed are fetched aside, because
+ * their constraints count too.
+ */
+export async function readDependencies(root: Root, options: ReadOptions): Promise<RootDependencies> {
+  if (root.unit) return readUnit(root, root.unit, options);
+  const { fetcher, versionOf, unfetched } = await fetchingAside(root, options);
+  const { project } = await openUninitialized(root, fetcher);
+  const dependencies = dependenciesOf(project, { versionOf });
+  return { project, dependencies, diagnostics: project.loadErrors.filter(isAboutFiles), unfetched };
+}
+
+async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: ReadOptions): Promise<RootDependencies> {
+  const { source, sketch, directory } = unit;
+  if (source === undefined || sketch === undefined) {
+    const problems = hasErrors(unit.unprepared ?? []) ? (unit.unprepared ?? []) : [unknownSource(given.name)];
+    return { project: undefined, dependencies: [], diagnostics: problems };
+  }
+  const { env = {} } = given.options;
+  const program = unit.described?.tool ?? "landform";
+  const { dialect } = await chooseDialect({ asked: options.askedDialect, program, directory, env });
+  const { value: cliConfig } = await loadCliConfig(env, dialect, directory);
+  const root = { ...given, options: { ...given.options, dialect, cliConfig } };
+  const { fetcher, versionOf, unfetched } = await fetchingAside(root, options);
+  const sketched = (await sketch(root, fetcher)).project;
+  // The working copy may be missing or older than the unit's own lock file.
+  const project = { ...sketched, lockFile: (await readLockFile(path.join(directory, lockFileName))).value };
+  const placeOf = (range: SourceRange) => placeInUnit(range, source, unit);
+  const dependencies = [
+    // Sources are fetched in one dialect for all units.
+    ...[sourceDependency(source, given.options.dialect) ?? []].flat(),
+    ...dependenciesOf(project, { versionOf, placeOf }),
+  ];
+  const diagnostics = unfetched.has("source") ? [] : project.loadErrors.filter(isAboutFiles);
+  return { project, dependencies, diagnostics, unfetched };
+}
+
+async function fetchingAside({ options }: Root, read: ReadOptions) {
+  const { aside, downloads, signal, unitSources } = read;
+  const own = { folder: aside, installed: new Map(), mayFetch: true, downloads, signal };
+  const installer = await openModuleInstaller({ ...options, ...own });
+  const fetched = new Set<string>();
+  const unfetched = new Map<string, readonly Diagnostic[]>();
+  const fetcher: ModuleFetcher = {
+    async resolve(request) {
+      fetched.add(request.path.join("."));
+      const diags = new DiagnosticList();
+      const found = await installer.resolveModule(request, diags);
+      if (found === undefined) unfetched.set(formatModule(request.path), diags.items);
+      return found;
+    },
+    async fetchSource({ package: wanted, range }, hosts) {
+      if (wanted.kind === "local") return wanted.directory;
+      const key = JSON.stringify(wanted);
+      const fetching = unitSources.get(key) ?? fetchUnitSource(path.join(aside, ".source"), wanted, hosts);
+      unitSources.set(key, fetching);
+      const found = await fetching;
+      if (typeof found === "string") return found;
+      const detail = `${found.message}. Check the address and your access to it.`;
+      unfetched.set("source", [rootError("Failed to get the unit's source", detail, range)]);
+      return undefined;
+    },
+  };
+  const versionOf: NonNullable<DependencyOptions["versionOf"]> = ({ path: callPath, version }) =>
+    fetched.has(callPath.join(".")) ? undefined : version;
+  return { fetcher, versionOf, unfetched };
+}
+
+/** The file that a file of a unit's working copy is made from. */
+function placeInUnit(range: SourceRange, source: UnitSource, { directory, described }: NonNullable<Root["unit"]>) {
+  const place = ownPlace(range);
+  const name = path.relative(source.workingDirectory, place.file);
+  const generated = described?.settings?.generated.findLast((file) => path.normalize(file.path) === name);
+  if (generated !== undefined && generated.ifDisabled === undefined) return ownPlace(generated.range);
+  if (existsSync(path.join(directory, name))) return { ...place, file: path.join(directory, name) };
+  if (source.package.kind !== "local") return { ...place, download: "source", file: name };
+  return { ...place, file: path.join(source.package.directory, source.subdirectory, name) };
+}
+
+/** A module that needs another release of the tool still has its versions. */
+function isAboutFiles({ severity, extra }: Diagnostic): boolean {
+  return severity === "error" && extra?.kind !== "requiredVersion";
+}
+
+function unknownSource(name: string): Diagnostic {
+  const detail = `The source of ${name} depends on a program, on credentials or on another unit, so its releases are not listed.`;
+  return { severity: "warning", summary: "Unit's source is not known", detail };
+}

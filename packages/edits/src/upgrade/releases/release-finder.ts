@@ -1,0 +1,105 @@
+import {
+  compareVersions,
+  formatVersion,
+  type Provider,
+  parseVersion,
+  type RegistryModuleSource,
+} from "@landform/addrs";
+import {
+  downloadRetries,
+  embeddedProviderFor,
+  listRemoteRefs,
+  readPluginPath,
+  ServiceHosts,
+  SharedDownloads,
+  unavailableText,
+  withoutRef,
+} from "@landform/installer";
+import { findBackendHost, installationMethods, type Project } from "@landform/project";
+import type { Dependency, Release, Releases } from "./dependency.js";
+import { tagReleases } from "./tag-releases.js";
+
+/** Why the releases are not known. */
+export interface Unlisted {
+  /** The registry or repository that was asked. */
+  readonly place: string;
+  readonly reason: string;
+}
+
+type Root = Pick<Project, "dialect" | "directory" | "dataDirectory" | "env" | "cliConfig" | "providerSetup">;
+
+/** Asks registries, mirrors and Git repositories for releases, as `init` would reach them. Each answer is kept. */
+export class ReleaseFinder {
+  readonly #signal: AbortSignal | undefined;
+  readonly #launchDirectory: string | undefined;
+  /** Only its answers are used. Nothing is downloaded. */
+  readonly #answers = new SharedDownloads("");
+  readonly #refs = new Map<string, ReturnType<typeof listRemoteRefs>>();
+  readonly #providers = new Map<string, Promise<readonly Release[] | Unlisted>>();
+
+  /** Implied mirrors are relative to `launchDirectory`, which defaults to each project's own. */
+  constructor(options: { readonly signal?: AbortSignal | undefined; readonly launchDirectory?: string } = {}) {
+    this.#signal = options.signal;
+    this.#launchDirectory = options.launchDirectory;
+  }
+
+  async releasesOf({ origin, present, address }: Dependency, project: Root): Promise<Releases | Unlisted> {
+    if (origin.kind === "git") {
+      const repository = withoutRef(origin.address);
+      const asking = this.#refs.get(repository) ?? listRemoteRefs(repository, project.env, this.#signal);
+      this.#refs.set(repository, asking);
+      const refs = await asking;
+      return "message" in refs ? { place: address, reason: refs.message } : sorted(tagReleases(present ?? "", refs));
+    }
+    const all = await (origin.kind === "registry"
+      ? this.#ofModule(origin.source, project)
+      : this.#ofProvider(origin.provider, project));
+    return "reason" in all ? all : sorted({ all, present: releaseNamed(present ?? "") });
+  }
+
+  async #ofModule(source: RegistryModuleSource, project: Root): Promise<readonly Release[] | Unlisted> {
+    const versions = await this.#answers.moduleRegistry(this.#hosts(project)).versionsOf(source);
+    const place = source.hostname;
+    if (versions === undefined) return { place, reason: "the answer is not a list of versions" };
+    if (!("kind" in versions)) return versions.flatMap((text) => releaseNamed(text) ?? []);
+    if (versions.kind === "fetchProblem") return { place, reason: versions.message };
+    return { place, reason: "the registry has no such module, or shows it only after a login" };
+  }
+
+  async #ofProvider(provider: Provider, project: Root): Promise<readonly Release[] | Unlisted> {
+    const { env, dialect, directory, dataDirectory, providerSetup } = project;
+    const { value: recorded } = await readPluginPath(dataDirectory);
+    const methods = installationMethods(project.cliConfig, project, {
+      env,
+      launchDirectory: this.#launchDirectory ?? directory,
+      ...(recorded.length > 0 && { pluginDirectories: recorded }),
+    });
+    const ask = async (): Promise<readonly Release[] | Unlisted> => {
+      const places = { methods, hosts: this.#hosts(project), downloadRetries: downloadRetries(env) };
+      const list = await this.#answers.providerSources(places).listVersions(provider);
+      if (list.kind === "versions") return list.versions.map((version) => ({ version, name: formatVersion(version) }));
+      // A mirror need not have a provider that is part of this program.
+      if (list.kind === "notFound" && embeddedProviderFor(provider, providerSetup.embedded)) return [];
+      return { place: provider.hostname, reason: unavailableText(list, provider, dialect.productName) };
+    };
+    const key = JSON.stringify([provider, methods]);
+    const asking = this.#providers.get(key) ?? ask();
+    this.#providers.set(key, asking);
+    return asking;
+  }
+
+  #hosts(project: Root): ServiceHosts {
+    const { dialect, env, cliConfig } = project;
+    const backendHost = () => findBackendHost(project);
+    return new ServiceHosts({ dialect, env, cliConfig, signal: this.#signal, backendHost });
+  }
+}
+
+function releaseNamed(text: string): Release | undefined {
+  const version = parseVersion(text);
+  return version && { version, name: formatVersion(version) };
+}
+
+function sorted({ all, present }: Releases): Releases {
+  return { all: all.toSorted((a, b) => compareVersions(a.version, b.version)), present };
+}
