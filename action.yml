@@ -3,7 +3,7 @@ description: Plan each pull request, apply what was reviewed after the merge, an
 
 inputs:
   command:
-    description: plan, apply or drift. By default a pull request or a merge queue gets its plan, a push or a manual run applies, and a schedule looks for drift.
+    description: plan, apply, replan or drift. By default a pull request or a merge queue gets its plan, a push or a manual run applies, and a schedule looks for drift.
   directory:
     description: The directory that holds the roots.
     default: .

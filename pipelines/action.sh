@@ -12,7 +12,7 @@ if [ -z "$command" ]; then
     pull_request | merge_group) command=plan ;;
     push | workflow_dispatch) command=apply ;;
     schedule) command=drift ;;
-    *) fail "The event $GITHUB_EVENT_NAME has no default command. Set the input \"command\" to plan, apply or drift." ;;
+    *) fail "The event $GITHUB_EVENT_NAME has no default command. Set the input \"command\" to plan, apply, replan or drift." ;;
   esac
 fi
 
@@ -27,8 +27,8 @@ case $command in
     fi
     ;;
   apply) if [ -n "${INPUT_APPROVE:-}" ]; then argv+=("-approve=$INPUT_APPROVE"); fi ;;
-  drift) ;;
-  *) fail 'The input "command" must be plan, apply or drift.' ;;
+  replan | drift) ;;
+  *) fail 'The input "command" must be plan, apply, replan or drift.' ;;
 esac
 while read -r argument; do
   if [ -n "$argument" ]; then argv+=("$argument"); fi

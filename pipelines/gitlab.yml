@@ -1,4 +1,4 @@
-# Plans each merge request, applies the default branch, and looks for drift in scheduled pipelines.
+# Plans each merge request, applies the default branch, has open merge requests planned again, and looks for drift in scheduled pipelines.
 # It needs the variables LANDFORM_FORGE_TOKEN and LANDFORM_REVIEW_KEY. See docs/guides/pull-requests.md.
 spec:
   inputs:
@@ -13,6 +13,10 @@ spec:
     production:
       description: The roots of production, as a value of -root. They get a manual job in the environment "production", after the others in "staging". By default one job applies all roots.
       default: ""
+    approve:
+      description: The code of a plan that an earlier apply has refused. Pass on an input of your own pipeline.
+      default: ""
+      regex: ^[0-9A-Fa-f, ]*$
     audience:
       description: The audience of the OpenID Connect token, which each job finds in LANDFORM_ID_TOKEN.
       default: $CI_SERVER_URL
@@ -55,8 +59,10 @@ spec:
   stage: $[[ inputs.apply-stage ]]
   resource_group: $[[ inputs.name ]]-apply
   interruptible: false
+  variables:
+    LANDFORM_APPROVE_INPUT: "$[[ inputs.approve ]]"
   script:
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci apply ${LANDFORM_ROOT:+"-root=$LANDFORM_ROOT"} ${LANDFORM_APPROVE:+"-approve=$LANDFORM_APPROVE"} $[[ inputs.arguments ]]
+    - landform "-chdir=$LANDFORM_DIRECTORY" ci apply ${LANDFORM_ROOT:+"-root=$LANDFORM_ROOT"} ${LANDFORM_APPROVE:+"-approve=$LANDFORM_APPROVE"} ${LANDFORM_APPROVE_INPUT:+"-approve=$LANDFORM_APPROVE_INPUT"} $[[ inputs.arguments ]]
 
 "$[[ inputs.name ]]-apply":
   extends: ".$[[ inputs.name ]]-applies"
@@ -80,6 +86,29 @@ spec:
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/ && $LANDFORM_PRODUCTION != ""
       when: manual
+
+# The roles that write trust the default branch, so no code of a merge request may run in its pipeline.
+".$[[ inputs.name ]]-replans":
+  extends: ".$[[ inputs.name ]]"
+  stage: $[[ inputs.apply-stage ]]
+  script:
+    - landform "-chdir=$LANDFORM_DIRECTORY" ci replan -pipelines $[[ inputs.arguments ]]
+
+"$[[ inputs.name ]]-replan":
+  extends: ".$[[ inputs.name ]]-replans"
+  needs:
+    - { job: "$[[ inputs.name ]]-apply", optional: true }
+    - { job: "$[[ inputs.name ]]-staging", optional: true }
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/
+      when: always
+
+"$[[ inputs.name ]]-replan-production":
+  extends: ".$[[ inputs.name ]]-replans"
+  needs: ["$[[ inputs.name ]]-production"]
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE =~ /^(push|web)$/ && $LANDFORM_PRODUCTION != ""
+      when: always
 
 "$[[ inputs.name ]]-drift":
   extends: ".$[[ inputs.name ]]"

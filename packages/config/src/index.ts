@@ -34,7 +34,12 @@ export type { ConfigFiles } from "./load/config-files.js";
 export { directoryFromRoot } from "./load/directory-from-root.js";
 export { isOverrideFile, isQueryFile, type SelectedFiles, selectFiles } from "./load/file-selection.js";
 export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
-export { decodeLandformFile, landformFileName, misnamedLandformFiles } from "./load/landform-file.js";
+export {
+  decodeLandformFile,
+  type LandformFile,
+  landformFileName,
+  misnamedLandformFiles,
+} from "./load/landform-file.js";
 export {
   type LoadedConfig,
   type LoadOptions,

@@ -20,6 +20,8 @@ export interface ForgeEnvironment {
   readonly queuedCommit?: string | undefined;
   /** The job's page. */
   readonly runUrl?: string | undefined;
+  /** The account that has started the job, and so has given it its inputs. */
+  readonly startedBy?: string | undefined;
 }
 
 type Env = Readonly<Record<string, string | undefined>>;
@@ -78,6 +80,7 @@ function resolve(env: Env, flags: ForgeFlags): ForgeEnvironment | string {
       commit: event?.commit,
       queuedCommit: event?.queuedCommit,
       runUrl: ambient?.runUrl,
+      startedBy: sameHost?.startedBy,
     }
   );
 }
@@ -94,6 +97,7 @@ function gitLabJob(env: Env): Job {
     // Only merged-result pipelines and merge trains set the first. Their own commit is a trial merge.
     commit: commitId(env.CI_MERGE_REQUEST_SOURCE_BRANCH_SHA) ?? commitId(env.CI_COMMIT_SHA),
     runUrl: env.CI_JOB_URL || undefined,
+    startedBy: env.GITLAB_USER_LOGIN || undefined,
   };
 }
 
@@ -118,6 +122,7 @@ function actionsJob(env: Env): Job | string | undefined {
     queuedCommit: commitId(queue?.head_sha),
     commit: commitId(isRecord(request?.head) ? request.head.sha : env.GITHUB_SHA),
     runUrl: url && repository && run ? `${withoutSlash(url)}/${repository}/actions/runs/${run}` : undefined,
+    startedBy: env.GITHUB_ACTOR || undefined,
   };
 }
 

@@ -103,6 +103,8 @@ export interface Forge {
   openPullRequests(): Promise<PullRequest[]>;
   /** The merged pull requests whose `mergeCommit` is `commit`. `isRecent`: wait a few seconds for a forge that lists them late. */
   mergedPullRequests(commit: string, options?: { readonly isRecent: boolean }): Promise<PullRequest[]>;
+  /** Start a new pipeline for an open pull request. Only on GitLab. */
+  startPipeline?(pull: number): Promise<void>;
 
   /**
    * The paths that changed from the merge base of both commits to `to`, as in `git diff FROM...TO`, with both names of a

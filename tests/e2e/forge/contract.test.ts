@@ -242,6 +242,12 @@ for (const { name, isAvailable, start } of forges) {
       }
     });
 
+    if (name === "GitLab")
+      it("starts a merge request's pipeline", async () => {
+        await bot.startPipeline(pull);
+        expect(site.pipelines.at(-1)).toMatchObject({ sha: head, ref: `refs/merge-requests/${pull}/head` });
+      });
+
     if (start === realGitea) giteaTests(() => site);
   });
 }

@@ -67,6 +67,7 @@ describe("the action", () => {
 
   it.each([
     { event: "schedule", inputs: {}, want: "<-chdir=.><ci><drift><token-of-bot>" },
+    { event: "push", inputs: { command: "replan" }, want: "<-chdir=.><ci><replan><token-of-bot>" },
     { event: "merge_group", inputs: {}, want: "<-chdir=.><ci><plan><token-of-bot>" },
     { event: "push", inputs: {}, token: "job's", want: "<-chdir=.><ci><apply><job's>" },
     {
@@ -226,10 +227,12 @@ describe("the GitLab template", () => {
   };
 
   it.skipIf(!canRun)("runs the right jobs (needs gitlab-ci-local, rsync, unshare and a newer Node)", async () => {
+    const [header, body] = gitlabPipeline.replace("/tmp/id-token", "id-token").split("---\n");
+    expect(Object.keys(parse(header).spec.inputs)).toEqual(["approve"]);
     const {
       include: [{ file, inputs }],
       ...manual
-    } = parse(gitlabPipeline.replace("/tmp/id-token", "id-token"));
+    } = parse(body.replace("$[[ inputs.approve ]]", "0a1b2c3d"));
     const include = Object.keys(cases).map((name) => ({
       local: file,
       inputs: { image: inputs.image, name, directory: "a b", arguments: `'-name=${name} x'` },
@@ -251,12 +254,16 @@ describe("the GitLab template", () => {
     );
     expect(code, stderr).toBe(0);
     expect(stdout.match(/<-chdir.*/g).sort()).toEqual([
-      "<-chdir=.><ci><apply><-root=!production><own><arn:aws:iam::111111111111:role/staging>",
-      "<-chdir=.><ci><apply><-root=production><own><arn:aws:iam::111111111111:role/production>",
+      "<-chdir=.><ci><apply><-root=!production><-approve=0a1b2c3d><own><arn:aws:iam::111111111111:role/staging>",
+      "<-chdir=.><ci><apply><-root=production><-approve=0a1b2c3d><own><arn:aws:iam::111111111111:role/production>",
+      "<-chdir=.><ci><replan><-pipelines><own><arn:aws:iam::111111111111:role/plan>",
+      "<-chdir=.><ci><replan><-pipelines><own><arn:aws:iam::111111111111:role/plan>",
       "<-chdir=a b><ci><apply><-approve=1 2><-name=approval x><own>",
       "<-chdir=a b><ci><apply><-name=push x><own>",
       "<-chdir=a b><ci><drift><-name=schedule x><own>",
       expect.stringMatching(/^<-chdir=a b><ci><plan><-html=\/.*\/plan.html><-name=request x><own>$/),
+      "<-chdir=a b><ci><replan><-pipelines><-name=approval x><own>",
+      "<-chdir=a b><ci><replan><-pipelines><-name=push x><own>",
     ]);
   });
 });

@@ -32,6 +32,7 @@ const reference: Readonly<Record<string, readonly string[]>> = {
   [`GET ${project}/merge_requests`]: ["state", ...ordered],
   [`GET ${project}/merge_requests/{iid}`]: [],
   [`GET ${project}/merge_requests/{iid}/pipelines`]: paged,
+  [`POST ${project}/merge_requests/{iid}/pipelines`]: [],
   [`GET ${project}/merge_requests/{iid}/notes`]: ordered,
   [`POST ${project}/merge_requests/{iid}/notes`]: ["body"],
   [`PUT ${project}/merge_requests/{iid}/notes/{note}`]: ["body"],
@@ -187,6 +188,10 @@ function routesOf(model: RepositoryModel, pipelines: Pipeline[], { url }: Call, 
       const { branch } = pullAt(iid);
       const own = pipelines.filter(({ ref }) => ref === branch || ref.startsWith(`refs/merge-requests/${iid}/`));
       return inOrder(own.map((pipeline) => ({ ...pipeline, project_id: 1 })));
+    },
+    "POST /merge_requests/{iid}/pipelines": ({ iid }) => {
+      const [sha, ref] = [pullAt(iid).head, `refs/merge-requests/${iid}/head`];
+      return [200, add(pipelines, { id: model.nextId(), sha, ref, source: "merge_request_event" })];
     },
 
     "GET /merge_requests/{iid}/notes": ({ iid, sort }) => {

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
-import { applyMerged, planPull, reportDrift } from "@landform/forge/review";
+import { applyMerged, planPull, replanPulls, reportDrift } from "@landform/forge/review";
 import { replaceFile } from "@landform/system";
 import { ciCommand } from "../all-roots/ci-command.js";
 import { showRootsProgress, showRootsResult } from "../all-roots/show-roots.js";
@@ -62,6 +62,26 @@ export const ciApply = ciCommand({
     });
     return isApplied ? 0 : 1;
   },
+});
+
+export const ciReplan = ciCommand({
+  synopsis: "ci replan [options]",
+  summary: "Plan open pull requests again after an apply",
+  description: [
+    "Plans the open pull requests that share a root with the apply of this commit. A comment changes only if its plan does. This runs their code, so give the job only the credentials of ci plan.",
+  ],
+  options: [
+    {
+      flag: "-pipelines",
+      text: "On GitLab, start each merge request's own pipeline, and run none of their code here.",
+    },
+    branchOption,
+    policyOption,
+  ],
+  flags: { pipelines: flag.bool() },
+  takes: ["branch", "policy"],
+  runs: "plan",
+  run: async (request, { pipelines }) => ((await replanPulls({ ...request, startsPipelines: pipelines })) ? 0 : 1),
 });
 
 export const ciDrift = ciCommand({

@@ -78,6 +78,7 @@ export const commands: CommandTable = {
       apply: entry("Apply what has been merged, if it was reviewed", async () => (await allRoots()).ciApply),
       drift: entry("Keep an issue open while anything has drifted", async () => (await allRoots()).ciDrift),
       plan: entry("Plan a pull request, and comment on it", async () => (await allRoots()).ciPlan),
+      replan: entry("Plan open pull requests again after an apply", async () => (await allRoots()).ciReplan),
     },
   },
   console: entry("Try expressions at an interactive prompt", async () => (await manage()).console),

@@ -4,5 +4,5 @@ export { guardOneRoot } from "@landform/stacks";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
 export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-commands.js";
 export { backendBootstrap, render } from "../all-roots/unit-commands.js";
-export { ciApply, ciDrift, ciPlan } from "../commands/ci.js";
+export { ciApply, ciDrift, ciPlan, ciReplan } from "../commands/ci.js";
 export { upgrade } from "../commands/upgrade.js";

@@ -1,5 +1,5 @@
 import { cleanPath } from "@landform/addrs";
-import { asString, numberValue, valuesEqual } from "@landform/cty";
+import { asString, boolValue, numberValue, valuesEqual } from "@landform/cty";
 import {
   type Diagnostic,
   DiagnosticList,
@@ -34,6 +34,8 @@ export interface LandformFile {
   /** Not decoded yet, since only those of a root module count. */
   readonly lifecycleBlocks: readonly Block[];
   readonly reviewRules: readonly ReviewRule[];
+  /** Whether the author of a change may approve a refusal of `ci apply`. False if its value is invalid. */
+  readonly selfApproval?: boolean | undefined;
   /** Not decoded, since only lint reads them. */
   readonly lintBlocks: readonly Block[];
   /** The decoded text that ranges refer to. */
@@ -42,7 +44,7 @@ export interface LandformFile {
 
 const formatVersion = 1;
 const schema: BodySchema = {
-  attributes: [{ name: "version" }, { name: "dialect" }],
+  attributes: [{ name: "version" }, { name: "dialect" }, { name: "self_approval" }],
   blocks: [
     { type: "lifecycle", labels: ["pattern"] },
     { type: "review", labels: ["pattern"] },
@@ -62,9 +64,10 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
   const dialect = decodeDialect(attributes.get("dialect"), diags);
   const lifecycleBlocks = blocks.filter(({ type }) => type === "lifecycle");
   const reviewRules = blocks.flatMap((block) => (block.type === "review" && decodeReviewRule(block, diags)) || []);
+  const selfApproval = decodeSelfApproval(attributes.get("self_approval"), diags);
   const lintBlocks = blocks.filter(({ type }) => type === "lint");
   return {
-    value: { source, lifecycleBlocks, reviewRules, lintBlocks, ...(dialect && { dialect }) },
+    value: { source, lifecycleBlocks, reviewRules, selfApproval, lintBlocks, ...(dialect && { dialect }) },
     diagnostics: diags.items,
   };
 }
@@ -79,6 +82,15 @@ function checkVersion(attribute: Attribute | undefined, diags: DiagnosticSink): 
     detail: `"version" is that of the file's format, and this landform reads only version ${formatVersion}. Upgrade landform, or, to pin a release, write dialect = "terraform-1.14.0".`,
     subject: attribute.expression.range,
   });
+}
+
+function decodeSelfApproval(attribute: Attribute | undefined, diags: DiagnosticSink): boolean | undefined {
+  if (attribute === undefined) return undefined;
+  const value = evaluate(attribute.expression, undefined, new DiagnosticList());
+  if (value.kind === "known" && value.type.kind === "bool") return valuesEqual(value, boolValue(true)) === true;
+  const detail = '"self_approval" must be true or false, without quotes. It cannot use variables or functions.';
+  diags.add({ severity: "error", summary: "Invalid self_approval", detail, subject: attribute.expression.range });
+  return false;
 }
 
 function decodeDialect(attribute: Attribute | undefined, diags: DiagnosticSink): LandformFile["dialect"] {

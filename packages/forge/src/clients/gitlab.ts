@@ -39,6 +39,9 @@ export function createGitLabClient(settings: ForgeSettings, options: ForgeOption
       decode(listSchema, await api.commits.allMergeRequests(project, commit))
         .map(decodePull)
         .filter(({ mergeCommit }) => mergeCommit === commit),
+    async startPipeline(pull) {
+      await api.mergeRequests.createPipeline(project, pull);
+    },
 
     changedFiles: async (from, to) => decodeChangedFiles(await api.repositories.compare(project, from, to)),
     branchHead: async (branch) => decode(branchSchema, await api.branches.show(project, branch)).commit.id,

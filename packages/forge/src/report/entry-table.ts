@@ -7,7 +7,7 @@ import type { Report, ReportEntry } from "./report.js";
 export function entryTable({ entries, noun = "Root" }: Report): readonly string[] {
   const isDone = ({ outcome }: ReportEntry): boolean => outcome === "planned" || outcome === "applied";
   const hasRow = (entry: ReportEntry): boolean =>
-    !isDone(entry) || (entry.plan ? hasChanges(entry.plan) : entry.url !== undefined);
+    entry.plan ? !isUnchanged(entry) : !isDone(entry) || entry.url !== undefined;
   const alike = groupBy(entries.filter(hasRow), ({ outcome, plan }) => `${outcome} ${plan && changesKey(plan)}`);
   const rows = [...alike.values()].map(cellsOf);
   const titles = [noun, "Add", "Change", "Destroy", "Other", "Result"];
@@ -21,6 +21,14 @@ export function entryTable({ entries, noun = "Root" }: Report): readonly string[
     ...(rows.length === 0 ? [] : [[titles, [":--", "--:", "--:", "--:", ":--", ":--"], ...rows].map(line).join("\n")]),
     ...(unchanged.length === 0 ? [] : [`No changes in ${namesOf(unchanged, 20)}.`]),
   ];
+}
+
+/** Reading a data source is no change. A problem of the entry's own keeps its row, and so does a plan that is not complete. */
+function isUnchanged({ plan, outcome }: ReportEntry): boolean {
+  if (plan === undefined || !["planned", "applied", "skipped"].includes(outcome)) return false;
+  const { add, change, destroy, others } = tallyOf([plan]);
+  const onlyReads = plan.mode !== "refresh-only" && add + change + destroy + others.length === 0;
+  return onlyReads || !hasChanges(plan);
 }
 
 function cellsOf(alike: readonly ReportEntry[]): readonly string[] {

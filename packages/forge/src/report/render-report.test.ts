@@ -108,6 +108,19 @@ describe("renderReport", () => {
     ]);
   });
 
+  it("gives no row to a root without changes, unless it has a problem of its own", () => {
+    const read = { ...change("zone", ["read"], null, { id: 1 }), mode: "data" };
+    const entries = [
+      { ...planned("broken", []), outcome: "failed" as const },
+      { ...planned("held", []), outcome: "skipped" as const },
+      planned("reader", [read]),
+    ];
+    expect(renderReport({ commit, entries }, 10_000).body.match(/^(?:\| `\w+`|No changes in .*)/gm)).toEqual([
+      "| `broken`",
+      "No changes in `held`, `reader`.",
+    ]);
+  });
+
   it("does not take different changes of one object for the same", () => {
     const resized = (size: number) => [change("web", ["update"], { size: 1 }, { size })];
     const { body } = renderReport({ commit, entries: [planned("a", resized(2)), planned("b", resized(3))] }, 10_000);

@@ -43,6 +43,11 @@ export function renderReport(report: Report, limit: number): RenderedReport {
   return { body: body.trimEnd(), state, description: totals === "" ? title : `${title}: ${totals}` };
 }
 
+/** A report's text without the line that names its commit and its job, as forges store it. */
+export function withoutCommitLine(body: string): string {
+  return body.replace(/^Commit `.*\n*/m, "").trimEnd();
+}
+
 /** "No changes" is said only if it holds for the whole commit. */
 function totalsOf({ entries, diagnostics = [] }: Report): string {
   const plans = entries.flatMap(({ plan }) => plan ?? []);

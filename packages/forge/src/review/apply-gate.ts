@@ -1,16 +1,17 @@
 import path from "node:path";
-import { isConfigurationFile } from "@landform/analysis";
 import { markdownCode as code, markdownProse as prose } from "@landform/plan-view/review";
-import { filesReadBy, hasChanges, type RootPlan } from "@landform/stacks";
+import { hasChanges, type RootPlan } from "@landform/stacks";
 import { type ApplyJob, rootStatuses } from "./apply-statuses.js";
-import { type Approvals, approvalCode, findApproval, type Objection } from "./approval.js";
+import { type Approvals, type Authors, approvedPrefix, findApproval } from "./approval.js";
+import { type Objection, tokensOf } from "./approval-codes.js";
 import type { BranchHistory } from "./branch-history.js";
 import { allValues, type Difference, differencesFrom, displayed, shortened, unknownText } from "./compare-changes.js";
 import { directoryOf } from "./find-affected.js";
 import { type AffectedPlan, changesOfRoot, type RootChanges } from "./plan-affected.js";
+import { readsFile } from "./reads-file.js";
 import type { ShownChange, ShownRoot } from "./record.js";
 import type { PullReview } from "./recorded-comment.js";
-import { ignoredAttributes, rulesFor } from "./review-rules.js";
+import { allowsSelfApproval, ignoredAttributes, rulesFor } from "./review-rules.js";
 import { isShownState } from "./root-state.js";
 import { shownByVersion1 } from "./version-1.js";
 
@@ -27,11 +28,14 @@ export interface Evidence {
   readonly codes: readonly string[];
 }
 
-export interface Refusal extends Pick<Approvals, "unproven"> {
+export interface Refusal extends Pick<Approvals, "approvers" | "unproven"> {
   readonly kind: "refused";
   readonly root: string;
   readonly objections: readonly Objection[];
+  /** The full code. */
   readonly code: string;
+  /** Set if the root forbids self-approval. */
+  readonly authors: Authors | undefined;
   /** The pull requests on which an approving comment counts, the most relevant first. */
   readonly pulls: readonly number[];
   /** The lines of the rules that would help, and the file for them. */
@@ -41,7 +45,12 @@ export interface Refusal extends Pick<Approvals, "unproven"> {
 
 export type Judgement =
   | { readonly kind: "accepted" }
-  | { readonly kind: "approved"; readonly changes: RootChanges; readonly code: string; readonly approver?: string }
+  | {
+      readonly kind: "approved";
+      readonly changes: RootChanges;
+      readonly code: string;
+      readonly approvers: readonly string[];
+    }
   | Refusal;
 
 /**
@@ -76,22 +85,24 @@ export async function judge(job: ApplyJob, root: RootPlan, evidence: Evidence): 
   if (objections.length === 0) return { kind: "accepted" };
   const [touched] = [...touching.keys()].filter((index) => index < backlog);
   const subject = [name, touched === undefined ? "" : history.idAt(touched), history.idAt(backlog)];
-  const codes = [...evidence.codes];
+  const tokens = tokensOf(job, subject, objections);
+  const descriptions: string[] = [];
   for (let index = 0; index < backlog; index++)
-    codes.push(
-      ...(await rootStatuses(job, history, index, name)).flatMap(({ description }) =>
-        description.startsWith(approvedPrefix) ? description : [],
-      ),
-    );
-  const { isApproved, approver, unproven } = await findApproval(job, subject, objections, codes, reviews);
-  const approval = approvalCode(job, subject, objections);
-  if (isApproved) return { kind: "approved", changes: planned, code: approval, ...(approver && { approver }) };
+    descriptions.push(...(await rootStatuses(job, history, index, name)).map(({ description }) => description));
+  // A change that lifts the setting is still subject to it.
+  const mayApproveOwn = await allowsSelfApproval(job.checkout, directory, [history.idAt(backlog), job.checkout.head]);
+  const authors = mayApproveOwn ? undefined : await authorsOf(job, evidence, name, counted, objections);
+  const sources = { given: evidence.codes, descriptions, reviews };
+  const { isApproved, approvers, unproven } = await findApproval(job, tokens, sources, authors);
+  if (isApproved) return { kind: "approved", changes: planned, code: tokens.code, approvers };
   const relative = path.relative(job.checkout.top, directory).replaceAll(path.sep, "/");
   return {
     kind: "refused",
     root: name,
     objections,
-    code: approval,
+    code: tokens.code,
+    authors,
+    approvers,
     unproven,
     pulls: [...reviews, ...counted].map(({ pull }) => pull.number).reverse(),
     rules: rulesFor(differences),
@@ -109,9 +120,9 @@ function shownBy({ record }: PullReview, planned: RootChanges): readonly ShownRo
 async function commitsRead(job: ApplyJob, { history, affected }: Evidence, names: readonly string[], count: number) {
   const commits = history.commits.slice(0, count);
   const reads = await readsFile(
-    job,
-    affected,
-    names,
+    job.checkout,
+    names.map(affected.rootNamed),
+    affected.first.roots,
     commits.flatMap(({ files }) => files),
   );
   return new Map(
@@ -124,23 +135,21 @@ async function commitsRead(job: ApplyJob, { history, affected }: Evidence, names
   );
 }
 
-/** A test for `files`, which are paths from the top of the repository. Documentation counts only if a root names it. */
-async function readsFile(
-  { checkout: { top, directory } }: ApplyJob,
-  affected: AffectedPlan,
-  names: readonly string[],
-  files: readonly string[],
-) {
-  const absolute = [...new Set(files)].map((file) => path.join(top, file));
-  const roots = absolute.length === 0 ? [] : names.map(affected.rootNamed);
-  const read = new Set([path.join(directory, "landform.roots.hcl")]);
-  for (const { named, near, doubt } of (
-    await filesReadBy(roots, affected.first.roots, { top, files: absolute })
-  ).values()) {
-    const unclear = doubt === undefined ? [] : absolute.filter((file) => !isConfigurationFile(file));
-    for (const file of [...named, ...[...near, ...unclear].filter((each) => !each.endsWith(".md"))]) read.add(file);
-  }
-  return (file: string): boolean => read.has(path.join(top, file));
+/** The authors of the changes that wait for a root, and of the commits in `objections`. */
+async function authorsOf(
+  job: ApplyJob,
+  evidence: Evidence,
+  name: string,
+  counted: readonly PullReview[],
+  objections: readonly Objection[],
+): Promise<Authors> {
+  const { history, affected, backlog } = evidence;
+  const waiting = await commitsRead(job, evidence, [name, ...affected.above(name)], backlog);
+  const unshown = objections.flatMap(({ id: [kind, commit] }) => (kind === "commit" && history.indexOf(commit)) || []);
+  const origins: (readonly PullReview[])[] = [];
+  for (const index of new Set([...waiting.keys(), ...unshown])) origins.push(await history.originOf(index));
+  const accounts = new Set([...counted, ...origins.flat()].map(({ pull }) => pull.author));
+  return { accounts: [...accounts], hasUnknown: origins.some((reviews) => reviews.length === 0) };
 }
 
 /** The changes to the root's files that no plan has shown, back to the last approval. */
@@ -148,7 +157,7 @@ async function unshownCommits(job: ApplyJob, evidence: Evidence, name: string, t
   const { history, affected, backlog } = evidence;
   const modified = await job.checkout.modifiedFiles();
   const objections: Objection[] = modified
-    .filter(await readsFile(job, affected, [name], modified))
+    .filter(await readsFile(job.checkout, [affected.rootNamed(name)], affected.first.roots, modified))
     .map((file) => ({ id: ["modified", file], text: `${code(file)} is modified in the checkout` }));
   let checked = backlog;
   for (const [index, file] of touching) {
@@ -166,9 +175,6 @@ async function unshownCommits(job: ApplyJob, evidence: Evidence, name: string, t
   }
   return objections;
 }
-
-/** Starts the description of a root's status if a person has approved it. The code follows. */
-export const approvedPrefix = "Approved with ";
 
 /** Equal changes to another workspace or bucket are not the same. */
 async function otherState(

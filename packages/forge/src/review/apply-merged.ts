@@ -1,8 +1,8 @@
 import { noPolicies } from "@landform/project";
 import { hasChanges, isUnplanned, type RootSet, type RootsResult, type RootsReview } from "@landform/stacks";
-import { publishResult } from "./apply-result.js";
+import { publishHandover, publishResult } from "./apply-result.js";
 import { RootsApply } from "./apply-rounds.js";
-import { type ApplyJob, setApplyStatus, supersedingCommit } from "./apply-statuses.js";
+import { type ApplyJob, supersedingCommit } from "./apply-statuses.js";
 import { BranchHistory, newerCommits } from "./branch-history.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
@@ -43,7 +43,7 @@ export async function applyMerged(request: ApplyMergedRequest): Promise<boolean>
     // The newer job repeats whatever has failed here.
     const hasFailed = apply === undefined || apply.held.size > 0 || run.errors.size > 0;
     if (apply?.isSuperseded || (hasFailed && (await isSuperseded(job)))) {
-      if (apply?.hasStarted) await setApplyStatus(job, "failure", "Left to the job of a newer commit");
+      if (apply?.hasStarted) await publishHandover(job, history, backlog, apply, run);
       return apply?.isSuperseded;
     }
     return publishResult(job, history, backlog, apply, run);

@@ -1,8 +1,9 @@
 import { markdownCode as code } from "@landform/plan-view/review";
-import { keepComment, roomOf } from "../report/publish-report.js";
+import type { RootOutcome } from "@landform/stacks";
+import { firstNames } from "../report/not-planned.js";
 import { renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
-import { approvedPrefix } from "./apply-gate.js";
+import type { Refusal } from "./apply-gate.js";
 import type { RootsApply } from "./apply-rounds.js";
 import {
   type ApplyJob,
@@ -12,9 +13,12 @@ import {
   setApplyStatus,
   waitingPrefix,
 } from "./apply-statuses.js";
+import { approvedPrefix, halfApprovedDescription } from "./approval.js";
+import { refusalDescription } from "./approval-codes.js";
 import type { BranchHistory } from "./branch-history.js";
 import { type RecordingRun, withErrors } from "./plan-affected.js";
-import { refusalParagraphs } from "./refusal-text.js";
+import { approvalFor, refusalParagraphs } from "./refusal-text.js";
+import { commentResult } from "./result-comment.js";
 import type { Backlog } from "./root-backlog.js";
 
 /**
@@ -37,10 +41,12 @@ export async function publishResult(
     ]);
   const { state, description } = renderReport(await reportOf(job, apply, run, undefined), forge.commentLimit);
   // The statuses come first, because the next job starts from them even if a comment cannot be written.
+  const pulls = await pullsToTell(history, backlog);
+  for (const each of apply?.refusals ?? []) await storeRefusal(job, each, apply?.refusals ?? [], [...pulls.values()]);
   if (backlog === undefined || apply === undefined || run.errors.has(undefined))
     await setApplyStatus(job, "failure", description);
   else {
-    for (const name of names) {
+    for (const name of names.filter((each) => !apply.refusals.some(({ root }) => root === each))) {
       const [reason, approval] = [apply.held.get(name), apply.approvals.get(name)];
       if (reason !== undefined) await setApplyStatus(job, "failure", reason, name);
       else if (approval || backlog.progress.get(name)?.isWaiting || backlog.resetTo)
@@ -54,14 +60,67 @@ export async function publishResult(
       apply.held.size === 0 ? description : waitingPrefix + [...apply.held.keys()].join(", "),
     );
   }
-  const context = jobContext(job);
-  for (const [pull, roots] of await pullsToTell(history, backlog)) {
-    const report = await reportOf(job, apply, run, roots);
-    if (report.entries.length > 0 || report.diagnostics?.length)
-      await keepComment(forge, pull, context, renderReport(report, roomOf(forge, context)).body);
-  }
+  await commentResults(job, pulls, apply, run);
   job.say(description);
   return state === "success";
+}
+
+/** Record what a job has changed before it left the rest to a newer one. */
+export async function publishHandover(
+  job: ApplyJob,
+  history: BranchHistory,
+  backlog: Backlog | undefined,
+  apply: RootsApply,
+  run: RecordingRun,
+): Promise<void> {
+  await setApplyStatus(job, "failure", "Left to the job of a newer commit");
+  const pulls = [...(await pullsToTell(history, backlog))].filter(([, roots]) => hasBegun(apply, roots));
+  await commentResults(job, pulls, apply, run);
+}
+
+async function commentResults(
+  job: ApplyJob,
+  pulls: Iterable<readonly [number, ReadonlySet<string>]>,
+  apply: RootsApply | undefined,
+  run: RecordingRun,
+): Promise<void> {
+  for (const [pull, roots] of pulls) {
+    const report = await reportOf(job, apply, run, roots);
+    if (report.entries.length > 0 || report.diagnostics?.length)
+      await commentResult(job, pull, report, hasBegun(apply, roots));
+  }
+}
+
+function hasBegun(apply: RootsApply | undefined, roots: ReadonlySet<string>): boolean {
+  return [...roots].some((name) => apply?.begun.has(name));
+}
+
+/**
+ * Set the statuses that hold a root back, and let later jobs understand its short codes. The log has one code for all
+ * `refusals`, and each pull request one for those in its part of `groups`.
+ */
+async function storeRefusal(
+  job: ApplyJob,
+  refusal: Refusal,
+  refusals: readonly Refusal[],
+  groups: readonly ReadonlySet<string>[],
+): Promise<void> {
+  const { root, code: full, approvers } = refusal;
+  const shown = groups
+    .filter((roots) => roots.has(root))
+    .map((roots) => refusals.filter((each) => roots.has(each.root)));
+  const codes = new Set([...shown.filter(({ length }) => length > 1), refusals].map((each) => approvalFor(job, each)));
+  if (job.startedBy !== undefined && approvers.includes(job.startedBy))
+    await setApplyStatus(job, "failure", halfApprovedDescription(full, job.startedBy), root);
+  for (const short of codes) await setApplyStatus(job, "failure", refusalDescription(short, full), root);
+}
+
+/** The plan of a root says what was to be done, and this how far the job came. */
+function partialNote({ name, counts }: RootOutcome): string {
+  const sums = (["added", "changed", "destroyed"] as const).map(
+    (verb) => `${counts.reduce((sum, each) => sum + each[verb], 0)} ${verb}`,
+  );
+  return `${code(name)} has stopped after ${sums.join(", ")}.`;
 }
 
 /** The roots of this job that each pull request waits for. One without a plan may have changed any. */
@@ -107,8 +166,13 @@ async function reportOf(
     ...(jobContext(job) === "landform/apply" ? [] : [`Job ${code(jobContext(job))}`]),
     ...(await refusalParagraphs(job, refusals)),
     ...[...held].flatMap(([name, reason]) => (reason.startsWith("Waits") ? `${code(name)}: ${code(reason)}` : [])),
-    ...[...(apply?.approvals ?? [])].flatMap(([name, { approver }]) =>
-      approver && isWanted(name) ? `${code(approver)} has approved ${code(name)}.` : [],
+    ...[...(apply?.approvals ?? [])].flatMap(([name, { approvers }]) =>
+      approvers.length > 0 && isWanted(name)
+        ? `${firstNames(approvers)} ${approvers.length > 1 ? "have" : "has"} approved ${code(name)}.`
+        : [],
+    ),
+    ...(apply?.result().roots ?? []).flatMap((outcome) =>
+      held.has(outcome.name) && apply?.begun.has(outcome.name) ? partialNote(outcome) : [],
     ),
     ...(apply?.notes ?? []),
   ];

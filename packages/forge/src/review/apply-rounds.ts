@@ -11,9 +11,10 @@ import {
   rootError,
 } from "@landform/stacks";
 import type { ReportEntry } from "../report/report.js";
-import { approvedPrefix, type Judgement, judge, type Refusal } from "./apply-gate.js";
+import { type Judgement, judge, type Refusal } from "./apply-gate.js";
 import type { ApplyMergedRequest } from "./apply-merged.js";
 import { type ApplyJob, markContinued, setApplyStatus } from "./apply-statuses.js";
+import { approvedPrefix } from "./approval.js";
 import type { BranchHistory } from "./branch-history.js";
 import { shownRoot } from "./compare-changes.js";
 import { type AffectedPlan, entriesOf, planFound, type RecordingRun } from "./plan-affected.js";
@@ -29,6 +30,8 @@ export class RootsApply {
   /** The plan of each root: the first that had changes, or the one that was refused. */
   readonly entries = new Map<string, ReportEntry>();
   readonly notes: string[] = [];
+  /** The roots whose objects this job may have changed. */
+  readonly begun = new Set<string>();
   hasStarted = false;
   isSuperseded = false;
   readonly #outcomes = new Map<string, RootOutcome>();
@@ -94,7 +97,11 @@ export class RootsApply {
     const job = this.#job;
     await job.showPlan(plan);
     this.isSuperseded = await this.#checkSuperseded();
-    if (this.isSuperseded) return [];
+    if (this.isSuperseded) {
+      if (this.hasStarted)
+        for (const { name } of plan.roots) this.held.set(name, "Waits for the job of a newer commit");
+      return [];
+    }
     for (const root of plan.roots) await this.#judge(root, affected);
     await this.#holdDependents(plan.roots, affected);
     for (const entry of await entriesOf(job, plan))
@@ -109,12 +116,14 @@ export class RootsApply {
       { policies, reviewers: [], ...(onProgress && { onProgress }) },
       this.#run,
     );
-    for (const { name } of roots) {
+    for (const root of roots) {
+      const { name } = root;
       const outcome = result.roots.find((each) => each.name === name) ?? { name, status: "failed", counts: [] };
       this.#outcomes.set(name, {
         ...outcome,
         counts: [...(this.#outcomes.get(name)?.counts ?? []), ...outcome.counts],
       });
+      if (outcome.status !== "skipped" && hasChanges(root)) this.begun.add(name);
       if (outcome.status === "failed") this.held.set(name, "Failed");
       if (outcome.status === "skipped") this.held.set(name, `Not applied, because ${outcome.reason}`);
     }

@@ -1,70 +1,94 @@
+import { codeReader, type Tokens } from "./approval-codes.js";
 import type { CiJob } from "./ci-job.js";
 import type { PullReview } from "./recorded-comment.js";
-import { digestWith } from "./review-key.js";
 
-/** One reason why a root needs an approval. */
-export interface Objection {
-  /** Has no value of the plan, so that an approval also covers an attribute that differs again. */
-  readonly id: readonly string[];
-  /** Markdown. */
-  readonly text: string;
+/** Who has made the changes to a root that forbids self-approval. */
+export interface Authors {
+  readonly accounts: readonly string[];
+  /** A commit came without a pull request, so anybody may have made it. */
+  readonly hasUnknown: boolean;
 }
 
-/** The root, the latest commit that has changed it, and the one that it was last applied at. */
-type Subject = readonly string[];
-
-// A code is a sequence of tokens, so the codes of several roots can be joined. A few objections have a token each, which
-// lets an approval cover the rest of a failed apply too. Many share one.
-const tokenBytes = 6;
-const mostTokens = 5;
-
-function tokensOf({ key }: CiJob, subject: Subject, objections: readonly Objection[]) {
-  const token = (parts: readonly string[]): string =>
-    Buffer.from(digestWith(key, false)(["approval", ...subject, ...parts], tokenBytes), "base64").toString("hex");
-  const each = [...new Set(objections.map(({ id }) => token(id)))].sort();
-  return { each, all: token(each) };
-}
-
-/** The code that accepts these objections. */
-export function approvalCode(job: CiJob, subject: Subject, objections: readonly Objection[]): string {
-  const { each, all } = tokensOf(job, subject, objections);
-  return each.length > mostTokens ? all : each.join("");
+/** Where the approvals of one root can be. */
+export interface ApprovalSources {
+  /** The codes that the job was started with. */
+  readonly given: readonly string[];
+  /** Those of the root's statuses since it was last applied. */
+  readonly descriptions: readonly string[];
+  readonly reviews: readonly PullReview[];
 }
 
 export interface Approvals {
   readonly isApproved: boolean;
-  /** The account whose comment has completed the approval. */
-  readonly approver?: string;
+  /** The known accounts that have approved all objections, whether or not that is enough. */
+  readonly approvers: readonly string[];
   /** The accounts whose approving comment may have been written by somebody else. */
   readonly unproven: readonly string[];
 }
 
-/** Whether the objections are accepted by the codes in `given`, or in the comments of people who may push. */
+/** Starts the description of a root's status if it has been approved. The full code follows. */
+export const approvedPrefix = "Approved with ";
+
+/** The description of a status that keeps one person's approval until a second one comes. */
+export function halfApprovedDescription(code: string, account: string): string {
+  return `Half approved with ${code} by ${account}`;
+}
+
+const halfApprovedPattern = /^Half approved with ([\da-f]+) by ([\w.[\]-]+)$/;
+const commentPattern = /^landform approve [\da-f, ]+$/i;
+/** Stands for the account behind the codes of a job whose CI system names none. */
+const unknownAccount = "";
+
+/** Whether the objections behind `tokens` are accepted. With `authors`, nobody can approve their own changes alone. */
 export async function findApproval(
   job: CiJob,
-  subject: Subject,
-  objections: readonly Objection[],
-  given: readonly string[],
-  reviews: readonly PullReview[],
+  tokens: Tokens,
+  { given, descriptions, reviews }: ApprovalSources,
+  authors: Authors | undefined,
 ): Promise<Approvals> {
   const { forge } = job;
-  const { each, all } = tokensOf(job, subject, objections);
-  const tokensIn = (text: string): readonly string[] =>
-    text.match(new RegExp(`[\\da-f]{${tokenBytes * 2}}`, "g")) ?? [];
-  const accepted = new Set(given.flatMap(tokensIn));
-  const isApproved = (): boolean => accepted.has(all) || each.every((token) => accepted.has(token));
-  if (isApproved()) return { isApproved: true, unproven: [] };
+  const tokensIn = codeReader(job, tokens, descriptions);
+  const covers = (accepted: readonly string[], token: string): boolean =>
+    accepted.includes(token) || accepted.includes(tokens.all);
+  const settled = descriptions.filter((each) => each.startsWith(approvedPrefix)).flatMap(tokensIn);
+  const byAccount = new Map<string, readonly string[]>();
+  const accept = (account: string, code: string) =>
+    byAccount.set(account, [...(byAccount.get(account) ?? []), ...tokensIn(code)]);
+  const accountsFor = (token: string): readonly string[] =>
+    [...byAccount].flatMap(([account, accepted]) => (covers(accepted, token) ? account : []));
+  const isApproved = (): boolean =>
+    tokens.each.every((token) => covers(settled, token) || areEnough(accountsFor(token), authors));
+
+  // Any job can act as our own account, so that proves no person.
+  const own = await forge.account();
+  const personOf = (account = own): string => (account === own && authors ? unknownAccount : account);
+  accept(job.startedBy === undefined ? unknownAccount : personOf(job.startedBy), given.join());
+  for (const description of descriptions) {
+    const [, code, account] = halfApprovedPattern.exec(description) ?? [];
+    if (code && account) accept(account, code);
+  }
   const unproven = new Set<string>();
   for (const { pull, comments } of reviews) {
-    for (const comment of comments.filter(({ body }) => /^landform approve [\da-f, ]+$/.test(body.trim()))) {
-      const tokens = tokensIn(comment.body).filter((token) => token === all || each.includes(token));
-      if (tokens.length === 0 || !(await forge.mayWrite(comment.author))) continue;
+    for (const comment of comments.filter(({ body }) => commentPattern.test(body.trim()))) {
+      const isRelevant = tokens.each.some((token) => covers(tokensIn(comment.body), token));
+      if (isApproved() || !isRelevant || !(await forge.mayWrite(comment.author))) continue;
       const isEdited = await forge.editedByOthers(pull.number, comment);
       if (isEdited === undefined ? await forge.isUnedited?.(comment) : !isEdited)
-        for (const token of tokens) accepted.add(token);
+        accept(personOf(comment.author), comment.body);
       else unproven.add(comment.author);
-      if (isApproved()) return { isApproved: true, approver: comment.author, unproven: [] };
     }
   }
-  return { isApproved: false, unproven: [...unproven] };
+  const approvers = [...byAccount].flatMap(([account, accepted]) =>
+    account !== unknownAccount && tokens.each.every((token) => covers(accepted, token)) ? account : [],
+  );
+  return { isApproved: isApproved(), approvers, unproven: [...unproven] };
+}
+
+/** Two people are always enough, because each change then has an approver who is not its author. */
+function areEnough(accounts: readonly string[], authors: Authors | undefined): boolean {
+  if (authors === undefined) return accounts.length > 0;
+  const people = new Set(accounts.filter((each) => each !== unknownAccount).map((each) => each.toLowerCase()));
+  if (people.size >= 2) return true;
+  for (const author of authors.accounts) people.delete(author.toLowerCase());
+  return people.size > 0 && !authors.hasUnknown;
 }

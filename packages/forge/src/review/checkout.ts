@@ -1,5 +1,5 @@
 import { existsSync, lstatSync } from "node:fs";
-import { realpath } from "node:fs/promises";
+import { realpath, rm } from "node:fs/promises";
 import path from "node:path";
 import { withTemporaryDirectory } from "@landform/installer";
 import { type Environment, type FinishedProgram, mergeEnvironments, runGit, writeInPlace } from "@landform/system";
@@ -152,10 +152,63 @@ export class Checkout {
     return start && this.changedLines(start, head);
   }
 
+  /** The files that the branch which ends in `head` has changed since it left HEAD. Undefined if `head` is gone. */
+  async filesOfBranch(head: string): Promise<readonly string[] | undefined> {
+    const start = await this.#mergeBase(head).catch((error): undefined => void diagnosticOf(error));
+    if (start === undefined) return undefined;
+    const listed = await this.#git([
+      "diff",
+      "--name-only",
+      "--no-renames",
+      "-z",
+      "--end-of-options",
+      start,
+      head,
+      "--",
+    ]);
+    return outputOf(listed, "compare files").split("\0").slice(0, -1);
+  }
+
   /** Fetch `commit` unless it is here. A complete clone stays complete. */
   async fetch(commit: string): Promise<void> {
     if ((await this.#git(["cat-file", "-e", "--end-of-options", `${commit}^{commit}`])).exitCode === 0) return;
     await this.#fetch((await this.#isShallow()) ? ["--depth=1"] : [], [commit]);
+  }
+
+  /**
+   * Run `work` with `commit` checked out in place of HEAD, so that it has the files which a pipeline has prepared. The
+   * untracked files that `work` adds, such as those of `init`, are deleted afterwards.
+   */
+  async whileCheckedOut<T>(commit: string, work: (checkout: Checkout) => Promise<T>): Promise<T> {
+    const listed = await this.#git(["diff", "--name-only", "-z", "HEAD", "--", ":(exclude)*.terraform.lock.hcl"]);
+    const modified = outputOf(listed, "list the modified files").split("\0").slice(0, -1);
+    if (modified.length > 0) {
+      const detail = `Another commit cannot be checked out, because these files are modified: ${modified.slice(0, 10).join(", ")}. Run this job in a new clone.`;
+      throw new CiFailure("Checkout has uncommitted changes", detail);
+    }
+    await this.fetch(commit);
+    const branch = (await this.#git(["symbolic-ref", "--quiet", "--short", "HEAD"])).stdout.trim();
+    const prepared = new Set(await this.#untrackedFiles());
+    // Git does not remove the directory that it runs in, even if that becomes empty.
+    const switchTo = async (...args: readonly string[]): Promise<void> => {
+      outputOf(await git(this.directory, ["checkout", "--quiet", ...args, "--"], this.#env), "switch commits");
+      if (this.#hasSubmodules()) outputOf(await this.#git(updateSubmodules), "update the submodules");
+    };
+    try {
+      await switchTo("--detach", commit);
+      const place = { directory: this.directory, top: this.top, head: commit };
+      return await work(new Checkout(place, this.#env, this.#settings));
+    } finally {
+      await switchTo("--force", branch || this.head);
+      for (const file of await this.#untrackedFiles())
+        if (!prepared.has(file)) await rm(file, { recursive: true, force: true });
+    }
+  }
+
+  /** Ignored ones too, and the directories that hold nothing else. */
+  async #untrackedFiles(): Promise<readonly string[]> {
+    const directories = await this.#listFiles(this.top, ["--others", "--directory"]);
+    return [...directories, ...(await this.#listFiles(this.top, ["--others"]))];
   }
 
   /** Run `work` while the working tree holds the merge of HEAD and `base`. Nothing is committed. */

@@ -3,7 +3,10 @@ import { affectedRoots, fetchModules, type Root, type RootSet, type RootsRun } f
 import type { CiJob } from "./ci-job.js";
 import { hasNewJobInputs } from "./job-inputs.js";
 
-export type Affected = NonNullable<Awaited<ReturnType<typeof affectedRoots>>>;
+export type Affected = NonNullable<Awaited<ReturnType<typeof affectedRoots>>> & {
+  /** The changes may reach the roots through the job's variables, or through files that it builds. */
+  readonly dependsOnJob: boolean;
+};
 
 /** Like `affectedRoots`, but also for changes to the pipeline, to built files, and to what only a downloaded module reads. */
 export async function findAffected(
@@ -24,7 +27,8 @@ export async function findAffected(
   if (unclear.length > 0)
     say(`Fetching the modules of ${unclear.length} roots, to see whether they read the changed files`);
   const more = [...built, ...(await readersAmong(unclear, set, since, { ...run, report() {} }))];
-  return more.length === 0 ? affected : affectedRoots(set, since, [...start, ...more], run);
+  const found = more.length === 0 ? affected : await affectedRoots(set, since, [...start, ...more], run);
+  return found && { ...found, dependsOnJob: hasNewInputs || (found.withBuiltFiles ?? []).length > 0 };
 }
 
 /** Those of the roots whose downloaded modules read a changed file, or cannot be fetched. */

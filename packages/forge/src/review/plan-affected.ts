@@ -41,7 +41,7 @@ export function recordingRun(run: RootsRun): RecordingRun {
 /** Only the plan of a pull request needs every root. The others go on if some cannot be initialized or loaded. */
 export type Purpose = "plan" | "apply" | "drift";
 
-export interface AffectedPlan {
+export interface AffectedPlan extends Pick<Affected, "dependsOnJob"> {
   readonly set: RootSet;
   readonly first: RootsPlan;
   /** The changed configuration files that no root reads. */
@@ -114,7 +114,7 @@ export async function planFound(
     for (const each of reached) for (const other of linked.roots.get(each)?.dependsOn ?? []) reached.add(other);
     return [...reached].slice(1);
   };
-  return { set, first, unread, excluded, rootNamed, above, replan };
+  return { set, first, unread, excluded, rootNamed, above, replan, dependsOnJob: affected.dependsOnJob };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

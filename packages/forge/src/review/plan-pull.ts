@@ -28,9 +28,17 @@ import {
   withErrors,
 } from "./plan-affected.js";
 import type { ShownRoot } from "./record.js";
-import { isOfBot, type RecordContent, readReview, renderComment, writeComment } from "./recorded-comment.js";
+import {
+  isOfBot,
+  type PullReview,
+  type RecordContent,
+  readReview,
+  renderComment,
+  writeComment,
+} from "./recorded-comment.js";
 import { recordStates } from "./root-state.js";
-import { checkSameStates, keepsFailure, withEarlierStates } from "./same-pipeline.js";
+import { checkSameStates, keepsFailure, withEarlierStates, withoutVanishedRoots } from "./same-pipeline.js";
+import { changedPlanNote, showsSamePlan } from "./same-plan.js";
 import { scopeNotes } from "./scope-notes.js";
 
 export interface PlanPullRequest extends CiRequest {
@@ -45,42 +53,58 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const pull = await checkedOutPull(job);
     // A token that may not write is reported at the end, when the plan is in the log.
     await setStatus(job, pull, "pending", "Planning").catch(diagnosticOf);
-    const run = recordingRun(job.run);
-    const {
-      entries,
-      notes = [],
-      reviewed,
-      states,
-      base,
-    } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
-      run.report(undefined, [diagnosticOf(error)]);
-      return { entries: [] };
-    });
-    if (savePage) run.report(undefined, await savePage(pageOf(withErrors(entries, run))));
-    const report = {
-      commit: pull.headCommit,
-      url: job.runUrl,
-      paragraphs: [...notes, ...waitingNote(entries)],
-      ...withErrors(entries, run),
-    };
-    try {
-      const content = states && { base, states, reviewed: run.errors.size === 0 ? reviewed : undefined };
-      const { record: earlier } = await readReview(job, pull);
-      if (content) checkSameStates(earlier, content);
-      if (!keepsFailure(earlier, content)) return await publish(job, pull, report, content, earlier);
-      await setStatus(job, pull, "failure", "Failed, as an earlier job has");
-      job.say(
-        "An earlier job has failed for this commit with states that this one has not reached. Its comment stays.",
-      );
-      return false;
-    } catch (error) {
-      await setStatus(job, pull, "failure", `The plan could not be published: ${diagnosticOf(error).summary}`).catch(
-        diagnosticOf,
-      );
-      throw error;
-    }
+    // On GitLab, ci replan starts the pipeline again.
+    const isRepeat = job.forge.startPipeline !== undefined && job.startedBy === (await job.forge.account());
+    return planAndPublish(job, pull, { savePage, isRepeat });
   });
   return hasPassed === true;
+}
+
+/** The pull request has been merged, closed or pushed to while a job was planning it. */
+export class OutdatedJob extends CiFailure {}
+
+interface PlanOptions extends Pick<PlanPullRequest, "savePage"> {
+  /** Nobody has asked for this plan, so the comment stays as it is unless the plan differs. */
+  readonly isRepeat: boolean;
+}
+
+/** Plan the pull request whose head is checked out. True if its status is a success. */
+export async function planAndPublish(job: CiJob, pull: PullRequest, { savePage, isRepeat }: PlanOptions) {
+  const run = recordingRun(job.run);
+  const {
+    entries,
+    notes = [],
+    ...planned
+  } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
+    run.report(undefined, [diagnosticOf(error)]);
+    return { entries: [] };
+  });
+  if (savePage) run.report(undefined, await savePage(pageOf(withErrors(entries, run))));
+  const report = {
+    commit: pull.headCommit,
+    url: job.runUrl,
+    paragraphs: [...notes, ...waitingNote(entries)],
+    ...withErrors(entries, run),
+  };
+  // The job of another commit has set no pending status, and leaves the last plan in force.
+  const isOwnJob = job.pull === pull.number;
+  if (!isOwnJob && run.signal.aborted) return false;
+  try {
+    const content = planned.states && { ...planned, reviewed: run.errors.size === 0 ? planned.reviewed : undefined };
+    const review = await readReview(job, pull);
+    const earlier = isRepeat ? withoutVanishedRoots(review.record, content) : review.record;
+    if (content) checkSameStates(earlier, content);
+    if (!keepsFailure(earlier, content))
+      return await publish(job, pull, report, content, earlier, isRepeat ? review : undefined);
+    if (isOwnJob) await setStatus(job, pull, "failure", "Failed, as an earlier job has");
+    job.say("An earlier job has failed for this commit with states that this one has not reached. Its comment stays.");
+    return false;
+  } catch (error) {
+    const description = `The plan could not be published: ${diagnosticOf(error).summary}`;
+    if (isOwnJob || !(error instanceof OutdatedJob))
+      await setStatus(job, pull, "failure", description).catch(diagnosticOf);
+    throw error;
+  }
 }
 
 /** The pull request, if it is open and the checkout is its head or the forge's trial merge of that. */
@@ -99,13 +123,13 @@ async function checkedOutPull({ forge, pull: number, commit, checkout }: CiJob):
 /** A plan after the merge would replace the record of what was reviewed. */
 function checkCurrent({ number, state, headCommit }: PullRequest, commit: string): void {
   if (state !== "open")
-    throw new CiFailure(
+    throw new OutdatedJob(
       "Pull request is not open",
       `Pull request ${number} is ${state}, so its comment stays as it is.`,
     );
   if (headCommit === commit) return;
   const detail = `The head of pull request ${number} is now ${headCommit}, so the comment is left to the job of that commit.`;
-  throw new CiFailure("Pull request has a newer commit", detail);
+  throw new OutdatedJob("Pull request has a newer commit", detail);
 }
 
 /** `reviewed` is set if every root has a plan that passed. */
@@ -173,7 +197,17 @@ async function planSince(
   ];
   for (const note of notes) job.say(note.replaceAll("**", ""));
   const states = await recordStates(job, plan);
-  return { entries, notes: [...notes, ...scopeNotes(affected)], base: since, states, ...(isPlanned && { reviewed }) };
+  const dependencies = new Set(plan.roots.flatMap(({ name }) => affected.above(name)));
+  for (const { name } of plan.roots) dependencies.delete(name);
+  return {
+    entries,
+    notes: [...notes, ...scopeNotes(affected)],
+    base: since,
+    states,
+    dependencies: [...dependencies],
+    needsOwnJob: affected.dependsOnJob,
+    ...(isPlanned && { reviewed }),
+  };
 }
 
 /** Names the planned roots and their dependencies that an earlier merge has left waiting. */
@@ -205,41 +239,45 @@ function keyNote({ key, forge }: CiJob, pull: PullRequest, reviewed: readonly Sh
   ];
 }
 
-/** The status follows the comment, so it is a success only when the record is stored. */
+/**
+ * The status follows the comment, so it is a success only when the record is stored. The comment of `repeated` stays if it
+ * shows the same plan.
+ */
 async function publish(
   job: CiJob,
   pull: PullRequest,
   report: Report,
   own: RecordContent | undefined,
   earlier: RecordContent | undefined,
-) {
+  repeated: PullReview | undefined,
+): Promise<boolean> {
   const { forge, run } = job;
-  const unreviewed = withEarlierStates(earlier, own && { states: own.states });
-  const write = async (rendered: RenderedReport) => {
-    checkCurrent(await forge.pullRequest(pull.number), pull.headCommit);
-    return writeComment(job, pull, rendered);
-  };
-  const failed = (error: unknown): RenderedReport => {
-    const diagnostic = diagnosticOf(error);
-    run.report(undefined, [diagnostic]);
-    return renderComment(job, pull, { ...report, diagnostics: [diagnostic] }, unreviewed);
-  };
+  const note = repeated?.record ? [changedPlanNote(pull.baseBranch)] : [];
+  const noted = { ...report, paragraphs: [...note, ...(report.paragraphs ?? [])] };
+  const unreviewed = withEarlierStates(earlier, own && { ...own, base: undefined, reviewed: undefined });
   let rendered: RenderedReport;
   try {
-    const verdict = { state: "failure", title: "Interrupted" } as const;
-    rendered = renderComment(
-      job,
-      pull,
-      run.signal.aborted ? { ...report, verdict } : report,
-      run.signal.aborted ? unreviewed : withEarlierStates(earlier, own),
-    );
+    rendered = run.signal.aborted
+      ? renderComment(job, pull, { ...report, verdict: { state: "failure", title: "Interrupted" } }, unreviewed)
+      : renderComment(job, pull, noted, withEarlierStates(earlier, own));
   } catch (error) {
-    rendered = failed(error);
+    const diagnostic = diagnosticOf(error);
+    run.report(undefined, [diagnostic]);
+    rendered = renderComment(job, pull, { ...report, diagnostics: [diagnostic] }, unreviewed);
   }
-  const comment = await write(rendered);
-  await setStatus(job, pull, rendered.state, rendered.description, comment.url);
-  job.say(`${rendered.description} ${comment.url}`);
+  checkCurrent(await forge.pullRequest(pull.number), pull.headCommit);
+  const kept = repeated && showsSamePlan(job, repeated, rendered.body) ? repeated.comment : undefined;
+  const { url } = kept ?? (await writeComment(job, pull, rendered));
+  if (kept === undefined || !(await hasStatus(job, pull, rendered)))
+    await setStatus(job, pull, rendered.state, rendered.description, url);
+  job.say(`${kept ? "The plan has not changed." : rendered.description} ${url}`);
   return rendered.state === "success";
+}
+
+async function hasStatus(job: CiJob, pull: PullRequest, { state, description }: RenderedReport): Promise<boolean> {
+  const context = statusName(job, "plan", pull.baseBranch);
+  const latest = (await job.forge.statuses(pull.headCommit)).find((status) => status.context === context);
+  return latest?.state === state && latest.description === description;
 }
 
 function setStatus(job: CiJob, pull: PullRequest, state: StatusState, description: string, url = job.runUrl) {

@@ -34,6 +34,10 @@ const reviewRecord = z.object({
   base: z.optional(z.string()),
   /** Each root that was planned or removed, and the digest of its state's location or "". Left out if the record would be too long. */
   states: z.optional(pairs),
+  /** The other roots that those depend on. Left out with `states`. */
+  dependencies: z.optional(z.array(z.string())),
+  /** The plan depends on the pull request's own pipeline, or on what that builds, so no other job can repeat it. */
+  needsOwnJob: z.optional(z.boolean()),
 });
 
 /** Its digests cannot be made any more, so only the addresses are kept. `version-1.ts` finds the values in the comment. */
@@ -71,8 +75,8 @@ export function encodeRecord(record: ReviewRecord, room: number): string | undef
   const attempts = [...limits.map((limit) => [limit, most]), ...limits.map((limit) => [0, limit]), []];
   for (const [mostValues, mostDigests] of attempts) {
     const roots = reviewed?.map((root) => condensed(root, mostValues ?? 0, mostDigests ?? 0));
-    const states = mostValues === undefined ? undefined : record.states;
-    const encoded = deflateRawSync(JSON.stringify({ ...record, reviewed: roots, states })).toString("base64");
+    const omitted = mostValues === undefined && { states: undefined, dependencies: undefined };
+    const encoded = deflateRawSync(JSON.stringify({ ...record, reviewed: roots, ...omitted })).toString("base64");
     if (encoded.length <= room) return encoded;
   }
   return undefined;
@@ -81,6 +85,11 @@ export function encodeRecord(record: ReviewRecord, room: number): string | undef
 /** `text` after a hidden line with the encoded record and a signature of both. */
 export function withRecord(encoded: string, text: string, key: ReviewKey): string {
   return `<!-- landform-record ${version} ${keyId(key)} ${signature(encoded, text, key)} ${encoded} -->\n${text}`;
+}
+
+/** The visible text of a comment. */
+export function withoutRecord(body: string): string {
+  return body.replace(recordLine, "");
 }
 
 export type OpenedRecord =

@@ -12,14 +12,15 @@ import { keyAdvice } from "./review-key.js";
 export interface PullReview {
   readonly pull: PullRequest;
   readonly comments: readonly Comment[];
-  readonly hasComment: boolean;
+  /** The one with the plan. */
+  readonly comment: Comment | undefined;
   /** Set only if it can be trusted, and is about the head of the pull request. */
   readonly record?: ReviewRecord;
   /** Why the review does not count, as the end of a sentence about the pull request. */
   readonly problem?: string;
 }
 
-export type RecordContent = Pick<ReviewRecord, "reviewed" | "base" | "states">;
+export type RecordContent = Pick<ReviewRecord, "reviewed" | "base" | "states" | "dependencies" | "needsOwnJob">;
 
 /** GitHub gives the jobs of Dependabot no secrets, so they cannot sign. */
 export function isOfBot({ author }: PullRequest): boolean {
@@ -37,7 +38,7 @@ export async function readReview(job: CiJob, pull: PullRequest): Promise<PullRev
   const { forge, key, context } = job;
   const comments = await forge.comments(pull.number);
   const [comment = signedComments(job, comments).at(-1)] = await ownComments(forge, comments, context);
-  const known = { pull, comments, hasComment: comment !== undefined };
+  const known = { pull, comments, comment };
   const refuse = (problem: string): PullReview => ({ ...known, problem });
   if (comment === undefined) return refuse("has no plan from this account.");
   const opened = openRecord(afterMarker(comment.body, context) ?? "", key);

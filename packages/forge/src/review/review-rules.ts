@@ -1,6 +1,6 @@
 import path from "node:path";
 import { matchesPattern, parseAbsResourceInstance } from "@landform/addrs";
-import { decodeLandformFile, landformFileName, type ReviewRule } from "@landform/config";
+import { decodeLandformFile, type LandformFile, landformFileName } from "@landform/config";
 import { groupBy } from "@landform/diagnostics";
 import { upFrom } from "../file-index.js";
 import { pathTo } from "./attribute-values.js";
@@ -16,12 +16,7 @@ export async function ignoredAttributes(checkout: Checkout, directory: string, h
   const merge = history?.commits.slice(0, await history.lengthAt(0)) ?? [];
   const isOnlyRules = merge.every(({ files }) => files.every((file) => path.basename(file) === landformFileName));
   const commit = history?.idAt(isOnlyRules ? 0 : merge.length) ?? checkout.head;
-  const rules: ReviewRule[] = [];
-  for (const each of commit === "" ? [] : upFrom(path.relative(checkout.top, directory).replaceAll(path.sep, "/"))) {
-    const file = path.posix.join(each, landformFileName);
-    const text = await checkout.read(commit, file);
-    if (text !== undefined) rules.push(...decodeLandformFile(Buffer.from(text), file).value.reviewRules);
-  }
+  const rules = (await settingsFor(checkout, directory, commit)).flatMap(({ reviewRules }) => reviewRules);
   return (address: string, attribute: string): boolean => {
     const instance = parseAbsResourceInstance(address);
     const paths = pathsAbove(attribute);
@@ -32,6 +27,26 @@ export async function ignoredAttributes(checkout: Checkout, directory: string, h
         ignored.some((steps) => paths.includes(steps.reduce<string>(pathTo, ""))),
     );
   };
+}
+
+/** False if, in one of the `commits`, the nearest `self_approval` in or above `directory` is. */
+export async function allowsSelfApproval(checkout: Checkout, directory: string, commits: readonly string[]) {
+  for (const commit of commits) {
+    const nearest = (await settingsFor(checkout, directory, commit)).find((each) => each.selfApproval !== undefined);
+    if (nearest?.selfApproval === false) return false;
+  }
+  return true;
+}
+
+/** The `landform.hcl` files of `commit` in and above `directory`, the nearest first. None if `commit` is empty. */
+async function settingsFor(checkout: Checkout, directory: string, commit: string): Promise<readonly LandformFile[]> {
+  const files: LandformFile[] = [];
+  for (const each of commit === "" ? [] : upFrom(path.relative(checkout.top, directory).replaceAll(path.sep, "/"))) {
+    const file = path.posix.join(each, landformFileName);
+    const text = await checkout.read(commit, file);
+    if (text !== undefined) files.push(decodeLandformFile(Buffer.from(text), file).value);
+  }
+  return files;
 }
 
 /** The lines of the rules that would end the differences in values. */

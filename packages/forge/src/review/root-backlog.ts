@@ -20,18 +20,23 @@ export interface Backlog {
   readonly isBehind: (name: string) => Promise<boolean>;
 }
 
-/** Find the roots that have changed since each was last applied, or that wait. Undefined after errors. */
+/**
+ * Find the roots that have changed since each was last applied, or that wait. `beforeApply`: as if no job had
+ * run at the checkout yet. Undefined after errors.
+ */
 export async function readBacklog(
   job: ApplyJob,
   history: BranchHistory,
   set: RootSet,
   run: RootsRun,
+  { beforeApply = false } = {},
 ): Promise<Backlog | undefined> {
   const names = await selectNames(set, { roots: job.roots }, run);
   if (names === undefined) return undefined;
   const latest = await readProgress(job, history, set, names);
   const isApplied = names.length > 0 && [...latest.roots.values()].every(({ since }) => since === 0);
-  const { roots: progress, resetTo } = isApplied ? await readProgress(job, history, set, names, 1) : latest;
+  const { roots: progress, resetTo } =
+    isApplied || beforeApply ? await readProgress(job, history, set, names, 1) : latest;
   const open = [...progress].filter(([, { since }]) => since !== 0);
   const newest = Math.min(...open.map(([, { since = Infinity }]) => since));
   const since = newest === Infinity ? undefined : history.idAt(newest);
@@ -73,7 +78,7 @@ async function pipelineAge(job: ApplyJob, history: BranchHistory): Promise<numbe
   let count = await history.lengthAt(0);
   while (count < history.commits.length) {
     const hasStatus = (await history.statusesAt(count)).some(({ context }) => context === jobContext(job));
-    if (!hasStatus && !(await history.reviewsAt(count)).some(({ hasComment }) => hasComment)) break;
+    if (!hasStatus && !(await history.reviewsAt(count)).some(({ comment }) => comment)) break;
     count += await history.lengthAt(count);
   }
   return count;

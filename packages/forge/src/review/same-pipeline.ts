@@ -18,6 +18,13 @@ export function checkSameStates(earlier: Content, { states = [] }: RecordContent
   throw new CiFailure("Two pipelines have the same name", detail);
 }
 
+/** `earlier` without the roots that the pull request no longer reaches, because its base branch has moved. */
+export function withoutVanishedRoots(earlier: Content, own: Content): Content {
+  if (earlier === undefined || own?.states === undefined || own.base === earlier.base) return earlier;
+  const planned = new Map(own.states);
+  return { ...earlier, states: earlier.states?.filter(([root]) => planned.has(root)) };
+}
+
 /** Whether both jobs have failed, and this one too early to show that it is for the same states. Its error must not hide a denial. */
 export function keepsFailure(earlier: Content, own: Content): boolean {
   if (earlier?.reviewed !== undefined || own?.reviewed !== undefined) return false;

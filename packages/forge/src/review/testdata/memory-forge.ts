@@ -44,6 +44,7 @@ export function memoryForge(history: History) {
     account: async () => state.account,
     mayWrite: async (account) => state.writers.includes(account),
     pullRequest: async (number) => pullRequest(number),
+    openPullRequests: async () => state.pulls.flatMap((pull) => (pull.state === "open" ? pullRequest(pull.number) : [])),
     mergedPullRequests: async (commit) => state.pulls.filter(({ mergeCommit }) => mergeCommit === commit),
     branchHead: async (branch) => history.tip(branch),
     defaultBranch: async () => "main",
@@ -81,7 +82,6 @@ export function memoryForge(history: History) {
       state.issues[number - 1] = { ...found(state.issues[number - 1]), ...change };
       return found(state.issues[number - 1]);
     },
-    openPullRequests: unused,
     changedFiles: unused,
     archive: unused,
     files: unused,

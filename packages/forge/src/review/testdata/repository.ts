@@ -9,16 +9,17 @@ import { onTestFinished } from "vitest";
 import { markerOf } from "../../report/publish-report.js";
 import { type ApplyMergedRequest, applyMerged } from "../apply-merged.js";
 import { planPull } from "../plan-pull.js";
+import { type ReplanRequest, replanPulls } from "../replan-pulls.js";
 import { reportDrift } from "../report-drift.js";
 import { memoryForge } from "./memory-forge.js";
 
 /** Contents by path. Null deletes a file, and `STATES` stands for a directory that outlives the jobs. */
 type Files = Readonly<Record<string, string | null>>;
 
-export type JobOptions = Partial<ApplyMergedRequest> & {
+export type JobOptions = Partial<ApplyMergedRequest & ReplanRequest> & {
   /** The revision to check out. */
   readonly at?: string;
-  /** Run in a clone of depth 1. */
+  /** Run in a clone of depth 1, which has the same path each time. */
   readonly isShallow?: boolean;
   /** The job's directory in the checkout. */
   readonly below?: string;
@@ -73,7 +74,8 @@ export function repository(files: Files) {
 
   let jobs = 0;
   const job = async <T>(command: string, at: string, options: JobOptions, work: (request: ApplyMergedRequest) => Promise<T>) => {
-    const clone = path.join(top, `job-${++jobs}`);
+    const clone = path.join(top, options.isShallow ? "shallow" : `job-${++jobs}`);
+    rmSync(clone, { recursive: true, force: true });
     if (options.isShallow) gitIn(top, "clone", "--depth=1", "--template=", `--branch=${at}`, `file://${origin}`, clone);
     else git("worktree", "add", "--detach", clone, options.at ?? at);
     options.prepare?.(clone);
@@ -135,6 +137,7 @@ export function repository(files: Files) {
     },
     plan: (pull: number, options: JobOptions = {}) => job("plan", `pull-${pull}`, { pull, ...options }, planPull),
     apply: (options: JobOptions = {}) => job("apply", "main", options, applyMerged),
+    replan: (options: JobOptions = {}) => job("plan", "main", options, replanPulls),
     drift: (options: JobOptions = {}) => job("plan", "main", options, reportDrift),
     /** Apply the tip of the branch by the code that its refusal prints. */
     async applyByHand(options: JobOptions = {}) {
@@ -149,7 +152,10 @@ export function repository(files: Files) {
       if (comment === undefined || others.length > 0) throw new Error("There is not exactly one comment.");
       return comment;
     },
-    result: (pull: number): string => self.comment(pull, "landform/apply").body,
+    /** What the jobs that apply have written on a pull request, oldest first. */
+    results: (pull: number): string[] =>
+      state.comments.flatMap((each) => (each.pull === pull && each.body.startsWith(markerOf("landform/apply")) ? each.body : [])),
+    result: (pull: number): string => self.results(pull).at(-1) ?? "",
     /** The state of the latest status of a branch or a commit. */
     status(revision: string, context = "landform/plan") {
       const commit = /^[\da-f]{40}$/.test(revision) ? revision : tip(revision);

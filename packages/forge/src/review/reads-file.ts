@@ -1,0 +1,24 @@
+import path from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
+import { filesReadBy, type Root, type RootPlan } from "@landform/stacks";
+import type { Checkout } from "./checkout.js";
+
+/**
+ * A test of whether one of the `roots` reads one of the `files`, which are paths from the top of the repository.
+ * Documentation counts only if a root names it.
+ */
+export async function readsFile(
+  { top, directory }: Checkout,
+  roots: readonly Root[],
+  plans: readonly RootPlan[],
+  files: readonly string[],
+): Promise<(file: string) => boolean> {
+  const absolute = [...new Set(files)].map((file) => path.join(top, file));
+  const read = new Set([path.join(directory, "landform.roots.hcl")]);
+  const found = await filesReadBy(absolute.length === 0 ? [] : roots, plans, { top, files: absolute });
+  for (const { named, near, doubt } of found.values()) {
+    const unclear = doubt === undefined ? [] : absolute.filter((file) => !isConfigurationFile(file));
+    for (const file of [...named, ...[...near, ...unclear].filter((each) => !each.endsWith(".md"))]) read.add(file);
+  }
+  return (file) => read.has(path.join(top, file));
+}

@@ -1,0 +1,84 @@
+import { formatCount } from "@landform/diagnostics";
+import type { PullRequest } from "../forge.js";
+import type { ApplyJob } from "./apply-statuses.js";
+import { BranchHistory, newerCommits } from "./branch-history.js";
+import { CiFailure, diagnosticOf } from "./ci-failure.js";
+import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
+import { outdatedPulls } from "./outdated-pulls.js";
+import { openSet } from "./plan-affected.js";
+import { OutdatedJob, planAndPublish } from "./plan-pull.js";
+import { isOfBot, type PullReview, signedComments } from "./recorded-comment.js";
+import { readBacklog } from "./root-backlog.js";
+
+export interface ReplanRequest extends CiRequest {
+  /** Have the forge start each pull request's own pipeline, so that none of their code runs in this job. */
+  readonly startsPipelines?: boolean;
+}
+
+/**
+ * After the apply of the checkout, plan the open pull requests again that share a root with it. True if all of them have
+ * been dealt with. A plan that fails is the result of its pull request, and no failure of this job.
+ */
+export async function replanPulls({ startsPipelines = false, ...request }: ReplanRequest): Promise<boolean> {
+  const isComplete = await runJob(request, async (opened) => {
+    const job = { ...opened, branch: opened.branch ?? opened.defaultBranch, roots: [] };
+    if (startsPipelines && job.forge.startPipeline === undefined)
+      throw new CiFailure("Invalid argument", "Only GitLab can start a merge request's pipeline. Remove -pipelines.");
+    const reviews = await findOutdated(job);
+    if (reviews === undefined) return false;
+    job.say(`Open pull requests that share a root with this apply: ${formatCount(reviews.length)}`);
+    let hasFailed = false;
+    for (const review of reviews) {
+      if (job.run.signal.aborted) return false;
+      await (startsPipelines ? startPipeline(job, review.pull) : replan(job, review)).catch((error) => {
+        if (error instanceof OutdatedJob) return job.say(error.diagnostic.detail);
+        job.run.report(undefined, [diagnosticOf(error)]);
+        hasFailed = true;
+      });
+    }
+    return !hasFailed && !job.run.signal.aborted;
+  });
+  return isComplete === true;
+}
+
+/** Undefined after errors. */
+async function findOutdated(job: ApplyJob): Promise<readonly PullReview[] | undefined> {
+  // This fails unless the checkout is on the branch.
+  await newerCommits(job, job.branch);
+  const history = await BranchHistory.read(job, job.branch);
+  const set = await openSet(job, job.run);
+  const backlog = set && (await readBacklog({ ...job, say() {} }, history, set, job.run, { beforeApply: true }));
+  return backlog && outdatedPulls(job, set, [...backlog.affected.names, ...backlog.affected.removed]);
+}
+
+async function startPipeline({ forge, say }: CiJob, pull: PullRequest): Promise<void> {
+  await forge.startPipeline?.(pull.number);
+  say(`Started a pipeline for ${pull.url}`);
+}
+
+async function replan(job: CiJob, review: PullReview): Promise<void> {
+  const { pull } = review;
+  const obstacle = obstacleTo(job, review);
+  if (obstacle === undefined) return planInPlace(job, pull);
+  job.say(`Pull request ${pull.number} is left to its own job, because ${obstacle}.`);
+  const context = statusName(job, "plan", pull.baseBranch);
+  const latest = (await job.forge.statuses(pull.headCommit)).find((status) => status.context === context);
+  const description = "May be out of date since another merge. Run its job again";
+  if (latest?.state === "success" && latest.description !== description)
+    await job.forge.setStatus(pull.headCommit, { context, state: "success", description, url: review.comment?.url });
+}
+
+/** Why only the pull request's own job can plan it. */
+function obstacleTo(job: CiJob, { pull, comments, record }: PullReview): string | undefined {
+  if (record?.needsOwnJob) return "it changes the pipeline, or may change a file that the pipeline builds";
+  const hadNoSecrets = isOfBot(pull) && job.key.isExplicit && signedComments(job, comments).length === 0;
+  return hadNoSecrets ? "the forge keeps secrets from its code, and this job has some" : undefined;
+}
+
+/** Plan a pull request in the checkout of another commit, which is restored afterwards. */
+export async function planInPlace(job: CiJob, pull: PullRequest): Promise<void> {
+  job.say(`Planning pull request ${pull.number}`);
+  await job.checkout.whileCheckedOut(pull.headCommit, (checkout) =>
+    planAndPublish({ ...job, checkout }, pull, { isRepeat: true }),
+  );
+}
