@@ -115,6 +115,7 @@ const spaced =
   /^(?:console|fmt|force-unlock|get|graph|import|login|logout|providers|state|taint|untaint|version|workspace|env)(?:_|$)/;
 
 const documentCommands: ReadonlySet<string> = new Set([
+  "adopt",
   "graph",
   "modules",
   "moves",

@@ -54,6 +54,8 @@ export const featureReleases = {
   /** A provider that fails to tell its identity schemas is an error, instead of a provider without identities. */
   identitySchemaErrors: { terraform: "1.12" },
   identityVersionInState: { terraform: "1.12" },
+  /** The release reads `import` blocks. landform reads them in every dialect, but `adopt` writes none without this. */
+  importBlocks: { terraform: "1.5", tofu: always },
   ignoreNestedDeprecations: { terraform: "1.15" },
   /** Adding or removing `count` moves the instance of a module, as it does that of a resource. */
   impliedModuleMoves: { tofu: "1.11" },

@@ -21,6 +21,7 @@ export type {
   ResourceEvent,
 } from "./operation.js";
 export { apply } from "./operations/apply.js";
+export { withConfiguredProviders } from "./operations/configure-providers.js";
 export { evaluationScope } from "./operations/console.js";
 export { type DrawRequest, drawGraph } from "./operations/draw-graph.js";
 export { type ImportRequest, importObject } from "./operations/import.js";
@@ -30,6 +31,7 @@ export { validate } from "./operations/validate.js";
 export { validateModule } from "./operations/validate-module.js";
 export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
+export type { ConfiguredProvider } from "./providers/provider-instances.js";
 export type { ProvisionerSource } from "./providers/provisioner-instances.js";
 export {
   builtinProvisionerSchema,

@@ -12,7 +12,7 @@ export { valueFiles } from "./context/runs.js";
 export { fixModule } from "./fix-module.js";
 export { acceptFindings, lintModule } from "./lint-module.js";
 export type { Finding, Rule } from "./rule.js";
-export { mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
+export { hasSecretFormat, isSecretName, mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
 export { rules } from "./rules/index.js";
 export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";
 export { readLintSettings } from "./settings/read-lint-settings.js";

@@ -8,6 +8,7 @@ export { openUninitialized } from "./link/sketch-root.js";
 export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
+export { stateProject } from "./moves/read-state.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
 export { declaredLocations, filesReadBy, unitRounds } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";
@@ -21,6 +22,7 @@ export {
   rootError,
 } from "./root.js";
 export type { RenderedUnit, UnitCommands } from "./root-unit.js";
+export type { RootsOptions } from "./roots-options.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export {
   applyRoots,

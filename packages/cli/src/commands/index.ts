@@ -101,6 +101,7 @@ export const commands: CommandTable = {
       functions: entry("Show the available functions", async () => (await manage()).metadataFunctions),
     },
   },
+  adopt: entry("Find unmanaged objects and write their code", async () => (await import("../groups/adopt.js")).adopt),
   import: entry("Associate existing infrastructure with a resource", async () => (await manage()).importObject),
   modules: entry("Show all declared modules in a working directory", async () => (await manage()).modules),
   moves: entry("Propose moved blocks for what was renamed", async () => (await manage()).moves),

@@ -56,7 +56,9 @@ export async function runInUnit(
 
   const { directory, dialect, otherStates, stateReads, secretVariables } = unit.options;
   const writesToCopy =
-    command === "moves" && takeSwitch(args, "write").value === true && directory !== path.dirname(file);
+    (command === "moves" || command === "adopt") &&
+    takeSwitch(args, "write").value === true &&
+    directory !== path.dirname(file);
   if (writesToCopy && report(aside, [writingToCopy])) return 1;
   process.chdir(directory);
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);

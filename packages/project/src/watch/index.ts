@@ -1,6 +1,8 @@
 // `-watch` and the plan in the editor. This is a separate entry so that other runs do not load it.
 
+export { withoutKeptAnswers } from "./kept-provider.js";
+export { KeptProviders } from "./kept-providers.js";
 export { PlanWatch, type WatchCause, type WatchedPlan, type WatchOptions } from "./plan-watch.js";
-export type { UnsavedFiles } from "./unsaved-files.js";
+export { type UnsavedFiles, unsavedConfigFiles } from "./unsaved-files.js";
 export type { OpenRound, WatchRound } from "./watch-round.js";
 export { WatchedDisk } from "./watched-disk.js";

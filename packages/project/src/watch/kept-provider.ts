@@ -44,6 +44,13 @@ const repeatableCalls: ReadonlySet<PropertyKey> = new Set<keyof Provider>([
 
 type AnswersByCall = Map<keyof Provider, Answers<Promise<DiagnosticsResponse>>>;
 
+const runningInstances = new WeakMap<Provider, () => Provider>();
+
+/** The instance that a kept provider stands for, for calls that no plan will repeat. Any other provider is returned as it is. */
+export function withoutKeptAnswers(provider: Provider): Provider {
+  return runningInstances.get(provider)?.() ?? provider;
+}
+
 /** The instances of one provider, which stay running and configured from plan to plan, and their answers. */
 export class KeptProvider {
   readonly #hiddenInputs: HiddenInputs;
@@ -88,7 +95,7 @@ export class KeptProvider {
         return own.response;
       },
     };
-    return new Proxy(first, {
+    const kept = new Proxy(first, {
       get: (_, name) => {
         if (Object.hasOwn(replaced, name)) return Reflect.get(replaced, name);
         if (isRepeatable(name))
@@ -97,6 +104,8 @@ export class KeptProvider {
         return typeof member === "function" ? member.bind(current) : member;
       },
     });
+    runningInstances.set(kept, () => current);
+    return kept;
   }
 
   /** Drop the answers and stop the instances that are no longer needed, or no longer work. */

@@ -107,13 +107,23 @@ const secretFormats = Object.values({
   hcpTerraform: /\.atlasv1\.\w{20}/,
 });
 
+/** Whether `name` ends in `password`, `token` or the like. */
+export function isSecretName(name: string): boolean {
+  return secretName.test(name);
+}
+
+/** Whether `text` has a private key, a URL with a password, or a token of a known service. */
+export function hasSecretFormat(text: string): boolean {
+  return secretFormats.some((format) => format.test(text));
+}
+
 /** `name` is that of the variable, or the key that `value` has in it. */
 function hasSecret(name: string, given: Value, matchNames: boolean): boolean {
   const { value } = withoutMarks(given);
   if (value.kind !== "known") return false;
   if (value.type.kind === "string") {
     const text = asString(value);
-    return secretFormats.some((format) => format.test(text)) || (matchNames && text !== "" && secretName.test(name));
+    return hasSecretFormat(text) || (matchNames && text !== "" && isSecretName(name));
   }
   return (elementsOf(value) ?? []).some(([key, member]) =>
     hasSecret(key.type.kind === "string" ? asString(key) : name, member, matchNames),

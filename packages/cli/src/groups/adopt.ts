@@ -1,0 +1,2 @@
+/** `adopt`, whose code no other command needs. */
+export { adopt } from "../commands/adopt.js";

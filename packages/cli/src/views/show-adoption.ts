@@ -1,0 +1,95 @@
+import { abridge, escapeLine, formatCount, groupBy } from "@landform/diagnostics";
+import { commandOf, type Dialect } from "@landform/dialect";
+import type { AdoptedObject, Adoption, WrittenCode } from "@landform/edits/adopt";
+import { shellWord } from "@landform/engine";
+
+/** What `adopt` prints for people. */
+export function adoptionText(adoption: Adoption, dialect: Dialect): string {
+  const { objects, skipped, written } = adoption;
+  const paragraphs = [
+    table(objects.map((each) => [each.address ?? each.type, each.name, each.id === each.name ? "" : (each.id ?? "")])),
+    section(
+      "Left out:",
+      skipped.map(({ type, name, reason }) => `${type} ${name}: ${reason}`),
+    ),
+    unlistedLines(adoption),
+    ...(written ? writtenParagraphs(objects, written, dialect) : [[foundLine(adoption)]]),
+  ];
+  return paragraphs
+    .filter(({ length }) => length > 0)
+    .map((lines) => lines.map((line) => `${escapeLine(line)}\n`).join(""))
+    .join("\n");
+}
+
+function foundLine({ objects, managed }: Adoption): string {
+  const others = managed === 0 ? "" : ` ${count(managed, "object is", "objects are")} managed already.`;
+  if (objects.length === 0) return `Found nothing to adopt.${others}`;
+  return `Found ${count(objects.length, "object", "objects")} that no state manages.${others} To write the code, add -write.`;
+}
+
+function unlistedLines({ unlisted }: Adoption): readonly string[] {
+  if (unlisted.length === 0) return [];
+  const lines = Array.from(
+    groupBy(unlisted, ({ needs }) => needs.join(" and ")),
+    ([needs, group]) => {
+      const types = abridge(
+        group.map(({ type }) => type),
+        20,
+      ).join(", ");
+      return needs === "" ? types : `${types} (only by ${needs})`;
+    },
+  );
+  return section("The provider cannot list these types. Name their objects as TYPE=ID, or in import blocks:", lines);
+}
+
+function writtenParagraphs(
+  objects: readonly AdoptedObject[],
+  { files, variables, plan, importCommands }: WrittenCode,
+  dialect: Dialect,
+): readonly (readonly string[])[] {
+  const changing = objects.filter(({ changes = [] }) => changes.length > 0);
+  const commands = importCommands.map(({ address, id }) => `${commandOf(dialect)} import ${address} ${shellWord(id)}`);
+  const verdict =
+    changing.length === 0
+      ? "Every adopted object is imported unchanged."
+      : `${formatCount(objects.length - changing.length)} of ${formatCount(objects.length)} adopted objects are imported unchanged.`;
+  return [
+    [`Wrote ${files.join(" and ")}.`],
+    section(
+      "Set these variables before you plan:",
+      table(variables.map(({ name, description }) => [name, description])),
+    ),
+    section("This release has no import blocks. Import the objects with:", commands),
+    section(
+      "These objects would still change:",
+      table(changing.map(({ address = "", changes = [] }) => [address, changes.join(", ")])),
+    ),
+    [
+      `Plan: ${plan.import} to import, ${plan.add} to add, ${plan.change} to change, ${plan.destroy} to destroy.`,
+      verdict,
+    ],
+  ];
+}
+
+function section(heading: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+}
+
+/** One long cell does not widen its column for all rows. */
+const widestColumn = 60;
+
+function table(rows: readonly (readonly string[])[]): readonly string[] {
+  const widths = (rows[0] ?? []).map((_, column) =>
+    rows.reduce((widest, { [column]: cell = "" }) => Math.max(widest, cell.length > widestColumn ? 0 : cell.length), 0),
+  );
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join("  ")
+      .trimEnd(),
+  );
+}
+
+function count(number: number, one: string, many: string): string {
+  return `${formatCount(number)} ${number === 1 ? one : many}`;
+}

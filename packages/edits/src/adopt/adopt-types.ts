@@ -1,0 +1,82 @@
+import { formatAbsProviderConfig } from "@landform/addrs";
+import { DiagnosticList, invariant, type WithDiagnostics, withoutRepeats } from "@landform/diagnostics";
+import type { ConfiguredProvider } from "@landform/engine";
+import { selectionProblems } from "@landform/project";
+import type { AdoptedObject, Adoption, AdoptRequest } from "./adoption.js";
+import { writeCode } from "./code/write-code.js";
+import { textAt } from "./data.js";
+import { byTypeAndName, type FindInput, type FoundObject, findObjects } from "./objects/find-objects.js";
+import { managedObjects } from "./objects/read-states.js";
+import { type Search, searchesFor } from "./objects/searches.js";
+import { Secrets } from "./secrets.js";
+import { type AdoptingRoot, AdoptSession } from "./session.js";
+
+/**
+ * Find the objects of some types that no state manages, and write their code if that is asked for. No object and no state is
+ * changed. After errors the value is undefined, and nothing has been written.
+ */
+export async function adoptTypes(
+  root: AdoptingRoot,
+  request: AdoptRequest,
+): Promise<WithDiagnostics<Adoption | undefined>> {
+  const session = new AdoptSession(root);
+  const diags = new DiagnosticList();
+  try {
+    const value = await adoptIn(session, request, diags);
+    return { value, diagnostics: withoutRepeats(diags.items) };
+  } finally {
+    await session.close();
+  }
+}
+
+async function adoptIn(
+  session: AdoptSession,
+  request: AdoptRequest,
+  diags: DiagnosticList,
+): Promise<Adoption | undefined> {
+  diags.addAll(await selectionProblems(session.project));
+  const searches = diags.hasErrors ? [] : await searchesFor(session, request, diags);
+  if (diags.hasErrors) return undefined;
+  const { value: managed, diagnostics } = await managedObjects(session);
+  diags.addAll(diagnostics);
+  if (diags.hasErrors) return undefined;
+  const keyOf = ({ provider }: Search): string => formatAbsProviderConfig(provider);
+  const wanted = new Map(searches.map((search) => [keyOf(search), search.provider]));
+  const result = await session.withProviders([...wanted.values()], (providers) => {
+    const byKey = new Map([...wanted.keys()].map((key, index) => [key, providers[index]]));
+    const providerOf = (search: Search): ConfiguredProvider => {
+      const provider = byKey.get(keyOf(search));
+      invariant(provider !== undefined, "the provider of each search is configured");
+      return provider;
+    };
+    return adoptFound({ session, request, searches, providerOf, managed }, diags);
+  });
+  diags.addAll(result.diagnostics);
+  return result.value;
+}
+
+async function adoptFound(input: FindInput, diags: DiagnosticList): Promise<Adoption | undefined> {
+  const { session, request, managed } = input;
+  const own = new DiagnosticList();
+  const found = await findObjects(input, own);
+  const secrets = new Secrets([...found.seen, ...found.objects], managed, session.root);
+  const writes = request.write === true && !own.hasErrors;
+  const code = writes ? await writeCode({ session, objects: found.objects, managed, secrets }, own) : undefined;
+  const shown = (text: string): string => secrets.mask(text);
+  diags.addAll(own.items.map((each) => secrets.maskDiagnostic(each)));
+  if (own.hasErrors || (session.isAborted && code?.written === undefined)) return undefined;
+  const describe = ({ type, name, data }: FoundObject): AdoptedObject => {
+    const id = textAt(data, "id");
+    return { type, name: shown(name), ...(id !== undefined && { id: shown(id) }) };
+  };
+  return {
+    objects:
+      code?.adopted.map(({ object, ...rest }) => ({ ...describe(object), ...rest })) ?? found.objects.map(describe),
+    managed: found.managed,
+    skipped: [...found.skipped, ...(code?.skipped ?? [])]
+      .map(({ type, name, reason }) => ({ type, name: shown(name), reason: shown(reason) }))
+      .sort(byTypeAndName),
+    unlisted: found.unlisted,
+    ...(code?.written && { written: code.written }),
+  };
+}

@@ -1,0 +1,72 @@
+/** What `adopt` is asked for. */
+export interface AdoptRequest {
+  /** Each is a resource type, a pattern of types, or `TYPE=ID`. With none, the `import` blocks without a resource count. */
+  readonly types: readonly string[];
+  /** Patterns, of which one must match an object's name or ID. */
+  readonly names?: readonly string[] | undefined;
+  /** Each is `KEY` or `KEY=PATTERN`. An object must have all of them. */
+  readonly tags?: readonly string[] | undefined;
+  /** Provider configurations such as `aws.west`, to use in place of the default ones. */
+  readonly providers?: readonly string[] | undefined;
+  /** Write the code to new files, once a plan has proved it. */
+  readonly write?: boolean | undefined;
+}
+
+/** The result of `adopt`. It holds no secret. */
+export interface Adoption {
+  /** The objects that no state manages, by type and name. */
+  readonly objects: readonly AdoptedObject[];
+  /** How many of the objects that were found are managed already. */
+  readonly managed: number;
+  /** The unmanaged objects that cannot be adopted. */
+  readonly skipped: readonly SkippedObject[];
+  readonly unlisted: readonly UnlistedType[];
+  /** Set if code was written. */
+  readonly written?: WrittenCode;
+}
+
+export interface AdoptedObject {
+  readonly type: string;
+  /** What the provider calls it. */
+  readonly name: string;
+  readonly id?: string;
+  /** Of the block that was written for it. */
+  readonly address?: string;
+  /** The attributes that applying the written code would change. */
+  readonly changes?: readonly string[];
+}
+
+export interface SkippedObject extends Pick<AdoptedObject, "type" | "name"> {
+  readonly reason: string;
+}
+
+/** A type whose objects cannot be found. */
+export interface UnlistedType {
+  readonly type: string;
+  /** The arguments that a search would need. Empty if the provider cannot list the type at all. */
+  readonly needs: readonly string[];
+}
+
+export interface WrittenCode {
+  /** The names of the new files in the root module. */
+  readonly files: readonly string[];
+  /** The new variables, which have no value yet. */
+  readonly variables: readonly { readonly name: string; readonly description: string; readonly sensitive: boolean }[];
+  /** The counts of the whole root module's plan, with the new files. */
+  readonly plan: { readonly import: number; readonly add: number; readonly change: number; readonly destroy: number };
+  /** What to import by hand, for a release that has no `import` blocks. */
+  readonly importCommands: readonly { readonly address: string; readonly id: string }[];
+}
+
+/** The document of `adopt -json`. */
+export function adoptionDocument({ objects, managed, skipped, unlisted, written }: Adoption): object {
+  const { importCommands = [], ...code } = written ?? {};
+  return {
+    format_version: "1.0",
+    objects,
+    managed,
+    skipped,
+    unlisted,
+    ...(written && { written: { ...code, import_commands: importCommands } }),
+  };
+}

@@ -1,0 +1,66 @@
+import { textAt } from "../data.js";
+import type { FoundObject } from "../objects/find-objects.js";
+import { givenNamesOf } from "../objects/object-names.js";
+import type { Secrets } from "../secrets.js";
+import type { Parents } from "./overlaps.js";
+
+/** Hands out names that are not taken, by adding a number. */
+export class UniqueNames {
+  readonly #taken: Set<string>;
+  readonly #next = new Map<string, number>();
+
+  constructor(taken: Iterable<string>) {
+    this.#taken = new Set(taken);
+  }
+
+  take(wanted: string): string {
+    let [name, number] = [wanted, this.#next.get(wanted) ?? 2];
+    while (this.#taken.has(name)) name = `${wanted}_${number++}`;
+    this.#next.set(wanted, number);
+    this.#taken.add(name);
+    return name;
+  }
+}
+
+const longestName = 60;
+
+/** `WebServer-1` gives `web_server_1`. Empty if the text has no Latin letter or digit. */
+export function snakeCase(text: string): string {
+  const words = text
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/g, " ")
+    .toLowerCase()
+    .match(/[a-z0-9]+/g);
+  return (words ?? []).join("_").slice(0, longestName).replace(/_$/, "");
+}
+
+/**
+ * The name that a person might give an object's block: its own name, or else those of the objects that it connects, as for an
+ * attachment or a rule.
+ */
+export function blockName(object: FoundObject, parents: Parents<FoundObject>, secrets: Secrets): string {
+  const usable = (texts: readonly string[]): string | undefined =>
+    texts
+      .filter((text) => !secrets.isSecret(text))
+      .map(snakeCase)
+      .find(Boolean);
+  const ownName = (each: FoundObject): string | undefined => usable([...givenNamesOf(each.data), ...typedNames(each)]);
+  const linked = new Set(parents.of(object).flatMap(([parent]) => ownName(parent) ?? []));
+  const others = [textAt(object.data, "description") ?? "", object.name.replace(/^arn:.*[:/]/, "")];
+  const name = ownName(object) ?? usable([[...linked].slice(0, 2).join("_"), ...others]) ?? "this";
+  return /^\d/.test(name) ? `${object.type.split("_").at(-1)}_${name}` : name;
+}
+
+/** Attributes such as `function_name` of a function, or `bucket` of a bucket. */
+function typedNames({ type, data, schema }: FoundObject): readonly string[] {
+  const noun =
+    type
+      .replace(/_v\d+$/, "")
+      .split("_")
+      .at(-1) ?? "";
+  const isSettable = (name: string): boolean =>
+    schema.attributes.get(name)?.required ?? schema.attributes.get(name)?.optional ?? false;
+  const names = [`${noun}_name`, noun, "identifier", "family", "title"].filter(isSettable);
+  return names.flatMap((name) => textAt(data, name) ?? []).filter((text) => /^[\w ./-]+$/.test(text));
+}

@@ -1,0 +1,233 @@
+import {
+  asString,
+  impliedValueFromJson,
+  plainKey,
+  rawEquals,
+  stringValue,
+  type Value,
+  valueToJson,
+} from "@landform/cty";
+import { groupBy } from "@landform/diagnostics";
+import { keepProved } from "../../proof/keep-proved.js";
+import { plain } from "../data.js";
+import { type Body, type Choices, type Item, itemsIn } from "./items.js";
+import { compareVerdicts, type Trials, type Verdict } from "./trials.js";
+
+/** A variant of a block, and what the provider says to it. */
+export interface Pruned {
+  readonly choices: Choices;
+  readonly verdict: Verdict;
+}
+
+/**
+ * Choose what a block says. It starts with the values that are not empty, and changes one thing at a time as the provider's
+ * answers demand. `avoided` are the members to leave out if the plan allows it.
+ */
+export async function prune(body: Body, trials: Trials, avoided: ReadonlySet<string>): Promise<Pruned> {
+  const all = itemsIn(body);
+  const isAvoided = ({ names }: Item): boolean => names.length === 1 && avoided.has(names[0] ?? "");
+  const choices: Choices = {
+    omitted: new Set(all.filter((item) => !item.required && (isAvoided(item) || startsOmitted(item)))),
+    placeholders: new Set(
+      all.filter((item) => item.required && item.kind === "argument" && item.value.kind === "null"),
+    ),
+    encoded: new Map(),
+  };
+  const search = new Search(body, trials, { choices, verdict: await trials.judge(choices) });
+  await search.removeErrors();
+  if (search.best.verdict.errors.length > 0) return search.best;
+  await search.removeChanges();
+  await search.removeDefaults();
+  await search.encodeDocuments();
+  return search.best;
+}
+
+/** If the provider chooses a value where none is given, `false` and 0 are settings too. */
+function startsOmitted(item: Item): boolean {
+  if (item.sensitive || item.deprecated) return true;
+  const data = plain(item.value);
+  const isSetting = item.kind === "argument" && item.computed === true && (data === false || data === 0);
+  const isMap = item.kind === "argument" && typeof data === "object" && data !== null;
+  return !isSetting && (isMap ? Object.keys(data).length === 0 : isZero(data));
+}
+
+function isZero(data: unknown): boolean {
+  return typeof data === "object" && data !== null ? Object.values(data).every(isZero) : !data;
+}
+
+class Search {
+  best: Pruned;
+  readonly #body: Body;
+  readonly #trials: Trials;
+
+  constructor(body: Body, trials: Trials, first: Pruned) {
+    this.#body = body;
+    this.#trials = trials;
+    this.best = first;
+  }
+
+  /** Errors name the arguments that conflict, are invalid or are missing. Of the changes to those, the best one is made. */
+  async removeErrors(): Promise<void> {
+    while (this.best.verdict.errors.length > 0) {
+      const before = this.best;
+      const { errors } = before.verdict;
+      const words = new Set(
+        errors.flatMap(({ summary, detail, path = [] }) => [
+          ...`${summary} ${detail}`.split(/\W+/),
+          ...path.map(plainKey),
+        ]),
+      );
+      const named = this.#visible().filter(({ name }) => words.has(name));
+      for (const choices of repairs(before.choices, named)) await this.#tryBetter(choices);
+      if (this.best !== before) continue;
+      // A value may be wrong in several blocks at once, or the error may not name it.
+      const others = this.#body.items.filter((item) => !before.choices.omitted.has(item) && !item.required);
+      for (const each of others) await this.#tryBetter(omitting(before.choices, [each]));
+      if (this.best === before) return;
+    }
+  }
+
+  /** Where the plan differs, write the empty values too, and then leave out again those that were not needed. */
+  async removeChanges(): Promise<void> {
+    for (const top of this.#body.items) {
+      if (!this.best.verdict.changes.has(top.name)) continue;
+      const { choices } = this.best;
+      const inside = itemsIn({ ...this.#body, items: [top] });
+      const absent = inside.filter((item) => choices.omitted.has(item) && item.value.kind !== "null");
+      if (absent.length > 0 && (await this.#tryBetter(including(choices, absent)))) {
+        if (absent.length > 1) await this.#omitWherePossible(absent);
+      } else if (absent.length > 1) {
+        for (const item of absent) await this.#tryBetter(including(this.best.choices, [item]));
+      }
+      const mayOmit = this.best.verdict.changes.has(top.name) && !top.required && !this.best.choices.omitted.has(top);
+      if (mayOmit) await this.#tryBetter(omitting(this.best.choices, [top]));
+    }
+  }
+
+  /**
+   * A value is a default if a new object is planned alike without it. The plan of the existing object cannot tell: it keeps
+   * whatever the provider computes, such as a CIDR.
+   */
+  async removeDefaults(): Promise<void> {
+    const written = this.#written().filter((item) => item.kind === "argument" && !item.required);
+    const created = await this.#trials.created(this.best.choices);
+    const defaults: Item[] = [];
+    for (const item of written) {
+      const without = created && (await this.#trials.created(omitting(this.best.choices, [...defaults, item])));
+      if (created ? without && rawEquals(without, created) : !item.computed) defaults.push(item);
+    }
+    await this.#omitWherePossible(defaults);
+    const { omitted, placeholders } = this.best.choices;
+    const isHollow = (item: Item): boolean =>
+      item.kind === "nested" &&
+      item.elements.every(({ items }) =>
+        items.every((each) => !placeholders.has(each) && (omitted.has(each) || isHollow(each))),
+      );
+    await this.#omitWherePossible(this.#written().filter((item) => !item.required && isHollow(item)));
+  }
+
+  /** `jsonencode` sorts keys and drops blanks, which not every provider overlooks. */
+  async encodeDocuments(): Promise<void> {
+    const documents = this.#written().flatMap((item) => {
+      const text = item.kind === "argument" && !item.sensitive ? encodedAgain(item.value) : undefined;
+      return text ? [[item, text] as const] : [];
+    });
+    const encoding = (batch: typeof documents): Choices => ({
+      ...this.best.choices,
+      encoded: new Map([...this.best.choices.encoded, ...batch]),
+    });
+    const isSame = ([{ value }, text]: (typeof documents)[number]): boolean => rawEquals(value, text);
+    this.best = { ...this.best, choices: encoding(documents.filter(isSame)) };
+    await keepProved(
+      documents.filter((each) => !isSame(each)),
+      (batch) => this.#tryNoWorse(encoding([...batch])),
+    );
+  }
+
+  #visible(): readonly Item[] {
+    return itemsIn(this.#body, this.best.choices.omitted);
+  }
+
+  #written(): readonly Item[] {
+    const { omitted, placeholders } = this.best.choices;
+    return this.#visible().filter((item) => !omitted.has(item) && !placeholders.has(item));
+  }
+
+  async #omitWherePossible(items: readonly Item[]): Promise<void> {
+    await keepProved(items, (batch) => this.#tryNoWorse(omitting(this.best.choices, batch)));
+  }
+
+  #tryBetter(choices: Choices): Promise<boolean> {
+    return this.#try(choices, (order) => order < 0);
+  }
+
+  #tryNoWorse(choices: Choices): Promise<boolean> {
+    return this.#try(choices, (order) => order <= 0);
+  }
+
+  async #try(choices: Choices, accepts: (order: number) => boolean): Promise<boolean> {
+    const verdict = await this.#trials.judge(choices);
+    const isAccepted = accepts(compareVerdicts(verdict, this.best.verdict));
+    if (isAccepted) this.best = { choices, verdict };
+    return isAccepted;
+  }
+}
+
+/**
+ * The changes to one argument, in all blocks that have it. The first wins if the provider likes several equally: writing a
+ * value that was left out, then dropping the side of a conflict that says less or has the longer name, and last a placeholder.
+ */
+function repairs(choices: Choices, items: readonly Item[]): readonly Choices[] {
+  const { omitted, placeholders } = choices;
+  const open = items.filter((item) => !placeholders.has(item));
+  const isEmpty = (item: Item): boolean =>
+    item.kind === "argument" && !plain(item.value) && item.value.type.kind === "string";
+  const present = open.filter((item) => !omitted.has(item) && !item.required);
+  const unread = open.filter((item) => item.kind === "argument" && (item.value.kind === "null" || isEmpty(item)));
+  const variants = (some: readonly Item[]): readonly (readonly Item[])[] => {
+    const byName = [...groupBy(some, ({ names }) => names.join(".")).values()];
+    return [...byName, ...byName.flatMap((group) => (group.length > 1 ? group.map((item) => [item]) : []))];
+  };
+  return [
+    ...variants(open.filter((item) => omitted.has(item) && item.value.kind !== "null" && !isEmpty(item))).map((each) =>
+      including(choices, each),
+    ),
+    ...variants(present.toSorted((a, b) => settingsIn(a) - settingsIn(b) || b.name.length - a.name.length)).map(
+      (each) => omitting(choices, each),
+    ),
+    ...variants(unread.toSorted((a, b) => Number(a.writeOnly === true) - Number(b.writeOnly === true))).map((each) => ({
+      ...including(choices, each),
+      placeholders: new Set([...placeholders, ...each]),
+    })),
+  ];
+}
+
+/** How many values that are not empty an item could set. */
+function settingsIn(item: Item): number {
+  if (item.kind === "nested")
+    return item.elements.flatMap(({ items }) => items).reduce((sum, each) => sum + settingsIn(each), 0);
+  const data = plain(item.value);
+  return isZero(data) ? 0 : typeof data === "object" && data !== null ? Object.keys(data).length : 1;
+}
+
+function omitting(choices: Choices, items: readonly Item[]): Choices {
+  return { ...choices, omitted: new Set([...choices.omitted, ...items]) };
+}
+
+function including(choices: Choices, items: readonly Item[]): Choices {
+  return { ...choices, omitted: new Set([...choices.omitted].filter((item) => !items.includes(item))) };
+}
+
+/** The value that a string stands for, if it is a JSON object or array. */
+export function documentIn(value: Value): Value | undefined {
+  if (value.kind !== "known" || value.type.kind !== "string" || !/^\s*[[{]/.test(asString(value))) return undefined;
+  const document = impliedValueFromJson(asString(value), "refuse");
+  return document.kind === "jsonError" ? undefined : document;
+}
+
+/** What `jsonencode` gives for the document in a string. */
+export function encodedAgain(value: Value): Value | undefined {
+  const document = documentIn(value);
+  const text = document && valueToJson(document, document.type);
+  return typeof text === "string" ? stringValue(text) : undefined;
+}

@@ -1,0 +1,187 @@
+import { addToGroup, isRecord } from "@landform/diagnostics";
+import type { BlockSchema } from "@landform/schema";
+import { type Data, identifierNames, textAt } from "../data.js";
+
+/** An object that new code can refer to. */
+export interface Target {
+  readonly type: string;
+  readonly data: Data;
+  readonly schema: BlockSchema;
+  /** The expression for one of its attributes, which has the value `text`. Undefined if the root module cannot reach it. */
+  readonly expressionFor: (attribute: string, text: string) => string | undefined;
+}
+
+export interface Reference {
+  readonly target: Target;
+  readonly expression: string;
+}
+
+/** Where a string stands. */
+export interface Use {
+  readonly from: Target;
+  /** The names that lead to it: blocks, the argument, and keys within the argument. */
+  readonly names: readonly string[];
+  /** It is the value of an argument or an element of its list, and not in a map or a document. */
+  readonly isArgument: boolean;
+}
+
+interface Holder {
+  readonly target: Target;
+  readonly attribute: string;
+  /**
+   * `identifier`: the object's ID or ARN. `derived`: something that contains its ID or name, such as a URL. `assigned`: another
+   * ID that the provider has given it. `name`: what its maker has called it.
+   */
+  readonly kind: "identifier" | "derived" | "assigned" | "name";
+}
+
+/**
+ * Finds the object that a string stands for. An identifier that a provider has made up means its object wherever it stands. A
+ * name could be any word, so it counts only in an argument that is named after the object's type. If two objects fit equally
+ * well, there is no reference.
+ */
+export class References {
+  readonly #holders = new Map<string, Holder[]>();
+
+  constructor(targets: readonly Target[]) {
+    for (const target of targets) for (const [text, holder] of heldBy(target)) addToGroup(this.#holders, text, holder);
+  }
+
+  /** For a whole string. */
+  find(text: string, use: Use): Reference | undefined {
+    const all = this.#holders.get(text) ?? [];
+    const argument = use.names.at(-1) ?? "";
+    const ofKind = (kind: Holder["kind"]) => all.filter((each) => each.kind === kind);
+    // An object's own ID is not another's, although that one may repeat it.
+    const choices = [
+      ofKind("identifier"),
+      use.isArgument ? bestNamed(ofKind("name"), use) : [],
+      ofKind("derived"),
+      ofKind("assigned").filter(({ attribute }) => isVariantOf(attribute, argument)),
+    ];
+    const target = onlyTarget(choices.find(({ length }) => length > 0) ?? []);
+    if (target === undefined || target === use.from) return undefined;
+    return referenceTo(target, text, all, argument);
+  }
+
+  /** For a part of a longer string. */
+  findIdentifier(text: string, from: Target): Reference | undefined {
+    const holders = this.#holders.get(text)?.filter(({ kind }) => kind === "identifier") ?? [];
+    const target = onlyTarget(holders);
+    return target === undefined || target === from ? undefined : referenceTo(target, text, holders, "");
+  }
+}
+
+function onlyTarget(holders: readonly Holder[]): Target | undefined {
+  const [first] = holders;
+  return holders.every(({ target }) => target === first?.target) ? first?.target : undefined;
+}
+
+/** Of several attributes with this value, the one that the argument is named after, or else the most telling. */
+function referenceTo(
+  target: Target,
+  text: string,
+  holders: readonly Holder[],
+  argument: string,
+): Reference | undefined {
+  const rank = ({ attribute, kind }: Holder): number => {
+    if (`_${singular(argument)}`.endsWith(`_${attribute}`)) return attribute.length + 10;
+    if (attribute === "id") return kind === "name" ? 0 : 2;
+    return kind === "identifier" ? 3 : 1;
+  };
+  const [best] = holders.filter((each) => each.target === target).sort((a, b) => rank(b) - rank(a));
+  const expression = best && target.expressionFor(best.attribute, text);
+  return expression === undefined ? undefined : { target, expression };
+}
+
+function* heldBy(target: Target): Iterable<readonly [string, Holder]> {
+  const { data, schema } = target;
+  const texts = [...schema.attributes].flatMap(
+    ([attribute, { sensitive, required, optional, computed, deprecated }]) => {
+      const text = typeof data[attribute] === "string" ? textAt(data, attribute) : undefined;
+      const isAssigned = computed === true && (!(required || optional) || identifierNames.includes(attribute));
+      return text === undefined || sensitive || deprecated ? [] : { attribute, text, isAssigned };
+    },
+  );
+  const [metadata] = [data.metadata].flat();
+  const innerName = isRecord(metadata) ? textAt(metadata, "name") : undefined;
+  if (innerName !== undefined)
+    texts.push({
+      attribute: `metadata${Array.isArray(data.metadata) ? "[0]" : ""}.name`,
+      text: innerName,
+      isAssigned: false,
+    });
+  const chosen = new Set(texts.flatMap(({ text, isAssigned }) => (isAssigned ? [] : text)));
+  const id = textAt(data, "id");
+  const ownNames = [id, textAt(data, "name")].flatMap((each) => each ?? []);
+  for (const { attribute, text, isAssigned } of texts) {
+    if (!isAssigned || chosen.has(text) || !looksAssigned(text)) {
+      if (text === id || /(?:^|\.)name$/.test(attribute)) yield [text, { target, attribute, kind: "name" }];
+    } else if (identifierNames.includes(attribute)) yield [text, { target, attribute, kind: "identifier" }];
+    else
+      yield [text, { target, attribute, kind: ownNames.some((name) => text.includes(name)) ? "derived" : "assigned" }];
+  }
+}
+
+/** Not a word, a small number or a date. */
+function looksAssigned(text: string): boolean {
+  if (/\s|^\d{4}-\d\d-\d\d/.test(text)) return false;
+  return text.length >= 8 ? /[\d:./]/.test(text) : text.length >= 4 && /\d/.test(text) && /[a-z]/i.test(text);
+}
+
+function singular(name: string): string {
+  return name.replace(/ies$/, "y").replace(/(?<!s)s$/, "");
+}
+
+/** `subnet_ids` and `target_bucket` give `subnet` and `bucket`. */
+function stemOf(name: string): string {
+  return singular(name)
+    .replace(/(?:^|_)(?:id|arn|name|ref)$/, "")
+    .replace(/^(?:target|source|destination)_(?!group)/, "");
+}
+
+/** `main_route_table_id` is a variant of `route_table_id`. An attribute of the same name is only another reference. */
+function isVariantOf(attribute: string, argument: string): boolean {
+  const [own, wanted] = [stemOf(attribute), stemOf(argument)];
+  return own.endsWith(`_${wanted}`) || (wanted.endsWith(`_${own}`) && own === attribute);
+}
+
+/** The holders whose type the argument is named after, and of those the ones of the same service as the user. */
+function bestNamed(holders: readonly Holder[], { from, names }: Use): readonly Holder[] {
+  // A block that is named after a type has a plain `name` or `id`.
+  const stem = stemOf(names.at(-1) ?? "") || stemOf(names.at(-2) ?? "");
+  const [, ownService] = from.type.split("_");
+  const scored = holders.map((holder) => {
+    const [, service, ...rest] = holder.target.type.replace(/_v\d+$/, "").split("_");
+    const noun = [service, ...rest].join("_");
+    const isSuffix = stem !== "" && `_${noun}`.endsWith(`_${stem}`);
+    const isClear = service === ownService || stem === rest.join("_") || stem.includes("_");
+    const isOwnArgument = holder.attribute.endsWith("_name") && holder.attribute === names.at(-1);
+    const fits = `_${stem}`.endsWith(`_${noun}`) || (isSuffix && isClear) || isOwnArgument;
+    const isSibling = holder.target.type === from.type && holder.attribute === names.join(".");
+    return { holder, score: fits && !isSibling ? 1 + Number(isSuffix) + Number(service === ownService) : 0 };
+  });
+  const best = scored.reduce((most, { score }) => Math.max(most, score), 1);
+  return scored.flatMap(({ holder, score }) => (score === best ? holder : []));
+}
+
+/** A reference that one block would make to another. */
+export interface Link {
+  readonly from: Target;
+  readonly to: Target;
+  /** Lower numbers are kept first. */
+  readonly priority: number;
+}
+
+/** For each object, the others that it may refer to so that there is no cycle. */
+export function withoutCycles(links: readonly Link[]): ReadonlyMap<Target, ReadonlySet<Target>> {
+  const allowed = new Map<Target, Set<Target>>();
+  const reaches = (start: Target, goal: Target): boolean => {
+    const reached = new Set([start]);
+    for (const each of reached) for (const next of allowed.get(each) ?? []) reached.add(next);
+    return reached.has(goal);
+  };
+  for (const { from, to } of links.toSorted((a, b) => a.priority - b.priority))
+    if (!allowed.get(from)?.has(to) && !reaches(to, from)) allowed.set(from, (allowed.get(from) ?? new Set()).add(to));
+  return allowed;
+}

@@ -1,0 +1,200 @@
+import { asMap, asString, elementsOf, objectValue, rawEquals, stringValue, type Type, type Value } from "@landform/cty";
+import { formatSource, formatValue, isValidIdentifier, quoteText } from "@landform/hcl";
+import { dataOf } from "../data.js";
+import { nameOfMember, type Secrets } from "../secrets.js";
+import type { Body, Choices, Item, Nested } from "./items.js";
+import { documentIn, encodedAgain } from "./prune.js";
+import type { Use } from "./references.js";
+
+/** What the writer of one block asks of its surroundings. */
+export interface BlockContext {
+  readonly secrets: Secrets;
+  /** The expression for a whole string, if it stands for another object. */
+  readonly reference: (text: string, use: Omit<Use, "from">, item: Item) => string | undefined;
+  /** The same for an identifier within a longer string. */
+  readonly innerReference: (text: string, item: Item) => string | undefined;
+  /** Declare a variable, and return its name. `value` is undefined if the provider does not return it. */
+  readonly variable: (names: readonly string[], type: Type, value: Value | undefined, sensitive: boolean) => string;
+}
+
+export interface BlockToWrite {
+  readonly type: string;
+  readonly name: string;
+  readonly provider: string | undefined;
+  readonly body: Body;
+  readonly choices: Choices;
+  /** Members for `ignore_changes`. */
+  readonly ignored: readonly string[];
+}
+
+/** A formatted `resource` block. */
+export function renderBlock(block: BlockToWrite, context: BlockContext): string {
+  const { type, name, provider, body, choices, ignored } = block;
+  const paragraphs = [
+    provider === undefined ? "" : `provider = ${provider}\n`,
+    new BodyWriter(choices, context).body(body),
+    ignored.length === 0 ? "" : `lifecycle {\nignore_changes = [${ignored.join(", ")}]\n}\n`,
+  ];
+  return formatSource(`resource "${type}" "${name}" ${braces(paragraphs.filter(Boolean).join("\n"))}\n`);
+}
+
+function braces(lines: string): string {
+  return lines === "" ? "{}" : `{\n${lines}}`;
+}
+
+/** Where a value stands within an argument. */
+interface Place extends Omit<Use, "from"> {
+  readonly item: Item;
+}
+
+/** Names that say what an object is come first, and its tags last. */
+function rankOf({ name, required }: Item): number {
+  return name === "name" ? 0 : name === "tags" ? 3 : required ? 1 : 2;
+}
+
+const widestList = 80;
+
+/** Where an identifier can end within an ARN, a URL or a path. */
+const identifierRuns = /[\w@+=.-]+(?:[:/]+[\w@+=.-]+)*/g;
+
+class BodyWriter {
+  readonly #choices: Choices;
+  readonly #context: BlockContext;
+
+  constructor(choices: Choices, context: BlockContext) {
+    this.#choices = choices;
+    this.#context = context;
+  }
+
+  body({ items }: Body): string {
+    const written = items.filter((item) => !this.#choices.omitted.has(item)).sort((a, b) => rankOf(a) - rankOf(b));
+    const isBlocks = (item: Item): item is Nested =>
+      item.kind === "nested" && item.syntax === "block" && item.elements.length > 0;
+    // A setting is often a block with a `name` and a `value`.
+    const siblings = dataOf(objectValue(new Map(items.map(({ name, value }) => [name, value]))));
+    const lines = written
+      .filter((item) => !isBlocks(item))
+      .map((item) => `${item.name} = ${this.#argument(item, nameOfMember(siblings, item.name))}\n`);
+    const blocks = written
+      .filter(isBlocks)
+      .flatMap(({ name, elements }) =>
+        elements.map(
+          (each) => `${name}${each.key === undefined ? "" : ` ${quoted(each.key)}`} ${braces(this.body(each))}\n`,
+        ),
+      );
+    return [lines.join(""), ...blocks].filter(Boolean).join("\n");
+  }
+
+  #argument(item: Item, ownName: string): string {
+    const { names, type, value, sensitive = false, writeOnly = false } = item;
+    const { placeholders, encoded } = this.#choices;
+    const { variable, secrets } = this.#context;
+    if (placeholders.has(item))
+      return `var.${variable(names, type, undefined, sensitive || writeOnly || secrets.isSecret("?", item.name))}`;
+    if (sensitive) return `var.${variable(names, type, value, true)}`;
+    if (item.kind === "nested") return this.#nestedAttribute(item);
+    const place = { item, names: [...names.slice(0, -1), ownName], isArgument: true };
+    const document = encoded.has(item) ? documentIn(value) : undefined;
+    return document ? this.#document(document, place) : this.#value(value, place);
+  }
+
+  #nestedAttribute({ nesting, elements }: Nested): string {
+    const objects = elements.map((each) => ({ key: each.key ?? "", text: braces(this.body(each)) }));
+    if (nesting === "single" || nesting === "group") return objects[0]?.text ?? "null";
+    if (nesting === "map") return braces(objects.map(({ key, text }) => `${keyText(key)} = ${text}\n`).join(""));
+    return list(objects.map(({ text }) => text));
+  }
+
+  #document(document: Value, place: Place): string {
+    return `jsonencode(${this.#value(document, { ...place, isArgument: false })})`;
+  }
+
+  #value(value: Value, place: Place): string {
+    if (value.kind !== "known") return "null";
+    switch (value.type.kind) {
+      case "string":
+        return this.#string(value, place);
+      case "list":
+      case "set":
+      case "tuple":
+        return list(Array.from(elementsOf(value), ([, element]) => this.#value(element, place)));
+      case "map":
+      case "object":
+        return this.#object(value, place);
+      default:
+        return formatValue(value);
+    }
+  }
+
+  #object(value: Value, place: Place): string {
+    const data = dataOf(value);
+    const entries = Array.from(asMap(value), ([key, member]) => {
+      const names = [...place.names, nameOfMember(data, key)];
+      const inner = { item: place.item, names, isArgument: place.isArgument && value.type.kind === "object" };
+      const isSecretKey = this.#context.secrets.isSecret(key);
+      const written = isSecretKey ? `(${this.#secret(stringValue(key), [...place.names, "key"])})` : keyText(key);
+      return `${written} = ${this.#value(member, isSecretKey ? { ...inner, names: place.names } : inner)}\n`;
+    });
+    return braces(entries.join(""));
+  }
+
+  #string(value: Value, place: Place): string {
+    const text = asString(value);
+    const reference = this.#context.reference(text, place, place.item);
+    if (reference !== undefined) return reference;
+    const again = encodedAgain(value);
+    const document = again && rawEquals(again, value) ? documentIn(value) : undefined;
+    if (this.#context.secrets.isNamedSecret(text, place.names.at(-1))) return this.#secret(value, place.names);
+    if (document !== undefined) return this.#document(document, place);
+    if (this.#context.secrets.isSecret(text)) return this.#secret(value, place.names);
+    const parts = this.#templateParts(text, place.item);
+    if (!fitsHeredoc(text)) return `"${parts(quoteText)}"`;
+    return `<<EOT\n${parts((literal) => literal.replace(/([$%])\{/g, "$1$1{"))}EOT`;
+  }
+
+  #secret(value: Value, names: readonly string[]): string {
+    return `var.${this.#context.variable(names, value.type, value, true)}`;
+  }
+
+  /** A template for `text` in which identifiers are interpolated, as in `"${aws_s3_bucket.logs.arn}/*"`. */
+  #templateParts(text: string, item: Item): (escaped: (literal: string) => string) => string {
+    const parts: { readonly literal: string; readonly expression?: string }[] = [];
+    let copied = 0;
+    for (const { 0: run, index } of text.matchAll(identifierRuns)) {
+      const ends = [run.length, ...Array.from(run.matchAll(/[:/]/g), (each) => each.index).reverse()];
+      // After a dollar sign, an interpolation would read as an escape.
+      for (const end of text[index - 1] === "$" ? [] : ends) {
+        const expression = end === text.length ? undefined : this.#context.innerReference(run.slice(0, end), item);
+        if (expression === undefined) continue;
+        parts.push({ literal: text.slice(copied, index), expression });
+        copied = index + end;
+        break;
+      }
+    }
+    parts.push({ literal: text.slice(copied) });
+    return (escaped) =>
+      parts.map(({ literal, expression }) => escaped(literal) + (expression ? `\${${expression}}` : "")).join("");
+  }
+}
+
+/** Several whole lines, without characters that need an escape or that an editor would change. */
+function fitsHeredoc(text: string): boolean {
+  return /\n.*\n$/.test(text) && !/^\s*EOT\s*$|[^\P{C}\n\t]|[ \t]$|[$%]{2}\{/mu.test(text);
+}
+
+function list(elements: readonly string[]): string {
+  // A heredoc must end its line.
+  const texts = elements.map((each) => (each.endsWith("\nEOT") ? `${each}\n` : each));
+  const line = texts.join(", ");
+  if (texts.length === 1 || (line.length <= widestList && !line.includes("\n"))) return `[${line}]`;
+  return `[\n${texts.map((each) => `${each},\n`).join("")}]`;
+}
+
+function quoted(text: string): string {
+  return `"${quoteText(text)}"`;
+}
+
+/** A bare `for` would begin a `for` expression, and a bare `null` is no key. */
+function keyText(key: string): string {
+  return isValidIdentifier(key) && !/^(?:for|null)$/.test(key) ? key : quoted(key);
+}

@@ -1,0 +1,113 @@
+import { asMap, elementsOf, nullValue, plainKey, rawEquals, unknownValue, type Value } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
+import { withoutKeptAnswers } from "@landform/project/watch";
+import type { PlanResourceResponse, Provider, ProviderDiagnostic } from "@landform/provider-protocol";
+import { type BlockSchema, proposedNew } from "@landform/schema";
+import type { FoundObject } from "../objects/find-objects.js";
+import type { ReadObject } from "../objects/read-object.js";
+import { type Body, type Choices, configOf, type Item } from "./items.js";
+
+/** What the provider says to one variant of a block. */
+export interface Verdict {
+  readonly errors: readonly ProviderDiagnostic[];
+  /** The errors are those of the validation, so nothing was planned. */
+  readonly isInvalid: boolean;
+  /** The attributes and block types that would change, with the number of differing values in each. */
+  readonly changes: ReadonlyMap<string, number>;
+  /** Those of `changes` that would replace the object. */
+  readonly replacing: readonly string[];
+}
+
+/** Negative if `a` is better. */
+export function compareVerdicts(a: Verdict, b: Verdict): number {
+  const total = ({ changes }: Verdict): number => [...changes.values()].reduce((sum, each) => sum + each, 0);
+  return (
+    Number(a.isInvalid) - Number(b.isInvalid) ||
+    a.errors.length - b.errors.length ||
+    a.replacing.length - b.replacing.length ||
+    total(a) - total(b)
+  );
+}
+
+/** Asks a running provider about variants of one object's block. None of the calls changes anything. */
+export class Trials {
+  readonly #provider: Provider;
+  readonly #schema: BlockSchema;
+  readonly #object: ReadObject;
+  readonly #body: Body;
+  readonly #identity: Value | undefined;
+
+  constructor({ provider, schema }: FoundObject, object: ReadObject, body: Body, dialect: Dialect) {
+    this.#provider = withoutKeptAnswers(provider.provider);
+    this.#schema = schema;
+    this.#object = object;
+    this.#body = body;
+    this.#identity = hasFeature(dialect, "resourceIdentity") ? object.identity : undefined;
+  }
+
+  /** Validate the block, and plan it for the existing object. */
+  async judge(choices: Choices): Promise<Verdict> {
+    const { type: typeName, value: prior } = this.#object;
+    const config = configOf(this.#body, choices, unknownOf);
+    const invalid = errorsIn(await this.#provider.validateResourceConfig({ typeName, config }));
+    if (invalid.length > 0) return { errors: invalid, isInvalid: true, changes: new Map(), replacing: [] };
+    // The block ignores changes to its placeholders, so the plan sees the object's own values there.
+    const ignoring = configOf(this.#body, choices, (item) => (item.writeOnly ? unknownOf(item) : item.value));
+    const planned = await this.#plan(prior, ignoring);
+    const errors = errorsIn(planned);
+    const changes = errors.length > 0 ? new Map<string, number>() : differences(prior, planned.plannedState);
+    const replacing = planned.requiresReplace.flatMap(([first]) => (first ? String(plainKey(first)) : []));
+    return {
+      errors,
+      isInvalid: false,
+      changes,
+      replacing: [...new Set(replacing)].filter((name) => changes.has(name)),
+    };
+  }
+
+  /** What the provider plans for a new object with this block. Undefined if it refuses. */
+  async created(choices: Choices): Promise<Value | undefined> {
+    const planned = await this.#plan(nullValue(this.#object.value.type), configOf(this.#body, choices, unknownOf));
+    return errorsIn(planned).length > 0 ? undefined : planned.plannedState;
+  }
+
+  #plan(priorState: Value, config: Value): Promise<PlanResourceResponse> {
+    const exists = priorState.kind !== "null";
+    return this.#provider.planResourceChange({
+      typeName: this.#object.type,
+      priorState,
+      proposedNewState: proposedNew(this.#schema, priorState, config),
+      config,
+      priorPrivate: exists ? this.#object.private : noBytes,
+      ...(exists && this.#identity && { priorIdentity: this.#identity }),
+    });
+  }
+}
+
+function unknownOf({ type }: Item): Value {
+  return unknownValue(type);
+}
+
+function errorsIn({ diagnostics }: Pick<PlanResourceResponse, "diagnostics">): readonly ProviderDiagnostic[] {
+  return diagnostics.filter(({ severity }) => severity === "error");
+}
+
+/** The members in which two objects differ, with the number of differing values in each. */
+export function differences(before: Value, after: Value): ReadonlyMap<string, number> {
+  const others = after.kind === "known" ? asMap(after) : undefined;
+  const counts = Array.from(asMap(before), ([name, value]) => [name, distance(value, others?.get(name))] as const);
+  return new Map(counts.filter(([, count]) => count > 0));
+}
+
+function distance(a: Value, b: Value | undefined): number {
+  if (b !== undefined && rawEquals(a, b)) return 0;
+  const isCollection = (value: Value): boolean =>
+    value.kind === "known" && typeof value.raw === "object" && value.type.kind !== "number";
+  if (b === undefined || !isCollection(a) || !isCollection(b)) return 1;
+  const [first, second] = [a, b].map((each) => Array.from(elementsOf(each), ([, element]) => element));
+  if (first === undefined || second === undefined) return 1;
+  if (a.type.kind !== "set" && first.length === second.length)
+    return first.reduce((sum, element, index) => sum + distance(element, second[index]), 0) || 1;
+  return first.filter((element) => !second.some((other) => rawEquals(element, other))).length || 1;
+}

@@ -1,0 +1,13 @@
+// `landform adopt`. This is a separate entry so that other commands do not load it. Start with adopt-types.ts.
+
+export { adoptTypes } from "./adopt-types.js";
+export {
+  type AdoptedObject,
+  type Adoption,
+  type AdoptRequest,
+  adoptionDocument,
+  type SkippedObject,
+  type UnlistedType,
+  type WrittenCode,
+} from "./adoption.js";
+export type { AdoptingRoot, AdoptProgress } from "./session.js";

@@ -1,0 +1,136 @@
+import { asMap, objectValue, stringValue, type Value } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
+import type { ConfiguredProvider } from "@landform/engine";
+import { formatSource, formatValue } from "@landform/hcl";
+import { type Data, dataOf, identifierNames, textAt } from "../data.js";
+import { type ImportSource, type ReadObject, readObject, type Unread } from "./read-object.js";
+
+/** `to` is the address of an instance. `provider` is needed only for a resource that has that argument. */
+export function importBlock(to: string, source: ImportSource, provider?: string): string {
+  const naming =
+    "id" in source
+      ? `id = ${formatValue(stringValue(source.id))}`
+      : `identity = ${formatValue(objectValue(new Map([...asMap(source.identity)].filter(([, part]) => part.kind !== "null"))))}`;
+  return formatSource(`import {\n${provider ? `provider = ${provider}\n` : ""}to = ${to}\n${naming}\n}\n`);
+}
+
+/** An ID as the values of some attributes, with a separator between them. */
+interface Recipe {
+  readonly names: readonly string[];
+  readonly separator: string;
+}
+
+const separators = ["/", ",", ":", "_", "|"];
+
+/** A search for the ID of one object ends after this many imports. */
+const mostAttempts = 250;
+
+/** After this many searches without a result, the other objects of the type try only the usual IDs. */
+const mostFailedSearches = 2;
+
+/**
+ * Finds how the dialect's tool can import an object that is known by its identity. Every release accepts an ID, so that is
+ * preferred. No schema says what the ID of a type consists of, so IDs are guessed, and one counts only if importing it gives
+ * the same identity.
+ */
+export class ImportSources {
+  readonly #provider: ConfiguredProvider;
+  readonly #dialect: Dialect;
+  /** By type. Searches of one type run in turn, so that each can use what the last one has found. */
+  readonly #learned = new Map<string, { recipes: Recipe[]; failures: number; search: Promise<unknown> }>();
+
+  constructor(provider: ConfiguredProvider, dialect: Dialect) {
+    this.#provider = provider;
+    this.#dialect = dialect;
+  }
+
+  /** The object, read through a `source` that `importBlock` can write. Passing its `value` saves one read. */
+  async find(type: string, identity: Value, value?: Value): Promise<ReadObject | Unread> {
+    const byIdentity = () => readObject(this.#provider, type, { identity }, this.#dialect);
+    const first = value === undefined ? await byIdentity() : undefined;
+    if (first !== undefined && first.kind !== "read") return first;
+    const parts = this.#partsOf(type, identity, first?.value ?? value);
+    const tried = new Set<string>();
+    const attempt = async (recipes: Iterable<Recipe>): Promise<readonly [ReadObject, Recipe] | undefined> => {
+      for (const recipe of recipes) {
+        const texts = recipe.names.map((name) => textAt(parts, name));
+        const id = texts.join(recipe.separator);
+        if (texts.includes(undefined) || tried.has(id) || tried.size >= mostAttempts) continue;
+        tried.add(id);
+        const read = await readObject(this.#provider, type, { id }, this.#dialect);
+        if (read.kind === "read" && isSameObject(read, identity, parts)) return [read, recipe];
+      }
+      return undefined;
+    };
+    const learned = this.#learned.get(type) ?? { recipes: [], failures: 0, search: Promise.resolve() };
+    this.#learned.set(type, learned);
+    const usual = await attempt([...learned.recipes, { names: ["id"], separator: "" }]);
+    if (usual !== undefined) return usual[0];
+    // An object that cannot be read at all has no ID to find.
+    const readable = first ?? (await byIdentity());
+    if (readable.kind !== "read") return readable;
+    if (hasFeature(this.#dialect, "resourceIdentity"))
+      return isSameObject(readable, identity, parts) ? readable : { kind: "failed", reason: anotherObject };
+    const search = learned.search.then(async () => {
+      const known = await attempt(learned.recipes);
+      if (known !== undefined || learned.failures >= mostFailedSearches) return known;
+      const found = await attempt(this.#recipesFor(type, parts));
+      if (found === undefined) learned.failures++;
+      else learned.recipes.push(found[1]);
+      return found;
+    });
+    learned.search = search;
+    return (await search)?.[0] ?? { kind: "failed", reason: `its import ID is not known. Name it as ${type}=ID` };
+  }
+
+  /** What an ID may consist of. Secrets are left out. */
+  #partsOf(type: string, identity: Value, value: Value | undefined): Data {
+    const attributes = this.#provider.schemas.resourceTypes.get(type)?.block.attributes;
+    const own = Object.entries(dataOf(value)).filter(([name]) => attributes?.get(name)?.sensitive !== true);
+    return { ...Object.fromEntries(own), ...Object.fromEntries(givenParts(identity)) };
+  }
+
+  /** The likeliest first: the identity's attributes in each order, and then any two or three arguments. */
+  *#recipesFor(type: string, parts: Data): Iterable<Recipe> {
+    const { identities, resourceTypes } = this.#provider.schemas;
+    const isSet = (name: string): boolean => textAt(parts, name) !== undefined;
+    const identity = [...(identities.get(type)?.attributes ?? [])].filter(([name]) => isSet(name));
+    const attributes = resourceTypes.get(type)?.block.attributes ?? new Map();
+    const required = identity.flatMap(([name, { requiredForImport }]) => (requiredForImport ? name : []));
+    // What the provider fills in, such as a region, is seldom part of an ID.
+    const isChosen = (name: string): boolean => attributes.has(name) && !attributes.get(name)?.computed && isSet(name);
+    const chosen = [...new Set([...required, ...identity.map(([name]) => name).filter(isChosen)])];
+    const others = [...new Set([...required, ...[...attributes.keys()].filter(isChosen)])];
+    for (const name of [...identifierNames, ...required, "name"]) yield { names: [name], separator: "" };
+    const shapes = [
+      [chosen, chosen.length],
+      [required, required.length],
+      [others, 2],
+      [others, 3],
+    ] as const;
+    for (const [pool, length] of shapes.filter(([, each]) => each <= 5))
+      for (const names of arrangements(pool, length)) for (const separator of separators) yield { names, separator };
+  }
+}
+
+const anotherObject = "importing its identity gives another object";
+
+function* arrangements(pool: readonly string[], length: number): Iterable<readonly string[]> {
+  if (length === 0) return yield [];
+  for (const first of pool) {
+    const others = pool.filter((name) => name !== first);
+    for (const rest of arrangements(others, length - 1)) yield [first, ...rest];
+  }
+}
+
+function givenParts(identity: Value): readonly (readonly [string, unknown])[] {
+  return Object.entries(dataOf(identity)).filter(([, part]) => part !== null && part !== "");
+}
+
+function isSameObject(read: ReadObject, identity: Value, parts: Data): boolean {
+  if (read.identity !== undefined)
+    return JSON.stringify(givenParts(read.identity)) === JSON.stringify(givenParts(identity));
+  const data = dataOf(read.value);
+  const names = [...identifierNames, ...Object.keys(dataOf(identity))].filter((name) => textAt(data, name));
+  return names.length > 0 && names.every((name) => textAt(data, name) === textAt(parts, name));
+}

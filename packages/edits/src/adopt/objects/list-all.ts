@@ -1,0 +1,100 @@
+import { stringValue, type Value } from "@landform/cty";
+import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import type { ConfiguredProvider } from "@landform/engine";
+import { dataOf, textAt } from "../data.js";
+import { type ListedObject, listObjects, requiredListArguments } from "./list-objects.js";
+
+/** A type whose objects supply the arguments for listing another, and the attribute for each argument. */
+interface Parent {
+  readonly type: string;
+  readonly attributes: ReadonlyMap<string, string>;
+}
+
+/**
+ * Lists each type of one provider configuration at most once. Some types are listed only within a parent, such as the records
+ * of a zone. The names of the arguments tell which type that is, and its objects are listed first.
+ */
+export class TypeLists {
+  readonly #provider: ConfiguredProvider;
+  readonly #signal: AbortSignal | undefined;
+  readonly #lists = new Map<string, Promise<WithDiagnostics<readonly ListedObject[]>>>();
+
+  constructor(provider: ConfiguredProvider, signal: AbortSignal | undefined) {
+    this.#provider = provider;
+    this.#signal = signal;
+  }
+
+  canList(type: string): boolean {
+    const needed = requiredListArguments(this.#provider, type);
+    return needed !== undefined && (needed.length === 0 || this.#parentOf(type, []) !== undefined);
+  }
+
+  /** With their values, where the provider sends them. After errors, the list is incomplete. */
+  list(type: string): Promise<WithDiagnostics<readonly ListedObject[]>> {
+    const list = this.#lists.get(type) ?? this.#list(type);
+    this.#lists.set(type, list);
+    return list;
+  }
+
+  async #list(type: string): Promise<WithDiagnostics<readonly ListedObject[]>> {
+    const parent = this.#parentOf(type, []);
+    if (parent === undefined) return this.#search(type, new Map());
+    const parents = await this.list(parent.type);
+    const [found, diagnostics]: [(readonly ListedObject[])[], Diagnostic[]] = [[], [...parents.diagnostics]];
+    const searched = new Set<string>();
+    for (const { identity, value } of parents.value) {
+      const data = { ...dataOf(value), ...dataOf(identity) };
+      const texts = Array.from(parent.attributes, ([name, attribute]) => [name, textAt(data, attribute)] as const);
+      if (texts.some(([, text]) => text === undefined) || searched.has(texts.join()) || this.#signal?.aborted) continue;
+      searched.add(texts.join());
+      const listed = await this.#search(type, new Map(texts.map(([name, text = ""]) => [name, stringValue(text)])));
+      found.push(listed.value);
+      diagnostics.push(...listed.diagnostics);
+    }
+    return { value: found.flat(), diagnostics };
+  }
+
+  /** One object that cannot be read ends a list of whole objects, so identities are the second choice. */
+  async #search(type: string, given: ReadonlyMap<string, Value>): Promise<WithDiagnostics<readonly ListedObject[]>> {
+    const options = { arguments: given, signal: this.#signal };
+    const whole = await listObjects(this.#provider, type, { ...options, includeObjects: true });
+    return hasErrors(whole.diagnostics) ? listObjects(this.#provider, type, options) : whole;
+  }
+
+  /** `children` are the types that wait for this one. */
+  #parentOf(type: string, children: readonly string[]): Parent | undefined {
+    const { listResourceTypes, resourceTypes } = this.#provider.schemas;
+    const needed = requiredListArguments(this.#provider, type) ?? [];
+    const related = (needed.length === 0 ? [] : [...listResourceTypes.keys()])
+      .filter((other) => other !== type && !children.includes(other))
+      .map((other) => ({ other, closeness: closenessOf(other, type, needed) }))
+      .filter(({ closeness }) => closeness > 0)
+      .sort((a, b) => b.closeness - a.closeness || a.other.length - b.other.length);
+    for (const { other } of related) {
+      const own = resourceTypes.get(other)?.block.attributes ?? new Map();
+      const attributes = new Map(needed.map((name) => [name, attributeFor(name, own)]));
+      const isListable =
+        requiredListArguments(this.#provider, other)?.length === 0 || this.#parentOf(other, [...children, type]);
+      if (isListable && [...attributes.values()].every((name) => own.has(name))) return { type: other, attributes };
+    }
+    return undefined;
+  }
+}
+
+const identifierSuffix = /_(id|arn|name)$/;
+
+/**
+ * How likely `parent` is what the arguments of `child` mean, or 0. Its name ends with that of an argument, as `role_name`
+ * means `aws_iam_role`, or the child's name starts with it. A longer common start of the names is better.
+ */
+function closenessOf(parent: string, child: string, needed: readonly string[]): number {
+  const [parentWords, childWords] = [parent.split("_"), child.split("_")];
+  const shared = parentWords.findIndex((word, index) => word !== childWords[index]);
+  const common = shared === -1 ? parentWords.length : shared;
+  const named = needed.filter((name) => parent.endsWith(`_${name.replace(identifierSuffix, "")}`));
+  return named.length > 0 ? 100 + common : shared === -1 ? common : 0;
+}
+
+function attributeFor(argument: string, attributes: ReadonlyMap<string, unknown>): string {
+  return attributes.has(argument) ? argument : (identifierSuffix.exec(argument)?.[1] ?? "name");
+}

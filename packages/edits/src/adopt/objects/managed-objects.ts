@@ -1,0 +1,157 @@
+import { type AbsResourceInstance, formatAbsResourceInstance, formatResource } from "@landform/addrs";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
+import { type Path, plainKey, type Value, withoutMarksDeep, withoutMarksDeepWithPaths } from "@landform/cty";
+import { addToGroup, isRecord } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import type { State } from "@landform/state";
+import { type Data, dataOf, identifierNames, parseDocument, stringsIn, textAt } from "../data.js";
+
+/** An object that a state has, or that an `import` block is about to add to one. */
+export interface ManagedObject {
+  readonly type: string;
+  readonly address: AbsResourceInstance;
+  /** The root, and its workspace if that is not the default one. Undefined for the state that adopts. */
+  readonly root: string | undefined;
+  readonly data: Data;
+  readonly identity: Data | undefined;
+  /** The strings that are marked as sensitive. */
+  readonly secrets: readonly string[];
+  /** Its block, unless that has been removed or moved. */
+  readonly config: ResourceConfig | undefined;
+}
+
+/** What is known of an object whose manager is looked up. Values have no marks. */
+export interface SoughtObject {
+  readonly type: string;
+  readonly identity?: Value | undefined;
+  /** Without it, objects that differ only in what a state does not record, such as their account, count as one. */
+  readonly value?: Value | undefined;
+}
+
+/** The objects of some states, indexed by the strings that can name them. */
+export class ManagedObjects {
+  readonly all: readonly ManagedObject[];
+  readonly #byText = new Map<string, ManagedObject[]>();
+
+  constructor(objects: readonly ManagedObject[]) {
+    this.all = objects;
+    for (const object of objects) {
+      const own = Object.keys(object.data).flatMap((name) => textAt(object.data, name) ?? []);
+      for (const text of new Set([...own, ...stringsIn(object.identity)])) addToGroup(this.#byText, text, object);
+    }
+  }
+
+  /** The objects that have `text` as an attribute. */
+  holding(text: string): readonly ManagedObject[] {
+    return this.#byText.get(text) ?? [];
+  }
+
+  /** The entry of a state for this remote object, if there is one. */
+  find({ type, identity: identityValue, value }: SoughtObject): ManagedObject | undefined {
+    const [identity, data] = [identityValue && dataOf(identityValue), dataOf(value)];
+    const texts = [
+      ...identifierNames.map((name) => textAt(data, name)),
+      ...Object.keys(identity ?? {}).map((name) => identity && textAt(identity, name)),
+    ];
+    // An account or a region is in the identity of every object, so only the rarest strings are followed.
+    const groups = texts.map((text) => (text ? this.holding(text) : [])).filter(({ length }) => length > 0);
+    const id = textAt(data, "id");
+    const candidates = [...(id ? this.holding(id) : []), ...(groups.sort((a, b) => a.length - b.length)[0] ?? [])];
+    return candidates.find((each) =>
+      each.type === type ? isSameObject(each, identity, data) : isUnderAnotherType(each, data),
+    );
+  }
+}
+
+export function formatManaged({ root, address }: ManagedObject): string {
+  return `${root === undefined ? "" : `${root}:`}${formatAbsResourceInstance(address)}`;
+}
+
+function isSameObject(stored: ManagedObject, identity: Data | undefined, data: Data): boolean {
+  const hasSameParts =
+    identity && stored.identity && Object.keys(identity).join() === Object.keys(stored.identity).join();
+  if (hasSameParts && stringsIn(stored.identity).length > 0)
+    return Object.keys(identity).every((name) => partOf(identity, name) === partOf(stored.identity ?? {}, name));
+  // Older releases store no identity, but its attributes are mostly those of the object.
+  const identifiers = identifierNames.filter((name) => textAt(stored.data, name) && textAt(data, name));
+  const differing = identifiers.filter((name) => textAt(stored.data, name) !== textAt(data, name));
+  const parts = Object.keys(identity ?? {}).filter((name) => Object.hasOwn(stored.data, name));
+  if (parts.some((name) => partOf(stored.data, name) !== partOf(identity ?? {}, name))) return false;
+  // A state seldom records the account, so one attribute may be missing.
+  const hasIdentity = parts.length > 0 && parts.length >= Object.keys(identity ?? {}).length - 1;
+  // Some types make up an `id` when they create an object, and another when they import it.
+  return hasIdentity ? differing.every((name) => name === "id") : identifiers.length > 0 && differing.length === 0;
+}
+
+function partOf(data: Data, name: string): string {
+  return JSON.stringify(data[name] === "" ? null : (data[name] ?? null));
+}
+
+/** Providers keep old names of types, and variants of them. These have the same identifiers and mostly the same attributes. */
+function isUnderAnotherType({ data: stored }: ManagedObject, data: Data): boolean {
+  const identifiers = identifierNames.filter((name) => textAt(data, name) !== undefined);
+  const names = Object.keys(data);
+  const shared = names.filter((name) => Object.hasOwn(stored, name));
+  return (
+    identifiers.length > 1 &&
+    identifiers.every((name) => textAt(stored, name) === textAt(data, name)) &&
+    shared.length >= 0.75 * Math.max(names.length, Object.keys(stored).length)
+  );
+}
+
+/** Deposed objects count too. */
+export function objectsInState(state: State, config: ModuleNode, root: string | undefined): readonly ManagedObject[] {
+  return [...state.resources.values()]
+    .filter(({ resource }) => resource.mode === "managed")
+    .flatMap(({ module, resource, instances }) =>
+      [...instances].flatMap(([key, { current, deposed }]) =>
+        [...(current ? [current] : []), ...deposed.values()].map((stored): ManagedObject => {
+          const address = { module, resource, key };
+          const [attributes, identity] = [stored.attributesJson, stored.identityJson].map(parseDocument);
+          const data = isRecord(attributes) ? attributes : (stored.attributesFlat ?? {});
+          return {
+            type: resource.type,
+            address,
+            root,
+            data,
+            identity: isRecord(identity) ? identity : undefined,
+            secrets: stringsAt(data, stored.sensitivePaths),
+            config: stored === current ? blockOf(config, address) : undefined,
+          };
+        }),
+      ),
+    );
+}
+
+/** The objects that a plan imports. */
+export function importedObjects({ changes }: Plan, config: ModuleNode): readonly ManagedObject[] {
+  return changes
+    .filter(({ change }) => change.importing !== undefined)
+    .map(({ address, change: { before, beforeIdentity } }) => {
+      const { value, paths } = withoutMarksDeepWithPaths(before);
+      const data = dataOf(value);
+      const identity = beforeIdentity?.kind === "known" ? dataOf(withoutMarksDeep(beforeIdentity).value) : undefined;
+      const secrets = stringsAt(
+        data,
+        paths.map(({ path }) => path),
+      );
+      const { type } = address.resource;
+      return { type, address, root: undefined, data, identity, secrets, config: blockOf(config, address) };
+    });
+}
+
+function stringsAt(data: Data, paths: readonly Path[]): readonly string[] {
+  return paths.flatMap((path) =>
+    stringsIn(
+      path.reduce<unknown>((inner, step) => {
+        const key = plainKey(step);
+        return typeof inner === "object" && inner !== null && key !== undefined ? Reflect.get(inner, key) : inner;
+      }, data),
+    ),
+  );
+}
+
+function blockOf(root: ModuleNode, { module, resource }: AbsResourceInstance): ResourceConfig | undefined {
+  const node = module.reduce<ModuleNode | undefined>((parent, { name }) => parent?.children.get(name), root);
+  return node?.module.managedResources.get(formatResource(resource));
+}

@@ -1,0 +1,20 @@
+import { isRecord } from "@landform/diagnostics";
+import { type Data, textAt } from "../data.js";
+
+/** The object and its only `metadata` block, where Kubernetes and others keep names and labels. */
+function levelsOf(data: Data): readonly Data[] {
+  const [metadata] = [data.metadata].flat();
+  return isRecord(metadata) ? [data, metadata] : [data];
+}
+
+/** Tags and labels, with those that the provider adds to every object. */
+export function tagsOf(data: Data): ReadonlyMap<string, string> {
+  const maps = levelsOf(data).flatMap(({ tags_all, labels, tags }) => [tags_all, labels, tags].filter(isRecord));
+  return new Map(maps.flatMap((map) => Object.entries(map).map(([key, text]) => [key, String(text)] as const)));
+}
+
+/** What its maker has called an object, the most telling name first. */
+export function givenNamesOf(data: Data): readonly string[] {
+  const own = levelsOf(data).flatMap((level) => [textAt(level, "name"), textAt(level, "display_name")]);
+  return [tagsOf(data).get("Name"), ...own].flatMap((name) => name || []);
+}

@@ -1,0 +1,90 @@
+import { realpathSync } from "node:fs";
+import path from "node:path";
+import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
+import { openBackend, type Project, StateSession } from "@landform/project";
+import { openRoots, type Root, stateProject } from "@landform/stacks";
+import { Draft } from "../../files/draft.js";
+import { type AdoptSession, lacksResource } from "../session.js";
+import { importedObjects, type ManagedObject, ManagedObjects, objectsInState } from "./managed-objects.js";
+import { firstError } from "./read-object.js";
+
+/** The objects of some states, and for each state that could not be read, its name and the reason. */
+interface ReadStates {
+  readonly objects: readonly ManagedObject[];
+  readonly unread: readonly (readonly [string, string])[];
+}
+
+/**
+ * What is managed already: the objects in every workspace of every root of the repository, and those that this root's
+ * `import` blocks name. A state that cannot be read gives a warning. No state is locked.
+ */
+export async function managedObjects(session: AdoptSession): Promise<WithDiagnostics<ManagedObjects>> {
+  const { project, state } = session;
+  const pending = await pendingImports(session);
+  const opened = session.root.roots && (await openRoots(session.root.roots));
+  const others = [...(opened?.value.roots.values() ?? [])].filter((root) => !isSameRoot(root, project));
+  const read = [
+    await readWorkspaces(project, ".", project.workspace),
+    ...(await session.each("states", others, readRoot)),
+  ];
+  const hasNoRoots = opened?.diagnostics.every(({ summary }) => summary === "No root modules found") ?? true;
+  const problem = hasNoRoots ? undefined : firstError(opened?.diagnostics ?? []);
+  const unread = [...(problem ? [["The other roots", problem] as const] : []), ...read.flatMap((each) => each.unread)];
+  const own = [...objectsInState(state, project.root, undefined), ...pending.value];
+  return {
+    value: new ManagedObjects([...own, ...read.flatMap(({ objects }) => objects)]),
+    diagnostics: [...pending.diagnostics, ...(unread.length > 0 ? [unreadWarning(unread)] : [])],
+  };
+}
+
+/** Only a plan knows which objects the blocks name, since they may have expressions. */
+async function pendingImports(session: AdoptSession): Promise<WithDiagnostics<readonly ManagedObject[]>> {
+  const { project } = session;
+  if (project.root.module.imports.every((block) => lacksResource(project, block)))
+    return { value: [], diagnostics: [] };
+  const { value: plan, diagnostics } = await session.plan(Draft.empty(), { refresh: false });
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  return { value: plan ? importedObjects(plan, project.root) : [], diagnostics: errors };
+}
+
+function isSameRoot({ options, settings }: Root, { directory }: Project): boolean {
+  // Instances of one directory differ in their backends.
+  return settings.instance === undefined && realPath(options.directory) === realPath(directory);
+}
+
+function realPath(directory: string): string {
+  try {
+    return realpathSync(directory);
+  } catch {
+    return path.resolve(directory);
+  }
+}
+
+async function readRoot(root: Root): Promise<ReadStates> {
+  const { value: project, diagnostics } = await stateProject(root);
+  if (project !== undefined) return readWorkspaces(project, root.name, undefined);
+  return { objects: [], unread: [[root.name, firstError(diagnostics) ?? "Its backend is not known"]] };
+}
+
+async function readWorkspaces(project: Project, root: string, except: string | undefined): Promise<ReadStates> {
+  const readOnly = { ...project, backendAccess: { ...project.backendAccess, readOnly: true } };
+  const { value: backend } = await openBackend(readOnly);
+  const listed = backend?.hasWorkspaces ? (await backend.workspaces()).value : [];
+  const objects: (readonly ManagedObject[])[] = [];
+  const unread: (readonly [string, string])[] = [];
+  for (const workspace of new Set([project.workspace, ...listed])) {
+    if (workspace === except) continue;
+    const name = workspace === "default" ? root : `${root} (${workspace})`;
+    const { value: session, diagnostics } = await StateSession.open({ ...readOnly, workspace }, { onlyPlans: true });
+    if (session === undefined) unread.push([name, firstError(diagnostics) ?? "It cannot be opened"]);
+    else objects.push(objectsInState(session.manager.state, project.root, name));
+    await session?.close();
+  }
+  return { objects: objects.flat(), unread };
+}
+
+function unreadWarning(unread: ReadStates["unread"]): Diagnostic {
+  const lines = unread.map(([name, reason]) => `${name}: ${reason.split("\n")[0]}`);
+  const detail = `Objects that these states manage are taken for unmanaged. Make the states readable, or check the result against them.\n\n${abridge(lines, 10).join("\n")}`;
+  return { severity: "warning", summary: "Some states were not read", detail };
+}
