@@ -26,6 +26,7 @@ export interface CommandContext extends ViewContext {
     | "otherStates"
     | "stateReads"
     | "secretVariables"
+    | "lockDirectory"
     | "disk"
     | "fileAccess"
     | "onProgramRead"

@@ -37,7 +37,8 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
   const entry = member !== undefined && Object.hasOwn(found.members, member) ? found.members[member] : undefined;
   if (entry !== undefined) return runCommand(entry, `${name}_${member}`, memberArgs, options.help, context);
   const asksHelp = options.help || (member !== undefined && /^--?(help|h)$/.test(member));
-  if (found.load !== undefined && !asksHelp) return runCommand({ load: found.load }, name, rest, false, context);
+  if (found.load !== undefined && (!asksHelp || found.hasOwnHelp))
+    return runCommand({ load: found.load }, name, rest, options.help, context);
   if (member !== undefined && !asksHelp) terminal.err(await memberSuggestion(name, member, found));
   terminal.out(renderFamily(name, found, program));
   return asksHelp ? 0 : 1;

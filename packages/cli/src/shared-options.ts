@@ -36,7 +36,7 @@ export async function allRootsCommand(name: string, args: readonly string[]): Pr
 }
 
 const withAllRoots =
-  /^(?:init|validate|plan|apply|destroy|output|graph|moves|show|why|state_list|providers_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|plan|apply|destroy|output|graph|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {
@@ -87,7 +87,7 @@ const tofuView: SharedOption = {
 
 /** Commands that need variables only to find modules, and those that need them only to find the state. */
 const loadingModules =
-  /^(?:get|graph|modules|providers(?:_.+)?|show|state_(?:mv|pull|push|recover|replace-provider|rm|show)|taint|validate)$/;
+  /^(?:get|graph|modules(?:_lock)?|providers(?:_.+)?|show|state_(?:mv|pull|push|recover|replace-provider|rm|show)|taint|validate)$/;
 const openingBackend = /^(?:force-unlock|login|output|state_list|untaint|(?:env|workspace)_.+)$/;
 
 const earlyVariables: SharedOption = {
@@ -110,7 +110,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:adopt|fmt|graph|lint|metadata_functions|modules|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
+  /^(?:adopt|fmt|graph|lint|metadata_functions|modules(?:_lock)?|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

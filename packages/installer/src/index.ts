@@ -4,7 +4,20 @@ export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-confi
 export { type DataDirectory, dataDirectoryName, dataDirectoryOf } from "./data-directory.js";
 export { findPlugin, userPluginDirectories } from "./find-plugin.js";
 export { copyPackage } from "./modules/copy-package.js";
+export type { FetchProblem } from "./modules/fetch-problem.js";
 export { gitRefOf, listRemoteRefs, type RemoteRefs, withoutRef } from "./modules/git-refs.js";
+export { readContentRecord } from "./modules/locks/content-record.js";
+export type { FetchedContent } from "./modules/locks/fetch-pinned.js";
+export { type LockedFetch, type LockMode, ModuleLocker } from "./modules/locks/module-locker.js";
+export {
+  formatModuleLocks,
+  lockedSource,
+  type ModuleLock,
+  type ModuleLocks,
+  moduleLocksName,
+  readModuleLocks,
+  unitSourceKey,
+} from "./modules/locks/module-locks.js";
 export type { ModuleEvent } from "./modules/module-events.js";
 export { ModuleInstaller, type ModuleInstallerOptions } from "./modules/module-installer.js";
 export {
@@ -13,7 +26,7 @@ export {
   readModuleManifest,
   writeModuleManifest,
 } from "./modules/module-manifest.js";
-export { ModuleSources } from "./modules/module-sources.js";
+export { ModuleSources, type PinnedFetch } from "./modules/module-sources.js";
 export { publicAddress } from "./modules/package-url.js";
 export { type Authenticity, keyToShow, trustText } from "./providers/authenticity/authenticity.js";
 export { constraintText, isLockAcceptable } from "./providers/choose-release.js";

@@ -1,4 +1,5 @@
 import type { ListedPackage } from "./modules/link-package.js";
+import type { FetchedContent } from "./modules/locks/fetch-pinned.js";
 import { ModuleRegistry } from "./modules/module-registry.js";
 import type { Authentication } from "./providers/authenticity/authenticate-archive.js";
 import { ProviderSources, type ProviderSourcesOptions } from "./providers/sources/provider-sources.js";
@@ -20,6 +21,8 @@ export class SharedDownloads {
   readonly providerDirectory: string;
   /** By address. */
   readonly modules = new Map<string, ListedPackage>();
+  /** Of those modules that are locked. */
+  readonly moduleContents = new Map<string, FetchedContent>();
   /** By the place of the package. */
   readonly providers = new Map<string, FetchedProvider>();
   readonly #registries = new Map<string, ModuleRegistry>();

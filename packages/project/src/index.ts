@@ -42,6 +42,7 @@ export {
   installationMethods,
   type ProviderEvent,
 } from "./init/init-providers.js";
+export { installModules, lockingModules } from "./init/install-modules.js";
 export { installProjectModules } from "./init/install-project-modules.js";
 export { lacksProviders, needsInit } from "./init/needs-init.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";

@@ -127,6 +127,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     directory,
     workspace,
     instance: options.instance,
+    lockDirectory: options.lockDirectory,
     dataDirectory,
     lockFile: locks,
     files,

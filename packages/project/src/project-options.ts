@@ -19,6 +19,8 @@ export interface ProjectOptions {
   readonly directory?: string;
   /** Read the root module from here instead. The state, variables files and installed packages remain those of `directory`. */
   readonly configDirectory?: string;
+  /** Where the module lock file is, if not in `directory`. A Terragrunt unit has it beside its configuration. */
+  readonly lockDirectory?: string | undefined;
   readonly workspace?: string;
   /** Set if other states of this directory may run at the same time. It names the files that they must not share. */
   readonly instance?: string | undefined;

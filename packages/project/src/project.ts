@@ -85,6 +85,7 @@ export interface ProjectEnvironment {
   readonly directory: string;
   readonly workspace: string;
   readonly instance?: ProjectOptions["instance"];
+  readonly lockDirectory?: ProjectOptions["lockDirectory"];
   readonly dataDirectory: DataDirectory;
   /** The environment variables of the run. */
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -32,8 +32,17 @@ export {
   type RootsReview,
 } from "./run/apply-roots.js";
 export { checkPolicies } from "./run/check-roots.js";
-export { fetchModules, initRoots, inUnits, outputsOfRoots, validateRoots, visitRoots } from "./run/each-root.js";
+export {
+  fetchModules,
+  initRoots,
+  inUnits,
+  lockModules,
+  outputsOfRoots,
+  validateRoots,
+  visitRoots,
+} from "./run/each-root.js";
 export { initUsableRoots } from "./run/init-usable-roots.js";
+export { lockRootModules } from "./run/lock-modules.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { encodeRootsPlan, openRootsPlan } from "./run/saved-roots-plan.js";

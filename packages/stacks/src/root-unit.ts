@@ -66,6 +66,8 @@ export interface RootUnit extends UnitCommands {
   readonly sketch?: (root: Root, remote?: ModuleFetcher) => Promise<UnitSketch>;
   /** The directory of its source's package, which is fetched once for all units. Undefined if that fails. */
   readonly fetchSource?: () => Promise<string | undefined>;
+  /** Bring the working copy up to date, without initializing it. Undefined after errors. */
+  readonly copy: (diags: DiagnosticList) => Promise<Root["options"] | undefined>;
   readonly initialize: (options: Partial<InitOptions>, diags: DiagnosticList) => Promise<SourceLookup>;
   /** Run `work` on the prepared root, between the hooks of the command. */
   readonly around: <T extends { readonly diagnostics: readonly Diagnostic[] }>(

@@ -1,15 +1,14 @@
 // `upgrade` without names, in one root and with -all.
 import { listUpgrades } from "@landform/edits/releases";
-import { hasConfiguration, operationCanceled, unitFileIn } from "@landform/project";
-import { loneRoot, type Root, type RootsRun, selectNames } from "@landform/stacks";
+import { operationCanceled } from "@landform/project";
+import { type Root, type RootsRun, selectNames } from "@landform/stacks";
 import { flag } from "../arguments/flags.js";
 import type { CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { projectOptions } from "../project-options.js";
-import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
 import { upgradesDocument, upgradesText } from "../views/show-upgrades.js";
-import { openRootsHere, rootsCommand } from "./roots-command.js";
+import { rootsCommand } from "./roots-command.js";
+import { rootsHere } from "./roots-here.js";
 
 export const upgradesOfAllRoots = rootsCommand({
   synopsis: "upgrade -all [options]",
@@ -28,7 +27,7 @@ export const upgradesOfAllRoots = rootsCommand({
 /** List the newer releases for the root or the Terragrunt unit in the working directory. */
 export async function listUpgradesHere(given: CommandContext, json: boolean): Promise<number> {
   const context = { ...given, printsDocument: true };
-  const roots = await rootsHere(context);
+  const roots = await rootsHere(context, "graph");
   if (roots === undefined) return 1;
   const interrupts = watchInterrupts(context);
   try {
@@ -44,19 +43,6 @@ export async function listUpgradesHere(given: CommandContext, json: boolean): Pr
   } finally {
     interrupts.dispose();
   }
-}
-
-/** A stack file stands for its units. Undefined after errors. */
-async function rootsHere(context: CommandContext): Promise<readonly Root[] | undefined> {
-  const { env, dialect, variables = [] } = context;
-  if (unitFileIn(".", env) !== undefined) {
-    const { value: set, diagnostics } = await openRootsHere(context, variables, { command: "graph", args: [] });
-    if (report(context, diagnostics, { sources: set.sources })) return undefined;
-    const own = set.roots.get(".");
-    return own ? [own] : [...set.roots.values()];
-  }
-  if (!(await hasConfiguration(".", dialect))) return void report(context, [noConfigurationFiles(".", dialect)]);
-  return [loneRoot(await projectOptions(context))];
 }
 
 async function showUpgrades(

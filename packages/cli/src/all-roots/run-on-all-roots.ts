@@ -4,6 +4,7 @@ import { apply, destroy, plan } from "./change-commands.js";
 import { providersLock, stateList } from "./each-root-commands.js";
 import { graph, init, output, show, validate, why } from "./inspect-commands.js";
 import { upgradesOfAllRoots } from "./list-upgrades.js";
+import { modulesLockOfAllRoots } from "./lock-modules.js";
 import { moves } from "./moves-command.js";
 import { backendBootstrap, render } from "./unit-commands.js";
 
@@ -21,6 +22,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     why,
     state_list: stateList,
     providers_lock: providersLock,
+    modules_lock: modulesLockOfAllRoots,
     upgrade: upgradesOfAllRoots,
     render: render.all,
     backend_bootstrap: backendBootstrap.all,

@@ -1,5 +1,5 @@
-import { writeModuleManifest } from "@landform/installer";
-import { installProjectModules, openModuleInstaller } from "@landform/project";
+import type { ModuleEvent } from "@landform/installer";
+import { installModules } from "@landform/project";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -29,19 +29,11 @@ export const get: Command = withJsonOption({
 });
 
 async function getModules(context: CommandContext, update: boolean, testDirectory: string): Promise<number> {
-  const options = await projectOptions(context);
-  const installer = await openModuleInstaller({
-    ...options,
-    upgrade: update,
-    mayFetch: true,
-    onEvent: (event) => {
-      const text = moduleLine(event);
-      showMessage(context, { text: `${text}\n`, line: text.replace(/^- /, "installing ") });
-    },
-  });
-  const { value: project, diagnostics } = await installProjectModules(options, installer, testDirectory);
-  const { records, hasFailed, isUsed } = installer;
-  const problems =
-    !isUsed || hasFailed ? [] : await writeModuleManifest(project.dataDirectory.modulesManifest, records);
-  return report(context, [...diagnostics, ...problems], { sources: project.lookup }) ? 1 : 0;
+  const onEvent = (event: ModuleEvent): void => {
+    const text = moduleLine(event);
+    showMessage(context, { text: `${text}\n`, line: text.replace(/^- /, "installing ") });
+  };
+  const install = { upgrade: update, lockMode: "update", onEvent } as const;
+  const { value: project, diagnostics } = await installModules(await projectOptions(context), install, testDirectory);
+  return report(context, diagnostics, { sources: project.lookup }) ? 1 : 0;
 }

@@ -16,6 +16,8 @@ export interface CommandFamily {
   readonly description: string;
   /** What the name alone does; without it, it needs the name of a member. */
   readonly load?: () => Promise<Command>;
+  /** `-help` shows the options of that command instead of the members. */
+  readonly hasOwnHelp?: true;
   readonly members: Readonly<Record<string, CommandEntry>>;
   /** Other names of members, in OpenTofu. */
   readonly aliases?: Readonly<Record<string, string>>;
@@ -103,7 +105,18 @@ export const commands: CommandTable = {
   },
   adopt: entry("Find unmanaged objects and write their code", async () => (await import("../groups/adopt.js")).adopt),
   import: entry("Associate existing infrastructure with a resource", async () => (await manage()).importObject),
-  modules: entry("Show all declared modules in a working directory", async () => (await manage()).modules),
+  modules: {
+    summary: "Show all declared modules in a working directory",
+    description: "Lists the modules that the configuration calls, with their installed versions.",
+    load: async () => (await manage()).modules,
+    hasOwnHelp: true,
+    members: {
+      lock: entry(
+        "Record the version and the content of each remote module",
+        async () => (await allRoots()).modulesLock,
+      ),
+    },
+  },
   moves: entry("Propose moved blocks for what was renamed", async () => (await manage()).moves),
   output: entry("Show output values from your root module", async () => (await inspect()).output),
   providers: {

@@ -15,7 +15,10 @@ export const modules: Command = {
   usage: {
     synopsis: "modules [options]",
     summary: "Show all declared modules in a working directory",
-    description: ["Lists the modules that the configuration calls, with their installed versions."],
+    description: [
+      "Lists the modules that the configuration calls, with their installed versions.",
+      'To lock the remote ones, run "modules lock".',
+    ],
     options: [{ flag: "-json", text: "Print a JSON document." }],
   },
   async run(context, argv) {

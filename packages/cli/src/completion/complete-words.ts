@@ -25,6 +25,8 @@ export async function completeWords(request: CompletionRequest, context: Command
   if (!isFamily(found)) return completeArgument(found, name, rest, last, context);
   const [member, ...memberRest] = rest;
   const entry = member === undefined ? undefined : own(found.members, member);
+  if (entry === undefined && found.load && last.startsWith("-"))
+    return completeArgument({ load: found.load }, name, rest, last, context);
   if (entry === undefined) return startingWith(last, Object.keys(found.members));
   return completeArgument(entry, `${name}_${member}`, memberRest, last, context);
 }

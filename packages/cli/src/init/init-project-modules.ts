@@ -1,6 +1,12 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
-import { type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@landform/installer";
+import {
+  type LockMode,
+  type ModuleEvent,
+  type ModuleInstaller,
+  moduleLocksName,
+  writeModuleManifest,
+} from "@landform/installer";
 import {
   installProjectModules,
   openModuleInstaller,
@@ -10,6 +16,7 @@ import {
 } from "@landform/project";
 import type { CommandContext } from "../command.js";
 import type { InitView } from "../views/init-view.js";
+import { showMessage } from "../views/message.js";
 import { withDownloadStatus } from "../views/with-status.js";
 import type { HeldWarnings } from "./hold-warnings.js";
 
@@ -24,6 +31,7 @@ interface OpenedProject {
 export interface ModuleFlags {
   readonly get: boolean;
   readonly upgrade: boolean;
+  readonly lockfile: string;
   readonly "test-directory": string;
 }
 
@@ -44,7 +52,12 @@ export async function openWithPresentModules(given: ProjectOptions, flags: Modul
     return { project, diagnostics, options, flags, events };
   }
   const onEvent = (event: ModuleEvent) => void events.push(event);
-  const installer = await openModuleInstaller({ ...options, upgrade: flags.upgrade, onEvent });
+  const installer = await openModuleInstaller({
+    ...options,
+    upgrade: flags.upgrade,
+    lockMode: lockModeOf(flags),
+    onEvent,
+  });
   const opened = await installProjectModules(options, installer, flags["test-directory"]);
   return { project: opened.value, diagnostics: opened.diagnostics, options, flags, events, installer };
 }
@@ -67,6 +80,8 @@ export async function initProjectModules(
   const complete = installer?.isComplete === false ? await openWithAllModules(context, opened, view) : opened;
   if (complete === opened) events.forEach(view.module);
   const { project, diagnostics } = complete;
+  const updated = `Updated ${moduleLocksName}. Review and commit it.`;
+  if (complete.installer?.hasSavedLocks) showMessage(context, { text: `${updated}\n`, line: updated });
   const records = complete.installer?.records ?? [];
   for (const { key, directory } of records) context.log.debug?.(`Module installer: ${key} installed at ${directory}`);
   const unwritten = installs ? await writeModuleManifest(project.dataDirectory.modulesManifest, records) : [];
@@ -88,6 +103,7 @@ function openWithAllModules(
     const installer = await openModuleInstaller({
       ...options,
       upgrade,
+      lockMode: lockModeOf(flags),
       mayFetch: true,
       onEvent: view.module,
       onDownload,
@@ -95,6 +111,10 @@ function openWithAllModules(
     const { value: project, diagnostics } = await installProjectModules(options, installer, flags["test-directory"]);
     return { project, diagnostics, installer };
   });
+}
+
+function lockModeOf({ lockfile }: ModuleFlags): LockMode {
+  return lockfile === "readonly" ? "readonly" : "update";
 }
 
 /** Then the configuration may be fine for another version. */

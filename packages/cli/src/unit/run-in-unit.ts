@@ -76,6 +76,7 @@ export async function runInUnit(
     env: unit.options.env ?? env,
     forProjects: {
       ...context.forProjects,
+      lockDirectory: unit.options.lockDirectory,
       ...(otherStates && { otherStates }),
       ...(stateReads && { stateReads }),
       ...(secretVariables && { secretVariables }),

@@ -3,6 +3,8 @@ export interface ArchiveEntry {
   /** The stored bytes, which need not be UTF-8, with slashes between directories. */
   readonly name: Buffer;
   readonly kind: "file" | "directory" | "link";
+  /** Of a symbolic link in a tar archive, which stores no content for it. One character for each byte. */
+  readonly linkTarget?: string;
   /** Permission bits; 0 where the archive has none. */
   readonly mode: number;
   /** The content, or whatever the format stores for a link. Valid only until the next entry is requested. */

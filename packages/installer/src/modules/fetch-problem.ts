@@ -2,6 +2,14 @@
 export interface FetchProblem {
   readonly kind: "fetchProblem";
   readonly message: string;
+  /** Set if the package could be fetched, but is not the locked one. */
+  readonly found?: OtherContent;
+}
+
+export interface OtherContent {
+  readonly hash: string;
+  readonly commit?: string;
+  readonly isBranch?: boolean;
 }
 
 export function fetchProblem(message: string): FetchProblem {

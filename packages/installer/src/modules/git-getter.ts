@@ -9,10 +9,11 @@ import { type Environment, findProgram, type ProgramOptions, runProgram } from "
 
 /**
  * Repositories of Git, by the user's `git` with all of its settings. Parameters: `ref` is a branch, tag or commit,
- * `depth` the number of commits to fetch, `sshkey` a private key in base64.
+ * `depth` the number of commits to fetch, `sshkey` a private key in base64. A `commit` takes the place of `ref` and
+ * `depth`.
  */
-export function gitGetter(env: Environment, signal?: AbortSignal): PackageGetter {
-  const directory = (url: PackageUrl, target: string) => clone(url, target, { env, signal });
+export function gitGetter(env: Environment, signal?: AbortSignal, commit?: string): PackageGetter {
+  const directory = (url: PackageUrl, target: string) => clone(url, target, { env, signal }, commit);
   return { directory, file: fileFromRepository(directory) };
 }
 
@@ -20,20 +21,23 @@ async function clone(
   url: PackageUrl,
   target: string,
   { env, signal }: ProgramOptions,
+  commit: string | undefined,
 ): Promise<FetchProblem | undefined> {
   const git = await findProgram("git", env);
   if (git === undefined) return fetchProblem("git must be available and on the PATH");
-  const ref = parameterOf(url, "ref");
+  const ref = commit ?? parameterOf(url, "ref");
   // Git would take it for an option.
   if (ref.startsWith("-")) return fetchProblem(`invalid ref: ${JSON.stringify(ref)}`);
   // The path is absolute because Git runs in another directory for submodules.
   return withSshKey(url, path.resolve(`${target}.key`), env, async (own) => {
     const options = { env: own, signal };
-    const depth = depthOf(url);
+    const depth = commit === undefined ? depthOf(url) : 0;
     const shallow = depth === 0 ? [] : ["--depth", String(depth), ...(ref === "" ? [] : ["--branch", ref])];
     const cloned = await runProgram(git, ["clone", ...shallow, "--", repositoryOf(url), target], options);
     if (cloned !== undefined) return depth > 0 && looksLikeCommit(ref) ? withHint(cloned) : cloned;
     const inside = { ...options, directory: target };
+    // A clone lacks a commit that no branch or tag leads to. Many servers still give it to those who ask.
+    if (commit !== undefined) await runProgram(git, ["fetch", "origin", commit], inside);
     const checkedOut = ref === "" ? undefined : await runProgram(git, ["checkout", ref], inside);
     if (checkedOut !== undefined) return checkedOut;
     const shallowParts = depth === 0 ? [] : ["--depth", String(depth)];

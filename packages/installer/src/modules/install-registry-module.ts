@@ -15,8 +15,8 @@ export async function installRegistryModule(
   installation: ModuleInstallation,
   sources: ModuleSources,
 ): Promise<InstalledCode | undefined> {
-  const { path: callPath, packageDirectory, diags, tell } = installation;
-  const version = await chooseVersion(source, installation, sources);
+  const { path: callPath, packageDirectory, pin, diags, tell } = installation;
+  const version = pin?.version ?? (await chooseVersion(source, installation, sources));
   if (version === undefined) return undefined;
   tell({ kind: "download", path: callPath, source: packageName(source), version });
   const location = await sources.registry.locationOf(source, version);
@@ -24,10 +24,10 @@ export async function installRegistryModule(
     diags.add(locationProblem(location, source, version, installation));
     return undefined;
   }
-  const problem = await fetchFrom(location, source, packageDirectory, sources);
+  const problem = await fetchFrom(location, source, installation, sources);
   if (problem !== undefined) {
     const address = location.kind === "direct" ? location.url.href : location.source.address;
-    diags.add(downloadProblem(installation, address, `${problem.message}.`));
+    diags.add(pin?.explain(problem) ?? downloadProblem(installation, address, `${problem.message}.`));
     return undefined;
   }
   const ofPackage = location.kind === "direct" ? "" : location.source.subdirectory;
@@ -122,12 +122,12 @@ function locationProblem(
 function fetchFrom(
   location: Exclude<ModuleLocation, { kind: "invalid" }>,
   { hostname }: RegistryModuleSource,
-  target: string,
+  { packageDirectory, pin }: ModuleInstallation,
   sources: ModuleSources,
 ): Promise<FetchProblem | undefined> {
   return location.kind === "direct"
-    ? sources.fetchDirect(location, hostname, target)
-    : sources.fetch(location.source.address, target);
+    ? sources.fetchDirect(location, hostname, packageDirectory, pin)
+    : sources.fetch(location.source.address, packageDirectory, pin);
 }
 
 function noSubdirectory(directory: string, subdirectory: string): Diagnostic {

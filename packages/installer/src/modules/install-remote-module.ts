@@ -14,16 +14,16 @@ export async function installRemoteModule(
   installation: ModuleInstallation,
   sources: ModuleSources,
 ): Promise<InstalledCode | undefined> {
-  const { path: callPath, call, packageDirectory, diags, tell } = installation;
+  const { path: callPath, call, packageDirectory, pin, diags, tell } = installation;
   tell({ kind: "download", path: callPath, source: redactedAddress(address) });
   if (call.versionConstraint !== undefined) {
     const detail = `Module "${call.name}" (${placeOf(call)}) is not from a registry, and only registry modules have versions. Remove "version"; for Git, add ?ref=TAG to the source.`;
     diags.add({ severity: "error", summary: "Invalid version constraint", detail, subject: call.range });
     return undefined;
   }
-  const problem = await sources.fetch(address, packageDirectory);
+  const problem = await sources.fetch(address, packageDirectory, pin);
   if (problem !== undefined) {
-    diags.add(downloadProblem(installation, address, problem.message));
+    diags.add(pin?.explain(problem) ?? downloadProblem(installation, address, problem.message));
     return undefined;
   }
   const inside = subdirectory === "" ? "." : await expandSubdirectory(packageDirectory, subdirectory);

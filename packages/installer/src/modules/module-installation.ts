@@ -2,7 +2,9 @@ import type { Module, ModuleSource } from "@landform/addrs";
 import type { ModuleCall } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import type { LockedFetch } from "./locks/module-locker.js";
 import type { ModuleEvent } from "./module-events.js";
+import type { PinnedFetch } from "./module-sources.js";
 
 /** A call as far as its code matters. */
 export type InstallableCall = Pick<ModuleCall, "name" | "range" | "sourceAddress" | "versionConstraint">;
@@ -18,6 +20,8 @@ export interface ModuleInstallRequest {
 export interface ModuleInstallation extends ModuleInstallRequest {
   /** Where the call's package belongs when it has one of its own. */
   readonly packageDirectory: string;
+  /** Set if the root has a module lock file. */
+  readonly pin?: (LockedFetch & PinnedFetch) | undefined;
   readonly dialect: Dialect;
   readonly tell: (event: ModuleEvent) => void;
   readonly diags: DiagnosticSink;

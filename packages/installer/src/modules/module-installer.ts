@@ -1,5 +1,12 @@
 import path from "node:path";
-import { formatModuleSource, type Module, type ModuleSource, parseVersion, satisfies } from "@landform/addrs";
+import {
+  formatModuleSource,
+  type Module,
+  type ModuleSource,
+  parseModuleSource,
+  parseVersion,
+  satisfies,
+} from "@landform/addrs";
 import type { ResolvedModule } from "@landform/config";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
@@ -8,8 +15,16 @@ import { comparablePath, joinablePath } from "@landform/system";
 import { installLocalModule } from "./install-local-module.js";
 import { installRegistryModule } from "./install-registry-module.js";
 import { installRemoteModule, isDirectory } from "./install-remote-module.js";
+import type { FetchedContent } from "./locks/fetch-pinned.js";
+import type { InstalledPackage, LockedFetch, ModuleLocker } from "./locks/module-locker.js";
+import { lockedSource, type ModuleLocks, unitSourceKey } from "./locks/module-locks.js";
 import { type ModuleEvent, OrderedModuleEvents } from "./module-events.js";
-import type { InstalledCode, ModuleInstallation, ModuleInstallRequest } from "./module-installation.js";
+import type {
+  InstallableCall,
+  InstalledCode,
+  ModuleInstallation,
+  ModuleInstallRequest,
+} from "./module-installation.js";
 import type { ModuleManifest, ModuleRecord } from "./module-manifest.js";
 import type { ModuleSources } from "./module-sources.js";
 
@@ -21,6 +36,12 @@ export interface ModuleInstallerOptions {
   readonly installed: ModuleManifest;
   /** Install all anew. */
   readonly upgrade?: boolean;
+  /** The keys of calls that are installed anew, with all below them. */
+  readonly unlock?: readonly string[] | undefined;
+  /** Set if the root has a module lock file. */
+  readonly locker?: ModuleLocker | undefined;
+  /** Where the packages of `installed` are. Defaults to `directory`. */
+  readonly installedDirectory?: string;
   /** Undefined: what is not on this machine is left out; `isComplete` tells of it. */
   readonly sources?: ModuleSources;
   /** In the order of the module tree. */
@@ -67,6 +88,20 @@ export class ModuleInstaller {
     return this.#hasFailed;
   }
 
+  /** The entries of the module lock file, with those of the modules that were installed. Undefined without a file. */
+  get locks(): ModuleLocks | undefined {
+    return this.#options.locker?.locks;
+  }
+
+  get hasSavedLocks(): boolean {
+    return this.#options.locker?.hasSaved === true;
+  }
+
+  /** Update the module lock file, if there is one. With `sawAllCalls`, the entries of calls that are gone are dropped. */
+  async saveLocks(sawAllCalls: boolean): Promise<readonly Diagnostic[]> {
+    return (await this.#options.locker?.save((key) => !sawAllCalls || key === unitSourceKey)) ?? [];
+  }
+
   /** For the loader of configurations, as its options of these names. */
   readonly resolveModule = async (
     request: ModuleInstallRequest,
@@ -86,12 +121,20 @@ export class ModuleInstaller {
       }
       this.#packageOwners.set(comparablePath(key), key);
     }
-    const record = this.#stillGood(request, call.sourceAddress);
-    if (record !== undefined && (await isDirectory(record.directory))) {
+    const record = await this.#fittingRecord(request, call.sourceAddress);
+    const locked = await this.#askLocker(request, call.sourceAddress, record, diags);
+    if (locked === "refused") {
+      this.#hasFailed = true;
+      return undefined;
+    }
+    // A package with the locked content stays even if its caller has been replaced.
+    const isKept = locked === undefined ? !this.#replaced.has(callPath.slice(0, -1).join(".")) : locked === "installed";
+    if (record !== undefined && isKept) {
       this.#records.set(key, record);
       return resolvedAs(record);
     }
-    const found = await this.#install(request, call.sourceAddress, diags);
+    this.#replaced.add(key);
+    const found = await this.#install(request, call.sourceAddress, locked === "installed" ? undefined : locked, diags);
     this.#hasFailed ||= found === undefined || found.isMissing === true;
     if (found === undefined) return undefined;
     const { directory, version } = found;
@@ -103,19 +146,52 @@ export class ModuleInstaller {
   readonly onLoaded = (callPath: Module): void => this.#events.end(callPath);
 
   /** What was installed before, when it is what the call wants. */
-  #stillGood({ path: callPath, call }: ModuleInstallRequest, source: ModuleSource): ModuleRecord | undefined {
+  async #fittingRecord({ path: callPath, call }: ModuleInstallRequest, source: ModuleSource) {
     const key = callPath.join(".");
     const record = this.#options.installed.get(key);
-    const version = record?.version === undefined ? undefined : parseVersion(record.version);
-    const constraints = call.versionConstraint?.constraints ?? [];
-    const isGood =
-      this.#options.upgrade !== true &&
-      !this.#replaced.has(callPath.slice(0, -1).join(".")) &&
-      record?.source === formatModuleSource(source) &&
-      (version === undefined || satisfies(version, constraints));
-    if (isGood) return record;
-    this.#replaced.add(key);
-    return undefined;
+    if (this.#isUpgraded(key) || record?.source !== formatModuleSource(source)) return undefined;
+    const fits = record.version === undefined || accepts(call, record.version);
+    return fits && (await isDirectory(record.directory)) ? record : undefined;
+  }
+
+  #isUpgraded(key: string): boolean {
+    const { upgrade, unlock = [] } = this.#options;
+    return upgrade === true || unlock.some((each) => `${key}.`.startsWith(`${each}.`));
+  }
+
+  /** Undefined without a lock file, and for a directory on this machine. */
+  async #askLocker(
+    { path: callPath, call }: ModuleInstallRequest,
+    address: ModuleSource,
+    record: ModuleRecord | undefined,
+    diags: DiagnosticSink,
+  ) {
+    const { locker, dialect } = this.#options;
+    const source = locker && lockedSource(address, dialect);
+    if (locker === undefined || source === undefined) return undefined;
+    const key = callPath.join(".");
+    const request = {
+      key,
+      range: call.range,
+      source,
+      accepts: address.kind === "registry" ? (version: string) => accepts(call, version) : undefined,
+      isUpgraded: this.#isUpgraded(key),
+      installed: record && this.#packageOf(record, source),
+    };
+    return locker.decide(request, diags);
+  }
+
+  #packageOf({ key, version }: ModuleRecord, source: string): InstalledPackage {
+    const { dialect, directory, installed, installedDirectory = directory } = this.#options;
+    const isCopy = (other: ModuleRecord): boolean => {
+      const address = parseModuleSource(other.source, dialect.registryHost);
+      return (
+        other.version === version && address.kind !== "moduleSourceError" && lockedSource(address, dialect) === source
+      );
+    };
+    const copies = () =>
+      [...installed.values()].filter(isCopy).map((other) => path.join(installedDirectory, other.key));
+    return { directory: path.join(installedDirectory, key), version, copies };
   }
 
   /** Where the file system ignores letter case, another call may have the directory that is named after `key`. */
@@ -130,10 +206,16 @@ export class ModuleInstaller {
   async #install(
     { path: callPath, call, parentDirectory }: ModuleInstallRequest,
     source: ModuleSource,
+    locked: LockedFetch | undefined,
     diags: DiagnosticSink,
   ): Promise<InstalledCode | undefined> {
     const { dialect, directory, sources } = this.#options;
+    let content: FetchedContent | undefined;
+    const onFetched = (fetched: FetchedContent): void => {
+      content = fetched;
+    };
     const installation: ModuleInstallation = {
+      pin: locked && { ...locked, onFetched },
       path: callPath,
       call,
       parentDirectory,
@@ -148,10 +230,17 @@ export class ModuleInstaller {
       this.#isComplete = false;
       return undefined;
     }
-    return source.kind === "registry"
+    const found = await (source.kind === "registry"
       ? installRegistryModule(source, installation, sources)
-      : installRemoteModule(source, installation, sources);
+      : installRemoteModule(source, installation, sources));
+    if (found && content) await locked?.record(installation.packageDirectory, content, found.version);
+    return found;
   }
+}
+
+function accepts({ versionConstraint }: InstallableCall, text: string): boolean {
+  const version = parseVersion(text);
+  return version === undefined || satisfies(version, versionConstraint?.constraints ?? []);
 }
 
 function sharedDirectory({ path: callPath, call }: ModuleInstallRequest, other: string): Diagnostic {

@@ -6,10 +6,11 @@ import type { ServiceHosts } from "../services/service-hosts.js";
 import type { SharedDownloads } from "../shared-downloads.js";
 import type { ArchiveFormat } from "./archive-format.js";
 import { fetchPackage } from "./fetch-package.js";
-import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
+import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 import { fileGetter } from "./file-getter.js";
 import { gitGetter } from "./git-getter.js";
 import { httpGetter } from "./http-getter.js";
+import { type FetchAt, type FetchedContent, fetchPinned, type PackagePin } from "./locks/fetch-pinned.js";
 import { mercurialGetter } from "./mercurial-getter.js";
 import { type DirectLocation, ModuleRegistry } from "./module-registry.js";
 import { ociGetter } from "./oci-getter.js";
@@ -20,6 +21,12 @@ import { gcsGetter } from "./storage/gcs-getter.js";
 import { s3Getter } from "./storage/s3-getter.js";
 import { unpackArchive } from "./unpack-archive.js";
 
+/** A download that is compared with a lock, or is to be locked. */
+export interface PinnedFetch extends PackagePin {
+  /** Called once the package is in place. */
+  readonly onFetched: (content: FetchedContent) => void;
+}
+
 /** Where modules come from that are not on this machine. Remembers what it was told and what it fetched: for one run. */
 export class ModuleSources {
   readonly registry: ModuleRegistry;
@@ -27,6 +34,10 @@ export class ModuleSources {
   readonly #getters: PackageGetters;
   readonly #onDownload: DownloadListener | undefined;
   readonly #store: PackageStore;
+  readonly #env: Environment;
+  readonly #signal: AbortSignal | undefined;
+  /** Of the pinned packages, by their names in the store. */
+  readonly #contents: Map<string, FetchedContent>;
 
   constructor(
     hosts: ServiceHosts,
@@ -37,6 +48,9 @@ export class ModuleSources {
   ) {
     this.registry = new ModuleRegistry(hosts, shared?.moduleRegistry(hosts));
     this.#store = new PackageStore(shared?.modules);
+    this.#contents = shared?.moduleContents ?? new Map();
+    this.#env = env;
+    this.#signal = signal;
     this.#hosts = hosts;
     this.#onDownload = onDownload;
     const http = httpGetter(hosts.http, env, onDownload);
@@ -53,8 +67,11 @@ export class ModuleSources {
   }
 
   /** Put the package at `address`, without `//subdirectory`, at `target`: all of it, or nothing. */
-  fetch(address: string, target: string): Promise<FetchProblem | undefined> {
-    return this.#store.place(address, target, (staging) => fetchPackage(address, staging, this.#getters));
+  fetch(address: string, target: string, pin?: PinnedFetch): Promise<FetchProblem | undefined> {
+    return this.#place(address, target, pin, (staging, commit) => {
+      const atCommit = commit === undefined ? [] : [["git", gitGetter(this.#env, this.#signal, commit)] as const];
+      return fetchPackage(address, staging, new Map([...this.#getters, ...atCommit]));
+    });
   }
 
   /** The same for a package that the registry of `hostname` has itself. */
@@ -62,8 +79,9 @@ export class ModuleSources {
     { url, needsToken }: DirectLocation,
     hostname: string,
     target: string,
+    pin?: PinnedFetch,
   ): Promise<FetchProblem | undefined> {
-    return this.#store.place(`direct ${url.href}`, target, async (staging) => {
+    return this.#place(`direct ${url.href}`, target, pin, async (staging) => {
       const answer = await (needsToken ? this.#hosts.ask(hostname, url) : this.#hosts.http.send({ url }));
       if (isHttpProblem(answer)) return fetchProblem(answer.message);
       if (answer.status < 200 || answer.status >= 300) {
@@ -74,6 +92,25 @@ export class ModuleSources {
       const problem = await saveDownload({ kind: "module", host: url.host }, answer, archive, this.#onDownload);
       return problem ? fetchProblem(problem.message) : unpackArchive(archive, await formatByContent(archive), staging);
     });
+  }
+
+  async #place(
+    address: string,
+    target: string,
+    pin: PinnedFetch | undefined,
+    fetch: FetchAt,
+  ): Promise<FetchProblem | undefined> {
+    if (pin === undefined) return this.#store.place(address, target, (staging) => fetch(staging, undefined));
+    const name = JSON.stringify([address, pin.hash, pin.commit]);
+    const problem = await this.#store.place(name, target, async (staging) => {
+      const fetched = await fetchPinned(staging, pin, fetch, this.#env);
+      if (isFetchProblem(fetched)) return fetched;
+      this.#contents.set(name, fetched);
+      return undefined;
+    });
+    const content = this.#contents.get(name);
+    if (problem === undefined && content !== undefined) pin.onFetched(content);
+    return problem;
   }
 }
 

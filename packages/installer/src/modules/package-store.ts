@@ -73,7 +73,7 @@ async function placeDirectory(
   try {
     await makeDirectory(staging);
     const problem = await fetch(made);
-    if (problem !== undefined) return fetchProblem(problem.message.replaceAll(made, () => target));
+    if (problem !== undefined) return { ...problem, message: problem.message.replaceAll(made, () => target) };
     await rm(target, { recursive: true, force: true });
     await rename(made, target);
     return undefined;

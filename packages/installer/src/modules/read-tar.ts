@@ -29,7 +29,8 @@ export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
       limits.add(size);
       const fileKind = type === "symlink" || type === "link" ? "link" : "file";
       const kind = type === "directory" ? type : fileKind;
-      yield { name: nameOf(entry.header), kind, mode: mode & 0o777, read: () => contentOf(entry) };
+      const link = type === "symlink" && { linkTarget: bytesOf(entry.header, "linkpath").toString("latin1") };
+      yield { ...link, name: bytesOf(entry.header, "path"), kind, mode: mode & 0o777, read: () => contentOf(entry) };
       entry.resume();
     }
   } finally {
@@ -38,7 +39,8 @@ export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
 }
 
 /** A name from a pax header is always UTF-8. */
-function nameOf(header: Headers): Buffer {
+function bytesOf(header: Headers, field: "path" | "linkpath"): Buffer {
+  const text = field === "path" ? header.name : (header.linkname ?? "");
   const pax = "pax" in header ? header.pax : undefined;
-  return Buffer.from(header.name, typeof pax === "object" && pax !== null && "path" in pax ? "utf8" : "latin1");
+  return Buffer.from(text, typeof pax === "object" && pax !== null && field in pax ? "utf8" : "latin1");
 }

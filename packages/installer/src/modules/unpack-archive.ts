@@ -1,8 +1,11 @@
 import { createWriteStream } from "node:fs";
 import { chmod, mkdir } from "node:fs/promises";
+import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileProblem } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
+import { writeInPlace } from "@landform/system";
+import { readFileIfExists } from "../write-file.js";
 import type { ArchiveEntry } from "./archive-entry.js";
 import type { ArchiveFormat } from "./archive-format.js";
 import { joinBytes, parentOf } from "./byte-path.js";
@@ -13,7 +16,8 @@ import { unpackBytes } from "./unpack-bytes.js";
 
 /**
  * Unpack an archive into `directory`, which does not exist yet. As in the reference tools, a link becomes a plain file
- * with whatever the archive stores for it, so nothing can lead outside.
+ * with whatever the archive stores for it, so nothing can lead outside. A file beside `directory` then lists the
+ * links of a tar archive.
  */
 export async function unpackArchive(
   file: string,
@@ -24,6 +28,7 @@ export async function unpackArchive(
     return fetchProblem(`${format.compression}-compressed files can only unarchive to a single file`);
   }
   let isEmpty = true;
+  const links = new Map<string, string>();
   try {
     await makeDirectory(directory);
     const entries = format.kind === "zip" ? readZip(file) : readTar(await unpackBytes(file, format.compression));
@@ -31,11 +36,23 @@ export async function unpackArchive(
       await unpackEntry(entry, directory);
       // The reference tools take a tar archive with only directories for empty.
       if (format.kind === "zip" || entry.kind !== "directory") isEmpty = false;
+      if (entry.linkTarget !== undefined)
+        links.set(path.posix.join(".", entry.name.toString("latin1")), entry.linkTarget);
     }
+    if (links.size > 0) await writeInPlace(linksFile(directory), JSON.stringify([...links]));
   } catch (error) {
     return fetchProblem(knownProblem(fileProblem(error)));
   }
   return isEmpty ? fetchProblem(`empty archive: ${file}`) : undefined;
+}
+
+/** The targets of the links that a tar archive had, which are empty files in `directory`. */
+export async function linksOfArchive(directory: string): Promise<ReadonlyMap<string, string>> {
+  return new Map(JSON.parse((await readFileIfExists(linksFile(directory))) ?? "[]"));
+}
+
+function linksFile(directory: string): string {
+  return `${directory}.links`;
 }
 
 async function unpackEntry(entry: ArchiveEntry, directory: string): Promise<void> {

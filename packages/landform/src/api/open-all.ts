@@ -24,6 +24,7 @@ import {
   defaultRootParallelism,
   encodeRootsPlan,
   initUsableRoots,
+  lockModules,
   type Outputs,
   openRoots,
   openRootsPlan,
@@ -167,6 +168,13 @@ export class LandformRoots {
       const { upgrades } = await listUpgrades(selected, { ...run, directory, askedDialect });
       call.checkSignal();
       return upgrades;
+    });
+  }
+
+  /** Record the remote modules of each selected root in its `.landform.lock.hcl`. */
+  lockModules(options: SelectSettings = {}): Promise<void> {
+    return this.#call(options, selectKeys, async (call, run) => {
+      await lockModules(await this.#setFor(call, "modules"), options, run);
     });
   }
 

@@ -161,6 +161,23 @@ export class LandformProject {
     });
   }
 
+  /** Install the modules, and record the remote ones in `.landform.lock.hcl`, as `landform modules lock` does. */
+  lockModules(options: CallOptions = {}): Promise<void> {
+    return this.#runner.queue(options, callKeys, async (call) => {
+      if (this.#runner.settings.memory)
+        call.fail(
+          "Project has no directory",
+          "A module lock file needs a configuration on disk. Open one with directory.",
+        );
+      const { lockRootModules, loneRoot } = await import("@landform/stacks");
+      const root = loneRoot(this.#runner.projectOptions(this.#runner.variables(call, {})));
+      const { diagnostics, sources } = await lockRootModules(root, { signal: call.signal });
+      call.sources = sources;
+      call.checkSignal();
+      call.check(diagnostics);
+    });
+  }
+
   /** Run the project's `.tftest.hcl` files with their mocks and overrides. Throws if a run fails. */
   test(options: TestSettings = {}): Promise<readonly TestRunOutcome[]> {
     const keys = [...evaluateKeys, "filter", "testDirectory"];

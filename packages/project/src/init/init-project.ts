@@ -34,7 +34,7 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
   readonly changedBackend?: "copyStates" | "forget";
   /** How long to wait for state locks during a migration. */
   readonly lockTimeoutMs?: number;
-  /** Fail instead of changing the dependency lock file. */
+  /** Fail instead of changing the dependency lock file or the module lock file. */
   readonly readOnlyLockFile?: boolean;
   /** Look for provider packages in these directories and nowhere else. */
   readonly pluginDirectories?: readonly string[];
@@ -63,6 +63,7 @@ async function initialize(options: InitOptions): Promise<WithDiagnostics<Project
   const installer = await openModuleInstaller({
     ...projectOptions,
     mayFetch: true,
+    lockMode: options.readOnlyLockFile ? "readonly" : "update",
     ...(onModule && { onEvent: onModule }),
   });
   const { value: loaded, diagnostics } = await withStoreProvider(

@@ -5,12 +5,14 @@ import { providerRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
 import { settingsInUse } from "../backend/open-backend.js";
 import type { Project } from "../project.js";
+import { checkModuleLocks } from "../providers/check-module-locks.js";
 import { selectionProblems } from "../providers/check-providers.js";
 import { translateProviders } from "../providers/translate-providers.js";
 
 /** Whether a module, a provider or the backend is not set up as the configuration says. Other load errors count too. */
 export async function needsInit(project: Project): Promise<boolean> {
   if (project.loadErrors.length > 0 || (await selectionProblems(project)).length > 0) return true;
+  if (!(await checkModuleLocks(project)).isVerified) return true;
   return hasErrors((await settingsInUse(project)).diagnostics);
 }
 

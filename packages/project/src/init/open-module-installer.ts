@@ -4,17 +4,20 @@ import {
   type CliConfig,
   type DownloadProgress,
   dataDirectoryOf,
+  type LockMode,
   type ModuleEvent,
   ModuleInstaller,
+  ModuleLocker,
   type ModuleManifest,
   ModuleSources,
   readModuleManifest,
   ServiceHosts,
   type SharedDownloads,
 } from "@landform/installer";
+import type { ProjectOptions } from "../project-options.js";
 import { findBackendHost } from "./backend-host.js";
 
-export interface ModuleInstallOptions {
+export interface ModuleInstallOptions extends Pick<ProjectOptions, "lockDirectory" | "files"> {
   readonly dialect: Dialect;
   /** The root module's directory, relative to the process's working directory. */
   readonly directory?: string;
@@ -23,6 +26,10 @@ export interface ModuleInstallOptions {
   readonly cliConfig?: CliConfig;
   /** Reinstall every module. */
   readonly upgrade?: boolean;
+  /** Reinstall these calls and all below them, whatever their locks say. Each is a path of names, such as `app.vpc`. */
+  readonly unlock?: readonly string[];
+  /** What may happen to the module lock file. By default it is obeyed and not written. */
+  readonly lockMode?: LockMode;
   /** Whether to download missing modules. Otherwise they are skipped. */
   readonly mayFetch?: boolean;
   /** Replaces the directory's records of installed modules. */
@@ -45,7 +52,11 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
   const hosts = options.mayFetch
     ? new ServiceHosts({ dialect, env, signal, backendHost, ...(cliConfig && { cliConfig }) })
     : undefined;
+  const { unlock, lockMode: mode, lockDirectory = directory, files } = options;
   return new ModuleInstaller({
+    unlock,
+    locker: await ModuleLocker.open({ directory: lockDirectory, mode, env, files }),
+    installedDirectory: path.join(parent, "modules"),
     dialect,
     directory: path.isAbsolute(folder) ? folder : path.join(parent, folder),
     installed: options.installed ?? (await readModuleManifest(dataDirectory.modulesManifest, directory)).value,

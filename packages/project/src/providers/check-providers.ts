@@ -14,6 +14,7 @@ import {
 } from "@landform/installer";
 import type { State } from "@landform/state";
 import type { Project } from "../project.js";
+import { checkModuleLocks, type ModulesToCheck } from "./check-module-locks.js";
 
 type ProvidersToCheck = Pick<Project, "root" | "dialect" | "lockFile" | "providerSetup">;
 
@@ -34,9 +35,12 @@ export async function packageProblems(project: ProvidersToCheck): Promise<readon
   return problems.length === 0 ? [] : [notInstalled(problems, project.dialect)];
 }
 
-/** Like `packageProblems`, and also check that each required provider is locked at a version that meets its constraints. */
-export async function selectionProblems(project: ProvidersToCheck): Promise<readonly Diagnostic[]> {
-  const notIntact = await packageProblems(project);
+/**
+ * Like `packageProblems`, and also check that each required provider is locked at a version that meets its constraints,
+ * and that the installed modules are the locked ones.
+ */
+export async function selectionProblems(project: ProvidersToCheck & ModulesToCheck): Promise<readonly Diagnostic[]> {
+  const notIntact = [...(await checkModuleLocks(project)).problems, ...(await packageProblems(project))];
   if (notIntact.length > 0) return notIntact;
   const { lockFile, dialect } = project;
   const lines = unmetRequirements(project);

@@ -1,14 +1,12 @@
 import { Limiter } from "@landform/dag";
 import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import { writeModuleManifest } from "@landform/installer";
+import type { ModuleLocks } from "@landform/installer";
 import {
-  defaultTestDirectory,
   type InitOptions,
   initProject,
-  installProjectModules,
+  installModules,
   lacksEmbeddedLocks,
   needsInit,
-  openModuleInstaller,
   openProject,
   operationCanceled,
   validateProject,
@@ -21,6 +19,7 @@ import { downloadsBelow } from "../root-downloads.js";
 import type { UnitCommands } from "../root-unit.js";
 import { type RootSelection, selectNames } from "../select/select-roots.js";
 import { initUnit, inRoot, type RootResult } from "../units/unit-runs.js";
+import { lockRootModules } from "./lock-modules.js";
 
 export type InitRootsOptions = Pick<
   InitOptions,
@@ -68,12 +67,15 @@ export function initRoots(set: RootSet, selection: RootSelection, options: InitR
 export function fetchModules(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<boolean>> {
   const downloads = downloadsBelow(set.directory);
   return eachRoot(set, selection, { ...run, rootParallelism: 1 }, async ({ options }) => {
-    const installer = await openModuleInstaller({ ...options, downloads, mayFetch: true, signal: run.signal });
-    const { value: project, diagnostics } = await installProjectModules(options, installer, defaultTestDirectory);
-    const { modulesManifest } = project.dataDirectory;
-    const problems = installer.hasFailed ? [] : await writeModuleManifest(modulesManifest, installer.records);
-    return { value: true, diagnostics: [...diagnostics, ...problems], sources: project.lookup };
+    const { value: project, diagnostics } = await installModules(options, { downloads, signal: run.signal });
+    return { value: true, diagnostics, sources: project.lookup };
   });
+}
+
+/** Record the remote modules of each root in its module lock file. The results are the entries of those files. */
+export function lockModules(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<ModuleLocks>> {
+  const install = { downloads: downloadsBelow(set.directory), signal: run.signal };
+  return eachRoot(set, selection, { ...run, rootParallelism: 1 }, (root) => lockRootModules(root, install));
 }
 
 export function validateRoots(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<boolean>> {

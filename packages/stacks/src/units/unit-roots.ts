@@ -59,6 +59,7 @@ export async function unitRoots(
       options: {
         dialect: options.dialect,
         directory: found.unit?.source.workingDirectory ?? path.dirname(file),
+        lockDirectory: path.dirname(file),
         env: options.env,
         workspace: "default",
       },
@@ -127,6 +128,7 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
     render: failed,
     bootstrap: failed,
     prepare: (root) => Promise.resolve(root),
+    copy: fail,
     initialize: (_, diags) => fail(diags).then(() => common.sources()),
     around: (_root, _work, diags) => fail(diags),
     startPlan: (_root, _step, diags) => fail(diags),

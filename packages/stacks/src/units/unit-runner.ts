@@ -14,7 +14,7 @@ import {
 } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { formatValue, sourceLookup } from "@landform/hcl";
-import type { CliConfig, SharedDownloads } from "@landform/installer";
+import { type CliConfig, type SharedDownloads, unitSourceKey } from "@landform/installer";
 import {
   chooseDialect,
   currentWorkspace,
@@ -43,6 +43,7 @@ import { type ModuleFetcher, type Root, rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";
 import { withRetries } from "./error-rules.js";
 import { adoptStates, type FoundStates, offerForMigration } from "./local-states.js";
+import { asksForUpgrade, openSourceLocker } from "./source-lock.js";
 import { unitFiles } from "./unit-files.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { UnitPackages } from "./unit-packages.js";
@@ -161,6 +162,7 @@ export class UnitRunner {
           ...(cliConfig && { cliConfig }),
           dialect,
           directory,
+          lockDirectory: unit.directory,
           env,
           workspace,
           secretVariables,
@@ -289,10 +291,7 @@ export class UnitRunner {
   /** Update the working copy, between the hooks of `init-from-module`. Undefined after errors. */
   async #copy(context: HookContext, keepsInputs: boolean, diags: DiagnosticList): Promise<FoundStates | undefined> {
     const { source } = context.unit;
-    const { command, args, env } = this.options;
-    const upgrade =
-      isOptionSet(env.TG_SOURCE_UPDATE) ||
-      (command === "init" && args.some((each) => /^--?upgrade(?:=true)?$/.test(each)));
+    const upgrade = isOptionSet(this.options.env.TG_SOURCE_UPDATE) || asksForUpgrade(this.options);
     // A local source counts as changed until it has been copied, because these hooks may be what changes it.
     const mayChange = upgrade || !this.#packages.isFetched(source);
     const hasBeforeHooks = mayChange && hasHooks(context.settings, "before", "init-from-module");
@@ -318,16 +317,24 @@ export class UnitRunner {
     const fail = (detail: string): undefined => {
       diags.add(rootError("Failed to get the unit's source", detail, source.range));
     };
+    const hosts = { dialect, env, signal, ...(cliConfig && { cliConfig }) };
+    const locker = await openSourceLocker(unit, settings, this.options);
+    const lock = locker && { locker, isUpgraded: asksForUpgrade(this.options) };
     const origin = await withRetries(
       context,
-      () => this.#packages.directoryOf(source, { dialect, env, signal, ...(cliConfig && { cliConfig }) }, upgrade),
-      (result) => ("problem" in result ? result.problem : undefined),
+      () =>
+        lock
+          ? this.#packages.lockedDirectoryOf(source, hosts, lock, diags)
+          : this.#packages.directoryOf(source, hosts, upgrade),
+      (result) => (result && "problem" in result ? result.problem : undefined),
       signal,
     );
+    if (origin === undefined) return undefined;
     if ("problem" in origin) return fail(`${origin.problem}. Check the address and your access to it.`);
     const module = path.join(origin.packageDirectory, source.subdirectory);
     if (!existsSync(module))
       return fail(`There is no directory ${origin.address ? source.subdirectory : module}. Correct the source.`);
+    diags.addAll((await locker?.save((key) => key !== unitSourceKey)) ?? []);
     try {
       const files = unitFiles(unit, settings, { ...origin, keepsInputs }, diags);
       if (diags.hasErrors) return undefined;

@@ -28,7 +28,7 @@ export interface UnitTree {
   readonly variables: readonly VariableOption[];
 }
 
-type Steps = Pick<RootUnit, "prepare" | "initialize" | "around" | "startPlan" | "isOutdated" | "apply">;
+type Steps = Pick<RootUnit, "prepare" | "copy" | "initialize" | "around" | "startPlan" | "isOutdated" | "apply">;
 
 /** The steps of the unit `described`, which has been read without outputs. */
 export function unitSteps(described: Unit, tree: UnitTree): Steps {
@@ -99,6 +99,13 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (opened && !diags.hasErrors) return readsOutputs ? opened.root : opened.fresh;
       const sources = (others = opened?.project.lookup) => runner.sources(opened?.project.lookup ?? others);
       return { ...root, ...(root.unit && { unit: { ...root.unit, unprepared: diags.items, sources } }) };
+    },
+
+    async copy(diags) {
+      const prepared = await prepare(await outputs.resolveSettings(file, diags), diags);
+      if (prepared === undefined) return undefined;
+      const { variables } = unitOptions(prepared.unit, prepared.settings, "init", diags);
+      return { ...prepared.options, variables: withVariables(variables) };
     },
 
     async initialize(options, diags) {

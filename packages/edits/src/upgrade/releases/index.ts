@@ -5,3 +5,4 @@ export type { Constraint, Dependency, Origin, Release, Releases } from "./depend
 export { type AvailableUpgrade, type HoldingConstraint, listUpgrades, type UpgradeListing } from "./list-upgrades.js";
 export { ReleaseFinder, type Unlisted } from "./release-finder.js";
 export { obstaclesTo, type Standing, standingOf } from "./standing.js";
+export { withModuleLocks } from "./with-module-locks.js";

@@ -70,6 +70,7 @@ async function fetchingAside({ options }: Root, read: ReadOptions) {
   const { aside, downloads, signal, unitSources } = read;
   const own = { folder: aside, installed: new Map(), mayFetch: true, downloads, signal };
   const installer = await openModuleInstaller({ ...options, ...own });
+  const locks = installer.locks;
   const fetched = new Set<string>();
   const unfetched = new Map<string, readonly Diagnostic[]>();
   const fetcher: ModuleFetcher = {
@@ -93,7 +94,7 @@ async function fetchingAside({ options }: Root, read: ReadOptions) {
     },
   };
   const versionOf: NonNullable<DependencyOptions["versionOf"]> = ({ path: callPath, version }) =>
-    fetched.has(callPath.join(".")) ? undefined : version;
+    fetched.has(callPath.join(".")) && locks?.get(callPath.join("."))?.version !== version ? undefined : version;
   return { fetcher, versionOf, unfetched };
 }
 

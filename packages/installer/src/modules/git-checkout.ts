@@ -1,0 +1,23 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { runProgram } from "@landform/system";
+import { type Environment, findProgram } from "./run-program.js";
+
+/** What a clone has checked out. */
+export interface Checkout {
+  readonly commit: string;
+  /** False for a tag or a commit. */
+  readonly isBranch: boolean;
+}
+
+/** Undefined if the directory is not the top of a clone. */
+export async function checkoutIn(directory: string, env: Environment): Promise<Checkout | undefined> {
+  const own = path.resolve(directory, ".git");
+  const git = existsSync(own) ? await findProgram("git", env) : undefined;
+  if (git === undefined) return undefined;
+  const argv = [`--git-dir=${own}`, "rev-parse", "HEAD", "--symbolic-full-name", "HEAD"];
+  const result = await runProgram(git, argv, { env });
+  if (result.kind === "notStarted" || result.failure !== undefined) return undefined;
+  const [commit = "", name] = result.stdout.split(/\r?\n/);
+  return { commit, isBranch: name !== "HEAD" };
+}
