@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import type { StackComponent } from "@landform/terragrunt";
 
 /** What the Terragrunt stack files below a directory have generated. All paths are absolute. */
 export interface GeneratedStacks {
@@ -19,6 +20,7 @@ export interface GeneratedStacks {
 }
 
 export interface GeneratedComponent {
+  readonly block: StackComponent;
   /** The labels of the `stack` blocks around it, and its own, as `stack output` nests them. */
   readonly address: readonly string[];
   /** The files and directories that it is made from: its stack files, what they read, and the local sources. */

@@ -1,7 +1,7 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
-import type { Unit, UnitSource } from "@landform/terragrunt";
+import type { StackComponent, Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
 import type { ModuleFetcher, Root, RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
@@ -42,6 +42,8 @@ export interface RootUnit extends UnitCommands {
   readonly described: Unit | undefined;
   /** Where its configuration is. */
   readonly directory: string;
+  /** The `stack` and `unit` blocks that have generated it, outermost first. */
+  readonly generatedBy?: readonly StackComponent[];
   /** Often known even after errors. */
   readonly source: UnitSource | undefined;
   /** The files and directories that it is made from, as absolute paths. */

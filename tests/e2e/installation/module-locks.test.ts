@@ -35,6 +35,7 @@ async function setUp() {
     /** Replace the history, so that the first commit is gone. */
     rewrite() {
       repository.git("checkout", "-q", "--orphan", "other");
+      repository.git("tag", "-d", ...repository.git("tag").split("\n"));
       publish("1.0.0", says("rewritten"));
       repository.git("branch", "-M", "main");
       repository.git("reflog", "expire", "--expire=now", "--all");
@@ -159,9 +160,9 @@ describe("modules lock", { tags: ["long"] }, () => {
     ];
     box.write({ "main.tf": sources.map((each, index) => call(`m${index}`, each)).join("") });
     await succeeds("modules", "lock");
-    const hashes = box.read(lockName).match(/m1:.*"/g);
+    const hashes = box.read(lockName).match(/m1:.*=/g);
     expect(hashes).toEqual(sources.map(() => hashes[0]));
-    expect(hashes[0]).toMatchInlineSnapshot(`"m1:DaSzRLIS0TrEhY0/c7YAW5rQ8lQooCsIpkiSu+B+hJE=""`);
+    expect(hashes[0]).toMatchInlineSnapshot(`"m1:DaSzRLIS0TrEhY0/c7YAW5rQ8lQooCsIpkiSu+B+hJE="`);
 
     remove();
     const windows = { GIT_CONFIG_PARAMETERS: "'core.autocrlf=true' 'core.symlinks=false'" };
@@ -222,6 +223,7 @@ describe("modules lock", { tags: ["long"] }, () => {
     expect(locks()).toEqual(locked);
     await succeeds("-chdir=git", "init", "-upgrade");
     expect(await succeeds("-chdir=git", "plan")).toContain('says = "rewritten"');
+    publish("1.1.0");
     await succeeds("-chdir=nested", "init", "-upgrade");
     expect(box.read(`nested/${lockName}`)).toMatch(/^unit \{.*version = "1.1.0"/ms);
     box.write({ "registry/terragrunt.hcl": unit("tfr:///acme/net/cloud?version=1.1.0") });

@@ -150,6 +150,17 @@ describe("upgrade without names", { tags: ["long"] }, () => {
     expect(files()).toEqual(before);
   });
 
+  it("lists the sources in a stack file", async () => {
+    const { box, run } = await setUp();
+    const catalog = gitRepository();
+    for (const tag of ["v1.0.0", "v1.2.0"]) catalog.release(tag, { "app/terragrunt.hcl": "", "app/main.tf": "" });
+    const source = `${catalog.source}//app?ref=v1.0.0`;
+    box.write({ "terragrunt.stack.hcl": `unit "app" {\n  source = "${source}"\n  path = "app"\n}\n` });
+    expect((await run("upgrade")).stdout.split("\n")[1]).toBe(
+      '.terragrunt-stack/app  unit.app  v1.0.0   v1.0.0   v1.2.0  "ref=v1.0.0" at terragrunt.stack.hcl:1',
+    );
+  });
+
   it("reports a registry that refuses once, and lists the rest", async () => {
     const { box, run, registry, git } = await setUp();
     const calls = ["a", "b"].map((name) => call(name, "acme/net/cloud", "1.0.0"));

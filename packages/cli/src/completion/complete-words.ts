@@ -34,7 +34,7 @@ export async function completeWords(request: CompletionRequest, context: Command
 const globalFlags = ["-chdir=", "-help", "-install-autocomplete", "-uninstall-autocomplete", "-version"];
 
 async function completeArgument(
-  entry: CommandEntry,
+  entry: Pick<CommandEntry, "load">,
   commandName: string,
   words: readonly string[],
   last: string,

@@ -23,7 +23,7 @@ export interface GenerateOptions extends ReaderOptions {
 }
 
 /** The `stack` blocks that have led to a stack file. */
-interface Parents extends GeneratedComponent {
+interface Parents extends Omit<GeneratedComponent, "block"> {
   readonly sources: readonly string[];
 }
 
@@ -108,7 +108,7 @@ class StackGenerator {
       const copied = parents.sources.includes(id) ? includesItself(component) : await this.#copy(component);
       if ("severity" in copied) this.failures.set(component.directory, { diagnostics: [copied], madeFrom });
       else {
-        this.components.set(component.directory, { address, madeFrom });
+        this.components.set(component.directory, { block: component, address, madeFrom });
         for (const each of copied) nested.push([each, { address, madeFrom, sources: [...parents.sources, id] }]);
       }
     }

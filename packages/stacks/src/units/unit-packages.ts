@@ -74,7 +74,9 @@ export class UnitPackages {
       return { address, packageDirectory: found };
     }
     const refusal = step.explain(found);
-    return refusal ? void diags.add(refusal) : { problem: found.message };
+    if (refusal === undefined) return { problem: found.message };
+    diags.add(refusal);
+    return undefined;
   }
 
   async #download(

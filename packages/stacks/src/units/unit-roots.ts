@@ -5,6 +5,7 @@ import { Limiter } from "@landform/dag";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
 import { localModuleOf, type ModuleScanner } from "@landform/repository";
+import { ancestorsOf } from "@landform/system";
 import type { Unit, UnitOutline } from "@landform/terragrunt";
 import { defaultRootParallelism, type ModuleFetcher, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
@@ -54,6 +55,9 @@ export async function unitRoots(
     const dependsOn = [...new Set(outline.dependencies.flatMap((each) => names.get(each.file) ?? []))];
     const modules = [path.dirname(file), ...localModules(outline, scanner)];
     const unit = rootUnit(found, excluded.has(file), tree);
+    const generatedBy = ancestorsOf(unit.directory)
+      .flatMap((each) => stacks?.components.get(each)?.block ?? [])
+      .reverse();
     return {
       name: nameOf(file),
       options: {
@@ -65,7 +69,7 @@ export async function unitRoots(
       },
       modules,
       settings: { variableFiles: [], inputs: [], dependsOn },
-      unit: { ...unit, paths: [...unit.paths, ...originsOf([...unit.paths, ...modules], stacks)] },
+      unit: { ...unit, generatedBy, paths: [...unit.paths, ...originsOf([...unit.paths, ...modules], stacks)] },
     };
   });
   return { roots, modules: new Set(roots.flatMap(({ modules }) => modules)) };

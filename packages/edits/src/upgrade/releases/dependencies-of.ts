@@ -62,10 +62,14 @@ export function dependenciesOf(project: Project, options: DependencyOptions = {}
   return [...modules, ...providersOf(project, (node, range) => (places.get(node) ?? placeOf)(range))];
 }
 
-/** A Terragrunt unit's source, if that is in a registry or in Git. */
-export function sourceDependency({ package: wanted, range }: UnitSource, dialect: Dialect): Dependency | undefined {
+/** The source of a Terragrunt unit or of a block in a stack file, if that is in a registry or in Git. */
+export function sourceDependency(
+  { package: wanted, range }: Pick<UnitSource, "package" | "range">,
+  dialect: Dialect,
+  name = "source",
+): Dependency | undefined {
   if (wanted.kind === "local" || range === undefined) return undefined;
-  const common = { kind: "source", name: "source", path: [], isIndirect: false } as const;
+  const common = { kind: "source", name, path: [], isIndirect: false } as const;
   if (wanted.kind === "remote") {
     const git = inGit(wanted.address, range, ownPlace(range));
     return git && { ...common, ...git };

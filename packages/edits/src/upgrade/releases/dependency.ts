@@ -4,7 +4,7 @@ import type { SourceRange } from "@landform/diagnostics";
 /** Something that a root uses in one of several releases: a remote module, a Terragrunt unit's source or a provider. */
 export interface Dependency {
   readonly kind: "module" | "source" | "provider";
-  /** `module.app.module.vpc`, `source` or `hashicorp/aws`. */
+  /** `module.app.module.vpc`, `hashicorp/aws`, `source`, or in a stack file `unit.app`. */
   readonly name: string;
   /** The names of the calls that lead to a module. Empty for the other kinds. */
   readonly path: Module;

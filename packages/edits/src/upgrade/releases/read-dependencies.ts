@@ -42,7 +42,7 @@ export async function readDependencies(root: Root, options: ReadOptions): Promis
 }
 
 async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: ReadOptions): Promise<RootDependencies> {
-  const { source, sketch, directory } = unit;
+  const { source, sketch, directory, generatedBy = [] } = unit;
   if (source === undefined || sketch === undefined) {
     const problems = hasErrors(unit.unprepared ?? []) ? (unit.unprepared ?? []) : [unknownSource(given.name)];
     return { project: undefined, dependencies: [], diagnostics: problems };
@@ -59,6 +59,9 @@ async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: R
   const placeOf = (range: SourceRange) => placeInUnit(range, source, unit);
   const dependencies = [
     // Sources are fetched in one dialect for all units.
+    ...generatedBy.flatMap(
+      (block) => sourceDependency(block, given.options.dialect, `${block.kind}.${block.name}`) ?? [],
+    ),
     ...[sourceDependency(source, given.options.dialect) ?? []].flat(),
     ...dependenciesOf(project, { versionOf, placeOf }),
   ];
