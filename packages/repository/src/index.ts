@@ -15,6 +15,7 @@ export { ModuleScanner } from "./find/module-scanner.js";
 export { isAtOrBelow, matchesPattern, matchesRoot, pathOf } from "./find/path-patterns.js";
 export { resolveMoves } from "./find/resolve-moves.js";
 export { RootNames } from "./find/resolve-names.js";
+export { coversRoot, type FormerName, latestName, resolveRenames } from "./find/resolve-renames.js";
 export { expandRoots, noSettings, type RootInstance } from "./find/root-instances.js";
 export { placeOf, type RootPlace } from "./find/root-place.js";
 export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName } from "./find/roots-file.js";
@@ -25,7 +26,7 @@ export type { Reads } from "./reads/reads.js";
 export { readsOf, settingsFiles } from "./reads/root-reads.js";
 export { rootValues } from "./reads/root-values.js";
 export { type RootSettings, rootError, someNames, type WiredInput } from "./root.js";
-export type { MoveEnd, RootMove } from "./root-move.js";
+export type { MoveEnd, RootMove, RootRemoval, RootRename } from "./root-move.js";
 export { copyFilter } from "./units/copy-filter.js";
 export {
   ambiguousFiles,

@@ -13,3 +13,18 @@ export interface MoveEnd {
   readonly root: string;
   readonly endpoint: MoveEndpoint;
 }
+
+/** A `moved` block of the roots file that names two whole roots, or two directories with instances. */
+export interface RootRename {
+  readonly from: string;
+  readonly to: string;
+  readonly range: SourceRange;
+}
+
+/** A `removed` block of the roots file. `from` names a root, or a directory with all its instances. */
+export interface RootRemoval {
+  readonly from: string;
+  /** Otherwise its objects and its state stay as they are. */
+  readonly destroy: boolean;
+  readonly range: SourceRange;
+}

@@ -7,6 +7,7 @@ export { parseRootsFile } from "@landform/repository";
 export { openUninitialized } from "./link/sketch-root.js";
 export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
+export { migrateState } from "./moves/migrate-state.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
 export { stateProject } from "./moves/read-state.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
@@ -41,9 +42,11 @@ export {
   validateRoots,
   visitRoots,
 } from "./run/each-root.js";
+export { includeRemoved } from "./run/include-removed.js";
 export { initUsableRoots } from "./run/init-usable-roots.js";
 export { lockRootModules } from "./run/lock-modules.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
+export { missingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { encodeRootsPlan, openRootsPlan } from "./run/saved-roots-plan.js";
 export { withUpstreamSecrets } from "./run/shown-outputs.js";

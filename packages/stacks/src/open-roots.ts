@@ -1,10 +1,11 @@
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
 import {
+  coversRoot,
   expandRoots,
   findRoots,
   ModuleScanner,
@@ -12,8 +13,10 @@ import {
   placeOf,
   type RootInstance,
   RootNames,
+  type RootRemoval,
   readRootsFile,
   resolveMoves,
+  resolveRenames,
   rootsFileName,
   terramateOrder,
   unsharedInputs,
@@ -22,13 +25,19 @@ import { type Environment, withSlashes } from "@landform/system";
 import { rootsOfApp } from "./cdktf/stack-roots.js";
 import { synthesize } from "./cdktf/synthesize.js";
 import { chooseDialects } from "./find/choose-dialects.js";
-import { type Root, type RootSet, rootError } from "./root.js";
+import { type Root, type RootSet, type RootsPast, rootError } from "./root.js";
 import type { RootsOptions } from "./roots-options.js";
 import { directoriesWithStacks, type SearchedDirectories } from "./units/find-stacks.js";
 import { findUnits, runnerOptions } from "./units/find-units.js";
 
 /** Find the roots below a directory, without loading their configurations. The set is empty after errors. */
-export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<RootSet>> {
+export function openRoots(options: RootsOptions): Promise<WithDiagnostics<RootSet>> {
+  return openSome(options, undefined);
+}
+
+/** With `only`, the set has just that root or the instances of that directory, and no other unit is evaluated. */
+export async function openSome(options: RootsOptions, only: string | undefined): Promise<WithDiagnostics<RootSet>> {
+  const isWanted = (name: string): boolean => only === undefined || coversRoot(only, name);
   const { directory, env, variables } = options;
   const diags = new DiagnosticList();
   const file = readRootsFile(directory, diags);
@@ -43,20 +52,26 @@ export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<
     ? { paths: [], doubts: undefined }
     : findRoots(base, directories, file, scanner, diags);
   const found = app && !diags.hasErrors ? rootsOfApp(app, searched, base, file, scanner) : searched;
-  const { plain, units } = await findUnits({ names: found, stacks }, file, options, scanner, diags);
-  const paths = [...plain, ...units.map(({ name }) => name)];
-  const instances = diags.hasErrors ? [] : expandRoots(directory, plain, file, diags);
+  const isOpened = (name: string): boolean => only === undefined || coversRoot(name, only);
+  const { plain, units } = await findUnits({ names: found.filter(isOpened), stacks }, file, options, scanner, diags);
+  const others = found.filter((name) => !isOpened(name));
+  const paths = [...plain, ...others, ...units.map(({ name }) => name)];
+  const instances = diags.hasErrors
+    ? []
+    : [...expandRoots(directory, plain, file, diags), ...expandRoots(directory, others, file, new DiagnosticList())];
   const names = new RootNames([...instances, ...units], paths);
-  if (!diags.hasErrors) {
-    checkRoots(instances.length + units.length, env, diags);
+  if (!diags.hasErrors && only === undefined) {
+    checkRoots(instances.length + units.length + file.removals.length, env, diags);
     names.checkLabels(file.blocks, diags);
   }
-  const moves = diags.hasErrors ? [] : resolveMoves(file.moves, [...instances, ...units], diags);
+  const hasMoves = !diags.hasErrors && only === undefined;
+  const moves = hasMoves ? resolveMoves(file, [...instances, ...units], diags) : [];
+  const formerNames = hasMoves ? resolveRenames(file, [...instances, ...units], diags) : [];
   const order = terramateOrder(directory, directories, new Set(paths), sources);
   const ordered = <Each extends RootInstance & Pick<Root, "problems">>(root: Each): Each => {
     const stack = order.get(pathOf(root));
     const settings = names.resolve(root, app?.stacks.get(pathOf(root)) ?? stack?.after ?? [], diags);
-    const problems = [doubts?.get(pathOf(root)) ?? []].flat();
+    const problems = [doubts?.get(pathOf(root)) ?? [], stillPresent(root.name, file.removals)].flat();
     // Any file of an app's directory may have gone into its stacks.
     if (app?.stacks.has(pathOf(root)))
       return { ...root, settings: { ...settings, filesRead: [...(settings.filesRead ?? []), base] }, problems };
@@ -68,7 +83,7 @@ export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<
       problems: [...problems, ...stack.problems, ...unsharedInputs(stack.inputs, root.settings)],
     };
   };
-  const resolved = diags.hasErrors ? [] : instances.map(ordered);
+  const resolved = diags.hasErrors ? [] : instances.filter(({ name }) => isWanted(name)).map(ordered);
   const opened = diags.hasErrors ? [] : await openInstances(resolved, options, scanner, sources, diags);
   const all = diags.hasErrors ? [] : [...opened.map(({ root }) => root), ...units.map(ordered)];
   const roots = new Map(all.sort((a, b) => compareStrings(a.name, b.name)).map((root) => [root.name, root]));
@@ -84,8 +99,32 @@ export async function openRoots(options: RootsOptions): Promise<WithDiagnostics<
     diags.items.map((each) => [JSON.stringify([each.summary, each.detail, each.subject, each.note]), each]),
   );
   const chdir = withSlashes(path.relative(options.launchDirectory ?? base, base)) || undefined;
-  const value = { directory, chdir, roots, moves, variables, chooseAgain, stacks, sources: sourceLookup(sources) };
+  const openCopy: RootsPast["openCopy"] = (copy, name) => {
+    const asGraph = { offline: true, units: { ...options.units, command: "graph" } };
+    const launchDirectory = options.launchDirectory ?? base;
+    return openSome({ ...options, directory: copy, launchDirectory, ...(name === undefined && asGraph) }, name);
+  };
+  const past = { renames: file.renames, formerNames, removals: file.removals, env, openCopy };
+  const value = {
+    directory,
+    chdir,
+    roots,
+    moves,
+    past,
+    variables,
+    chooseAgain,
+    stacks,
+    sources: sourceLookup(sources),
+  };
   return { value, diagnostics: [...distinct.values()] };
+}
+
+/** A block that has done its work must not destroy a new root of the same name. */
+function stillPresent(name: string, removals: readonly RootRemoval[]): readonly Diagnostic[] {
+  const detail = `${name} is still a root. Delete it, or delete this block if the name belongs to a new root.`;
+  return removals.flatMap(({ from, range }) =>
+    coversRoot(from, name) ? rootError("Removed root still exists", detail, range) : [],
+  );
 }
 
 interface OpenedRoot {

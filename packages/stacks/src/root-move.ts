@@ -22,6 +22,20 @@ export interface Transfer {
   readonly partners: readonly string[];
   /** Empty if objects only leave. */
   readonly arrivals: readonly ObjectMove[];
+  /** Set if it takes over the whole state of this partner, before any objects move. */
+  readonly renamedFrom?: string | undefined;
+  /** The partners that exist only in Git's history, and so have no plan. */
+  readonly givers?: readonly Giver[];
   /** The project through which the move opens this root's state. Set only if the root has no plan or preview with one. */
+  readonly project?: Project | undefined;
+}
+
+/** A renamed or removed root whose state a plan takes objects from. */
+export interface Giver {
+  readonly name: string;
+  /** The last commit that had it. */
+  readonly commit: string;
+  readonly version: StateVersion;
+  /** Absent in a saved plan that is only shown. */
   readonly project?: Project | undefined;
 }

@@ -3,7 +3,14 @@ import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagno
 import type { EngineEvent } from "@landform/engine";
 import type { ServiceHostsOptions } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
-import { noSettings, type RootSettings } from "@landform/repository";
+import {
+  type FormerName,
+  noSettings,
+  type RootRemoval,
+  type RootRename,
+  type RootSettings,
+} from "@landform/repository";
+import type { Environment } from "@landform/system";
 import type { UnitSource } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
 import type { GeneratedStacks } from "./root-stacks.js";
@@ -25,6 +32,8 @@ export interface Root {
   readonly problems?: readonly Diagnostic[];
   /** Set if it is a Terragrunt unit. */
   readonly unit?: RootUnit;
+  /** Set if it has been removed and is to be destroyed. It then runs in a copy of the last commit that had it. */
+  readonly former?: FormerRoot;
   /**
    * The root's project, if it has just been opened without errors. This saves `loadRoot` from reading the files again.
    */
@@ -41,6 +50,28 @@ export function loneRoot(options: ProjectOptions): Root {
   };
 }
 
+export interface FormerRoot {
+  readonly commit: string;
+  /** The roots that depended on it in that commit, directly or not. */
+  readonly users: readonly string[];
+  /** The roots that it depended on. */
+  readonly uses: readonly string[];
+}
+
+/** What the roots file says about roots that no longer exist, and the means to find them in Git's history. */
+export interface RootsPast {
+  readonly renames: readonly RootRename[];
+  readonly formerNames: readonly FormerName[];
+  readonly removals: readonly RootRemoval[];
+  readonly env: Environment;
+  /** Open a copy of the set's directory in an earlier commit: the root or directory `only` to run it, or else all for a graph. */
+  readonly openCopy: (directory: string, only?: string) => Promise<WithDiagnostics<RootSet>>;
+  /** The Git revision that the run compares with. */
+  readonly since?: string | undefined;
+  /** Fetch more of a shallow clone, with this option of `git fetch`. False if that fails. By default `origin` is asked. */
+  readonly deepen?: ((option: string) => Promise<boolean>) | undefined;
+}
+
 /** The roots below one directory, by name and in name order. */
 export interface RootSet {
   readonly directory: string;
@@ -49,6 +80,7 @@ export interface RootSet {
   readonly chdir?: string | undefined;
   /** The `moved` blocks of the roots file. */
   readonly moves?: readonly RootMove[] | undefined;
+  readonly past?: RootsPast | undefined;
   /** The variables given for all roots. Each root takes those that it declares. */
   readonly variables: readonly VariableOption[];
   /**

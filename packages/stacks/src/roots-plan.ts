@@ -8,14 +8,32 @@ import type { RootUnit } from "./root-unit.js";
 export interface RootsPlan {
   readonly mode: PlanMode;
   readonly roots: readonly RootPlan[];
-  /** The roots that have been removed since the revision of `changedSince`. */
+  /** The roots that have been removed since the revision of `changedSince`, and that the plan does not destroy. */
   readonly removed?: readonly string[];
+  /** What becomes of their objects. */
+  readonly remains?: readonly Remains[];
   /** As in `RootSet`. A saved plan does not store it. */
   readonly chdir?: string | undefined;
 }
 
+export interface Remains {
+  readonly name: string;
+  readonly note: string;
+  /** Objects may stay behind, and the roots file does not say what to do with them. */
+  readonly isOpen: boolean;
+}
+
+/** A removed root whose objects a new one would create again. */
+export interface LikelyRename {
+  readonly from: string;
+  /** The number of its objects. */
+  readonly count: number;
+  /** The `moved` block that keeps them. */
+  readonly block: { readonly from: string; readonly to: string };
+}
+
 export const removalNote =
-  "Removing a root leaves the objects in its state as they are. If it has moved and keeps that state, there is nothing to do. Otherwise, to delete them, restore the root and destroy it first.";
+  "Removing a root leaves the objects in its state as they are. To destroy them, add a removed block to landform.roots.hcl. For a root that has been renamed, add a moved block.";
 
 export interface RootPlan {
   readonly name: string;
@@ -24,7 +42,7 @@ export interface RootPlan {
    * `skipped`: not planned, because a dependency failed or the run was interrupted.
    */
   readonly status: "planned" | "partial" | "waiting" | "failed" | "skipped";
-  /** The nearest roots of this plan that it depends on. */
+  /** The nearest roots of this plan that it depends on. A removed root is the other way round: see `withRemovalOrder`. */
   readonly dependsOn: readonly string[];
   /**
    * Where the values of other roots enter. The root's project shares this array, so that secrets found during the apply
@@ -39,6 +57,10 @@ export interface RootPlan {
   readonly shown?: PlanToReview;
   /** Set if objects move into or out of its state, even if it has no plan. */
   readonly transfer?: Transfer | undefined;
+  /** Set if it has been removed, and the plan destroys it with the code of this commit. */
+  readonly former?: { readonly commit: string } | undefined;
+  /** A saved plan does not store it. */
+  readonly likelyRename?: LikelyRename;
   /** Set if the root is a Terragrunt unit. */
   readonly unit?: RootUnit;
   readonly notes: readonly string[];
@@ -79,6 +101,7 @@ export function isUnplanned({ status }: Pick<RootPlan, "status">): boolean {
 }
 
 export function hasChanges(root: RootPlan): boolean {
-  if (root.transfer?.arrivals.length && !isUnplanned(root)) return true;
+  const { arrivals = [], renamedFrom } = root.transfer ?? {};
+  if ((arrivals.length > 0 || renamedFrom !== undefined) && !isUnplanned(root)) return true;
   return isUnfinished(root) || (root.content !== undefined && isApplyable(root.content.plan));
 }

@@ -1,7 +1,5 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
-import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
 
@@ -77,16 +75,6 @@ it.each([
 ])("%s says why it selects nothing", async (line, want) => {
   const { run } = repository({ ...unit("a"), ...unit("b", 'exclude {\nif = true\nactions = ["all"]\n}') });
   expect(await run(line)).toMatchObject({ code: 0, output: expect.stringContaining(want) });
-});
-
-it("refuses --filter-allow-destroy only if a unit has been removed", async () => {
-  const { run, git, directory } = repository({ ...unit("a"), ...unit("b") });
-  const line = "run --all --filter [HEAD~1] --filter-allow-destroy -- plan";
-  git("commit -qm nothing --allow-empty");
-  expect((await run(line)).code).toBe(0);
-  rmSync(path.join(directory, "b"), { recursive: true });
-  git("commit -qam remove");
-  expect(await run(line)).toMatchObject({ code: 1, output: expect.stringContaining("the removed 1 root: b") });
 });
 
 describe("--queue-ignore-errors", () => {

@@ -6,6 +6,7 @@ import {
   encodeRootsPlan,
   explainRoots,
   hasChanges,
+  includeRemoved,
   isUnfinished,
   isUnplanned,
   openRootsPlan,
@@ -36,13 +37,11 @@ type Job = Omit<RootsJob, "flags">;
 
 /** The plan of the selected roots, and a way to plan some of them again. Undefined after errors, which have been shown. */
 export async function planSelected({ context, set, selection, run, say }: Job, options: PlanRootsOptions) {
-  const linked = await selectRoots(set, selection, run);
+  const destroysAll = isOptionSet(context.env.TG_FILTER_ALLOW_DESTROY);
+  const all = await includeRemoved(set, { ...selection, destroysAll }, run);
+  const linked = all && (await selectRoots(all, selection, run));
   if (linked === undefined) return undefined;
-  if (linked.removed?.length && isOptionSet(context.env.TG_FILTER_ALLOW_DESTROY)) {
-    const detail = `--filter-allow-destroy asks to destroy the removed ${rootList(linked.removed)}, which landform cannot do. Destroy them from a commit that still has them, and then run this command without the option.`;
-    return void reportError(context, "Unsupported Terragrunt option", detail);
-  }
-  if (linked.selected.length < set.roots.size) say(`Selected ${rootList(linked.selected)}\n`);
+  if (linked.selected.length < linked.roots.size) say(`Selected ${rootList(linked.selected)}\n`);
   const replan = (selected: readonly string[], applied: readonly RootPlan[] = []) =>
     planRoots({ ...linked, selected }, { ...options, applied }, run);
   return { first: await replan(linked.selected), replan };
@@ -65,7 +64,7 @@ export async function openSaved({ context, set, selection, run, given }: Job, fi
   const plan = await openRootsPlan(file, set, use, run);
   if (plan === undefined || ignored[0] === undefined) return plan;
   const names = await selectNames(set, selection, run);
-  return names && (plan.roots.every(({ name }) => names.includes(name)) ? plan : refuse(ignored[0]));
+  return names && (plan.roots.every(({ name, former }) => former || names.includes(name)) ? plan : refuse(ignored[0]));
 }
 
 export const plan = rootsCommand({

@@ -9,7 +9,7 @@ const file = "landform.roots.hcl";
 
 export const moves = rootsCommand({
   synopsis: "moves -all [options]",
-  summary: "Propose moved blocks for the objects that one root would destroy and another would create",
+  summary: "Propose moved blocks for renamed roots, and for objects that one root would destroy and another create",
   options: [
     { flag: "-write", text: `Add the blocks to ${file}.` },
     { flag: "-json", text: "Print a JSON document." },

@@ -3,7 +3,7 @@ import { formatJson } from "@landform/json-output";
 import type { ReviewedPlan } from "@landform/plan-view/review";
 import { loadReviewViews, planSchemas } from "@landform/project";
 import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/stacks";
-import { hasChanges, reviewedRoots, rootsDocument } from "@landform/stacks";
+import { hasChanges, missingBlocks, reviewedRoots, rootsDocument } from "@landform/stacks";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import { stepLines } from "../views/explanation.js";
@@ -53,6 +53,8 @@ export async function showRootsPlan(
   if (format === "html") terminal.out(views.renderHtml(reviewed));
   else if (format === "markdown") terminal.out(views.renderMarkdown(reviewed));
   else terminal.out(`\n${views.renderSummary(reviewed, terminal)}`);
+  for (const { title, text, blocks } of missingBlocks(plan))
+    say(`\n${terminal.style.bold(`${title}.`)} ${text}\n\n${blocks.split("\n").map(escapeLine).join("\n")}`);
   if (explanations !== undefined) say(`\n${explanationsText(explanations)}`);
 }
 

@@ -71,6 +71,7 @@ export const commands: CommandTable = {
     description: "Commands for the storage that remote_state names.",
     members: {
       bootstrap: entry("Create its bucket and its lock table", async () => (await allRoots()).backendBootstrap.one),
+      migrate: entry("Move its state to another unit", async () => (await allRoots()).backendMigrate),
     },
   },
   ci: {

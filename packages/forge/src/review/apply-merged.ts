@@ -8,6 +8,7 @@ import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
 import { openSet, planFound, type RecordingRun, recordingRun } from "./plan-affected.js";
+import { lastCompleteCommit, withRemovedRoots } from "./removed-roots.js";
 import { type Backlog, readBacklog } from "./root-backlog.js";
 import { isShownState } from "./root-state.js";
 
@@ -33,7 +34,9 @@ export async function applyMerged(request: ApplyMergedRequest): Promise<boolean>
     const report = (error: unknown): undefined => {
       run.report(undefined, [diagnosticOf(error)]);
     };
-    const set = await openSet(job, run);
+    const present = await openSet(job, run);
+    const complete = present?.past?.removals.length ? await lastCompleteCommit(job, history) : undefined;
+    const set = present && (await withRemovedRoots(job, present, complete, run, job.roots));
     const backlog = set && (await readBacklog(job, history, set, run));
     if (set && backlog?.isApplied) return confirmApplied(job, history, set, backlog, run);
     const apply = backlog && new RootsApply(job, history, backlog, run, () => isSuperseded(job));

@@ -211,6 +211,11 @@ export class Checkout {
     return [...directories, ...(await this.#listFiles(this.top, ["--others"]))];
   }
 
+  /** Fetch more of the history of a shallow clone. `option` is `--deepen=N` or `--unshallow`. */
+  deepen(option: string): Promise<void> {
+    return this.#fetch([option], [this.head]);
+  }
+
   /** Run `work` while the working tree holds the merge of HEAD and `base`. Nothing is committed. */
   async whileMerged<T>(base: string, work: () => Promise<T>): Promise<T> {
     if ((await this.#mergeBase(base)) === base) return work();

@@ -16,7 +16,7 @@ export async function movedStateNotes(
   { set, first }: AffectedPlan,
   base: string,
 ): Promise<readonly string[]> {
-  const roots = first.roots.filter((root) => !isUnplanned(root) || root.content !== undefined);
+  const roots = first.roots.filter((root) => !root.former && (!isUnplanned(root) || root.content !== undefined));
   const names = roots.map(({ name }) => name);
   if (names.length === 0 || job.run.signal.aborted) return [];
   const now = await declaredLocations(set, names, job.run);

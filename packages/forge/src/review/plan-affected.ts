@@ -21,6 +21,7 @@ import type { PlannedRoot } from "./compare-changes.js";
 import { type Affected, directoryOf, findAffected } from "./find-affected.js";
 import { checkMissingFiles, findMissingFiles } from "./missing-files.js";
 import { type PlannedChanges, plannedChanges } from "./planned-changes.js";
+import { withRemovedRoots } from "./removed-roots.js";
 import { digestWith } from "./review-key.js";
 import { checkStatesLast } from "./root-state.js";
 
@@ -69,7 +70,8 @@ export async function planAffected(
   policies: Policies,
   run: RecordingRun,
 ) {
-  const set = await openSet(job, run);
+  const opened = await openSet(job, run);
+  const set = opened && purpose !== "drift" ? await withRemovedRoots(job, opened, since, run) : opened;
   const affected = set && (await findAffected(job, set, since, [], run));
   return affected && planFound(job, set, affected, purpose, policies, run);
 }
@@ -91,7 +93,7 @@ export async function planFound(
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   const missing = await findMissingFiles(job.checkout);
   await checkMissingFiles(missing, roots);
-  if (!isDriftCheck) checkPolicyPlaces(job, roots.map(directoryOf));
+  if (!isDriftCheck) checkPolicyPlaces(job, roots.filter(({ former }) => former === undefined).map(directoryOf));
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
   const linked = await (purpose !== "plan"
     ? selectUsable(set, names, run)
@@ -111,7 +113,13 @@ export async function planFound(
   };
   const above = (name: string): readonly string[] => {
     const reached = new Set([name]);
-    for (const each of reached) for (const other of linked.roots.get(each)?.dependsOn ?? []) reached.add(other);
+    // A removed root waits for the roots that used it, and only the plan says which roots wait for it.
+    const nearest = (each: string): readonly string[] => {
+      const { former, dependsOn = [] } = linked.roots.get(each) ?? {};
+      const own = former ? former.users.filter((user) => set.roots.has(user)) : dependsOn;
+      return [...own, ...(first.roots.find((root) => root.name === each)?.dependsOn ?? [])];
+    };
+    for (const each of reached) for (const other of nearest(each)) reached.add(other);
     return [...reached].slice(1);
   };
   return { set, first, unread, excluded, rootNamed, above, replan, dependsOnJob: affected.dependsOnJob };

@@ -36,6 +36,7 @@ import {
   renderComment,
   writeComment,
 } from "./recorded-comment.js";
+import { missingBlockNotes } from "./removed-roots.js";
 import { recordStates } from "./root-state.js";
 import { checkSameStates, keepsFailure, withEarlierStates, withoutVanishedRoots } from "./same-pipeline.js";
 import { changedPlanNote, showsSamePlan } from "./same-plan.js";
@@ -201,7 +202,7 @@ async function planSince(
   for (const { name } of plan.roots) dependencies.delete(name);
   return {
     entries,
-    notes: [...notes, ...scopeNotes(affected)],
+    notes: [...notes, ...missingBlockNotes(plan), ...scopeNotes(affected)],
     base: since,
     states,
     dependencies: [...dependencies],

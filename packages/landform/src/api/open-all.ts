@@ -23,6 +23,7 @@ import {
   applyRoots,
   defaultRootParallelism,
   encodeRootsPlan,
+  includeRemoved,
   initUsableRoots,
   lockModules,
   type Outputs,
@@ -205,8 +206,12 @@ export class LandformRoots {
       const plan = isSaved ? await this.#load(call, first, run) : first && contentOfRoots(first);
       if (!plan) return call.fail("Invalid plan", "Pass a plan, or the path or the bytes of a saved plan.");
       const { roots: current } = await this.#setFor(call, "apply");
-      const isOurs = plan.roots.every(({ name, shown }) =>
-        shown ? shown.project.directory === current.get(name)?.options.directory : current.has(name),
+      const isOurs = plan.roots.every(({ name, shown, former }) =>
+        former
+          ? !current.has(name)
+          : shown
+            ? shown.project.directory === current.get(name)?.options.directory
+            : current.has(name),
       );
       if (!isOurs)
         call.fail("Plan is for another directory", "Apply the plan with the roots that created or loaded it.");
@@ -248,10 +253,8 @@ export class LandformRoots {
 
   async #plan(call: Call, command: string, selection: RootSelection, run: RootsRun) {
     const policies = await this.#policies(call);
-    const set = call.take({
-      value: await selectRoots(await this.#setFor(call, command), selection, run),
-      diagnostics: [],
-    });
+    const all = await includeRemoved(await this.#setFor(call, command), selection, run);
+    const set = call.take({ value: all && (await selectRoots(all, selection, run)), diagnostics: [] });
     const replan = (selected: readonly string[], applied: readonly RootPlan[] = []) =>
       planRoots({ ...set, selected }, { policies, applied }, run);
     return { first: await replan(set.selected), replan, policies };
@@ -270,8 +273,10 @@ export class LandformRoots {
   }
 
   #setFor(call: Call, command: string): RootSet | Promise<RootSet> {
-    const { directory, roots } = this.#set;
-    return [...roots.values()].some(({ unit }) => unit) ? openSet(call, directory, this.#options, command) : this.#set;
+    const { directory, roots, past } = this.#set;
+    // A root in Git's history may be a unit too.
+    const mayHaveUnits = [...roots.values()].some(({ unit }) => unit) || past?.renames.length || past?.removals.length;
+    return mayHaveUnits ? openSet(call, directory, this.#options, command) : this.#set;
   }
 
   async #policies(call: Call): Promise<Policies> {

@@ -32,7 +32,7 @@ function decodeEnd(attribute: Attribute | undefined, scope: Scope, diags: Diagno
   const endpoint = address === undefined ? undefined : parseMoveEndpoint(address);
   const isManaged = endpoint?.kind === "module" || endpoint?.address.resource.mode === "managed";
   if (root !== undefined && endpoint !== undefined && isManaged) return { root, endpoint };
-  const detail = `"${attribute.name}" must be a string with a root, a colon and the address of a module or a managed resource, such as "app:module.database".`;
+  const detail = `"${attribute.name}" must be a string with a root, a colon and the address of a module or a managed resource, such as "app:module.database". To rename a root, write only its two paths.`;
   diags.add(rootError(invalid, detail, attribute.expression.range));
   return undefined;
 }

@@ -3,19 +3,21 @@ import type { DiagnosticSink } from "@landform/diagnostics";
 import { rootError } from "../root.js";
 import type { RootMove } from "../root-move.js";
 import { type NamedRoot, pathOf } from "./path-patterns.js";
-import { rootName, rootsFileName } from "./roots-file.js";
+import { coversRoot, latestName } from "./resolve-renames.js";
+import { type RootsFile, rootName, rootsFileName } from "./roots-file.js";
 
 const invalid = "Invalid move between roots";
 
-/** The blocks with the full names of their roots. A block between two directories with instances holds for each instance. */
-export function resolveMoves(
-  blocks: readonly RootMove[],
-  roots: readonly NamedRoot[],
-  diags: DiagnosticSink,
-): readonly RootMove[] {
+type Blocks = Pick<RootsFile, "moves" | "renames" | "removals">;
+
+/**
+ * The blocks with the full and latest names of their roots. A block between two directories with instances holds for each
+ * instance. A block may start in a removed root, and one that ends in such a root is left out.
+ */
+export function resolveMoves(file: Blocks, roots: readonly NamedRoot[], diags: DiagnosticSink): readonly RootMove[] {
   const sources = new Set<string>();
-  return blocks
-    .flatMap((block) => resolveMove(block, roots, diags))
+  return file.moves
+    .flatMap((block) => resolveMove(block, file, roots, diags))
     .filter(({ from, range }) => {
       const source = `${from.root}:${formatMoveEndpoint(from.endpoint)}`;
       if (!sources.has(source)) return sources.add(source);
@@ -24,17 +26,30 @@ export function resolveMoves(
     });
 }
 
-function resolveMove(block: RootMove, roots: readonly NamedRoot[], diags: DiagnosticSink): readonly RootMove[] {
+function resolveMove(
+  block: RootMove,
+  { renames, removals }: Blocks,
+  roots: readonly NamedRoot[],
+  diags: DiagnosticSink,
+): readonly RootMove[] {
   const fail = (summary: string, detail: string): readonly RootMove[] => {
     diags.add(rootError(summary, detail, block.range));
     return [];
   };
-  const [from, to] = [rootName(block.from.root), rootName(block.to.root)];
+  const [from, to] = [latestName(rootName(block.from.root), renames), latestName(rootName(block.to.root), renames)];
+  const isRemoved = (name: string): boolean => removals.some((each) => coversRoot(each.from, name));
   const named = (name: string) => roots.filter((root) => root.name === name || pathOf(root) === name);
   const [sources, destinations] = [named(from), named(to)];
   const advice = `Write its path from the directory of ${rootsFileName}.`;
+  if (destinations.length === 0 && isRemoved(to)) return [];
+  if (destinations.length > 0 && sources.length === 0 && isRemoved(from))
+    return destinations.map(({ name }) => ({
+      ...block,
+      from: { ...block.from, root: from + name.slice(to.length) },
+      to: { ...block.to, root: name },
+    }));
   if (sources.length === 0) {
-    const detail = `There is no root "${from}". ${advice} If you have deleted it, restore its backend settings until the move has been applied. After that, delete this block too.`;
+    const detail = `There is no root "${from}". ${advice} If you have renamed or deleted it, add a moved or removed block for the whole root.`;
     return fail("Root not found", detail);
   }
   if (destinations.length === 0) return fail("Root not found", `There is no root "${to}". ${advice}`);

@@ -6,12 +6,15 @@ import { dialects, languageOf } from "@landform/dialect";
 import { type Attribute, type Block, contentOf, justAttributes, type Scope, traversalsIn } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { functionAccess } from "@landform/project";
-import { withSlashes } from "@landform/system";
 import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
-import type { RootMove } from "../root-move.js";
+import type { RootMove, RootRemoval, RootRename } from "../root-move.js";
 import { knownValue, textsOf } from "./literal-values.js";
 import { decodeMovedBlock } from "./moved-blocks.js";
+import { rootName } from "./root-name.js";
+import { checkDistinctRoots, decodeRemoval, decodeRename, namesWholeRoots } from "./whole-root-blocks.js";
+
+export { rootName };
 
 export const rootsFileName = "landform.roots.hcl";
 
@@ -22,6 +25,8 @@ export interface RootsFile {
   readonly locals: ReadonlyMap<string, Value>;
   readonly blocks: readonly RootBlock[];
   readonly moves: readonly RootMove[];
+  readonly renames: readonly RootRename[];
+  readonly removals: readonly RootRemoval[];
   /** The absolute paths that functions outside `root` blocks have read. */
   readonly filesRead: ReadonlySet<string>;
   readonly sources: ReadonlyMap<string, Uint8Array>;
@@ -43,6 +48,7 @@ const fileSchema = {
     { type: "root", labels: ["path"] },
     { type: "locals", labels: [] },
     { type: "moved", labels: [] },
+    { type: "removed", labels: [] },
   ],
 };
 const rootSchema = {
@@ -66,7 +72,8 @@ export function readRootsFile(directory: string, diags: DiagnosticSink, files: F
   const file = path.join(directory, rootsFileName);
   const bytes = readIfPresent(file, files, diags);
   if (bytes !== undefined) return parseRootsFile(bytes, file, diags);
-  return { exclude: [], locals: new Map(), blocks: [], moves: [], filesRead: new Set(), sources: new Map() };
+  const noBlocks = { blocks: [], moves: [], renames: [], removals: [] };
+  return { exclude: [], locals: new Map(), ...noBlocks, filesRead: new Set(), sources: new Map() };
 }
 
 export function parseRootsFile(bytes: Uint8Array, file: string, diags: DiagnosticSink): RootsFile {
@@ -79,12 +86,18 @@ export function parseRootsFile(bytes: Uint8Array, file: string, diags: Diagnosti
   const locals = evaluateLocals(ofType("locals"), scopeWith, diags);
   const scope = scopeWith({ local: objectValue(locals) });
   const roots = textsOf(attributes.get("roots"), scope, diags);
+  const ofRoots = ofType("moved").filter((block) => namesWholeRoots(block, scope));
+  const renames = ofRoots.flatMap((block) => decodeRename(block, scope, diags));
+  const removals = ofType("removed").flatMap((block) => decodeRemoval(block, scope, diags));
+  checkDistinctRoots([...renames, ...removals], diags);
   return {
     ...(roots && { roots }),
     exclude: textsOf(attributes.get("exclude"), scope, diags) ?? [],
     locals,
     blocks: [...byLabel(ofType("root"), rootName, diags)].map(([label, block]) => decodeBlock(label, block, diags)),
-    moves: ofType("moved").flatMap((block) => decodeMovedBlock(block, scope, diags)),
+    moves: ofType("moved").flatMap((block) => (ofRoots.includes(block) ? [] : decodeMovedBlock(block, scope, diags))),
+    renames,
+    removals,
     filesRead,
     sources: new Map([[file, parsed.source]]),
   };
@@ -107,11 +120,6 @@ export function scopesIn(directory: string, filesRead: Set<string>): ScopeWith {
   };
   const functions = functionTable({ dialect, baseDirectory: directory, pureOnly: true, ...functionAccess, files });
   return (variables) => ({ variables: new Map(Object.entries(variables)), functions, dialect });
-}
-
-/** `./a/b/` and `a/b` name the same root. */
-export function rootName(text: string): string {
-  return path.posix.normalize(withSlashes(text)).replace(/(?<=.)\/$/, "");
 }
 
 function readIfPresent(file: string, files: FileReader, diags: DiagnosticSink): Uint8Array | undefined {

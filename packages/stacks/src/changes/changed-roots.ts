@@ -2,7 +2,7 @@ import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
 import type { Reads } from "@landform/repository";
-import { ChangeIndex, FileTree, pathOf, readsOf, rootsFileName, settingsFiles } from "@landform/repository";
+import { ChangeIndex, coversRoot, FileTree, pathOf, readsOf, rootsFileName, settingsFiles } from "@landform/repository";
 import { isWithin } from "@landform/system";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
@@ -30,15 +30,21 @@ export interface ChangedRoots {
 export async function changedRoots(set: RootSet, revision: string): Promise<WithDiagnostics<ChangedRoots>> {
   try {
     const [first] = set.roots.values();
-    const changes = withoutGenerated(await gitChanges(set.directory, revision, first?.options.env ?? {}), set);
+    const env = first?.options.env ?? set.past?.env ?? {};
+    const changes = withoutGenerated(await gitChanges(set.directory, revision, env), set);
     if (changes.files.length === 0) return { value: { names: [], removed: [] }, diagnostics: [] };
     const removed = await removedRoots(set, changes);
     const { names, doubts, unread, ...unclear } = await findReaders(set, changes);
     const others = unread
       .filter((file) => !removed.some((name) => isWithin(file, path.join(changes.base, name))))
       .map((file) => path.relative(changes.base, file));
+    const { renames = [], removals = [] } = set.past ?? {};
+    const destroyed = [...set.roots.values()].flatMap(({ name, former }) => (former ? name : []));
+    const unexplained = removed.filter(
+      (name) => !destroyed.includes(name) && ![...renames, ...removals].some(({ from }) => coversRoot(from, name)),
+    );
     const diagnostics = [
-      ...warning("Roots have been removed", removed, (list) => `${list}. ${removalNote}`),
+      ...warning("Roots have been removed", unexplained, (list) => `${list}. ${removalNote}`),
       ...warning(
         "Changed files belong to no root",
         others,
@@ -51,7 +57,10 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
       ),
     ];
     const isOwn = (file: string): boolean => definesRoot(file) && !file.startsWith(`..${path.sep}`);
-    return { value: { names, removed, unread: others.filter(isOwn), ...unclear }, diagnostics };
+    return {
+      value: { names: [...names, ...destroyed], removed, unread: others.filter(isOwn), ...unclear },
+      diagnostics,
+    };
   } catch (error) {
     if (!(error instanceof GitFailure)) throw error;
     const detail = `The changes since "${revision}" cannot be listed: ${error.message}\n\nRun in a Git repository that has this revision. In a shallow clone, fetch it first, and for a range with three dots also the history back to the merge base.`;
@@ -68,7 +77,7 @@ function withoutGenerated(changes: GitChanges, { stacks }: RootSet): GitChanges 
 async function findReaders(set: RootSet, changes: GitChanges) {
   const tree = new FileTree();
   const limiter = new Limiter(defaultRootParallelism);
-  const roots = [...set.roots.values()];
+  const roots = [...set.roots.values()].filter(({ former }) => former === undefined);
   const readers = await Promise.all(
     roots.map((root) => limiter.run(async () => ({ root, reads: await readsOf(root, tree) }))),
   );

@@ -33,26 +33,15 @@ export class GitFailure extends Error {}
 const workingFiles = /(?:^|\/)(?:\.terraform\/|\.terragrunt-(?:cache|stack)\/|[^/]*\.tfstate[^/]*(?:\/|$))/;
 const installedFiles = /(?:^|\/)(?:node_modules\/|\.terraform\.lock\.hcl$)/;
 
-type Git = (args: readonly string[], options?: { env?: Environment; input?: string }) => Promise<string>;
+export type Git = (args: readonly string[], options?: { env?: Environment; input?: string }) => Promise<string>;
 
 /** `revision` may also be `A...B`, which stands for the merge base, or `A..B`. Rejects with a `GitFailure`. */
 export async function gitChanges(directory: string, revision: string, env: Environment): Promise<GitChanges> {
   const base = await realpath(directory);
-  const git: Git = async (args, options) => {
-    const result = await runGit(args, {
-      directory: base,
-      input: options?.input,
-      env: { ...env, ...options?.env },
-    });
-    if (result.kind === "notStarted") throw new GitFailure("git could not be started.");
-    if (result.exitCode !== 0)
-      throw new GitFailure(result.stderr.trim() || "The revisions have no common ancestor here.");
-    return result.stdout;
-  };
+  const git = gitIn(base, env);
   const top = path.resolve(base, (await git(["rev-parse", "--show-cdup"])).trim());
-  const [, from = revision, dots, to = ""] = /^(.*?)(\.\.\.?)(.*)$/.exec(revision) ?? [];
-  const ends = ["--end-of-options", from || "HEAD", to || "HEAD"];
-  const start = dots === "..." ? (await git(["merge-base", ...ends])).trim() : from || "HEAD";
+  const { to } = endsOf(revision);
+  const start = await startOf(git, revision);
   const [untracked, ignored, ...differences] = await Promise.all([
     git(["ls-files", "--others", "--exclude-standard", "--full-name", "-z", "--", ":/"]),
     git(["ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "--full-name", "-z", "--", ":/"]),
@@ -79,6 +68,28 @@ export async function gitChanges(directory: string, revision: string, env: Envir
       return path.join(target, "tree", path.relative(top, base));
     },
   };
+}
+
+/** A function that runs Git in `directory`, and rejects with a `GitFailure`. */
+export function gitIn(directory: string, env: Environment): Git {
+  return async (args, options) => {
+    const result = await runGit(args, { directory, input: options?.input, env: { ...env, ...options?.env } });
+    if (result.kind === "notStarted") throw new GitFailure("git could not be started.");
+    if (result.exitCode !== 0)
+      throw new GitFailure(result.stderr.trim() || "The revisions have no common ancestor here.");
+    return result.stdout;
+  };
+}
+
+/** The revision at which a range starts. */
+export async function startOf(git: Git, revision: string): Promise<string> {
+  const { from, dots, to } = endsOf(revision);
+  return dots === "..." ? (await git(["merge-base", "--end-of-options", from, to || "HEAD"])).trim() : from;
+}
+
+function endsOf(revision: string) {
+  const [, from = revision, dots, to = ""] = /^(.*?)(\.\.\.?)(.*)$/.exec(revision) ?? [];
+  return { from: from || "HEAD", dots, to };
 }
 
 async function difference(git: Git, revisions: readonly string[]) {

@@ -32,7 +32,10 @@ export function definesRoot(file: string): boolean {
 }
 
 /** The names of the roots that the revision had and the working tree lacks. Rejects with a `GitFailure`. */
-export async function removedRoots(set: RootSet, changes: GitChanges): Promise<readonly string[]> {
+export async function removedRoots(
+  set: Pick<RootSet, "roots" | "stacks">,
+  changes: GitChanges,
+): Promise<readonly string[]> {
   const { base, files, deleted } = changes;
   const readsFiles = (directory: string): boolean => callsFileFunction(textOfFile(path.join(directory, rootsFileName)));
   const ofStacks = [...new Set([...(set.stacks?.components.values() ?? [])].flatMap(({ madeFrom }) => madeFrom))];
@@ -72,7 +75,8 @@ export async function removedRoots(set: RootSet, changes: GitChanges): Promise<r
   const ignored = new DiagnosticList();
   const directories = usableDirectories(base, listDirectories(base, readRootsFile(base, ignored), ignored), set.stacks);
   const now = rootsIn(base, { directories }, () => false);
-  const present = new Set([...set.roots.keys(), ...now.flatMap((root) => [root.name, pathOf(root)])]);
+  const kept = [...set.roots.values()].flatMap(({ name, former }) => (former ? [] : name));
+  const present = new Set([...kept, ...now.flatMap((root) => [root.name, pathOf(root)])]);
   // A sparse checkout lacks directories that have not changed.
   const isCheckedOut = (directory: string): boolean =>
     existsSync(directory) || files.some((file) => isWithin(file, directory));

@@ -19,7 +19,7 @@ export interface LinkedRoot extends LoadedRoot {
 }
 
 /** Loaded roots with their dependencies, which may have cycles. */
-export interface LinkedRoots extends Pick<RootSet, "directory" | "chdir" | "moves" | "sources"> {
+export interface LinkedRoots extends Pick<RootSet, "directory" | "chdir" | "moves" | "past" | "stacks" | "sources"> {
   readonly roots: ReadonlyMap<string, LinkedRoot>;
   readonly graph: Graph<string>;
   /** The root whose state is at `location`. */
@@ -46,9 +46,9 @@ export async function linkRoots(
   const graph = graphOf([...roots.keys()], (name) => roots.get(name)?.dependsOn ?? []);
   const inFile = loaded.flatMap(({ settings }) => [...(settings.variables?.keys() ?? [])]);
   const problems = unusedVariables(new Set([...names, ...inFile]), loaded);
-  const { directory, chdir, moves, sources } = set;
+  const { directory, chdir, moves, past, stacks, sources } = set;
   run.report(undefined, problems, sources);
-  return hasErrors(problems) ? undefined : { directory, chdir, moves, sources, roots, graph, ...states };
+  return hasErrors(problems) ? undefined : { directory, chdir, moves, past, stacks, sources, roots, graph, ...states };
 }
 
 /** Connect loaded roots. They may declare dependencies on roots that are not among them. */
@@ -63,7 +63,9 @@ export function linkLoaded(
 }
 
 /** The dependencies that are known without loading a root. */
-export function declaredDependencies({ settings: { dependsOn, ignored, inputs } }: Root): readonly string[] {
+export function declaredDependencies({ former, settings: { dependsOn, ignored, inputs } }: Root): readonly string[] {
+  // The inputs of a removed root may come from roots that are gone too.
+  if (former) return dependsOn;
   return [...dependsOn.filter((other) => !ignored?.includes(other)), ...inputs.map((input) => input.root)];
 }
 
@@ -121,7 +123,7 @@ function link(
     ...root.diagnostics,
     ...unresolvedWarnings(name, found),
     ...unmatchedWarnings(purpose === "graph" ? unmatched : []),
-    ...wiringErrors(root, roots),
+    ...(root.former ? [] : wiringErrors(root, roots)),
   ];
   const hasUnknownLinks = root.isPartial === true || found.some(({ location }) => location === undefined);
   const readsOtherStates = unmatched.length > 0;

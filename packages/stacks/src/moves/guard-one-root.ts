@@ -4,11 +4,20 @@ import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { Project } from "@landform/project";
 import { readRootsFile, rootName } from "@landform/repository";
+import { isEmptyState } from "@landform/state";
 import { mergeEnvironments } from "@landform/system";
 import { openRoots } from "../open-roots.js";
+import { defaultRootParallelism } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";
-import { destinationProblems, sourceProblems, touchedDestinations, uncheckedMove } from "./guard-moves.js";
-import { readState } from "./read-state.js";
+import {
+  destinationProblems,
+  managedChanges,
+  sourceProblems,
+  touchedDestinations,
+  uncheckedMove,
+} from "./guard-moves.js";
+import { MoveStates } from "./move-states.js";
+import { pendingRenameError, uncheckedError, unmovedSourceProblems } from "./pending-renames.js";
 
 /** The plan of a root that runs without the others. */
 export interface LonePlan {
@@ -23,14 +32,14 @@ export interface LonePlan {
 
 /**
  * Errors if the plan creates or destroys an object whose move between roots is pending. The other roots are opened only
- * if it does so at the destination of a move.
+ * if it does so at the destination of a move, or if it starts from the empty state of a renamed root.
  */
 export async function guardOneRoot(
   { plan, project, directory, base, signal }: LonePlan,
   options: Pick<RootsOptions, "project" | "dialect" | "program">,
 ): Promise<readonly Diagnostic[]> {
   const diags = new DiagnosticList();
-  const { moves: blocks } = readRootsFile(base, diags);
+  const { moves: blocks, renames } = readRootsFile(base, diags);
   if (diags.hasErrors) return diags.items;
   const [, dataDirectory = project.env.TF_DATA_DIR, instance] =
     /^(.*)[\\/]instances[\\/]([^\\/]+)[\\/]?$/.exec(project.env.TF_DATA_DIR ?? "") ?? [];
@@ -39,15 +48,24 @@ export async function guardOneRoot(
     const [, place, named] = /^(.+)@([^/]+)$/.exec(name) ?? [];
     return isHere(name) || (place !== undefined && isHere(place) && (instance ?? named) === named);
   };
-  const problems = sourceProblems(
-    plan,
-    blocks.filter(({ from }) => isOwn(from.root)),
-  );
+  // The directory of a renamed instance lives on, so only a run of that very instance counts.
+  const isOldRoot = (from: string, to: string): boolean =>
+    isHere(from) ? !isHere(to.replace(/@[^/]+$/, "")) : instance !== undefined && isOwn(from);
+  const ended = renames.flatMap((block) => (isOldRoot(block.from, block.to) ? { ...block, block } : []));
+  const problems = [
+    ...unmovedSourceProblems(plan, ended),
+    ...sourceProblems(
+      plan,
+      blocks.filter(({ from }) => isOwn(from.root)),
+    ),
+  ];
+  const startsEmpty = isEmptyState(plan.previousRunState) && managedChanges(plan).length > 0;
+  const renamed = startsEmpty ? renames.find(({ to }) => isOwn(to)) : undefined;
   const [touched] = touchedDestinations(
     plan,
     blocks.filter(({ to }) => isOwn(to.root)),
   );
-  if (problems.length > 0 || touched === undefined) return problems;
+  if (problems.length > 0 || (touched ?? renamed) === undefined) return problems;
   const { value: set } = await openRoots({
     ...options,
     directory: base,
@@ -59,11 +77,21 @@ export async function guardOneRoot(
     units: { command: "output", args: [], print() {}, signal },
   });
   const { moves = [] } = set;
-  if (set.roots.size === 0) return [uncheckedMove(touched, touched.from.root)];
-  const stateOf = async (name: string) => {
-    const root = set.roots.get(name);
-    return root && (await readState(root, { lock: false, lockTimeoutMs: 0, signal })).value?.state;
-  };
+  const advice = 'The roots cannot be read: run "landform plan -all" in the directory of this file to see why.';
+  if (set.roots.size === 0 && renamed) return [uncheckedError({ ...renamed, block: renamed }, advice)];
+  if (set.roots.size === 0 && touched) return [uncheckedMove(touched, touched.from.root)];
+  const states = new MoveStates(set, {
+    lock: false,
+    lockTimeoutMs: 0,
+    signal,
+    rootParallelism: defaultRootParallelism,
+  });
+  for (const name of renamed ? [...set.roots.keys()].filter(isOwn) : []) {
+    const { value: pending, diagnostics } = await states.pendingRename(name, plan.previousRunState);
+    if (pending) return [pendingRenameError(pending, pending.commit === undefined)];
+    if (diagnostics.length > 0) return diagnostics;
+  }
+  const stateOf = (name: string) => states.of(name);
   const own = moves.filter(({ to }) => isOwn(to.root));
   return destinationProblems(touchedDestinations(plan, own), { moves, stateOf, isIncluded: () => false });
 }

@@ -1,4 +1,5 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
+import type { Value } from "@landform/cty";
 import { addToGroup, groupBy } from "@landform/diagnostics";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { ObjectMove, Place } from "../root-move.js";
@@ -24,9 +25,29 @@ interface Pair {
 const isTag = (value: string): boolean => /^(?:tags|tags_all|(?:\w+_)?labels)\0/.test(value);
 const isText = (value: string): boolean => /\0string ./s.test(value);
 
+/** The path of a text that says which object this is, such as `name`, `bucket` or `db_identifier`. */
+const identifying = /(?:^|[\0_])(?:name|id|identifier|bucket|name_prefix)\0$/;
+const naming = /(?:^|[\0_])(?:name|identifier|bucket)\0$/;
+
+/**
+ * Whether a stored and a planned object at the same address are one, although a provider may store values in another form than it
+ * plans them. No name or ID differs. And they have the same name, or one value differs and another text is the same, or none differs.
+ */
+export function isSameObject(stored: Value, planned: Value): boolean {
+  const old = leavesOf(stored).known;
+  const leaves = [...leavesOf(planned).known].filter(([value]) => !isTag(value));
+  const differing = leaves.flatMap(([value, leaf]) => (old.has(value) ? [] : leaf));
+  const sharedTexts = leaves.flatMap(([value, leaf]) => (old.has(value) && isText(value) ? leaf : []));
+  const storedPaths = new Set([...old.values()].flatMap(({ path, text }) => (text === "" ? [] : path)));
+  if (differing.some(({ path }) => identifying.test(path) && storedPaths.has(path))) return false;
+  const mostDiffering = sharedTexts.length > 0 ? 1 : 0;
+  return differing.length <= mostDiffering || sharedTexts.some(({ path }) => naming.test(path));
+}
+
 /**
  * The destroyed and created objects in different roots that look like one: the old one has all that is known of the new
- * one, they share a name or a string argument, and neither has another partner that fits as well.
+ * one and they share a name or a string argument, or they have one address and `isSameObject` holds. Neither has another partner
+ * that fits as well.
  */
 export function likelyPairs(
   deleted: readonly PlannedObject[],
@@ -37,6 +58,7 @@ export function likelyPairs(
     .filter(({ address }) => types.has(address.resource.type))
     .map((each) => candidate(each, "before"));
   const byType = groupBy(olds, ({ type }) => type);
+  const byAddress = groupBy(olds, ({ address }) => formatAbsResourceInstance(address));
   const byValue = new Map<string, Candidate[]>();
   for (const old of olds) for (const value of old.values) addToGroup(byValue, `${old.type} ${value}`, old);
   const pairs = created
@@ -48,8 +70,13 @@ export function likelyPairs(
         .map((value) => byValue.get(`${to.type} ${value}`) ?? [])
         .sort((a, b) => a.length - b.length);
       const hasText = required.some(isText);
-      return fewest
-        .filter((from) => (hasText || hasSameName(from, to)) && required.every((value) => from.values.has(value)))
+      const alike = fewest.filter(
+        (from) => (hasText || hasSameName(from, to)) && required.every((value) => from.values.has(value)),
+      );
+      const atSameAddress = (byAddress.get(formatAbsResourceInstance(to.address)) ?? []).filter((from) =>
+        isSameObject(from.planned.change.before, to.planned.change.after),
+      );
+      return [...new Set([...alike, ...atSameAddress])]
         .filter((from) => instanceOf(from) === instanceOf(to) || !instanceOf(from) || !instanceOf(to))
         .map((from): Pair => ({ from, to, score: scoreOf(from, to) }));
     });
@@ -70,13 +97,14 @@ function instanceOf({ root }: Place): string | undefined {
   return /@([^/]+)$/.exec(root)?.[1];
 }
 
-/** The same address counts most, then the same name, then the same tags, then how close the roots are. */
+/** The same address counts most, then the same name, then the same arguments, then the same tags, then how close the roots are. */
 function scoreOf(from: Candidate, to: Candidate): number {
   const [a, b] = [from.root.split("/"), to.root.split("/")];
   const differing = a.findIndex((step, index) => step !== b[index]);
   const signs = [
     formatAbsResourceInstance(from.address) === formatAbsResourceInstance(to.address),
     hasSameName(from, to),
+    [...to.values].every((value) => isTag(value) || from.values.has(value)),
     [...to.values].every((value) => from.values.has(value)),
   ];
   return signs.reduce((sum, sign) => sum * 2 + Number(sign), 0) * 1000 + (differing < 0 ? a.length : differing);

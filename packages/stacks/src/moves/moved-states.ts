@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, configResourceOf, formatAbsResource, formatConfigResource } from "@landform/addrs";
 import { addToGroup, invariant } from "@landform/diagnostics";
-import type { InstanceState, ResourceState, State, StoredObject } from "@landform/state";
+import { emptyState, type InstanceState, type ResourceState, type State, type StoredObject } from "@landform/state";
 import type { ObjectMove, Place } from "../root-move.js";
 import { isManaged } from "./follow-moves.js";
 
@@ -35,6 +35,43 @@ export function copyObjects(states: States, moves: readonly ObjectMove[]) {
     copied.set(to.root, { ...state, resources });
   }
   return { states: copied, conflicts };
+}
+
+/** The states after whole roots have been renamed. A destination keeps the objects that an interrupted rename has copied. */
+export function withRenames(
+  states: States,
+  renames: readonly { readonly from: string; readonly to: string }[],
+): States {
+  const renamed = new Map(states);
+  for (const { from, to } of renames) {
+    const [source, destination] = [states.get(from), states.get(to)];
+    invariant(source !== undefined && destination !== undefined, "a rename is between known states");
+    renamed.set(from, emptyState).set(to, hasObjects(destination) ? destination : source);
+  }
+  return renamed;
+}
+
+export function hasObjects(state: State): boolean {
+  return managedObjects(state).length > 0;
+}
+
+/** Whether `state` has every managed object of `other`, at any address. */
+export function holdsObjectsOf(state: State, other: State): boolean {
+  const identities = (each: State) => managedObjects(each).map(({ type, object }) => `${type} ${identityOf(object)}`);
+  const held = new Set(identities(state));
+  return identities(other).every((each) => held.has(each));
+}
+
+function managedObjects({ resources }: State) {
+  return [...resources.values()]
+    .filter(({ resource }) => resource.mode === "managed")
+    .flatMap(({ resource: { type }, instances }) =>
+      [...instances.values()].flatMap(objectsOf).map((object) => ({ type, object })),
+    );
+}
+
+function objectsOf({ current, deposed }: InstanceState): readonly StoredObject[] {
+  return [...(current ? [current] : []), ...deposed.values()];
 }
 
 /** The state of `root` without the objects that leave it. It is the same state if none does. */
@@ -78,8 +115,7 @@ function withDependencies(instance: InstanceState, rename: (name: string) => rea
 }
 
 function holdsAll(present: InstanceState, arriving: InstanceState): boolean {
-  const identities = ({ current, deposed }: InstanceState) =>
-    [...(current ? [current] : []), ...deposed.values()].map(identityOf);
+  const identities = (instance: InstanceState) => objectsOf(instance).map(identityOf);
   return identities(arriving).every((each) => identities(present).includes(each));
 }
 

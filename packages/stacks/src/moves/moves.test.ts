@@ -223,7 +223,7 @@ describe("a moved block of the roots file", () => {
     await expect(planAlone("db")).rejects.toThrow("may be pending");
     rmSync(path.join(directory, "app"), { recursive: true });
     await expect(planAlone("db")).rejects.toThrow("may be pending");
-    await expect(plan()).rejects.toThrow("restore its backend settings");
+    await expect(plan()).rejects.toThrow("add a moved or removed block for the whole root");
   });
 
   it("lets a new environment be created", async () => {

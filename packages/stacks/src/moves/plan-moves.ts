@@ -4,12 +4,19 @@ import { hideKeys, type PlanRequest, type Project } from "@landform/project";
 import type { State } from "@landform/state";
 import type { LinkedRoots } from "../link/link-roots.js";
 import { type RootsRun, rootError } from "../root.js";
-import type { ObjectMove, Transfer } from "../root-move.js";
+import type { Giver, ObjectMove, Transfer } from "../root-move.js";
 import { lostArrivals, undeclaredDestinations, withArrivals } from "./check-arrivals.js";
-import { formatPlace, isManaged, type PendingObject, pendingObjects } from "./follow-moves.js";
+import { addressesIn, formatPlace, isManaged, type PendingObject, pendingObjects } from "./follow-moves.js";
 import { destinationProblems, sourceProblems, touchedDestinations } from "./guard-moves.js";
-import { copyObjects, withoutLeaving } from "./moved-states.js";
-import { type ReadState, readState } from "./read-state.js";
+import { MoveStates } from "./move-states.js";
+import { copyObjects, withoutLeaving, withRenames } from "./moved-states.js";
+import {
+  keptSourceProblems,
+  type PendingRename,
+  pendingRenameError,
+  unmovedSourceProblems,
+} from "./pending-renames.js";
+import type { ReadState } from "./read-state.js";
 
 /** What the `moved` blocks of the roots file mean for the plans of one round. */
 export interface PlannedMoves {
@@ -20,75 +27,115 @@ export interface PlannedMoves {
   readonly requestOf: (root: string, project: Project) => Pick<PlanRequest, "priorState" | "checkMoves">;
 }
 
-/** Find the objects that move between the roots `among`. The plans of all other moves are only guarded. */
-export async function planMoves(set: LinkedRoots, among: ReadonlySet<string>, run: RootsRun): Promise<PlannedMoves> {
-  const { moves = [] } = set;
+type Read = Map<string, (ReadState & { readonly commit?: string | undefined }) | undefined>;
+
+/**
+ * Find the states and objects that move between the `selected` roots, or to them from roots in Git's history. The plans of all
+ * other moves are only guarded, and without `mayMove` that holds for all. Roots are renamed first, and then objects move.
+ */
+export async function planMoves(
+  set: LinkedRoots,
+  selected: readonly string[],
+  mayMove: boolean,
+  run: RootsRun,
+): Promise<PlannedMoves> {
+  const { moves = [], past: { formerNames = [] } = {} } = set;
+  const among = new Set(mayMove ? selected : []);
+  const stored = new MoveStates(set, run);
   const problems = new Map<string, Diagnostic[]>();
   const add = (root: string, found: readonly Diagnostic[]): void => {
     for (const each of found) addToGroup(problems, root, each);
   };
-  const readRoot = (name: string, lock: boolean) => {
-    const root = set.roots.get(name);
-    invariant(root !== undefined, "a move is between roots of the set");
-    return readState(root, { ...run, lock });
-  };
-  const read = new Map<string, ReadState | undefined>();
+  const read: Read = new Map();
   const limiter = new Limiter(run.rootParallelism);
-  const readAll = async (names: readonly string[]): Promise<void> => {
+  const readAll = async (names: readonly string[], allowed = among): Promise<void> => {
     const readOne = async (name: string): Promise<void> => {
-      const { value, diagnostics } = await readRoot(name, run.lock);
+      const { value, diagnostics } = await stored.ofPresent(name, run.lock);
       read.set(name, value);
       add(name, diagnostics);
     };
-    const wanted = new Set(names.filter((name) => among.has(name) && !read.has(name)));
+    const wanted = new Set(names.filter((name) => allowed.has(name) && !read.has(name)));
     await Promise.all([...wanted].map((name) => limiter.run(() => readOne(name))));
   };
 
+  const renamed = [...new Set(formerNames.map(({ to }) => to))];
+  await readAll(renamed, new Set(selected));
+  const renames: PendingRename[] = [];
+  for (const name of renamed) {
+    const own = read.get(name);
+    const { value: rename, diagnostics = [] } = own ? await stored.pendingRename(name, own.state) : {};
+    add(name, diagnostics);
+    if (rename === undefined) continue;
+    const isPresent = rename.commit === undefined;
+    if (!mayMove || (isPresent && !among.has(rename.from))) add(name, [pendingRenameError(rename, isPresent)]);
+    else {
+      renames.push(rename);
+      read.set(rename.from, { ...rename.source, commit: rename.commit });
+    }
+  }
+
   await readAll(moves.map(({ from }) => from.root));
-  const found = [...among].flatMap((name) => {
-    const [source, diags] = [read.get(name), new DiagnosticList()];
-    const objects = source ? pendingObjects(name, source.state, moves, diags) : [];
+  for (const name of new Set(moves.flatMap(({ from, to }) => (among.has(to.root) ? from.root : [])))) {
+    const source = set.roots.has(name) ? undefined : await stored.ofRemoved(name, false);
+    if (source?.commit !== undefined) read.set(name, source);
+  }
+  const statesNow = () =>
+    withRenames(new Map([...read].flatMap(([name, each]) => (each ? [[name, each.state]] : []))), renames);
+  const found = [...(mayMove ? statesNow() : [])].flatMap(([name, state]) => {
+    const diags = new DiagnosticList();
+    const objects = pendingObjects(name, state, moves, diags);
     add(name, diags.items);
     return objects;
   });
   await readAll(found.map(({ to }) => to.root));
   const pending = found.filter(({ to }) => read.get(to.root) !== undefined);
-  const involved = new Set(pending.flatMap(({ from, to }) => [from.root, to.root]));
-  const before = new Map([...read].flatMap(([name, each]) => (each && involved.has(name) ? [[name, each.state]] : [])));
-  const { states, conflicts } = copyObjects(before, pending);
+  const routes = [...renames, ...pending.map(({ from, to }) => ({ from: from.root, to: to.root }))];
+  const involved = new Set(routes.flatMap(({ from, to }) => [from, to]));
+  const { states, conflicts } = copyObjects(new Map([...statesNow()].filter(([name]) => involved.has(name))), pending);
   const arrivals = groupBy(pending, ({ to }) => to.root);
-  for (const [name, objects] of arrivals) add(name, await arrivalProblems(name, objects, conflicts, read));
+  for (const [name, objects] of arrivals) add(name, arrivalProblems(name, objects, conflicts, read));
+  for (const [name, own] of groupBy(routes, ({ to }) => to))
+    add(name, await encryptionWarnings(name, [...new Set(own.map(({ from }) => from))], read));
+  const allArrivals = (name: string): readonly ObjectMove[] => [
+    ...renames.filter(({ to }) => to === name).flatMap(objectsOf),
+    ...(arrivals.get(name) ?? []).map(({ from, to }) => ({ from, to })),
+  ];
 
   // Other roots are being planned by then, and hold their locks.
-  const stateOf = async (name: string): Promise<State | undefined> => (await readRoot(name, false)).value?.state;
-  const isIncluded = (name: string): boolean => read.get(name) !== undefined;
+  const stateOf = (name: string): Promise<State | undefined> => stored.of(name);
+  const isIncluded = (name: string): boolean => mayMove && read.get(name) !== undefined;
   return {
     diagnosticsOf: (name) => problems.get(name) ?? [],
     transferOf(name) {
       const { version, project } = read.get(name) ?? {};
-      const own = (arrivals.get(name) ?? []).map(({ from, to }) => ({ from, to }));
-      const partners = pending.flatMap(({ from, to }) =>
-        from.root === name ? to.root : to.root === name ? from.root : [],
-      );
-      return version && involved.has(name)
-        ? { version, partners: [...new Set(partners)], arrivals: own, project }
-        : undefined;
+      if (version === undefined || !involved.has(name)) return undefined;
+      const partners = [...new Set(routes.flatMap(({ from, to }) => (from === name ? to : to === name ? from : [])))];
+      const givers = partners.flatMap((partner) => giverOf(partner, read));
+      const renamedFrom = renames.find(({ to }) => to === name)?.from;
+      return {
+        version,
+        partners,
+        arrivals: allArrivals(name),
+        project,
+        renamedFrom,
+        ...(givers.length > 0 && { givers }),
+      };
     },
-    notesOf: (name) => movesNotes(name, pending),
+    notesOf: (name) => [...renameNotes(name, renames), ...movesNotes(name, pending)],
     requestOf(name, project) {
-      const [state, own] = [states.get(name), arrivals.get(name) ?? []];
-      const [leaving, entering] = [
-        moves.filter(({ from }) => from.root === name),
-        moves.filter(({ to }) => to.root === name),
-      ];
-      if (leaving.length + entering.length === 0) return {};
+      const state = states.get(name);
+      const leaving = moves.filter(({ from }) => from.root === name);
+      const entering = moves.filter(({ to }) => to.root === name);
+      const ended = formerNames.filter(({ from }) => from === name);
+      if (state === undefined && leaving.length + entering.length + ended.length === 0) return {};
       return {
         priorState: state && withoutLeaving(name, state, pending),
         checkMoves: async (plan) => ({
-          value: withArrivals(plan, own),
+          value: withArrivals(plan, allArrivals(name)),
           diagnostics: [
+            ...(state ? keptSourceProblems(plan, ended) : unmovedSourceProblems(plan, ended)),
             ...sourceProblems(plan, leaving),
-            ...lostArrivals(name, { project, plan }, own),
+            ...lostArrivals(name, { project, plan }, arrivals.get(name) ?? []),
             ...(await destinationProblems(touchedDestinations(plan, entering), { moves, stateOf, isIncluded })),
           ],
         }),
@@ -97,13 +144,26 @@ export async function planMoves(set: LinkedRoots, among: ReadonlySet<string>, ru
   };
 }
 
+function objectsOf({ from, to, source }: PendingRename): readonly ObjectMove[] {
+  return addressesIn(source.state)
+    .map((address) => ({ from: { root: from, address }, to: { root: to, address } }))
+    .filter(isManaged);
+}
+
+function giverOf(name: string, read: Read): readonly Giver[] {
+  const found = read.get(name);
+  return found?.commit === undefined
+    ? []
+    : [{ name, commit: found.commit, version: found.version, project: found.project }];
+}
+
 /** What can be said about the `objects` that arrive in a root before it is planned. */
-async function arrivalProblems(
+function arrivalProblems(
   name: string,
   objects: readonly PendingObject[],
   conflicts: readonly ObjectMove[],
-  read: ReadonlyMap<string, ReadState | undefined>,
-): Promise<readonly Diagnostic[]> {
+  read: Read,
+): readonly Diagnostic[] {
   const project = read.get(name)?.project;
   invariant(project !== undefined, "objects arrive only in a state that has been read");
   const problems = [...undeclaredDestinations([...new Set(objects.map(({ block }) => block))], project)];
@@ -113,17 +173,33 @@ async function arrivalProblems(
     const detail = `${from} cannot move to ${to}, because another object is there or moves there. Choose a free address, or remove one of the two from its state with "state rm".`;
     problems.push(rootError("Destination of a move is taken", detail, conflict.block.range));
   }
-  if (await isEncrypted(project)) return problems;
-  for (const source of new Set(objects.map(({ from }) => from.root))) {
+  return problems;
+}
+
+async function encryptionWarnings(
+  name: string,
+  sources: readonly string[],
+  read: Read,
+): Promise<readonly Diagnostic[]> {
+  const warnings: Diagnostic[] = [];
+  if (await isEncrypted(read.get(name)?.project)) return warnings;
+  for (const source of sources) {
     if (!(await isEncrypted(read.get(source)?.project))) continue;
     const detail = `The state of ${source} is encrypted, and that of ${name} is not. To keep the moved objects encrypted, set up encryption in ${name} before you apply.`;
-    problems.push({ severity: "warning", summary: "Objects move to a state without encryption", detail });
+    warnings.push({ severity: "warning", summary: "Objects move to a state without encryption", detail });
   }
-  return problems;
+  return warnings;
 }
 
 async function isEncrypted(project: Project | undefined): Promise<boolean> {
   return (await project?.encryption())?.value?.state !== undefined;
+}
+
+function renameNotes(name: string, renames: readonly PendingRename[]): readonly string[] {
+  return renames.flatMap(({ from, to }) => {
+    if (to === name) return `This root was ${from}, whose state moves here.`;
+    return from === name ? `This root is now ${to}, and its state moves there.` : [];
+  });
 }
 
 function movesNotes(name: string, pending: readonly ObjectMove[]): readonly string[] {

@@ -36,6 +36,21 @@ describe("proposeMoves", () => {
     { name: "other tags", lines: ["- a:t.x n=1 tags=a", "+ b:t.x n=1 tags=b"], want: ["a:t.x b:t.x"] },
     { name: "a new name and nothing else", lines: ["- a:t.x", "+ b:t.y"], want: [] },
     { name: "another argument", lines: ["- a:t.x n=1", "+ b:t.x n=2"], want: [] },
+    { name: "the same name", lines: ["- a:t.x name=n p=1 q=1", "+ b:t.x name=n p=2 q=2"], want: ["a:t.x b:t.x"] },
+    { name: "one value in another form", lines: ["- a:t.x k=1 p=a", "+ b:t.x k=1 p=A"], want: ["a:t.x b:t.x"] },
+    { name: "two other values", lines: ["- a:t.x k=1 p=1 q=1", "+ b:t.x k=1 p=2 q=2"], want: [] },
+    { name: "another name", lines: ["- a:t.x k=1 name=n", "+ b:t.x k=1 name=m"], want: [] },
+    {
+      name: "the same name in another network",
+      lines: ["- a:t.x name=n vpc_id=1", "+ b:t.x name=n vpc_id=2"],
+      want: [],
+    },
+    { name: "another address and value", lines: ["- a:t.x name=n p=1", "+ b:t.y name=n p=2"], want: [] },
+    {
+      name: "an exact match beside a near one",
+      lines: ["- a:t.x name=n p=1", "+ b:t.x name=n p=2", "+ c:t.x name=n p=1"],
+      want: ["a:t.x c:t.x"],
+    },
     { name: "two equal destinations", lines: ["- a:t.x", "+ b:t.x", "+ c:t.x"], want: [] },
     { name: "a rename in each root", lines: ["- a:t.x n=1", "+ a:t.y n=1", "- b:t.x n=1", "+ b:t.y n=1"], want: [] },
     {

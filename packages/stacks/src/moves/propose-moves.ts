@@ -26,7 +26,7 @@ export interface ProposedMoves {
   readonly destroyed: readonly string[];
 }
 
-/** The `moved` blocks for the objects that these plans destroy in one root and create in another. */
+/** The `moved` blocks for the objects that these plans destroy in one root and create in another, and for renamed roots. */
 export function proposeMoves(roots: readonly RootPlan[]): ProposedMoves {
   const { blocks, lost } = findBlocks(roots);
   const projects = new Map(roots.map(({ name, shown }) => [name, shown?.project]));
@@ -34,9 +34,11 @@ export function proposeMoves(roots: readonly RootPlan[]): ProposedMoves {
     const project = projects.get(object.root);
     return project ? hideKeys(formatPlace(object), project) : formatPlace(object);
   };
+  const renames = roots.flatMap(({ likelyRename }) => likelyRename ?? []);
+  const ofRoots = new Map(renames.map(({ block }) => [block.from, block]));
   return {
-    blocks: blocks.map(({ from, to }) => ({ from: formatEnd(from), to: formatEnd(to) })),
-    kept: objectsIn(roots, "delete").length - lost.length,
+    blocks: [...ofRoots.values(), ...blocks.map(({ from, to }) => ({ from: formatEnd(from), to: formatEnd(to) }))],
+    kept: renames.reduce((sum, { count }) => sum + count, objectsIn(roots, "delete").length - lost.length),
     destroyed: lost.map(shown),
   };
 }
@@ -83,11 +85,15 @@ function findBlocks(roots: readonly RootPlan[]) {
   return { blocks, lost: deleted.filter((each) => lost.has(formatPlace(each))) };
 }
 
-/** The plans, with a note in each root that seems to create what another destroys. `chdir` leads to the roots file. */
+/** The plans, with a note in each root that seems to create what another destroys or has left. `chdir` leads to the roots file. */
 export function withMovesHints(roots: readonly RootPlan[], chdir = "."): readonly RootPlan[] {
   const { blocks } = findBlocks(roots);
   const command = `landform${chdir === "." ? "" : ` -chdir=${shellWord(chdir)}`} moves -all`;
   return roots.map((root) => {
+    if (root.likelyRename !== undefined) {
+      const note = `This root looks like the removed ${root.likelyRename.from}, and would create its objects a second time. If it has been renamed, run "${command} -write".`;
+      return { ...root, notes: [...root.notes, note] };
+    }
     const sources = [...new Set(blocks.flatMap(({ from, to }) => (to.root === root.name ? from.root : [])))];
     const hint = `Some objects to create look like objects to destroy in ${sources.join(" and ")}. If they have moved here, run "${command}".`;
     return sources.length === 0 ? root : { ...root, notes: [...root.notes, hint] };

@@ -1,3 +1,4 @@
+import type { StateLocation } from "@landform/backends";
 import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
   type Project,
@@ -19,15 +20,20 @@ export interface ReadState {
   readonly project: Project;
   readonly state: State;
   readonly version: StateVersion;
+  readonly location: StateLocation | undefined;
 }
 
 /** The project through which a root's state is opened. A unit is prepared with the stored outputs of its dependencies. */
 export async function stateProject(root: Root | LoadedRoot): Promise<WithDiagnostics<Project | undefined>> {
-  const prepared = root.unit?.unprepared ? await root.unit.prepare(root, true) : undefined;
-  const loaded = !prepared && "project" in root ? root : await loadRoot(prepared ?? root, new Set());
+  const loaded = await loadForState(root);
   return loaded.isLoaded
     ? { value: loaded.project, diagnostics: [] }
     : { value: undefined, diagnostics: loaded.diagnostics };
+}
+
+async function loadForState(root: Root | LoadedRoot): Promise<LoadedRoot> {
+  const prepared = root.unit?.unprepared ? await root.unit.prepare(root, true) : undefined;
+  return !prepared && "project" in root ? root : loadRoot(prepared ?? root, new Set());
 }
 
 /** Read a root's state as its plan would. Undefined after errors. */
@@ -35,15 +41,16 @@ export async function readState(
   root: Root | LoadedRoot,
   access: StateAccess,
 ): Promise<WithDiagnostics<ReadState | undefined>> {
-  const loaded = await stateProject(root);
-  if (loaded.value === undefined) return { value: undefined, diagnostics: loaded.diagnostics };
-  const project = withOtherStates(loaded.value, []);
+  const loaded = await loadForState(root);
+  if (!loaded.isLoaded) return { value: undefined, diagnostics: loaded.diagnostics };
+  const project = withOtherStates(loaded.project, []);
   const { value: session, diagnostics } = await StateSession.open(
     project,
     stateOptionsFor("OperationTypePlan", access),
   );
   if (session === undefined) return { value: undefined, diagnostics };
-  const value = { project, state: withRecordedMarks(session.manager.state, project), version: storedVersion(session) };
+  const state = withRecordedMarks(session.manager.state, project);
+  const value = { project, state, version: storedVersion(session), location: loaded.location };
   const found = [...diagnostics, ...(await session.close())];
   if (hasErrors(found)) return { value: undefined, diagnostics: found };
   // The root's plan repeats the warnings, except those about a recovery.

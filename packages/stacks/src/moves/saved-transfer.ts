@@ -1,26 +1,37 @@
 import { formatAbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
-import { isRecord } from "@landform/diagnostics";
+import { isRecord, shape } from "@landform/diagnostics";
 import type { StateVersion } from "@landform/project";
-import type { Place, Transfer } from "../root-move.js";
+import type { Giver, Place, Transfer } from "../root-move.js";
 
 /** A `Transfer` in a saved plan. It has only addresses: the apply takes the objects from the states. */
 export interface SavedTransfer {
   readonly version: StateVersion;
   readonly partners: readonly string[];
   readonly arrivals: readonly (readonly [root: string, from: string, to: string])[];
+  readonly renamedFrom?: string | undefined;
+  readonly givers?: readonly Omit<Giver, "project">[] | undefined;
 }
 
-export function encodeTransfer({ version, partners, arrivals }: Transfer): SavedTransfer {
+export function encodeTransfer({ version, partners, arrivals, renamedFrom, givers }: Transfer): SavedTransfer {
   const text = ({ address }: Place): string => formatAbsResourceInstance(address);
-  return { version, partners, arrivals: arrivals.map(({ from, to }) => [from.root, text(from), text(to)]) };
+  return {
+    version,
+    partners,
+    arrivals: arrivals.map(({ from, to }) => [from.root, text(from), text(to)]),
+    renamedFrom,
+    givers: givers?.map(({ project: _, ...giver }) => giver),
+  };
 }
 
-export function decodeTransfer(name: string, { version, partners, arrivals }: SavedTransfer): Transfer {
+export function decodeTransfer(
+  name: string,
+  { version, partners, arrivals, renamedFrom, givers = [] }: SavedTransfer,
+): Transfer {
   const moves = arrivals.flatMap(([root, ...texts]) => {
     const [from, to] = texts.map((text) => parseAbsResourceInstance(text));
     return from && to ? { from: { root, address: from }, to: { root: name, address: to } } : [];
   });
-  return { version, partners, arrivals: moves };
+  return { version, partners, arrivals: moves, renamedFrom, givers };
 }
 
 export function isSavedTransfer(value: unknown): value is SavedTransfer {
@@ -32,6 +43,16 @@ export function isSavedTransfer(value: unknown): value is SavedTransfer {
     each.length === 3 &&
     partners.includes(each[0]) &&
     each.every((text, index) => typeof text === "string" && (index === 0 || parseAbsResourceInstance(text)));
-  const { lineage, serial } = value.version;
-  return typeof lineage === "string" && typeof serial === "number" && value.arrivals.every(isArrival);
+  const { text, list, object, optional } = shape;
+  const hasRenamedPartner = value.renamedFrom === undefined || partners.includes(value.renamedFrom);
+  const hasGivers = optional(list(object({ name: text, commit: isCommit, version: isVersion })))(value.givers);
+  return isVersion(value.version) && value.arrivals.every(isArrival) && hasRenamedPartner && hasGivers;
+}
+
+export function isCommit(value: unknown): value is string {
+  return typeof value === "string" && /^[\da-f]{40,64}$/.test(value);
+}
+
+function isVersion(value: unknown): value is StateVersion {
+  return isRecord(value) && typeof value.lineage === "string" && typeof value.serial === "number";
 }

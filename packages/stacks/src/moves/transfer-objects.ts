@@ -1,12 +1,26 @@
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
-import { StateSession, type StateVersion, stateMismatches, stateOptionsFor, storedVersion } from "@landform/project";
+import {
+  type Project,
+  StateSession,
+  type StateVersion,
+  stateMismatches,
+  stateOptionsFor,
+  storedVersion,
+} from "@landform/project";
 import type { State } from "@landform/state";
 import { type RootsRun, rootError } from "../root.js";
-import type { ObjectMove } from "../root-move.js";
 import type { RootPlan } from "../roots-plan.js";
-import { copyObjects, withoutLeaving } from "./moved-states.js";
+import { copyObjects, withoutLeaving, withRenames } from "./moved-states.js";
 
+/** A state that takes part in a move, and the version that was planned. */
+interface Participant {
+  readonly name: string;
+  readonly project: Project | undefined;
+  readonly version: StateVersion;
+}
+
+type Mover = Pick<RootPlan, "name" | "shown" | "transfer">;
 type Sessions = ReadonlyMap<string, StateSession>;
 
 /**
@@ -16,45 +30,55 @@ type Sessions = ReadonlyMap<string, StateSession>;
  * The states are locked in the order of their names, so two runs cannot deadlock.
  */
 export async function transferObjects(
-  roots: readonly RootPlan[],
+  roots: readonly Mover[],
   run: RootsRun,
 ): Promise<ReadonlyMap<string, StateVersion> | undefined> {
-  const involved = roots.filter(({ transfer }) => transfer).sort((a, b) => compareStrings(a.name, b.name));
-  const names = new Set(involved.map(({ name }) => name));
-  const absent = involved.flatMap(({ transfer }) => transfer?.partners ?? []).find((name) => !names.has(name));
+  const byName = new Map(roots.flatMap(participantsOf).map((each) => [each.name, each]));
+  const involved = [...byName.values()].sort((a, b) => compareStrings(a.name, b.name));
+  const absent = roots.flatMap(({ transfer }) => transfer?.partners ?? []).find((name) => !byName.has(name));
   if (absent !== undefined) {
     const detail = `Objects move to or from ${absent}, which is not applied. Apply all roots of the move together.`;
     run.report(undefined, [rootError("Move between roots is incomplete", detail)]);
     return undefined;
   }
-  const moves = involved.flatMap(({ transfer }) => transfer?.arrivals ?? []);
   const sessions = new Map<string, StateSession>();
   let isDone = false;
   try {
-    isDone = (await lockAll(involved, sessions, run)) && !run.signal.aborted && (await writeAll(sessions, moves, run));
+    isDone = (await lockAll(involved, sessions, run)) && !run.signal.aborted && (await writeAll(sessions, roots, run));
   } finally {
     for (const [name, session] of sessions) isDone = succeeds(name, await session.close(), run) && isDone;
   }
   return isDone ? new Map(Array.from(sessions, ([name, session]) => [name, storedVersion(session)])) : undefined;
 }
 
+function participantsOf({ name, shown, transfer }: Mover): readonly Participant[] {
+  if (transfer === undefined) return [];
+  const givers = (transfer.givers ?? []).map((giver) => ({ ...giver, project: giver.project }));
+  return [{ name, project: shown?.project ?? transfer.project, version: transfer.version }, ...givers];
+}
+
 /** Lock each state, and check that it is the one that was planned and that it can be saved. */
-async function lockAll(roots: readonly RootPlan[], sessions: Map<string, StateSession>, run: RootsRun) {
-  for (const { name, shown, transfer } of roots) {
-    const project = shown?.project ?? transfer?.project;
-    invariant(project !== undefined && transfer !== undefined, "a root with a transfer can open its state");
+async function lockAll(roots: readonly Participant[], sessions: Map<string, StateSession>, run: RootsRun) {
+  for (const { name, project, version } of roots) {
+    invariant(project !== undefined, "a root with a transfer can open its state");
     const options = stateOptionsFor("OperationTypeApply", { ...run, onNotice: (each) => run.report(name, [each]) });
     const { value: session, diagnostics } = await StateSession.open(project, options);
     if (session !== undefined) sessions.set(name, session);
     if (!succeeds(name, diagnostics, run) || session === undefined) return false;
-    if (!succeeds(name, stateMismatches({ origin: transfer.version }, session), run)) return false;
+    if (!succeeds(name, stateMismatches({ origin: version }, session), run)) return false;
     if (!succeeds(name, await session.prepareToSave(), run)) return false;
   }
   return true;
 }
 
 /** All destinations are written before any source, so wherever this stops, an object is in one state or in both. */
-async function writeAll(sessions: Sessions, moves: readonly ObjectMove[], run: RootsRun): Promise<boolean> {
+async function writeAll(sessions: Sessions, roots: readonly Mover[], run: RootsRun): Promise<boolean> {
+  const renames = roots.flatMap(({ name: to, transfer }) =>
+    transfer?.renamedFrom === undefined ? [] : { from: transfer.renamedFrom, to },
+  );
+  const moves = roots.flatMap(
+    ({ transfer }) => transfer?.arrivals.filter(({ from }) => from.root !== transfer.renamedFrom) ?? [],
+  );
   const saveEach = async (next: (name: string, state: State) => State): Promise<boolean> => {
     for (const [name, session] of sessions) {
       const state = next(name, session.manager.state);
@@ -65,8 +89,13 @@ async function writeAll(sessions: Sessions, moves: readonly ObjectMove[], run: R
     }
     return true;
   };
-  const stored = new Map(Array.from(sessions, ([name, { manager }]) => [name, manager.state]));
-  const { states, conflicts } = copyObjects(stored, moves);
+  const stored = () => new Map(Array.from(sessions, ([name, { manager }]) => [name, manager.state]));
+  const renamed = withRenames(stored(), renames);
+  for (const end of ["to", "from"] as const) {
+    const names = new Set(renames.map((each) => each[end]));
+    if (!(await saveEach((name, state) => (names.has(name) && renamed.get(name)) || state))) return false;
+  }
+  const { states, conflicts } = copyObjects(stored(), moves);
   invariant(conflicts.length === 0, "the plan has checked these states for conflicts");
   const isCopied = await saveEach((name, state) => states.get(name) ?? state);
   return isCopied && saveEach((name, state) => withoutLeaving(name, state, moves));

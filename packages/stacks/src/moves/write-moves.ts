@@ -6,7 +6,7 @@ import { appendBlocks } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
 import { rootError } from "../root.js";
 
-/** A `moved` block of the roots file, with each end as `ROOT:ADDRESS`. */
+/** A `moved` block of the roots file, with each end as `ROOT:ADDRESS` or `ROOT`. */
 export interface MovedBlock {
   readonly from: string;
   readonly to: string;

@@ -191,13 +191,16 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       }
       const followsAction = !isDestroy && before.some((each) => acting.has(each.name));
       if (followsAction || hasChanges(root) || root.unit?.described?.settings?.hooks.length) acting.add(name);
-      const outdated = followsAction && (await whyOutdated(root, appliedOutputs(before), planned));
+      const outdated = followsAction && !root.former && (await whyOutdated(root, appliedOutputs(before), planned));
       const { paused } = root;
       const waiting: RootOutcome = { name, status: "waiting", counts: [] };
       if (paused === undefined) return waiting;
       // The plan relies on outputs that a failed apply may not have stored.
       const followsFailedApply = !isDestroy && ended.some((each) => hasStopped(each) && acting.has(each.name));
-      if (outdated || followsFailedApply || before.some((each) => postponed.has(each.name))) {
+      // Its users may let go of a removed root's objects only in a later round.
+      const hasUnfinishedUser =
+        !isDestroy && root.former !== undefined && before.some(({ status }) => status === "waiting");
+      if (outdated || followsFailedApply || hasUnfinishedUser || before.some((each) => postponed.has(each.name))) {
         if (outdated) run.report(name, [outdated]);
         postponed.add(name);
         track(name, waiting);

@@ -15,6 +15,8 @@ import { withDeferringProviders } from "../deferring-providers.js";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { changesObjects, replacesObjects } from "../link/lookups.js";
 import { plannedUpstream, variableLinks, wiredInputs } from "../link/upstream.js";
+import { FormerStates } from "../moves/former-states.js";
+import { likelyRenames } from "../moves/likely-renames.js";
 import { type PlannedMoves, planMoves } from "../moves/plan-moves.js";
 import { withMovesHints } from "../moves/propose-moves.js";
 import type { RootsRun } from "../root.js";
@@ -29,6 +31,8 @@ import { withPolicyResult } from "./check-roots.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
 import { withKeptObjectsChecked } from "./kept-objects.js";
 import { withKnownInputs } from "./known-inputs.js";
+import { withRemovalOrder } from "./removal-order.js";
+import { remainsOf } from "./removal-remains.js";
 import { rootHooks, rootSettings } from "./run-root.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { UpstreamRoots } from "./upstream-roots.js";
@@ -56,7 +60,7 @@ interface Planning {
 
 /**
  * Plan the selected roots, each with the planned outputs of its dependencies. Roots that are not selected supply their
- * stored outputs. In a destroy plan all roots do so, and dependents are planned first.
+ * stored outputs. In a destroy plan all roots do so, and dependents are planned first. A removed root always gets such a plan.
  */
 export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, run: RootsRun): Promise<RootsPlan> {
   const { policies = noPolicies, applied = [], ...own } = options;
@@ -73,12 +77,18 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
     selected,
     run,
     upstreams: new UpstreamRoots(set, run),
-    moves: await planMoves(set, new Set(mode === "normal" ? set.selected : []), run),
+    moves: await planMoves(set, set.selected, mode === "normal", run),
     changing: new Map(),
   };
+  const removing: Planning = { ...planning, mode: "destroy", upstreams: new UpstreamRoots(set, run) };
+  const destroying = { ...merged, mode: "destroy" } as const;
   const roots = set.selected
     .flatMap((name) => set.roots.get(name) ?? [])
-    .map((root) => ({ name: root.name, root, dependsOn: nearestSelected(root, planning) }));
+    .map((root) => ({
+      name: root.name,
+      root,
+      dependsOn: root.former && mode !== "destroy" ? [] : nearestSelected(root, planning),
+    }));
   const plans = await walkRoots<(typeof roots)[number], RootPlan>(
     roots,
     ({ dependsOn }) => (mode === "destroy" ? [] : dependsOn),
@@ -87,18 +97,26 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       const before = run.continuesAfterFailure ? dependencies.filter((each) => !isUnplanned(each)) : dependencies;
       const failed = before.find(isUnplanned);
       const transfer = planning.moves.transferOf(name);
-      const plan = (ready: LinkedRoot, own: RootsRun) => planRoot(ready, before, { ...planning, run: own });
-      const addressed = { ...run, options: ownAddresses(root, { ...merged, allowDeferral }, applied) };
+      const former = root.former && { commit: root.former.commit };
+      const manner = former && mode !== "destroy" ? removing : planning;
+      const plan = (ready: LinkedRoot, own: RootsRun) => planRoot(ready, before, { ...manner, run: own });
+      const addressed = {
+        ...run,
+        options: ownAddresses(root, former ? destroying : { ...merged, allowDeferral }, applied),
+      };
       if (failed === undefined && !run.signal.aborted) {
         const planned = await withMoves(name, planning, () =>
-          planWithUnits(root, before, { mode, run: addressed }, plan),
+          planWithUnits(root, before, { mode: manner.mode, run: addressed }, plan),
         );
         if (run.continuesAfterFailure && isUnplanned(planned)) {
           // From here on it supplies its stored outputs, like a root that was never selected.
           selected.delete(name);
           planning.upstreams.dropPlanned(name);
         }
-        return { ...planned, dependsOn, transfer };
+        const origin = former
+          ? [`This root has been removed, and is destroyed with the code of commit ${former.commit.slice(0, 10)}.`]
+          : [];
+        return { ...planned, notes: [...origin, ...planned.notes], dependsOn, transfer, former };
       }
       const reason = failed === undefined ? "the run was interrupted" : `${failed.name} has no plan`;
       return {
@@ -112,11 +130,29 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       };
     },
   );
-  const removed = applied.length === 0 ? (set.removed ?? []) : [];
   const checked =
-    mode === "destroy" ? withKeptObjectsChecked(plans, { ...run, options: merged }) : withoutSharedFiles(plans, run);
+    mode === "destroy"
+      ? withKeptObjectsChecked(plans, { ...run, options: merged })
+      : withRemovalOrder(withoutSharedFiles(plans, run), set.roots);
   const { chdir } = set;
-  return { mode, chdir, roots: withMovesHints(checked, chdir), ...(removed.length > 0 && { removed }) };
+  const plan =
+    applied.length === 0
+      ? await withRemains({ mode, chdir, roots: checked }, set, run)
+      : { mode, chdir, roots: checked };
+  return { ...plan, roots: withMovesHints(plan.roots, chdir) };
+}
+
+/** The plan with what it means for the removed roots that it does not destroy. */
+async function withRemains(plan: RootsPlan, set: SelectedRoots, run: RootsRun): Promise<RootsPlan> {
+  const states = new FormerStates(set, run);
+  const renames = await likelyRenames(run.signal.aborted ? [] : plan.roots, set, states);
+  const roots = plan.roots.map((root) => {
+    const likelyRename = renames.get(root.name);
+    return likelyRename ? { ...root, likelyRename } : root;
+  });
+  const removed = set.removed?.filter((name) => !set.selected.includes(name)) ?? [];
+  if (removed.length === 0) return { ...plan, roots };
+  return { ...plan, roots, removed, remains: await remainsOf(removed, roots, set, states) };
 }
 
 /** Plan a root unless its moves between states have errors, and add the notes about them. */
@@ -165,7 +201,10 @@ async function planRoot(loaded: LinkedRoot, before: readonly RootPlan[], plannin
   const warnings = diags.items;
   run.report(name, warnings, withFallback(project.lookup, planning.set.sources));
   if (plan === undefined || diags.hasErrors) return failedPlan(name, warnings, links);
-  if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream(plan));
+  // The state of a renamed root is not at its new place before the apply.
+  const isRenamed = planning.moves.transferOf(name)?.renamedFrom !== undefined;
+  if (planning.mode !== "destroy")
+    planning.upstreams.setPlanned(name, { ...plannedUpstream(plan), ...(isRenamed && { isChanging: true }) });
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
   const notes = leftOutNotes(root, plan, planning);

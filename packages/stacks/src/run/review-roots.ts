@@ -9,7 +9,7 @@ import { type CauseSource, causeSource, followCauses } from "./follow-causes.js"
 
 /** The input of the summary, Markdown and HTML views, in which causes continue into the roots that they come from. */
 export async function reviewedRoots(
-  { roots, removed = [], chdir }: RootsPlan,
+  { roots, removed = [], remains = [], chdir }: RootsPlan,
   options: Pick<ViewOptions, "view" | "secrets">,
   { followsOwnChanges = false } = {},
 ): Promise<readonly ReviewedPlan[]> {
@@ -43,9 +43,10 @@ export async function reviewedRoots(
       },
     });
   }
+  const noteOf = (name: string): string => remains.find((each) => each.name === name)?.note ?? removalNote;
   return [
     ...reviewed,
-    ...removed.map((name) => ({ name, notes: [`This root has been removed. ${removalNote}`], findings: [] })),
+    ...removed.map((name) => ({ name, notes: [`This root has been removed. ${noteOf(name)}`], findings: [] })),
   ];
 }
 

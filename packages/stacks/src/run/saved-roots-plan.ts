@@ -21,23 +21,35 @@ import {
   type PlanToReview,
 } from "@landform/project";
 import type { Environment } from "@landform/system";
+import { RootHistory } from "../changes/root-history.js";
 import { withDeferringProviders } from "../deferring-providers.js";
 import { sharedVariableNames } from "../link/load-root.js";
 import { withArrivals } from "../moves/check-arrivals.js";
+import { projectOfGiver } from "../moves/former-sources.js";
 import { stateProject } from "../moves/read-state.js";
-import { decodeTransfer, encodeTransfer, isSavedTransfer, type SavedTransfer } from "../moves/saved-transfer.js";
+import {
+  decodeTransfer,
+  encodeTransfer,
+  isCommit,
+  isSavedTransfer,
+  type SavedTransfer,
+} from "../moves/saved-transfer.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "../root.js";
+import type { Giver } from "../root-move.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { withOtherStates } from "../secrets/other-states.js";
+import { initialized } from "./include-removed.js";
 
 const format = "landform-roots-plan";
 /** This is not stored as `version`, which would make the file look like an empty state to commands without `-all`. */
 const formatVersion = "1.0";
 /** The version of a plan that moves objects between states. Earlier releases refuse it. */
 const versionWithMoves = "1.1";
+/** The same for a plan that renames a root, or needs one from Git's history. */
+const versionWithHistory = "1.2";
 
 /** `plan` and `shown` are ordinary saved plans in base64, each encrypted as its root says. Nothing else holds values. */
-interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "links" | "notes"> {
+interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "links" | "notes" | "former"> {
   readonly plan?: string | undefined;
   /** Absent if it is the same as `plan`. */
   readonly shown?: string | undefined;
@@ -55,6 +67,7 @@ export async function encodeRootsPlan({
   mode,
   roots,
   removed,
+  remains,
 }: RootsPlan): Promise<WithDiagnostics<Uint8Array | undefined>> {
   const diagnostics = roots
     .filter(isUnplanned)
@@ -65,17 +78,28 @@ export async function encodeRootsPlan({
     return encoded?.value && Buffer.from(encoded.value).toString("base64");
   };
   const saved: SavedRoot[] = [];
-  for (const { name, status, dependsOn, links, notes, content, shown, transfer } of roots) {
+  for (const { name, status, dependsOn, links, notes, content, shown, transfer, former } of roots) {
     const plans = {
       plan: await encode(content),
       shown: shown?.plan === content?.plan ? undefined : await encode(shown),
     };
-    saved.push({ name, status, dependsOn, links, notes, ...plans, transfer: transfer && encodeTransfer(transfer) });
+    saved.push({
+      name,
+      status,
+      dependsOn,
+      links,
+      notes,
+      former,
+      ...plans,
+      transfer: transfer && encodeTransfer(transfer),
+    });
   }
-  const version = roots.some(({ transfer }) => transfer) ? versionWithMoves : formatVersion;
+  const hasHistory = roots.some(({ former, transfer }) => former ?? transfer?.renamedFrom ?? transfer?.givers?.length);
+  const hasMoves = roots.some(({ transfer }) => transfer);
+  const version = hasHistory ? versionWithHistory : hasMoves ? versionWithMoves : formatVersion;
   const value = hasErrors(diagnostics)
     ? undefined
-    : Buffer.from(JSON.stringify({ format, format_version: version, mode, roots: saved, removed }));
+    : Buffer.from(JSON.stringify({ format, format_version: version, mode, roots: saved, removed, remains }));
   return { value, diagnostics };
 }
 
@@ -93,15 +117,55 @@ export async function openRootsPlan(
   }
   const explicit = await sharedVariableNames(set);
   const limiter = new Limiter(run.rootParallelism);
+  const history = RootHistory.of(set);
+  const formers = new Map<string, Root | undefined>();
+  for (const { name, former } of document.roots)
+    if (former) formers.set(name, await formerRoot(name, former.commit, { set, history }, run));
   const opened = document.roots.map(async (saved) => {
-    const root = set.roots.get(saved.name);
+    const root = saved.former ? formers.get(saved.name) : set.roots.get(saved.name);
     if (root === undefined) return undefined;
     // Once a unit is prepared, its environment also holds its inputs.
     const given = { explicit, env: root.options.env ?? {} };
     return limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, given, run));
   });
   const roots = (await Promise.all(opened)).filter((root) => root !== undefined);
-  return roots.length === opened.length ? { ...document, chdir: set.chdir, roots } : undefined;
+  if (roots.length < opened.length) return undefined;
+  const ready = use === "apply" ? await withGiverProjects(roots, history, run) : roots;
+  return ready && { ...document, chdir: set.chdir, roots: ready };
+}
+
+/** A removed root, ready to run in the copy of its commit. Undefined after errors, which have been reported. */
+async function formerRoot(
+  name: string,
+  commit: string,
+  { set, history }: { readonly set: RootSet; readonly history: RootHistory | undefined },
+  run: RootsRun,
+): Promise<Root | undefined> {
+  await history?.reach(commit);
+  const found = await history?.at(commit, name);
+  const [root] = found?.kind === "found" ? found.roots : [];
+  const reason = found?.kind === "unknown" ? found.reason : "Run in the directory where the plan was made.";
+  const detail = `The plan destroys ${name} with the code of commit ${commit.slice(0, 10)}, where it is not found. ${reason}`;
+  const ready = root && (await initialized(root, set, run));
+  const problems = ready?.problems ?? [rootError("Failed to load the plan of all roots", detail)];
+  run.report(name, problems);
+  return hasErrors(problems) ? undefined : ready;
+}
+
+/** Undefined after errors, which have been reported. */
+async function withGiverProjects(roots: readonly RootPlan[], history: RootHistory | undefined, run: RootsRun) {
+  const ready: RootPlan[] = [];
+  for (const root of roots) {
+    const givers: Giver[] = [];
+    for (const giver of root.transfer?.givers ?? []) {
+      const { value: project, diagnostics } = await projectOfGiver(giver, history, run);
+      run.report(root.name, diagnostics);
+      if (project === undefined) return undefined;
+      givers.push({ ...giver, project });
+    }
+    ready.push({ ...root, transfer: root.transfer && { ...root.transfer, givers } });
+  }
+  return ready;
 }
 
 function forSavedPlan(root: Root, { plan, shown }: SavedRoot): Promise<Root> | Root {
@@ -215,7 +279,8 @@ async function readDocument(
     return error instanceof SyntaxError ? notOurs : `The file cannot be read: ${fileProblem(error)}.`;
   }
   if (!isRecord(document) || document.format !== format) return notOurs;
-  if (document.format_version !== formatVersion && document.format_version !== versionWithMoves)
+  const { format_version: version } = document;
+  if (![formatVersion, versionWithMoves, versionWithHistory].some((each) => each === version))
     return "Another release of landform saved this plan. Use that one, or create a new plan.";
   const { mode, roots } = document;
   if (
@@ -225,15 +290,18 @@ async function readDocument(
   )
     return notOurs;
   const earlier = new Set<string>();
-  for (const { name, dependsOn } of roots) {
+  for (const { name, dependsOn, former } of roots) {
     if (earlier.has(name) || !dependsOn.every((other) => earlier.has(other))) return notOurs;
-    if (!set.roots.has(name))
+    if (former === undefined && !set.roots.has(name))
       return `The plan has a root "${name}" that is not here. Run in the directory where it was made.`;
     earlier.add(name);
   }
   const removed = Array.isArray(document.removed) ? document.removed.map(String) : undefined;
-  return { mode, roots, ...(removed && { removed }) };
+  const { remains } = document;
+  return { mode, roots, ...(removed && { removed }), ...(isRemains(remains) && { remains }) };
 }
+
+const isRemains = shape.list(shape.object({ name: shape.text, note: shape.text, isOpen: shape.oneOf(true, false) }));
 
 function isSavedRoot(value: unknown): value is SavedRoot {
   const { text, list, object, oneOf, optional, either } = shape;
@@ -250,5 +318,8 @@ function isSavedRoot(value: unknown): value is SavedRoot {
     object({ status: oneOf("planned", "partial"), plan: text }),
   );
   const members = { name: text, dependsOn: list(text), notes: list(text), links: list(isLink) };
-  return hasPlan(value) && object({ ...members, shown: optional(text), transfer: optional(isSavedTransfer) })(value);
+  const former = optional(object({ commit: isCommit }));
+  return (
+    hasPlan(value) && object({ ...members, former, shown: optional(text), transfer: optional(isSavedTransfer) })(value)
+  );
 }

@@ -1,0 +1,64 @@
+import type { DiagnosticSink } from "@landform/diagnostics";
+import { rootError } from "../root.js";
+import type { RootRename } from "../root-move.js";
+import { type NamedRoot, pathOf } from "./path-patterns.js";
+import { type RootsFile, rootsFileName } from "./roots-file.js";
+
+/** An earlier name of a root that exists. */
+export interface FormerName {
+  readonly from: string;
+  readonly to: string;
+  /** The block that starts at `from`. It may name the directory of an instance, or lead to `to` through other blocks. */
+  readonly block: RootRename;
+}
+
+/** Whether the `from` or `to` of a block stands for the root `name`, as its own name or as that of its directory. */
+export function coversRoot(written: string, name: string): boolean {
+  return name === written || (name.startsWith(`${written}@`) && !name.includes("/", written.length));
+}
+
+/** The earlier names of `roots`, with the latest of each root first. */
+export function resolveRenames(
+  { renames, removals }: Pick<RootsFile, "renames" | "removals">,
+  roots: readonly NamedRoot[],
+  diags: DiagnosticSink,
+): readonly FormerName[] {
+  const ended = [...renames, ...removals].map(({ from }) => from);
+  for (const { to, range } of renames) {
+    const exists = roots.some((root) => root.name === to || pathOf(root) === to);
+    if (exists || ended.some((from) => coversRoot(from, to) || coversRoot(to, from))) continue;
+    const detail = `There is no root "${to}". Write its path from the directory of ${rootsFileName}. If it has been renamed or deleted since, add a block for that, or delete this one.`;
+    diags.add(rootError("Root not found", detail, range));
+  }
+  return roots.flatMap(({ name: to }) => {
+    const names = new Set([to]);
+    const found: FormerName[] = [];
+    for (const name of names)
+      for (const block of renames) {
+        const from = otherEnd(block.to, block.from, name);
+        if (from === undefined || names.has(from)) continue;
+        names.add(from);
+        found.push({ from, to, block });
+      }
+    return found;
+  });
+}
+
+/** The name that a root or directory has after all `renames`. */
+export function latestName(name: string, renames: readonly RootRename[]): string {
+  const names = new Set([name]);
+  for (const each of names) {
+    const [next] = renames.flatMap(({ from, to }) => otherEnd(from, to, each) ?? []);
+    if (next !== undefined) names.add(next);
+  }
+  return [...names].at(-1) ?? name;
+}
+
+/** The root at a block's `other` end that belongs to `name` at its `own`. An instance keeps its name unless the block changes it. */
+function otherEnd(own: string, other: string, name: string): string | undefined {
+  if (name === own) return other;
+  if (!coversRoot(own, name) || coversRoot(own, other)) return undefined;
+  const instance = name.slice(own.length);
+  if (!/@[^/]*$/.test(other)) return other + instance;
+  return other.endsWith(instance) ? other : undefined;
+}

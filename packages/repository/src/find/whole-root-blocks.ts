@@ -1,0 +1,65 @@
+import path from "node:path";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Attribute, type Block, contentOf, type Scope } from "@landform/hcl";
+import { rootError } from "../root.js";
+import type { RootRemoval, RootRename } from "../root-move.js";
+import { isTrue, textOf } from "./literal-values.js";
+import { rootName } from "./root-name.js";
+
+const required = (...names: readonly string[]) => ({
+  attributes: names.map((name) => ({ name, required: true })),
+  blocks: [],
+});
+
+/** Whether neither end of a `moved` block has a colon, which would start an address. */
+export function namesWholeRoots({ body }: Block, scope: Scope): boolean {
+  const ignored = new DiagnosticList();
+  const { attributes } = contentOf(body, required("from", "to"), ignored);
+  return ["from", "to"].every((name) => textOf(attributes.get(name), scope, ignored)?.includes(":") === false);
+}
+
+/** Decode a `moved` block for which `namesWholeRoots` holds. Empty after errors. */
+export function decodeRename(block: Block, scope: Scope, diags: DiagnosticSink): readonly RootRename[] {
+  const { attributes } = contentOf(block.body, required("from", "to"), diags);
+  const [from, to] = ["from", "to"].map((name) => decodeRoot(attributes.get(name), scope, diags));
+  if (from === undefined || to === undefined) return [];
+  if (from !== to) return [{ from, to, range: block.headerRange }];
+  const detail = '"from" and "to" name the same root. Write its old path in "from".';
+  diags.add(rootError("Invalid move between roots", detail, block.headerRange));
+  return [];
+}
+
+/** Decode a `removed` block. Empty after errors. */
+export function decodeRemoval(block: Block, scope: Scope, diags: DiagnosticSink): readonly RootRemoval[] {
+  const { attributes } = contentOf(block.body, required("from", "destroy"), diags);
+  const from = decodeRoot(attributes.get("from"), scope, diags);
+  const destroy = isTrue(attributes.get("destroy"), scope, diags);
+  return from === undefined ? [] : [{ from, destroy, range: block.headerRange }];
+}
+
+function decodeRoot(attribute: Attribute | undefined, scope: Scope, diags: DiagnosticSink): string | undefined {
+  const text =
+    attribute?.expression.kind === "traversal" ? quietTextOf(attribute, scope) : textOf(attribute, scope, diags);
+  if (attribute === undefined || text === undefined) return undefined;
+  const name = rootName(text);
+  const isOutside = path.posix.isAbsolute(name) || name.split("/")[0] === "..";
+  if (text !== "" && !isOutside && !/[*:]/.test(name)) return name;
+  const detail = `"${attribute.name}" must be a string with the path of one root from the directory of this file, such as "apps/queue". It has no pattern and no address.`;
+  diags.add(rootError("Invalid value in the roots file", detail, attribute.expression.range));
+  return undefined;
+}
+
+/** Empty for an address without quotes, as the blocks of a module have it. */
+function quietTextOf(attribute: Attribute, scope: Scope): string {
+  return textOf(attribute, scope, new DiagnosticList()) ?? "";
+}
+
+/** Report the roots that two blocks start at. */
+export function checkDistinctRoots(blocks: readonly (RootRename | RootRemoval)[], diags: DiagnosticSink): void {
+  const seen = new Set<string>();
+  for (const { from, range } of blocks) {
+    const detail = `Another moved or removed block also starts at ${from}. Keep only one.`;
+    if (seen.has(from)) diags.add(rootError("Duplicate block for a root", detail, range));
+    seen.add(from);
+  }
+}

@@ -1,0 +1,43 @@
+import type { WithDiagnostics } from "@landform/diagnostics";
+import type { Project } from "@landform/project";
+import { emptyState, type State } from "@landform/state";
+import type { RootHistory } from "../changes/root-history.js";
+import { type RootsRun, rootError } from "../root.js";
+import type { Giver } from "../root-move.js";
+import { type FormerStates, readFormerState, reasonOf } from "./former-states.js";
+import type { ReadState } from "./read-state.js";
+
+/** What a removed root still has for the `moved` blocks that start in it. `state` is undefined if that cannot be told. */
+export type RemovedSource =
+  | (ReadState & { readonly commit: string })
+  | { readonly state: State | undefined; readonly commit?: undefined };
+
+export async function removedSource(
+  name: string,
+  written: string,
+  mayFetch: boolean,
+  { history, states }: { readonly history: RootHistory; readonly states: FormerStates },
+): Promise<RemovedSource> {
+  const found = await history.find(written, mayFetch);
+  if (found.kind !== "found") return { state: undefined };
+  const root = found.roots.find((each) => each.name === name);
+  const state = root && (await states.of(root));
+  if (state?.kind === "held") return { ...state, commit: found.commit };
+  return { state: state?.kind === "unreadable" ? undefined : emptyState };
+}
+
+/** The project through which the apply of a saved plan opens the state of a root from Git's history. */
+export async function projectOfGiver(
+  { name, commit }: Giver,
+  history: RootHistory | undefined,
+  run: RootsRun,
+): Promise<WithDiagnostics<Project | undefined>> {
+  await history?.reach(commit);
+  const found = await history?.at(commit, name);
+  const root = found?.kind === "found" ? found.roots[0] : undefined;
+  const { value, diagnostics = [] } = root ? await readFormerState(root, run) : {};
+  if (value !== undefined) return { value: value.project, diagnostics: [] };
+  const reason = found?.kind === "unknown" ? found.reason : reasonOf(diagnostics);
+  const detail = `The plan moves objects out of ${name}, as commit ${commit.slice(0, 10)} had it. ${reason}`;
+  return { value: undefined, diagnostics: [rootError("Failed to load the plan of all roots", detail)] };
+}

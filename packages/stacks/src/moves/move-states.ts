@@ -1,0 +1,62 @@
+import { invariant, type WithDiagnostics } from "@landform/diagnostics";
+import { coversRoot } from "@landform/repository";
+import type { State } from "@landform/state";
+import { RootHistory } from "../changes/root-history.js";
+import { loadRoot } from "../link/load-root.js";
+import type { LoadedRoot } from "../loaded-root.js";
+import type { Root, RootSet, RootsRun } from "../root.js";
+import { type RemovedSource, removedSource } from "./former-sources.js";
+import { FormerStates } from "./former-states.js";
+import { type PendingRename, pendingRename } from "./pending-renames.js";
+import { type ReadState, readState } from "./read-state.js";
+
+type Roots = Pick<RootSet, "directory" | "past"> & { readonly roots: ReadonlyMap<string, Root | LoadedRoot> };
+type Access = Pick<RootsRun, "lock" | "lockTimeoutMs" | "signal" | "rootParallelism">;
+
+/** The states that the `moved` blocks of a set name, whether their roots exist or are only in Git's history. */
+export class MoveStates {
+  readonly #set: Roots;
+  readonly #access: Access;
+  readonly #history: RootHistory | undefined;
+  readonly #states: FormerStates;
+
+  constructor(set: Roots, access: Access) {
+    this.#set = set;
+    this.#access = access;
+    this.#history = RootHistory.of(set);
+    this.#states = new FormerStates(set, access);
+  }
+
+  /** The state of any root that a block starts in, without a lock. Undefined if it cannot be read. */
+  async of(name: string): Promise<State | undefined> {
+    if (!this.#set.roots.has(name)) return (await this.ofRemoved(name, true)).state;
+    return (await this.ofPresent(name, false)).value?.state;
+  }
+
+  ofPresent(name: string, lock: boolean): Promise<WithDiagnostics<ReadState | undefined>> {
+    return readState(this.#root(name), { ...this.#access, lock });
+  }
+
+  async ofRemoved(name: string, mayFetch: boolean): Promise<RemovedSource> {
+    const [history, states] = [this.#history, this.#states];
+    const block = this.#set.past?.removals.find(({ from }) => coversRoot(from, name));
+    return history && block ? removedSource(name, block.from, mayFetch, { history, states }) : { state: undefined };
+  }
+
+  /** The rename that has yet to bring the root `name` its objects. `own` is the state that it has. */
+  async pendingRename(name: string, own: State): Promise<WithDiagnostics<PendingRename | undefined>> {
+    const [history, states, given] = [this.#history, this.#states, this.#root(name)];
+    const names = this.#set.past?.formerNames.filter(({ to }) => to === name) ?? [];
+    if (history === undefined || names.length === 0) return { value: undefined, diagnostics: [] };
+    const root = "project" in given ? given : await loadRoot(given, new Set(), "graph");
+    const readPresent = (other: string) =>
+      this.#set.roots.has(other) ? this.ofPresent(other, this.#access.lock) : undefined;
+    return pendingRename(root, own, names, { history, states, readPresent });
+  }
+
+  #root(name: string): Root | LoadedRoot {
+    const root = this.#set.roots.get(name);
+    invariant(root !== undefined, "a move is between roots of the set");
+    return root;
+  }
+}

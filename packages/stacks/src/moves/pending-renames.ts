@@ -1,0 +1,116 @@
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { type FormerName, someNames } from "@landform/repository";
+import { isEmptyState, type State } from "@landform/state";
+import type { RootHistory } from "../changes/root-history.js";
+import type { LoadedRoot } from "../loaded-root.js";
+import { rootError } from "../root.js";
+import { type FormerStates, reasonOf } from "./former-states.js";
+import { managedChanges } from "./guard-moves.js";
+import { hasObjects, holdsObjectsOf } from "./moved-states.js";
+import type { ReadState } from "./read-state.js";
+
+/** A root whose objects are still in the state that it had under an earlier name. */
+export interface PendingRename extends FormerName {
+  readonly source: ReadState;
+  /** The commit that has the old root. Undefined if its directory still exists. */
+  readonly commit?: string;
+}
+
+/** Where the earlier states of a root are found. */
+export interface RenameSources {
+  readonly history: RootHistory;
+  readonly states: FormerStates;
+  /** Read the state of a root that exists. Undefined if there is no such root. */
+  readonly readPresent: (name: string) => Promise<WithDiagnostics<ReadState | undefined>> | undefined;
+}
+
+/**
+ * Find the one among a root's earlier `names` whose state has yet to move. Once the root has a state of its own, the move has
+ * been made or at least begun. So nothing is fetched then, and an old state that cannot be found or read is no problem.
+ */
+export async function pendingRename(
+  root: LoadedRoot,
+  own: State,
+  names: readonly FormerName[],
+  sources: RenameSources,
+): Promise<WithDiagnostics<PendingRename | undefined>> {
+  const isNeeded = isEmptyState(own);
+  const doubts: Diagnostic[] = [];
+  for (const name of names) {
+    const found = await earlierState(root, name, isNeeded, sources);
+    if (found === undefined) continue;
+    if ("summary" in found) {
+      doubts.push(found);
+      continue;
+    }
+    const { readers, ...pending } = found;
+    const isTaken = hasObjects(own) && !holdsObjectsOf(own, found.source.state);
+    const problems = isTaken ? [takenError(name)] : readers.length > 0 ? [readersError(name, readers)] : [];
+    return { value: problems.length > 0 ? undefined : pending, diagnostics: problems };
+  }
+  return { value: undefined, diagnostics: isNeeded ? doubts.slice(0, 1) : [] };
+}
+
+/** Undefined if there is nothing to move, and an error if that cannot be told. */
+async function earlierState(
+  root: LoadedRoot,
+  name: FormerName,
+  mayFetch: boolean,
+  { history, states, readPresent }: RenameSources,
+): Promise<(PendingRename & { readonly readers: readonly string[] }) | Diagnostic | undefined> {
+  const present = await readPresent(name.from);
+  if (present !== undefined) {
+    const { value: source, diagnostics } = present;
+    if (source === undefined) return uncheckedError(name, reasonOf(diagnostics));
+    return isEmptyState(source.state) ? undefined : { ...name, source, readers: [] };
+  }
+  const found = await history.find(name.block.from, mayFetch);
+  if (found.kind === "absent") return uncheckedError(name, "No commit in Git's history has that root.");
+  if (found.kind === "unknown") return uncheckedError(name, found.reason);
+  // The instance may be younger than the block.
+  const former = found.roots.find((each) => each.name === name.from);
+  if (former === undefined && name.from === name.block.from)
+    return uncheckedError(
+      name,
+      `It had instances, so name one of them: ${someNames(found.roots.map((each) => each.name))}.`,
+    );
+  const state = former && (await states.of(former, root));
+  if (state?.kind === "unreadable") return uncheckedError(name, reasonOf(state.diagnostics));
+  return state?.kind === "held" ? { ...name, source: state, commit: found.commit, readers: state.readers } : undefined;
+}
+
+/** An error if the plan of a root that has been renamed creates objects, which the new root has too. */
+export function keptSourceProblems(plan: Plan, names: readonly FormerName[]): readonly Diagnostic[] {
+  if (!managedChanges(plan).some(({ change }) => change.action === "create")) return [];
+  return names.slice(0, 1).map(({ from, to, block }) => {
+    const detail = `${from} has been renamed to ${to}, but it is still a root and would create objects. Delete its directory, or leave only its backend settings there. To use the name for a new root after the move, delete this block.`;
+    return rootError("Moved root still exists", detail, block.range);
+  });
+}
+
+/** The same for a plan that starts from the old root's stored state, whose objects it must not destroy either. */
+export function unmovedSourceProblems(plan: Plan, names: readonly FormerName[]): readonly Diagnostic[] {
+  const destroys = managedChanges(plan).some(({ change }) => change.action === "delete");
+  return destroys ? names.slice(0, 1).map((name) => pendingRenameError(name, true)) : keptSourceProblems(plan, names);
+}
+
+export function pendingRenameError({ from, to, block }: FormerName, isPresent: boolean): Diagnostic {
+  const detail = `The state of ${from} has not been moved to ${to} yet, so this plan would create its objects again or lose them. First run "landform apply -all" in the directory of this file, with ${isPresent ? `both ${from} and ` : ""}${to} selected.`;
+  return rootError("Move between roots is pending", detail, block.range);
+}
+
+export function uncheckedError({ from, to, block }: FormerName, reason: string): Diagnostic {
+  const detail = `${to} has an empty state, and its objects may still be in that of ${from}. ${reason}\n\nInstead of Git's history, a directory with only the old backend settings will do. If there is nothing to move, delete this block.`;
+  return rootError("Move between roots may be pending", detail, block.range);
+}
+
+function takenError({ from, to, block }: FormerName): Diagnostic {
+  const detail = `${from} cannot be renamed to ${to}, because each has objects of its own. To merge them, write a moved block for each module or resource, and a removed block for ${from}. If the state of ${from} is an outdated copy, delete this block.`;
+  return rootError("Destination of a move is taken", detail, block.range);
+}
+
+function readersError({ from, to, block }: FormerName, readers: readonly string[]): Diagnostic {
+  const detail = `The move empties the state of ${from}, which these roots still read: ${someNames(readers)}. Make them read ${to} in the same change.`;
+  return rootError("Moved root is still read", detail, block.range);
+}

@@ -1,0 +1,153 @@
+import { type Graph, reachable } from "@landform/dag";
+import type { Diagnostic } from "@landform/diagnostics";
+import { coversRoot, isAtOrBelow, latestName, type RootRemoval } from "@landform/repository";
+import { GitFailure, gitChanges } from "../changes/git-changes.js";
+import { removedRoots } from "../changes/removed-roots.js";
+import { RootHistory } from "../changes/root-history.js";
+import { graphOf, linkLoaded } from "../link/link-roots.js";
+import { FormerStates, reasonOf, sketchAll } from "../moves/former-states.js";
+import {
+  type FormerRoot,
+  type Root,
+  type RootSet,
+  type RootsPast,
+  type RootsRun,
+  rootError,
+  someNames,
+} from "../root.js";
+import type { RootSelection } from "../select/select-roots.js";
+import { initRoots } from "./each-root.js";
+
+export interface RemovalOptions extends Pick<RootSelection, "roots" | "changedSince">, Pick<RootsPast, "deepen"> {
+  /** Also destroy the roots that have been removed since `changedSince` and have no block. */
+  readonly destroysAll?: boolean | undefined;
+}
+
+type Removal = Pick<RootRemoval, "from"> & Partial<Pick<RootRemoval, "range">>;
+
+/**
+ * The set with the removed roots that have yet to be destroyed, as Git's history has them. With `changedSince`, only the blocks
+ * that are new since then count, and one whose root cannot be checked is an error. Otherwise it is a warning, because a block may
+ * outlive its root's backend. Undefined after errors, which have been reported.
+ */
+export async function includeRemoved(
+  given: RootSet,
+  options: RemovalOptions,
+  run: RootsRun,
+): Promise<RootSet | undefined> {
+  const { changedSince: since, deepen } = options;
+  const past = given.past && { ...given.past, since, deepen };
+  const set = { ...given, past };
+  const history = RootHistory.of(set);
+  if (past === undefined || history === undefined || run.options?.mode === "refresh-only") return set;
+  const states = new FormerStates(set, run);
+  const roots = new Map(set.roots);
+  const graphs = new Map<string, Graph<string>>();
+  let hasFailed = false;
+  const reportUnchecked = ({ from, range }: Removal, reason: string): void => {
+    const detail = `It is not known whether ${from} has objects to destroy. ${reason}${range ? "\n\nIf it has none, delete this block." : ""}`;
+    const error = rootError("Removed root cannot be checked", detail, range);
+    hasFailed ||= since !== undefined;
+    run.report(undefined, [since === undefined ? { ...error, severity: "warning" } : error], set.sources);
+  };
+  for (const removal of await removalsToCheck(set, history, options)) {
+    const found = await history.find(removal.from, true);
+    if (found.kind !== "found") {
+      reportUnchecked(removal, found.kind === "absent" ? "No commit in Git's history has that root." : found.reason);
+      continue;
+    }
+    // An instance may have a block of its own, and a directory that is left with instances keeps those.
+    const hasOwnFate = ({ name }: Root): boolean =>
+      roots.has(name) ||
+      latestName(name, past.renames) !== name ||
+      (name !== removal.from && past.removals.some(({ from }) => from === name));
+    for (const root of found.roots.filter((each) => !hasOwnFate(each))) {
+      const state = await states.of(root);
+      if (state.kind === "unreadable") reportUnchecked({ ...removal, from: root.name }, reasonOf(state.diagnostics));
+      if (state.kind !== "held") continue;
+      const problems = state.readers.length > 0 ? [stillRead(root.name, state.readers, removal)] : [];
+      const graph = graphs.get(found.commit) ?? (await graphIn(found.directory, past, run));
+      graphs.set(found.commit, graph);
+      const former = { commit: found.commit, ...formerEdges(root.name, graph, past) };
+      roots.set(
+        root.name,
+        await initialized({ ...root, former, problems: [...(root.problems ?? []), ...problems] }, set, run),
+      );
+    }
+  }
+  for (const root of roots.values()) if (root.former) roots.set(root.name, withPresentEdges(root, roots, past));
+  return hasFailed ? undefined : { ...set, roots };
+}
+
+async function removalsToCheck(
+  set: RootSet,
+  history: RootHistory,
+  options: RemovalOptions,
+): Promise<readonly Removal[]> {
+  const { changedSince, destroysAll, roots: patterns = [] } = options;
+  const { removals = [], renames = [], env = {} } = set.past ?? {};
+  const blocks = removals.filter(
+    ({ from, destroy }) => destroy && ![...set.roots.keys()].some((name) => coversRoot(from, name)),
+  );
+  const earlier = blocks.length > 0 && changedSince !== undefined ? await history.earlierRemovals() : [];
+  const wanted: Removal[] = blocks.filter(({ from }) => !earlier.some((each) => each.destroy && each.from === from));
+  if (destroysAll && changedSince !== undefined) {
+    const removed = await gitChanges(set.directory, changedSince, env)
+      .then((changes) => removedRoots(set, changes))
+      .catch((error): readonly string[] => {
+        // The selection reports it.
+        if (error instanceof GitFailure) return [];
+        throw error;
+      });
+    const hasBlock = (name: string): boolean => [...removals, ...renames].some(({ from }) => coversRoot(from, name));
+    wanted.push(...removed.flatMap((from) => (hasBlock(from) ? [] : { from })));
+  }
+  const included = patterns.filter((each) => !each.startsWith("!")).map((each) => each.replace(/^=/, ""));
+  const mayBeSelected = ({ from }: Removal): boolean =>
+    included.some((each) => each.includes("@") || isAtOrBelow(from.replace(/@[^/]*$/, ""), each));
+  return included.length === 0 ? wanted : wanted.filter(mayBeSelected);
+}
+
+/** The dependencies between the roots in the copy of a commit. */
+async function graphIn(directory: string, past: RootsPast, run: RootsRun): Promise<Graph<string>> {
+  const { value: earlier } = await past.openCopy(directory);
+  const { roots } = linkLoaded(await sketchAll([...earlier.roots.values()], run), "graph");
+  return graphOf([...roots.keys()], (name) => roots.get(name)?.dependsOn ?? []);
+}
+
+/** The roots that depended on `name` in its last commit, and those that it depended on, by the names that they have now. */
+function formerEdges(name: string, graph: Graph<string>, { renames }: RootsPast): Pick<FormerRoot, "users" | "uses"> {
+  const reached = (direction: "dependents" | "dependencies"): readonly string[] =>
+    [...reachable(graph, graph.vertices.includes(name) ? [name] : [], direction)].flatMap((each) =>
+      each === name ? [] : latestName(each, renames),
+    );
+  return { users: reached("dependents"), uses: reached("dependencies") };
+}
+
+/** Its settings name other roots as its commit did. */
+function withPresentEdges(root: Root, roots: ReadonlyMap<string, Root>, { renames }: RootsPast): Root {
+  const dependsOn = root.former?.uses.filter((name) => roots.has(name)) ?? [];
+  const inputs = root.settings.inputs.map((input) => ({ ...input, root: latestName(input.root, renames) }));
+  return { ...root, settings: { ...root.settings, dependsOn, inputs, wants: [] } };
+}
+
+/** The errors of `init` become problems of the root, which stop only a run that selects it. */
+export async function initialized(root: Root, set: RootSet, run: RootsRun): Promise<Root> {
+  const problems = [...(root.problems ?? [])];
+  const report: RootsRun["report"] = (_, found) =>
+    problems.push(...found.filter(({ severity }) => severity === "error"));
+  const alone = {
+    directory: set.directory,
+    variables: set.variables,
+    sources: set.sources,
+    roots: new Map([[root.name, root]]),
+  };
+  const { onLeftOut: _, ...quiet } = run;
+  if (problems.length === 0) await initRoots(alone, {}, { onlyIfNeeded: true }, { ...quiet, options: {}, report });
+  return { ...root, problems };
+}
+
+function stillRead(name: string, readers: readonly string[], { range }: Removal): Diagnostic {
+  const detail = `${name} would be destroyed, but these roots still read its state: ${someNames(readers)}. Remove that from them in the same change.`;
+  return rootError("Removed root is still read", detail, range);
+}

@@ -1,0 +1,29 @@
+import { topologicalOrder } from "@landform/dag";
+import { graphOf } from "../link/link-roots.js";
+import type { Root } from "../root.js";
+import type { RootPlan } from "../roots-plan.js";
+
+/**
+ * The plans with the edges that order the destruction of removed roots, in the resulting order. Such a root comes after the roots
+ * that used it, so that they let go of its objects first. It comes before the roots that it used, unless its users wait for those.
+ */
+export function withRemovalOrder(plans: readonly RootPlan[], roots: ReadonlyMap<string, Root>): readonly RootPlan[] {
+  const removed = plans.flatMap(({ name }) => {
+    const former = roots.get(name)?.former;
+    return former ? { name, ...former } : [];
+  });
+  if (removed.length === 0) return plans;
+  const edges = new Map(plans.map(({ name, dependsOn }) => [name, new Set(dependsOn)]));
+  const connect = (later: string, earlier: string): void => {
+    const above = new Set([earlier]);
+    for (const each of above) for (const next of edges.get(each) ?? []) above.add(next);
+    if (edges.has(earlier) && !above.has(later)) edges.get(later)?.add(earlier);
+  };
+  for (const { name, users } of removed) for (const user of users) connect(name, user);
+  for (const { name, uses } of removed) for (const used of uses) connect(used, name);
+  const dependenciesOf = (name: string): readonly string[] => [...(edges.get(name) ?? [])];
+  return topologicalOrder(graphOf([...edges.keys()], dependenciesOf)).flatMap((index) => {
+    const plan = plans[index];
+    return plan ? { ...plan, dependsOn: dependenciesOf(plan.name) } : [];
+  });
+}

@@ -1,0 +1,88 @@
+import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import { stringValue } from "@landform/cty";
+import { abridge, groupBy } from "@landform/diagnostics";
+import { formatValue } from "@landform/hcl";
+import { coversRoot, latestName, rootsFileName } from "@landform/repository";
+import type { State } from "@landform/state";
+import { RootHistory } from "../changes/root-history.js";
+import { addressesIn } from "../moves/follow-moves.js";
+import type { FormerStates } from "../moves/former-states.js";
+import { hasObjects } from "../moves/moved-states.js";
+import { rootsMovesText } from "../moves/write-moves.js";
+import { type RootSet, someNames } from "../root.js";
+import type { Remains, RootPlan, RootsPlan } from "../roots-plan.js";
+
+/** What becomes of the objects of the `removed` roots, none of which is destroyed. */
+export async function remainsOf(
+  removed: readonly string[],
+  plans: readonly RootPlan[],
+  set: Pick<RootSet, "directory" | "past">,
+  states: FormerStates,
+): Promise<readonly Remains[]> {
+  const history = RootHistory.of(set);
+  const { renames = [], removals = [] } = set.past ?? {};
+  const describe = async (name: string): Promise<Remains> => {
+    const settled = (note: string): Remains => ({ name, note, isOpen: false });
+    const latest = latestName(name, renames);
+    if (latest !== name) return settled(`It is now ${latest}.`);
+    const block = removals.find(({ from }) => coversRoot(from, name));
+    const found = await history?.find(name, false);
+    const root = found?.kind === "found" ? found.roots.find((each) => each.name === name) : undefined;
+    const state = root && (await states.of(root));
+    if (state?.kind === "taken") return settled(`Its state is now that of ${state.owner}, so nothing stays behind.`);
+    if (state?.kind === "empty" || (state?.kind === "held" && !hasObjects(state.state)))
+      return settled("Its state has no objects.");
+    const objects = state?.kind === "held" ? listObjects(state.state) : "whatever its state has, which cannot be read";
+    if (block?.destroy) return settled(`It is not selected, so this plan does not destroy ${objects}.`);
+    const readers =
+      state?.kind === "held" && state.readers.length > 0
+        ? ` Its state is still read by ${someNames(state.readers)}.`
+        : "";
+    if (block) return settled(`Its removed block forgets what does not move to another root of ${objects}.${readers}`);
+    const isRenamed = plans.some(({ likelyRename }) => likelyRename?.from === name);
+    return { name, note: `Nothing is destroyed, and no root manages ${objects}.${readers}`, isOpen: !isRenamed };
+  };
+  const remains: Remains[] = [];
+  for (const name of removed) remains.push(await describe(name));
+  return remains;
+}
+
+/** Keys are left out, because they can be secrets. */
+function listObjects(state: State): string {
+  const addresses = addressesIn(state).filter(({ resource }) => resource.mode === "managed");
+  const resources = [...groupBy(addresses, (address) => formatConfigResource(configResourceOf(address)))].map(
+    ([name, { length }]) => (length === 1 ? name : `${name} (${length})`),
+  );
+  return `its ${addresses.length === 1 ? "object" : `${addresses.length} objects`}: ${abridge(resources, 30).join(", ")}`;
+}
+
+/** Blocks for the roots file, and a sentence that introduces them. */
+export interface BlocksAdvice {
+  readonly title: string;
+  readonly text: string;
+  readonly blocks: string;
+}
+
+const mostBlocks = 20;
+
+/** The blocks that a plan lacks for its renamed and removed roots. */
+export function missingBlocks({ roots, remains = [] }: RootsPlan): readonly BlocksAdvice[] {
+  const renames = [
+    ...new Set(roots.flatMap(({ likelyRename }) => (likelyRename ? rootsMovesText([likelyRename.block]) : []))),
+  ];
+  const removals = remains
+    .filter(({ isOpen }) => isOpen)
+    .map(({ name }) => `removed {\n  from    = ${formatValue(stringValue(name))}\n  destroy = true\n}\n`);
+  const advice = (title: string, text: string, blocks: readonly string[]) => {
+    const more = blocks.length > mostBlocks ? [`# And ${blocks.length - mostBlocks} more.\n`] : [];
+    return blocks.length === 0 ? [] : { title, text, blocks: [...blocks.slice(0, mostBlocks), ...more].join("\n") };
+  };
+  return [
+    advice("A renamed root would be created again", `To keep its objects, add this to ${rootsFileName}:`, renames),
+    advice(
+      "Objects of a removed root stay behind",
+      `To destroy them, add this to ${rootsFileName}. To leave them as they are, write false instead.`,
+      removals,
+    ),
+  ].flat();
+}

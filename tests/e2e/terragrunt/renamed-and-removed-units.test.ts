@@ -1,0 +1,99 @@
+// @module-tag long
+import { execFileSync } from "node:child_process";
+import { existsSync, rmSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { haveMoto, startMoto } from "../../support/moto-server.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
+
+const terragrunt = haveTerraform ? process.env.LANDFORM_TERRAGRUNT_1_0 : undefined;
+
+const unit = (name) => ({
+  [`live/${name}/terragrunt.hcl`]: 'include "root" { path = find_in_parent_folders("root.hcl") }',
+  [`live/${name}/main.tf`]: 'resource "terraform_data" "it" {}\n',
+});
+const remoteState = (backend, config) =>
+  `remote_state {\n backend = "${backend}"\n generate = { path = "backend.tf", if_exists = "overwrite" }\n config = {\n${config}\n}\n}`;
+const idsIn = (state) => JSON.parse(state).resources.map(({ instances }) => instances[0].attributes.id);
+
+/** A repository with these units, whose states are outside of it. */
+function repository(program, units, env = {}) {
+  const box = sandbox({ ...units, "live/.gitignore": ".terraform*\n.terragrunt-*\n" });
+  box.write({ "live/root.hcl": remoteState("local", `path = "${box.directory}/\${path_relative_to_include()}.json"`) });
+  const live = path.join(box.directory, "live");
+  const git = (line) =>
+    execFileSync("git", ["-c", "user.name=t", "-c", "user.email=t@example.test", ...line.split(" ")], { cwd: live });
+  for (const line of ["init -q", "add -A", "commit -qm start"]) git(line);
+  const run = (line) =>
+    box.run(["--non-interactive", `--working-dir=${live}`, ...line.split(" ")], {
+      program,
+      env: { TG_TF_PATH: "terraform", ...env },
+    });
+  return {
+    ...box,
+    git,
+    run,
+    ids: (name) => (existsSync(path.join(box.directory, `${name}.json`)) ? idsIn(box.read(`${name}.json`)) : []),
+    remove: (name) => rmSync(path.join(live, name), { recursive: true }),
+  };
+}
+
+// The same expectations hold for both tools.
+describe.each([
+  { tool: "landform", program: undefined, skips: false },
+  { tool: "Terragrunt (needs LANDFORM_TERRAGRUNT_1_0)", program: terragrunt, skips: !terragrunt },
+])("$tool", ({ program, skips }) => {
+  it.skipIf(skips)("destroys a removed unit only with --filter-allow-destroy", { timeout: 180_000 }, async () => {
+    const { run, git, ids, remove } = repository(program, { ...unit("kept"), ...unit("retired") });
+    expect((await run("run --all -- apply")).code).toBe(0);
+    const kept = ids("kept");
+    remove("retired");
+    git("commit -qam retire");
+    const filtered = "run --all --filter [HEAD^1...HEAD]";
+    expect([(await run(`${filtered} -- apply`)).code, ids("retired").length]).toEqual([0, 1]);
+    expect((await run(`${filtered} --filter-allow-destroy -- plan -detailed-exitcode`)).code).toBe(2);
+    expect((await run(`${filtered} --filter-allow-destroy -- apply`)).code).toBe(0);
+    expect([ids("kept"), ids("retired")]).toEqual([kept, []]);
+  });
+
+  it.skipIf(skips || !haveMoto)(
+    "migrates a state in S3 (needs moto_server)",
+    { timeout: 180_000, tags: "sampled" },
+    async () => {
+      const moto = await startMoto();
+      onTestFinished(() => moto.close());
+      await moto.ask("/states", { method: "PUT" });
+      const { run, write, remove } = repository(program, unit("queue"), {
+        AWS_ENDPOINT_URL: moto.url,
+        AWS_ACCESS_KEY_ID: "test",
+        AWS_SECRET_ACCESS_KEY: "test",
+        AWS_EC2_METADATA_DISABLED: "true",
+      });
+      const config = `bucket = "states"\nkey = path_relative_to_include()\nregion = "us-east-1"\nuse_path_style = true\nendpoints = { s3 = "${moto.url}" }`;
+      write({ "live/root.hcl": remoteState("s3", config) });
+      const authorization = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/s3/aws4_request";
+      const ids = async (key) => idsIn(await moto.ask(`/states/${key}`, { headers: { authorization } }));
+      expect((await run("run --all -- apply")).code).toBe(0);
+      const queue = await ids("queue");
+      expect((await run("backend migrate --force queue jobs")).code).toBe(1);
+      write(unit("jobs"));
+      expect((await run("backend migrate --force queue jobs")).code).toBe(0);
+      remove("queue");
+      expect([(await run("run --all -- plan -detailed-exitcode")).code, await ids("jobs")]).toEqual([0, queue]);
+    },
+  );
+});
+
+it("backend migrate keeps the objects of the destination, and can be repeated", { timeout: 120_000 }, async () => {
+  const { run, ids, write } = repository(undefined, { ...unit("a"), ...unit("b") });
+  await run("run --all -- apply");
+  const [a, b] = [ids("a"), ids("b")];
+  expect(await run("backend migrate a b --force")).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("objects of its own"),
+  });
+  write(unit("c"));
+  for (const said of ["Moved the state", "nothing to move"])
+    expect(await run("backend migrate a c")).toMatchObject({ code: 0, stdout: expect.stringContaining(said) });
+  expect(["a", "b", "c"].map(ids)).toEqual([[], b, a]);
+});
