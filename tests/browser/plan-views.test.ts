@@ -136,7 +136,8 @@ describe("the summary", () => {
               main.tf:17
 
       Update (2)
-        ~ 2 module.app.terraform_data.config: input
+        main.tf:1  variable "round"
+          ~ 2 module.app.terraform_data.config: input.policy.Round 1 → 2, input.script
 
       Also: 1 output change.
 

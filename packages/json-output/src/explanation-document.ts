@@ -43,6 +43,7 @@ export interface CauseDocument {
   readonly forces_replacement?: boolean;
   readonly after_unknown?: boolean;
   readonly changed_outside?: boolean;
+  readonly undoes_outside_change?: boolean;
   readonly from_provider?: boolean;
   readonly reason?: string;
   readonly previous_address?: string;
@@ -119,6 +120,7 @@ function causeDocument(cause: Cause): CauseDocument {
         forces_replacement: cause.forcesReplacement,
         after_unknown: cause.isUnknown,
         changed_outside: cause.changedOutside,
+        ...(cause.undoesOutside && { undoes_outside_change: true }),
         ...(cause.isFromProvider && { from_provider: true }),
         ...writtenMembers(cause.written),
       };

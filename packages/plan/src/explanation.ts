@@ -58,6 +58,8 @@ export interface AttributeCause {
   readonly isUnknown: boolean;
   /** Somebody else changed it since the last run. */
   readonly changedOutside: boolean;
+  /** The plan restores the value from before that outside change. */
+  readonly undoesOutside?: boolean;
   /** The argument that asks for it; none where the configuration does not say anything of it any more. */
   readonly written?: Written;
   /** `written` is in the provider block, as `default_tags` is. */
@@ -98,6 +100,8 @@ export interface Origin {
    * - `none`: a null, an absent key, or a mere reference to something else.
    */
   readonly role?: "input" | "default" | "moduleDefault" | "none";
+  /** Its value accounts for what is new in the value being explained. */
+  readonly hasNewValue?: boolean;
   /** Of a resource: no change is planned for it, but the refresh found another value. */
   readonly changedOutside?: boolean;
   /** Of a resource: those of its planned changes that matter. */

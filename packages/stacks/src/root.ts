@@ -106,6 +106,8 @@ export interface ModuleFetcher {
 export interface RootsRun {
   /** Receives diagnostics as they occur. `root` is undefined for those about the whole set. */
   readonly report: (root: string | undefined, diagnostics: readonly Diagnostic[], sources?: SourceLookup) => void;
+  /** Receives the policies' findings instead of `report`. They are also in the root's plan. */
+  readonly reportFindings?: (root: string, findings: readonly Diagnostic[], sources?: SourceLookup) => void;
   readonly onEvent?: (root: string, event: EngineEvent) => void;
   /** Receives a state that could be saved nowhere. */
   readonly onUnsavedState?: (root: string, stateJson: string) => void;

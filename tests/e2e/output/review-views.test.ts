@@ -75,7 +75,7 @@ describe("views for reviewers", () => {
     const moved = "moved {\n  from = terraform_data.old\n  to   = terraform_data.new\n}\n";
     box.write({ "f.txt": "edited", "main.tf": `${file}${tagged(2)}${moved}resource "terraform_data" "new" {}\n` });
     const { stdout } = await box.run(["plan", "-summary", "-no-color"]);
-    expect(stdout).toContain("~ 13 objects in 13 blocks: input\n");
+    expect(stdout).toContain("~ 13 objects in 13 blocks: input 1 → 2\n");
     expect(stdout).toMatch(/Also: 1 object changed outside, 1 move\.\n/);
     expect((await box.run(["plan", "-summary", "-no-color", "-refresh-only"])).stdout).toContain(
       "Drift (1)\n  ! local_file.f (deleted)\n\nAlso: 1 move.\n",
@@ -88,7 +88,7 @@ describe("views for reviewers", () => {
       "-target=terraform_data.new",
       ...[..."abcd"].map((name) => `-target=terraform_data.${name}`),
     ]);
-    expect(few.stdout).toContain("~ terraform_data.d: input\n");
+    expect(few.stdout).toContain("~ terraform_data.d: input 1 → 2\n");
   });
 
   it.each([

@@ -40,6 +40,8 @@ it("replaces an earlier saved plan with one that can be shown but not applied", 
     "-policy=policies",
   ]);
   expect(planned).toMatchObject({ code: 1, stdout: expect.stringContaining("Name an owner.") });
+  expect(planned.stderr).toContain("has not passed its policies");
+  expect(`${planned.stdout}${planned.stderr}`.match(/Name an owner/g)).toHaveLength(1);
   expect(await box.run(["-dialect=terraform", "apply", "saved"])).toMatchObject({
     code: 1,
     stderr: expect.stringContaining("Cannot apply"),

@@ -3,9 +3,9 @@ import { addToGroup, type Diagnostic, escapeLine, shownDetail } from "@landform/
 import type { RootsRun } from "@landform/stacks";
 import type { CommandContext } from "../command.js";
 import { showProgress } from "../views/progress.js";
-import { report } from "../views/report.js";
+import { afterSummary, report } from "../views/report.js";
 
-export interface RootListeners extends Pick<RootsRun, "report" | "onEvent" | "onUnsavedState"> {
+export interface RootListeners extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onUnsavedState"> {
   /** The errors that each root has reported. */
   readonly errors: ReadonlyMap<string, readonly Diagnostic[]>;
   /** Name the roots whose messages were left out since the last call, because another root had printed the same. */
@@ -14,7 +14,7 @@ export interface RootListeners extends Pick<RootsRun, "report" | "onEvent" | "on
 
 const readEvents: ReadonlySet<string> = new Set(["refreshStart", "readStart", "readDone"]);
 
-/** Shows what the roots of a run report. A summary takes the place of the lines about reads. */
+/** Shows what the roots of a run report. A summary takes the place of the lines about reads, and lists the findings. */
 export function listeners(context: CommandContext, isSummary = false): RootListeners {
   const progress = new Map<string, ReturnType<typeof showProgress>>();
   const errors = new Map<string, Diagnostic[]>();
@@ -35,12 +35,20 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
     if (first.root !== root) first.repeats.add(root);
     return first.root === root;
   };
+  const recordErrors: NonNullable<RootsRun["reportFindings"]> = (root, diagnostics, sources) => {
+    for (const each of diagnostics.filter(({ severity }) => severity === "error"))
+      addToGroup(errors, root, sources ? { ...each, detail: shownDetail(each, sources) } : each);
+  };
+  const reportBriefly: typeof recordErrors = (root, findings, sources) => {
+    recordErrors(root, findings, sources);
+    report(inRoot(context, root), afterSummary(context, findings));
+  };
   return {
     errors,
+    ...(isSummary && { reportFindings: reportBriefly }),
     report(root, diagnostics, sources) {
       if (root === undefined) return void report(context, diagnostics, sources && { sources });
-      for (const each of diagnostics.filter(({ severity }) => severity === "error"))
-        addToGroup(errors, root, sources ? { ...each, detail: shownDetail(each, sources) } : each);
+      recordErrors(root, diagnostics, sources);
       const fresh = diagnostics.filter((each) => isNew(root, each));
       report(inRoot(context, root), fresh, sources && { sources });
     },

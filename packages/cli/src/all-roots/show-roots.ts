@@ -77,11 +77,17 @@ async function showDiffs(context: Job["context"], plan: RootsPlan, reviewed: rea
   }
 }
 
-/** A paragraph for each change, with its causes. */
+/** A paragraph for each change, with its causes. Changes that have the same causes share one, as in `why`. */
 export function explanationsText(explanations: readonly RootExplanation[]): string {
-  const paragraphs = explanations.map(({ root, address, actions, causes }) =>
-    [escapeLine(`${root}: ${address} (${actions.join(", ")})`), ...stepLines(causes, 2), ""].join("\n"),
-  );
+  const shown = new Set<string>();
+  const paragraphs = Array.from(groupBy(explanations, ({ causes }) => JSON.stringify(causes)).values(), (alike) => {
+    const names = alike.map(({ root, address, actions }) => escapeLine(`${root}: ${address} (${actions.join(", ")})`));
+    const causes = (alike[0]?.causes ?? []).flatMap(({ steps, ...cause }) => [
+      ...stepLines([cause], 2),
+      ...stepLines(steps, 4, shown),
+    ]);
+    return [...names, ...causes, ""].join("\n");
+  });
   return paragraphs.join("\n");
 }
 

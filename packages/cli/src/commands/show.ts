@@ -29,7 +29,7 @@ import { loadPolicies, policyFlag, policyOption } from "../operations/load-polic
 import { projectOptions } from "../project-options.js";
 import { openForState, openToRead } from "../read-state.js";
 import { loadProject } from "../session.js";
-import { report } from "../views/report.js";
+import { afterSummary, report } from "../views/report.js";
 import { planText, printWithoutKeys, reviewText } from "../views/show-plan.js";
 import { neitherStateNorPlan, noPlan, unreadableFile, unreadablePlan } from "../views/show-problems.js";
 import { showHidingNote, stateText } from "../views/show-state.js";
@@ -303,7 +303,8 @@ async function showPlanFile(context: CommandContext, file: string, { format, pol
   if (format === "text") printWithoutKeys(context, planText(value.plan, value.schemas, context), value.project);
   else if (format !== "json") context.terminal.out(await reviewText(format, value, context, { findings }));
   const sources = policies.withSources(value.project.lookup);
-  const code = report({ ...context, printsDocument: format !== "text" }, findings, { sources }) ? 1 : 0;
+  const unlisted = format === "summary" ? afterSummary(context, findings) : findings;
+  const code = report({ ...context, printsDocument: format !== "text" }, unlisted, { sources }) ? 1 : 0;
   const writeJson = format === "json" ? context.terminal.out : context.jsonInto;
   if (writeJson === undefined) return code;
   const document = planDocument(value.plan, value.project.root, value.schemas, value.project.dialect);

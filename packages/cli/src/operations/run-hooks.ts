@@ -6,7 +6,8 @@ import type { Interrupts } from "../interrupts.js";
 import { both } from "../views/output-mode.js";
 import { presentPlan, presentSavedPlan, showExplanations } from "../views/present-plan.js";
 import { showProgress } from "../views/progress.js";
-import { report } from "../views/report.js";
+import { afterSummary, report } from "../views/report.js";
+import type { PlanOfProject } from "../views/show-plan.js";
 import type { ViewContext } from "../views/view-context.js";
 import { withOperationStatus } from "../views/with-status.js";
 
@@ -48,18 +49,23 @@ export function runHooks(
     flush();
     return prompt(planned);
   };
+  let summarized: readonly Diagnostic[] | undefined;
   const hooks: RunHooks = {
     report(diagnostics, step) {
       if (step === "lock" || step === "unlock") return show(diagnostics);
+      const fresh = diagnostics === summarized ? afterSummary(context, diagnostics) : diagnostics;
       const earlier = step === "apply" && goal === "apply" ? held.filter(isNotOfCheckBlock) : held;
       held = [
         ...earlier,
-        ...(step === "plan" && dropsRepeats ? withoutRepeats(withoutRepeatedWarnings(diagnostics)) : diagnostics),
+        ...(step === "plan" && dropsRepeats ? withoutRepeats(withoutRepeatedWarnings(fresh)) : fresh),
       ];
     },
     onUnsavedState: (stateJson) => context.terminal.err(stateJson),
     watch: watchInTerminal(job, request),
-    showPlan: planPresenter(job, request),
+    async showPlan(planned, findings) {
+      const isShown = await showPlan(job, request, planned, findings);
+      if (isShown && job.view.format === "summary") summarized = findings;
+    },
     reviewers: [askUser],
   };
   return { hooks, flush };
@@ -81,15 +87,23 @@ function watchInTerminal({ context, interrupts, view }: ShownJob, { options }: P
   };
 }
 
-function planPresenter({ context, view }: ShownJob, request: PlanRequest): NonNullable<RunHooks["showPlan"]> {
+/** Returns whether the plan was shown. */
+async function showPlan(
+  { context, view }: ShownJob,
+  request: PlanRequest,
+  planned: PlanOfProject,
+  findings: readonly Diagnostic[],
+): Promise<boolean> {
   const isSummary = view.format === "summary";
-  return async (planned, findings) => {
-    const { errored, changes, outputChanges } = planned.plan;
-    if (request.earlierPlan !== undefined) return presentSavedPlan(context, planned, isSummary, findings);
-    // Only `plan` shows a plan that failed before its first change.
-    const isEmptyFailure = errored && changes.length + outputChanges.length === 0;
-    if (view.format === "none" || (isEmptyFailure && request.goal !== "plan")) return;
-    await presentPlan(context, planned, isSummary, findings);
-    if (view.explains === true && !errored && !hasErrors(findings)) await showExplanations(context, planned);
-  };
+  const { errored, changes, outputChanges } = planned.plan;
+  if (request.earlierPlan !== undefined) {
+    await presentSavedPlan(context, planned, isSummary, findings);
+    return isSummary;
+  }
+  // Only `plan` shows a plan that failed before its first change.
+  const isEmptyFailure = errored && changes.length + outputChanges.length === 0;
+  if (view.format === "none" || (isEmptyFailure && request.goal !== "plan")) return false;
+  await presentPlan(context, planned, isSummary, findings);
+  if (view.explains === true && !errored && !hasErrors(findings)) await showExplanations(context, planned);
+  return true;
 }

@@ -25,7 +25,8 @@ export async function presentPlan(
     const isLong = screen !== undefined && first.split("\n").length > screen.size.rows;
     printWithoutKeys(context, screen === undefined || isLong ? first : render(false), planned.project);
     if (isLong) terminal.out(`\n${rule(terminal)}\n`);
-    if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context, { findings }));
+    // After a full plan, the findings follow as diagnostics.
+    if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context, isSummary ? { findings } : {}));
     else {
       const hint = movesHint(planned.project, plan);
       if (hint !== undefined) terminal.out(`\n${hint}\n`);

@@ -51,6 +51,13 @@ export function report(context: ViewContext, diagnostics: readonly Diagnostic[],
   return failed;
 }
 
+/** What is left to report of `findings` that a summary has listed: an error that points there, if one of them is an error. */
+export function afterSummary({ jsonLog }: ViewContext, findings: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (jsonLog !== undefined) return findings;
+  const detail = "The summary lists the errors.";
+  return hasErrors(findings) ? [{ severity: "error", summary: "The plan has not passed its policies", detail }] : [];
+}
+
 /** A listener that shows a warning at once, such as that the backend is not answering. */
 export function showNotice(context: ViewContext): (warning: Diagnostic) => void {
   return (warning) => void report(context, [warning]);

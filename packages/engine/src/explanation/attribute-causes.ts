@@ -1,8 +1,18 @@
-import { containsMark, deepMarksOf, hasMark, isWhollyKnown, originsOf, type Path, type Value } from "@landform/cty";
-import { type AttributeCause, type Cause, givenSecret, isReplace, type Leaf } from "@landform/plan";
+import {
+  attributeStep,
+  containsMark,
+  deepMarksOf,
+  hasMark,
+  indexStep,
+  isWhollyKnown,
+  originsOf,
+  type Path,
+  type Value,
+} from "@landform/cty";
+import { type AttributeCause, type Cause, givenSecret, isRefiled, isReplace, type Leaf } from "@landform/plan";
 import { attributeAtPath, markSensitive } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
-import { changedLeaves, isBlank, isRefiled, leavesAt, outsidePaths, stepsOf } from "./changed-leaves.js";
+import { changedLeaves, isBlank, leavesAt, stepsOf } from "./changed-leaves.js";
 import { differingPaths, overlap } from "./differing-paths.js";
 import type { Explaining } from "./explaining.js";
 import { traceArgument, traceProviderSetting } from "./trace-argument.js";
@@ -31,7 +41,8 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
   });
   // Something has to change in an update, even if it is only from an empty value to null.
   const direct = found.length > 0 || isNew ? found : all.flatMap(({ cause }) => (cause.isUnknown ? [] : cause));
-  const causes: Cause[] = direct.toSorted((a, b) => Number(b.forcesReplacement) - Number(a.forcesReplacement));
+  const urgency = (cause: AttributeCause): number => 2 * Number(cause.forcesReplacement) + Number(cause.changedOutside);
+  const causes: Cause[] = direct.toSorted((a, b) => urgency(b) - urgency(a));
   const told = new Set(direct.map(({ path }) => path));
   const computed = all.filter(({ cause, isBlank }) => !told.has(cause.path) && !isBlank).map(({ cause }) => cause.path);
   if (computed.length > 0 && !isNew) causes.push({ kind: "computed", paths: computed });
@@ -53,7 +64,8 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
   const attribute = schema && attributeAtPath(schema, path);
   const isReadOnly = attribute?.computed === true && attribute.optional !== true;
   const argument = isReadOnly ? undefined : traceArgument(path, comparing(path, explaining));
-  const drift = changes.driftOf(change)?.change;
+  const outside =
+    changes.outsideOf(change)?.leaves.filter((leaf) => leaf.fate !== "kept" && overlap(path, leaf.path)) ?? [];
   const leaves = leavesAt(changedLeaves(change.change), path);
   const cause: AttributeCause = {
     kind: "attribute",
@@ -64,20 +76,24 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
       isSecretAt(change.change.after, path),
     forcesReplacement: change.requiredReplace.some((other) => overlap(path, other)),
     isUnknown: isUnknownAt(change.change.after, path),
-    changedOutside: drift !== undefined && outsidePaths(drift).some((other) => overlap(path, other)),
+    changedOutside: outside.length > 0,
+    undoesOutside: outside.some(({ fate }) => fate === "undone"),
     ...(argument && { written: argument.written }),
   };
-  const isRefiledByRead = (leaf: Leaf): boolean =>
-    drift !== undefined &&
-    isRefiled(leaf, drift) &&
-    changedLeaves(drift).some(({ path: other }) => other === leaf.path);
   const isSet = argument?.isNull === false;
   return {
     cause,
     isSet,
     isBlank: !isSet && leaves.every(isBlank),
-    isRefiled: leaves.length > 0 && leaves.every(isRefiledByRead),
+    isRefiled: leaves.length > 0 && leaves.every((leaf) => isRefiledByRead(leaf, explaining)),
   };
+}
+
+function isRefiledByRead(leaf: Leaf, { change, changes }: Explaining): boolean {
+  const drift = changes.driftOf(change)?.change;
+  if (drift === undefined) return false;
+  const path = stepsOf(leaf).map((step, index) => (index === 0 ? attributeStep(step) : indexStep(step)));
+  return isRefiled(path, { stored: drift.before, found: drift.after, planned: change.change.after });
 }
 
 function comparing(path: Path, explaining: Explaining): Explaining {
@@ -96,7 +112,7 @@ function isOwnCause({ cause, isSet, isBlank, isRefiled }: Difference, explaining
   if (isRefiled || isBlank) return false;
   if (isSet) return true;
   if (cause.isUnknown) return false;
-  if (isReplace(action)) return cause.written !== undefined;
+  if (isReplace(action)) return cause.written !== undefined || cause.undoesOutside === true;
   return cause.changedOutside || valueAt(after, cause.path)?.kind === "null" || isDefault(cause, explaining);
 }
 

@@ -124,7 +124,7 @@ function causesOf(explaining: Explaining, statements: Statements): readonly Caus
 
 function whyMissing(explaining: Explaining): Cause {
   const { changes, change, place } = explaining;
-  if (changes.driftOf(change)?.change.action === "delete") return { kind: "vanished" };
+  if (changes.outsideOf(change)?.isDeleted) return { kind: "vanished" };
   const repetition =
     place && (moduleRepetition(place, ["create", "read"], explaining) ?? writtenRepetition(place, explaining));
   return {

@@ -18,7 +18,7 @@ import { sourceOfPart } from "../evaluate/variable-sources.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { Place, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { type UseContext, usesIn } from "./find-uses.js";
-import { addsNothing, type Compared, showsAsNew } from "./origin-roles.js";
+import { addsNothing, type Compared, hasNewValue, lacksRemovedEntry, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
 import { isPartial, type Use, useOf } from "./use.js";
@@ -39,7 +39,7 @@ export function contextAt(place: Place, { values }: OriginInput): UseContext {
 
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
 export function traceExpression(part: Part, place: Place, input: OriginInput): Written {
-  return follow(part, place, { seen: new Set(), depth: 0, ...input });
+  return follow(part, place, { seen: new Set(), depth: 0, isUncertain: false, isReference: false, ...input });
 }
 
 export function traceUses(uses: readonly Use[], place: Place, input: OriginInput): readonly Origin[] {
@@ -72,6 +72,8 @@ interface Trace extends OriginInput {
   readonly depth: number;
   /** The trace could not be narrowed on its way here. */
   readonly isUncertain?: boolean;
+  /** The expression being followed is nothing but a reference. */
+  readonly isReference?: boolean;
 }
 
 /** A longer chain of references is cut off: it would be unreadable, and could overflow the stack. */
@@ -82,7 +84,8 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
 }
 
 function follow(part: Part, place: Place, trace: Trace): Written {
-  const origins = originsOfAll(usesIn(part.expression, part.selector, contextAt(place, trace)), place, trace);
+  const uses = usesIn(part.expression, part.selector, contextAt(place, trace));
+  const origins = originsOfAll(uses, place, { ...trace, isReference: part.expression.kind === "traversal" });
   const mayBeSecret = handlesSecret(part.expression);
   const hideStrings = trace.depth > 0 || part.selector.length > 0;
   return {
@@ -116,10 +119,17 @@ function subjectOrigins({ reference: { subject }, selector }: Use, place: Place,
   const owner = subject.kind === "each" ? `${(place.call ?? place.block)?.name} ${place.key}` : "";
   if (!isFirst(`${name} ${owner} ${selectorId(selector)}`, trace)) return [];
   const { node, module } = place;
-  const unlessBlank = (root: "var" | "local" | "each", key: string, origins: readonly Origin[]): readonly Origin[] =>
-    origins.length > 0 && addsNothing(trace.values.named(root, key, place), selector, trace.compared)
-      ? origins.map((origin) => ({ ...origin, role: "none" }))
+  const judged = (root: "var" | "local" | "each", key: string, origins: readonly Origin[]): readonly Origin[] => {
+    if (origins.length === 0) return origins;
+    const value = trace.values.named(root, key, place);
+    if (addsNothing(value, selector, trace.compared)) return origins.map((origin) => ({ ...origin, role: "none" }));
+    // Every operand of `merge` lacks a removed entry. Only a module's caller is a likelier place than the expression itself.
+    const mayHaveLostEntry = trace.isReference === true || (root === "var" && module.length > 0);
+    return hasNewValue(value, selector, trace.compared) ||
+      (mayHaveLostEntry && lacksRemovedEntry(value, selector, trace.compared))
+      ? origins.map((origin) => ({ hasNewValue: true, ...origin }))
       : origins;
+  };
   switch (subject.kind) {
     case "resource":
       return resourceOrigins(subject.resource, selector, place, trace);
@@ -132,16 +142,16 @@ function subjectOrigins({ reference: { subject }, selector }: Use, place: Place,
     case "moduleCallOutput":
       return outputOrigins(subject.name, withKey(subject.key, [subject.output, ...selector]), place, trace);
     case "variable":
-      return unlessBlank("var", subject.name, variableOrigins(subject.name, selector, place, trace));
+      return judged("var", subject.name, variableOrigins(subject.name, selector, place, trace));
     case "local": {
       const expression = node.module.locals.get(subject.name)?.expression;
-      return unlessBlank("local", subject.name, definedBy(name, expression, selector, { node, module }, trace));
+      return judged("local", subject.name, definedBy(name, expression, selector, { node, module }, trace));
     }
     case "each": {
       // The key of an instance never changes.
       const forEach = subject.attribute === "value" ? (place.call ?? place.block)?.forEach : undefined;
       const origins = definedBy(name, forEach, [place.key ?? anyKey, ...selector], { node, module }, trace);
-      return unlessBlank("each", "value", origins);
+      return judged("each", "value", origins);
     }
     default:
       return [];

@@ -1,5 +1,5 @@
 // A plan has no previous values of variables, so it cannot tell which origin has changed. It can tell which are unlikely to.
-import { asList, asMap, type Value } from "@landform/cty";
+import { asList, asMap, deepMarksOf, isSecret, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { leavesOf } from "@landform/plan";
 import { keyOf, type Selector } from "../evaluate/selector.js";
@@ -23,12 +23,45 @@ export function showsAsNew(value: Value, selector: Selector, compared: Compared 
   // All of a new value is new, so that shows nothing.
   if (part === undefined || old === undefined || planned === undefined || isMissing(old)) return false;
   const [before, after] = [textOf(old), textOf(planned)];
-  return [...leavesOf(part).known.values()].some(({ text }) => after.includes(text) && !before.includes(text));
+  return textsOf(part).some((text) => after.includes(text) && !before.includes(text));
 }
 
-const textOf = memoize((value: Value): string =>
-  Array.from(leavesOf(value).known.values(), ({ text }) => text).join("\0"),
+/**
+ * Whether the selected part of `value` accounts for the change: it is the new value, or has a word that only the new value
+ * has. A new entry is accounted for only by a collection. Secrets are not compared.
+ */
+export function hasNewValue(value: Value, selector: Selector, compared: Compared | undefined): boolean {
+  const { before, after } = compared ?? {};
+  const part = selected(value, selector);
+  if (part === undefined || after === undefined || ![part, before, after].every(isComparable)) return false;
+  if (before === undefined && selector.length === 0) return false;
+  if (textOf(part) === textOf(after)) return true;
+  if (before === undefined || isMissing(before)) return false;
+  return textsOf(part).some((text) => hasWord(after, text) && !hasWord(before, text));
+}
+
+/** Whether an entry is removed, and the selected part of `value` lacks it too. */
+export function lacksRemovedEntry(value: Value, selector: Selector, compared: Compared | undefined): boolean {
+  const isRemoved = compared !== undefined && compared.after === undefined;
+  return isRemoved && selector.length > 0 && isMissing(selected(value, selector));
+}
+
+const wordsOf = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
+const wordsIn = memoize((value: Value): string => wordsOf(textOf(value)));
+
+function hasWord(value: Value, text: string): boolean {
+  return wordsIn(value).includes(wordsOf(text));
+}
+
+function isComparable(value: Value | undefined): boolean {
+  return value === undefined || (value.kind !== "unknown" && !isSecret(deepMarksOf(value)));
+}
+
+const textsOf = memoize((value: Value): readonly string[] =>
+  Array.from(leavesOf(value).known.values(), ({ text }) => text),
 );
+
+const textOf = memoize((value: Value): string => textsOf(value).join("\0"));
 
 function isMissing(value: Value | undefined): boolean {
   return value === undefined || value.kind === "null";

@@ -7,16 +7,24 @@ import {
   type ModuleInstance,
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
-import { type Action, isComplete, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import {
+  type Action,
+  type DriftedObject,
+  driftedObjects,
+  isComplete,
+  isReplace,
+  type Plan,
+  type ResourceInstanceChange,
+} from "@landform/plan";
 import { existence, type Selector, selectorId, selects } from "../evaluate/selector.js";
 import { differingSensitivity } from "../resource/marks.js";
-import { outsidePaths } from "./changed-leaves.js";
 import { differingPaths } from "./differing-paths.js";
 
 /** Looks up the changes and the drift of a plan. In an address, an omitted key stands for all instances. */
 export class PlannedChanges {
   readonly #changes: ChangeIndex;
   readonly #drift: ChangeIndex;
+  readonly #drifted: ReadonlyMap<string, DriftedObject>;
   readonly #actions = new WeakMap<readonly ResourceInstanceChange[], readonly Action[]>();
   readonly #isComplete: boolean;
 
@@ -24,12 +32,18 @@ export class PlannedChanges {
     this.#isComplete = isComplete(plan);
     this.#changes = new ChangeIndex(plan.changes);
     this.#drift = new ChangeIndex(plan.drift);
+    this.#drifted = driftedObjects(plan);
   }
 
-  /** What was found to have changed outside. */
+  /** How the read has changed the stored object. */
   driftOf({ address }: ResourceInstanceChange): ResourceInstanceChange | undefined {
     const name = formatAbsResourceInstance(address);
     return this.#drift.named(name).find((drift) => formatAbsResourceInstance(drift.address) === name);
+  }
+
+  /** What somebody has changed outside. */
+  outsideOf({ address }: ResourceInstanceChange): DriftedObject | undefined {
+    return this.#drifted.size === 0 ? undefined : this.#drifted.get(formatAbsResourceInstance(address));
   }
 
   /** The changes that affect the selected part of the objects at `address`. */
@@ -40,7 +54,8 @@ export class PlannedChanges {
   hasDrift(address: AbsResourceInstance, selector: Selector): boolean {
     return this.#drift
       .affecting(address, selector)
-      .some(({ change }) => change.action === "delete" || outsidePaths(change).some((path) => selects(selector, path)));
+      .flatMap((drift) => this.outsideOf(drift) ?? [])
+      .some(({ isDeleted, leaves }) => isDeleted || leaves.some(({ path }) => selects(selector, path)));
   }
 
   /** The index that `element` picks from a resource with `count`, unless it depends on a count that is unknown or changes. */

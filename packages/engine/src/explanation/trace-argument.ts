@@ -1,5 +1,5 @@
 import { attributeStep, type Path } from "@landform/cty";
-import type { Body } from "@landform/hcl";
+import type { Body, Expression } from "@landform/hcl";
 import { type IgnoredPath, ruleMatches, type Written } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import { writtenAt } from "../evaluate/written-argument.js";
@@ -19,9 +19,11 @@ export interface TracedArgument {
 /** What the resource block says about the attribute at `path`. */
 export function traceArgument(path: Path, explaining: Explaining): TracedArgument | undefined {
   const { place, change } = explaining;
-  const paths = withoutIgnored(leavesAt(changedLeaves(change.change), path).map(stepsOf), explaining);
-  const [first] = path;
-  const names = namesIn(paths.length > 0 || first?.kind !== "attribute" ? paths : [[first.name]]);
+  const names = (): Names => {
+    const paths = withoutIgnored(leavesAt(changedLeaves(change.change), path).map(stepsOf), explaining);
+    const [first] = path;
+    return namesIn(paths.length > 0 || first?.kind !== "attribute" ? paths : [[first.name]]);
+  };
   return place && traceInBody(place.block.body, path, names, place, explaining);
 }
 
@@ -61,7 +63,7 @@ export function traceProviderSetting([first, ...rest]: Path, explaining: Explain
   if (block === undefined || name === undefined || inner === undefined) return undefined;
   const path = [name, ...words.filter((word) => inner.has(word))].map((step) => attributeStep(step));
   const place = { node, module: change.address.module.slice(0, module.length) };
-  const traced = traceInBody(block.body, [...path, ...rest], new Map([[name, inner]]), place, explaining);
+  const traced = traceInBody(block.body, [...path, ...rest], () => new Map([[name, inner]]), place, explaining);
   const mayBeSecret = schema.attributes.get(name)?.sensitive === true || name === first.name;
   return traced && { ...traced.written, hideStrings: true, ...(mayBeSecret && { mayBeSecret }) };
 }
@@ -69,7 +71,7 @@ export function traceProviderSetting([first, ...rest]: Path, explaining: Explain
 function traceInBody(
   body: Body,
   path: Path,
-  names: Names,
+  names: () => Names,
   place: Place,
   explaining: Explaining,
 ): TracedArgument | undefined {
@@ -78,12 +80,15 @@ function traceInBody(
   const context = contextAt(place, explaining);
   if (found.part !== undefined)
     return { written: traceExpression(found.part, place, explaining), isNull: isNull({ context, ...found.part }) };
-  const nested = usesInBlocks(body, names, context, "some");
+  const nested = usesInBlocks(body, names(), context, "some");
   const written = { range: found.range, origins: traceUses(nested.uses, place, explaining) };
   return { written, isNull: nested.arguments.every(isNull) };
 }
 
+const neverNull: ReadonlySet<Expression["kind"]> = new Set(["template", "object", "tuple"]);
+
 function isNull({ expression, context }: NestedArgument): boolean {
+  if (neverNull.has(expression.kind) && context.evaluations.length > 0) return false;
   return context.evaluations.every((scope) => {
     const outcome = outcomeOf(expression, scope);
     return typeof outcome !== "string" && outcome.kind === "null";

@@ -82,6 +82,8 @@ describe("renderReport", () => {
       "No changes in `dns`.",
       "### Destructive changes",
       "- **Destroy** `thing.old` in `dev`, `staging`",
+      "### Updates",
+      "- `thing.web` in `dev`, `staging`, `prod`: `tags`",
       ...fold("<code>dev</code>, <code>staging</code>: 1 change", [
         "  # thing.old will be destroyed",
         '-   resource "thing" "old" {',

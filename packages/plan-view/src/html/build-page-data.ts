@@ -1,12 +1,21 @@
-import { escapeLine } from "@landform/diagnostics";
+import { escapeLine, groupBy } from "@landform/diagnostics";
 import type { CauseStep } from "../review/cause-step.js";
 import { findingsOf } from "../review/findings.js";
 import { isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
+import type { ReviewItem } from "../review/review-items.js";
 import { totalsOf } from "../review/totals.js";
 import { consequencesTitle } from "../summary/consequences.js";
 import { mainCauses } from "../summary/first-causes.js";
-import { compareGroups, groupChanges, withConsequences } from "../summary/group-changes.js";
+import {
+  type ChangeGroup,
+  compareGroups,
+  groupChanges,
+  sourcesKey,
+  withConsequences,
+} from "../summary/group-changes.js";
+import { leafList } from "../summary/summarize.js";
+import { leafPhrases, outsideCauses } from "../summary/update-causes.js";
 import { diffRows } from "./diff-rows.js";
 import type { DiffRow, PageChange, PageData, PagePlan } from "./page-data.js";
 
@@ -18,22 +27,35 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
       (details === undefined ? [] : groupChanges(details)).map((first) => ({ plan, first })),
     )
     .sort((a, b) => compareGroups(a.first, b.first));
-  const changes = firsts.flatMap(({ plan, first }) =>
+  const bySources = groupBy(firsts, (each) => sourcesKey(each.first) || each);
+  const changes = [...bySources.values()].flat().flatMap(({ plan, first }) =>
     withConsequences(first).flatMap((group) =>
       group.items.map((item): PageChange => {
         const { kind, address, block, module, type, remarks } = item;
-        const reasons = isDestructive(kind) ? mainCauses(item).map(({ text }) => text) : group.attributes;
         const hint = [
           ...(group.consequences.length > 0 ? [consequencesTitle(group)] : []),
-          ...reasons,
+          ...reasonsOf(item, group),
           ...remarks,
         ].join(", ");
         const indexes = { rows: diffRows(item).map(rows.indexOf), causes: causes.indexOf(item.causes()) };
-        return { plan, kind, address, block, module, type, remarks, hint, isConsequence: group !== first, ...indexes };
+        const outside = group.outside.length === 0 ? [] : outsideCauses([item]);
+        const optional = {
+          ...(first.sources.length > 0 && { heading: sourcesKey(first) }),
+          ...(outside.length > 0 && { outside: outside.map(({ text, leaves }) => text + leafList(leaves)).join("; ") }),
+        };
+        const isConsequence = group !== first;
+        return { plan, kind, address, block, module, type, remarks, hint, isConsequence, ...indexes, ...optional };
       }),
     ),
   );
   return { kinds: itemKinds, plans: plans.map(pagePlan), changes, rows: rows.values, causes: causes.values };
+}
+
+/** An entry has the values of its own instance, where those of a group differ. */
+function reasonsOf(item: ReviewItem, { kind, leaves }: ChangeGroup): readonly string[] {
+  if (isDestructive(kind)) return mainCauses(item).map(({ text }) => text);
+  const own = kind === "update" ? leafPhrases([item], ({ outside }) => outside === undefined) : [];
+  return own.length > 0 ? own : leaves;
 }
 
 function pagePlan(plan: ReviewedPlan): PagePlan {

@@ -32,6 +32,10 @@ export interface PageChange {
   readonly remarks: readonly string[];
   /** The second line of its entry in the list. */
   readonly hint: string;
+  /** The settings or lines that cause it or its first cause. The list has them once above a run of entries. */
+  readonly heading?: string;
+  /** What it does to changes that were made outside, such as "undoes an outside change: size 5 → 2". */
+  readonly outside?: string;
   /** It follows from the nearest change before it that is no consequence, or from another instance of that block. */
   readonly isConsequence: boolean;
   readonly rows: readonly number[];

@@ -6,7 +6,16 @@ import { reviewItems } from "../review/review-items.js";
 import { titleOf, totalsOf } from "../review/totals.js";
 import { consequenceLines, consequencesTitle } from "../summary/consequences.js";
 import { type ChangeGroup, leadsToDestruction } from "../summary/group-changes.js";
-import { groupName, instanceNames, listed, type Summary, summarize } from "../summary/summarize.js";
+import {
+  groupName,
+  instanceNames,
+  leafList,
+  listed,
+  opensSources,
+  type Summary,
+  summarize,
+} from "../summary/summarize.js";
+import type { OutsideCause } from "../summary/update-causes.js";
 import { ranks, type SummaryPart } from "./fit-markdown.js";
 import { code, prose } from "./markdown-text.js";
 
@@ -51,7 +60,7 @@ function planParts(plan: ReviewedPlan): readonly SummaryPart[] {
     ...findings.map((finding) => ({ text: findingText(finding), rank: ranks[finding.severity] })),
     ...sections.flatMap(({ kind, count, groups, rest }) => [
       title(itemKinds[kind].title, count),
-      ...groups.flatMap(groupParts),
+      ...groups.flatMap((group, index) => groupParts(group, opensSources(groups, index))),
       ...(rest === "" ? [] : [{ text: `- ${rest}`, rank: ranks.other }]),
     ]),
     ...(others === "" ? [] : [{ text: `\n${others}`, rank: ranks.title }]),
@@ -69,22 +78,32 @@ export function findingText(
 }
 
 export function causeText({ text, steps = [] }: CauseStep): string {
-  const sources = steps.map((step) => code(`${step.location ?? ""}  ${step.text}`.trim()));
-  return `${prose(text)}${sources.length === 0 ? "" : `: ${sources.join(", ")}`}`;
+  return `${prose(text)}${steps.length === 0 ? "" : `: ${sourceList(steps)}`}`;
 }
 
-function groupParts(group: ChangeGroup): readonly SummaryPart[] {
-  const { kind, attributes, causes, consequences } = group;
+/** The first of a group stands out. */
+export function outsideText({ text, leaves, sources }: OutsideCause, index: number): string {
+  return `${index === 0 ? `**${text}**` : text}${leafList(leaves, code)}${sources.length === 0 ? "" : ` (${sourceList(sources)})`}`;
+}
+
+export function sourceList(steps: readonly CauseStep[]): string {
+  return steps.map((step) => code(`${step.location ?? ""}  ${step.text}`.trim())).join(", ");
+}
+
+/** An update is an item below its sources, which the first one states. */
+function groupParts(group: ChangeGroup, statesSources: boolean): readonly SummaryPart[] {
+  const { kind, leaves, sources, outside, causes, consequences } = group;
   const name = isDestructive(kind) ? instanceNames(group, code).join(", ") : groupName(group, code);
-  const reasons = causes.map((cause) => `  - ${causeText(cause)}`);
-  const rank = leadsToDestruction(group) ? ranks.destructive : ranks.other;
+  const rank = leadsToDestruction(group) ? ranks.destructive : outside.length > 0 ? ranks.warning : ranks.other;
+  const indent = (line: string): string => (sources.length === 0 ? line : `  ${line}`);
   const own = [
-    `- ${name}${attributes.length === 0 ? "" : `: ${listed(attributes, code)}`}`,
-    ...reasons,
+    `- ${name}${leafList(leaves, code)}`,
+    ...[...outside.map(outsideText), ...causes.map(causeText)].map((reason) => `  - ${reason}`),
     ...(consequences.length === 0 ? [] : [`  - ${consequencesTitle(group)}:`]),
-  ];
-  const following = consequenceLines(group, code).map(
-    (line) => `    - ${itemKinds[line.kind].title} ${line.phrases.join(" ")}`,
+  ].map(indent);
+  const following = consequenceLines(group, code).map((line) =>
+    indent(`    - ${itemKinds[line.kind].title} ${line.phrases.join(" ")}`),
   );
-  return [own.join("\n"), ...following].map((text) => ({ text, rank }));
+  const heading = statesSources ? [`- ${sourceList(sources)}`] : [];
+  return [[...heading, ...own].join("\n"), ...following].map((text) => ({ text, rank }));
 }

@@ -5,17 +5,23 @@ import { type ReviewItem, reviewItems } from "../review/review-items.js";
 import { changeKey } from "../review/shared-changes.js";
 import { counted } from "../review/totals.js";
 import { groupChanges, withConsequences } from "../summary/group-changes.js";
-import { firstFew, groupName, instanceNames, summarize } from "../summary/summarize.js";
+import { firstFew, groupName, instanceNames, leafList, summarize } from "../summary/summarize.js";
 import { type Fold, fitMarkdown, ranks, type SummaryPart } from "./fit-markdown.js";
-import { causeText, findingText } from "./markdown-summary.js";
+import { causeText, findingText, outsideText, sourceList } from "./markdown-summary.js";
 import { code, codeTag, diffSyntax, prose } from "./markdown-text.js";
 
 /**
- * The findings, destructions, notes and folded diffs of a pull request's comment, in fewer than `maxLength` characters.
- * What several plans have in common appears once, with all their names.
+ * The findings, undone outside changes, destructions, causes of updates, notes and folded diffs of a pull request's comment,
+ * in fewer than `maxLength` characters. What several plans have in common appears once, with all their names.
  */
 export function renderSharedChanges(plans: readonly ReviewedPlan[], maxLength: number): string {
-  const parts = [...findingParts(plans), ...destructionParts(plans), ...noteParts(plans)];
+  const parts = [
+    ...findingParts(plans),
+    ...outsideParts(plans),
+    ...destructionParts(plans),
+    ...updateParts(plans),
+    ...noteParts(plans),
+  ];
   return fitMarkdown(parts, foldsOf(plans), maxLength, "The log has the whole plan.").trim();
 }
 
@@ -92,6 +98,48 @@ function destructionsOf(details: PlanDetails) {
             : [`follows from ${groupName(first, code)}`, ...group.ownCauses.map((cause) => `also for ${code(cause)}`)],
       })),
   );
+}
+
+function outsideParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
+  const all = share(plans, ({ details }) =>
+    (details ? groupChanges(details) : [])
+      .filter(({ outside }) => outside.length > 0)
+      .map((group) => ({
+        title: `**${itemKinds[group.kind].title}** ${groupName(group, code)}`,
+        reasons: group.outside.map(outsideText),
+      })),
+  );
+  const lines = all.map(({ names, things: [{ title, reasons }] }) => ({
+    text: [`- ${title} in ${nameList(names)}`, ...reasons].join("\n  - "),
+    rank: ranks.warning,
+  }));
+  return lines.length === 0 ? [] : [{ text: "\n### Changed outside\n", rank: ranks.title }, ...lines];
+}
+
+/** The diffs have the rest. */
+const mostUpdates = 12;
+
+/** The updates that are first causes, below the settings or lines that cause them. */
+function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
+  const all = share(plans, (plan) =>
+    summarize(plan)
+      .sections.flatMap(({ kind, groups }) => (kind === "update" ? groups : []))
+      .filter(({ outside }) => outside.length === 0)
+      .map((group) => ({ sources: sourceList(group.sources), name: groupName(group, code), leaves: group.leaves })),
+  );
+  const shown = all.toSorted((a, b) => b.names.length - a.names.length).slice(0, mostUpdates);
+  const lines = Array.from(
+    groupBy(shown, ({ things: [{ sources }] }) => sources),
+    ([sources, members]) => {
+      const updates = members.map(
+        ({ names, things: [{ name, leaves }] }) => `- ${name} in ${nameList(names)}${leafList(leaves, code)}`,
+      );
+      return sources === "" ? updates.join("\n") : [`- ${sources}`, ...updates].join("\n  ");
+    },
+  );
+  if (all.length > shown.length) lines.push("- and more, in the diffs below");
+  // One part, so that the title is not left without its list.
+  return lines.length === 0 ? [] : [{ text: ["\n### Updates\n", ...lines].join("\n"), rank: ranks.other }];
 }
 
 function noteParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {

@@ -14,6 +14,10 @@ export interface CauseStep {
   readonly isDecisive?: boolean;
   /** Set on the step that says where a variable gets its value. */
   readonly isSetting?: boolean;
+  /** Set on a value that accounts for what is new in the attribute. */
+  readonly hasNewValue?: boolean;
+  /** Set on a cause that somebody has changed outside: the plan restores the earlier value, or sets a third. */
+  readonly outside?: "undone" | "overwritten";
   readonly steps?: readonly CauseStep[];
 }
 

@@ -8,7 +8,6 @@ import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../ren
 import { resourceAction } from "../render/resource-header.js";
 import type { CauseStep } from "./cause-step.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
-import { onlyFillsBlanks } from "./only-fills-blanks.js";
 import type { PlanDetails } from "./review.js";
 
 /** One thing in a plan to review. Its text has no control characters. The costly parts are computed on demand. */
@@ -47,9 +46,7 @@ export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[]
     ...Object.entries(document.output_changes ?? {})
       .filter(([, { actions }]) => resourceAction(actions) !== "no-op")
       .map(([name, change]) => outputItem(name, change, options)),
-    ...(document.resource_drift ?? [])
-      .filter(({ change }) => details.mode === "refresh-only" || !onlyFillsBlanks(change))
-      .map((change) => driftItem(change, options)),
+    ...(document.resource_drift ?? []).map((change) => driftItem(change, options)),
   ];
   const order = Object.keys(itemKinds);
   return items.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
@@ -59,6 +56,7 @@ type ItemOptions = PlanDetails & ResourceRenderOptions;
 
 function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: ItemOptions, remark?: string): ReviewItem {
   const address = escapeLine(change.address);
+  let diff: DiffNode | undefined;
   const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
   return {
     kind,
@@ -68,7 +66,7 @@ function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: Ite
     type: escapeLine(change.type),
     remarks: remark === undefined ? [] : [remark],
     change,
-    diff: () => diffOf(change, options),
+    diff: () => (diff ??= diffOf(change, options)),
     text: (style) => renderResourceChange(change, { ...options, style }, comments),
     causes: () => [],
   };
@@ -141,6 +139,6 @@ function driftItem(change: ResourceChangeDocument, options: ItemOptions): Review
   return objectItem("drift", change, options, action === "delete" ? "deleted outside" : "changed outside");
 }
 
-function withoutKeys(address: string): string {
+export function withoutKeys(address: string): string {
   return address.replace(/\[(?:"(?:[^"\\]|\\.)*"|[^\]"]*)\]/g, "");
 }

@@ -2,7 +2,7 @@ import { formatCount, groupBy } from "@landform/diagnostics";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import { counted } from "../review/totals.js";
 import { type ChangeGroup, countItems } from "./group-changes.js";
-import { firstFew, groupName, listed } from "./summarize.js";
+import { firstFew, groupName, leafList, listed } from "./summarize.js";
 
 /** One entry in the list below a first cause. */
 export interface ConsequenceLine {
@@ -32,15 +32,14 @@ export function consequenceLines(
 }
 
 function lineOf(first: ChangeGroup, groups: readonly ChangeGroup[], code: (text: string) => string): ConsequenceLine {
-  const { kind, attributes } = first;
+  const { kind, leaves } = first;
   const nameOf = (group: ChangeGroup, prefix: string): string => {
     const name = groupName(group, (address) =>
       code(address.startsWith(prefix) ? address.slice(prefix.length) : address),
     );
     return group.ownCauses.length === 0 ? name : `${name} (also for ${listed(group.ownCauses, code)})`;
   };
-  if (groups.length === 1)
-    return { kind, phrases: [`${nameOf(first, "")}${attributes.length === 0 ? "" : `: ${listed(attributes, code)}`}`] };
+  if (groups.length === 1) return { kind, phrases: [`${nameOf(first, "")}${leafList(leaves, code)}`] };
   const module = groups.every((group) => moduleOf(group) === moduleOf(first)) ? moduleOf(first) : "";
   const names = groups.map((group) => nameOf(group, module && `${module}.`));
   const { shown, more } = firstFew(names, isDestructive(kind) ? names.length : undefined);

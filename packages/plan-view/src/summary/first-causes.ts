@@ -11,6 +11,21 @@ export function mainCauses(item: ReviewItem): readonly CauseStep[] {
   return isDestructive(item.kind) ? causes.filter(({ isDecisive }) => isDecisive) : causes;
 }
 
+/** Whether the item undoes or overwrites an outside change. That makes it a first cause, whatever else it follows from. */
+export function meetsOutsideChange(item: ReviewItem): boolean {
+  return item.causes().some(({ outside }) => outside !== undefined);
+}
+
+/** The settings where a cause begins. One that leads to changes in another root begins where those do. */
+export function firstSettings({ steps }: CauseStep): readonly CauseStep[] {
+  const upstream = changesInOtherRoots(steps);
+  return upstream.length > 0 ? upstream.flatMap(firstSettings) : allSteps(steps).filter(({ isSetting }) => isSetting);
+}
+
+function changesInOtherRoots(steps: readonly CauseStep[] = []): readonly CauseStep[] {
+  return steps.flatMap((step) => (step.root === undefined ? changesInOtherRoots(step.steps) : step));
+}
+
 /** The addresses of the changes that `causes` lead to. */
 export function upstreamOf(causes: readonly CauseStep[]): readonly string[] {
   return allSteps(causes).flatMap(({ address }) => address ?? []);
@@ -23,7 +38,7 @@ export function upstreamOf(causes: readonly CauseStep[]): readonly string[] {
 export function firstCauses(items: readonly ReviewItem[]): ReadonlyMap<ReviewItem, ReviewItem> {
   const byAddress = new Map(items.filter(({ kind }) => kind !== "drift").map((item) => [item.address, item]));
   const parentOf = (item: ReviewItem): ReviewItem | undefined =>
-    followingKinds.has(item.kind)
+    followingKinds.has(item.kind) && !meetsOutsideChange(item)
       ? upstreamOf(mainCauses(item)).flatMap((each) => byAddress.get(each) ?? [])[0]
       : undefined;
   const starts = new Map<ReviewItem, ReviewItem | undefined>();

@@ -1,11 +1,12 @@
 import { groupBy, memoize } from "@landform/diagnostics";
 import type { DiffNode } from "../diff/diff-node.js";
 import { attributeName } from "../render/layout.js";
-import { allSteps, type CauseStep } from "../review/cause-step.js";
+import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
 import { type ReviewItem, reviewItems } from "../review/review-items.js";
-import { firstCauses, mainCauses, upstreamOf } from "./first-causes.js";
+import { firstCauses, firstSettings, mainCauses, upstreamOf } from "./first-causes.js";
+import { leafPhrases, type OutsideCause, outsideCauses, sourcesOf } from "./update-causes.js";
 
 /** Instances of one block that change in the same way. */
 export interface ChangeGroup {
@@ -14,7 +15,13 @@ export interface ChangeGroup {
   readonly items: readonly ReviewItem[];
   /** Of an update, planned or found as drift: the attributes and nested blocks that change. */
   readonly attributes: readonly string[];
-  /** Of a first cause that is destructive or has consequences: why it is planned, each with its source lines as steps. */
+  /** What to say about `attributes`: the values that change, such as `replicas 5 → 2`. Empty if `outside` has them. */
+  readonly leaves: readonly string[];
+  /** Of an update that is a first cause: the settings or lines that cause it. Views list it below them. */
+  readonly sources: readonly CauseStep[];
+  /** Of a first cause: what it does to changes that were made outside, and then what else an update changes. */
+  readonly outside: readonly OutsideCause[];
+  /** Of a first cause that is destructive: why it is planned, each with its source lines as steps. */
   readonly causes: readonly CauseStep[];
   /** Of a destructive consequence: the attributes or other reasons for which it would be planned anyway. */
   readonly ownCauses: readonly string[];
@@ -24,16 +31,18 @@ export interface ChangeGroup {
 
 /**
  * The first causes of a plan, with every item in exactly one group. Those that lead to something destructive come first.
- * Otherwise they are ordered by kind, and by the number of their consequences.
+ * Otherwise they are ordered by kind, then with those first that undo an outside change, then by the number of their
+ * consequences. Updates with the same sources stand together.
  */
 export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup[] => {
   const items = reviewItems(details);
   const isExplained = details.mode !== "destroy";
   const starts: ReadonlyMap<ReviewItem, ReviewItem> = isExplained ? firstCauses(items) : new Map();
+  const drifted = new Set(items.flatMap(({ kind, address }) => (kind === "drift" ? address : [])));
   const firsts = groupAlike(
     items.filter((item) => !starts.has(item)),
     details,
-    (item) => (isExplained && isDestructive(item.kind) ? mainCauses(item).map(briefly) : []),
+    (item) => (isExplained ? reasonOf(item, drifted) : []),
   );
   const groupOf = new Map(firsts.flatMap((group) => group.items.map((item) => [item, group] as const)));
   const following = groupBy(items, (item) => {
@@ -43,19 +52,55 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
   const groups = firsts.map((group): ChangeGroup => {
     const consequences = groupAlike(following.get(group) ?? [], details, ownCausesOf).map((each) => ({
       ...each,
+      leaves: leavesOf(each, () => true),
       ownCauses: each.items.slice(0, 1).flatMap(ownCausesOf),
     }));
-    const hasCauses = isDestructive(group.kind) || (group.kind === "update" && consequences.length > 0);
-    return { ...group, causes: isExplained && hasCauses ? sharedCauses(group) : [], consequences };
+    return isExplained ? { ...explained(group, drifted), consequences } : group;
   });
-  return groups.sort(compareGroups);
+  return besideEqualSources(groups.sort(compareGroups));
 });
+
+/** What first causes must have in common to be one group. Only the `drifted` addresses can undo an outside change. */
+function reasonOf(item: ReviewItem, drifted: ReadonlySet<string>): unknown {
+  const outside = drifted.has(item.address) ? item.causes().flatMap((cause) => cause.outside ?? []) : [];
+  return [...new Set(outside), ...(isDestructive(item.kind) ? mainCauses(item).map(briefly) : [])];
+}
+
+function explained(group: ChangeGroup, drifted: ReadonlySet<string>): ChangeGroup {
+  const { kind, items } = group;
+  const outside = outsideCauses(items.filter(({ address }) => drifted.has(address)));
+  if (kind !== "update") return { ...group, outside, causes: isDestructive(kind) ? sharedCauses(group) : [] };
+  const isOfCode = (cause: CauseStep): boolean => cause.outside === undefined;
+  const sources = sourcesOf(items, isOfCode);
+  if (outside.length === 0) return { ...group, leaves: leavesOf(group, isOfCode), sources };
+  const leaves = leafPhrases(items, isOfCode);
+  const others = leaves.length === 0 ? [] : [{ text: "also changes", leaves, sources }];
+  return { ...group, leaves: [], outside: [...outside, ...others] };
+}
+
+function leavesOf(
+  { kind, items, attributes }: ChangeGroup,
+  isWanted: (cause: CauseStep) => boolean,
+): readonly string[] {
+  const leaves = kind === "update" ? leafPhrases(items, isWanted) : [];
+  return leaves.length > 0 ? leaves : attributes;
+}
+
+/** `groups` with each moved up to the first one that has the same sources. */
+export function besideEqualSources(groups: readonly ChangeGroup[]): ChangeGroup[] {
+  return [...groupBy(groups, (group) => (group.sources.length === 0 ? group : sourcesKey(group))).values()].flat();
+}
+
+export function sourcesKey({ sources }: ChangeGroup): string {
+  return sources.map(({ location = "", text }) => `${location}  ${text}`.trim()).join(", ");
+}
 
 /** The order of `groupChanges`. */
 export function compareGroups(a: ChangeGroup, b: ChangeGroup): number {
   return (
     Number(leadsToDestruction(b)) - Number(leadsToDestruction(a)) ||
     kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) ||
+    Number(b.outside.length > 0) - Number(a.outside.length > 0) ||
     countItems(b.consequences) - countItems(a.consequences)
   );
 }
@@ -89,6 +134,9 @@ function groupAlike(
     members.slice(0, 1).map(({ shared }) => ({
       ...shared,
       items: members.map(({ item }) => item),
+      leaves: shared.attributes,
+      sources: [],
+      outside: [],
       causes: [],
       ownCauses: [],
       consequences: [],
@@ -127,14 +175,12 @@ function briefly({ text, steps = [] }: CauseStep): CauseStep {
 }
 
 const mostSettings = 3;
-const mostUpdateCauses = 3;
 
 /** The causes of the group's first member, each followed by the places that set its variables in any member. */
-function sharedCauses({ kind, items }: ChangeGroup): readonly CauseStep[] {
+function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
   const all = items.map(mainCauses);
   const [first = []] = all;
-  const shown = kind === "update" ? first.filter(({ attribute }) => attribute).slice(0, mostUpdateCauses) : first;
-  return shown.map((cause) => {
+  return first.map((cause) => {
     const steps = all
       .flat()
       .filter(({ text }) => text === cause.text)
@@ -143,14 +189,4 @@ function sharedCauses({ kind, items }: ChangeGroup): readonly CauseStep[] {
     const { text, steps: own = [] } = briefly(cause);
     return { text, steps: [...own, ...settings.slice(0, mostSettings)] };
   });
-}
-
-/** The settings where a cause begins. One that leads to changes in another root begins where those do. */
-function firstSettings({ steps }: CauseStep): readonly CauseStep[] {
-  const upstream = changesInOtherRoots(steps);
-  return upstream.length > 0 ? upstream.flatMap(firstSettings) : allSteps(steps).filter(({ isSetting }) => isSetting);
-}
-
-function changesInOtherRoots(steps: readonly CauseStep[] = []): readonly CauseStep[] {
-  return steps.flatMap((step) => (step.root === undefined ? changesInOtherRoots(step.steps) : step));
 }

@@ -1,10 +1,20 @@
 import { escapeLine, formatCount, type TextStyle, wrapParagraphs } from "@landform/diagnostics";
+import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
 import { counted, titleOf, totalsOf } from "../review/totals.js";
 import { consequenceLines, consequencesTitle } from "./consequences.js";
 import type { ChangeGroup } from "./group-changes.js";
-import { groupName, instanceNames, listed, type Summary, type SummarySection, summarize } from "./summarize.js";
+import {
+  groupName,
+  instanceNames,
+  leafList,
+  listed,
+  opensSources,
+  type Summary,
+  type SummarySection,
+  summarize,
+} from "./summarize.js";
 import { summarizeMany } from "./summarize-many.js";
 
 export interface SummaryOptions {
@@ -61,7 +71,10 @@ function sectionLines(section: SummarySection, isShared: boolean, style: TextSty
   const { kind, count, groups, rest } = section;
   return [
     style.bold(`${itemKinds[kind].title} ${isShared ? "in several roots" : `(${formatCount(count)})`}`),
-    ...groups.flatMap((group) => groupLines(group, style)),
+    ...groups.flatMap((group, index) => [
+      ...(opensSources(groups, index) ? group.sources.map((source) => `  ${sourceLine(source, style)}`) : []),
+      ...groupLines(group, style).map((line) => (group.sources.length === 0 ? line : `  ${line}`)),
+    ]),
     ...(rest === "" ? [] : [`    ${rest}`]),
   ];
 }
@@ -70,16 +83,24 @@ function symbolOf(kind: ItemKind, style: TextStyle): string {
   return style[itemKinds[kind].color](itemKinds[kind].symbol.padStart(3));
 }
 
+function sourceLine({ location, text }: CauseStep, style: TextStyle): string {
+  return `${location ? `${style.gray(location)}  ` : ""}${text}`.trimEnd();
+}
+
 function groupLines(group: ChangeGroup, style: TextStyle): readonly string[] {
-  const { kind, attributes, causes, consequences } = group;
+  const { kind, leaves, outside, causes, consequences } = group;
   const names = isDestructive(kind)
     ? instanceNames(group, (address) => style.bold(address))
-    : [`${groupName(group, String)}${attributes.length === 0 ? "" : `: ${listed(attributes)}`}`];
+    : [`${groupName(group, String)}${leafList(leaves)}`];
   return [
     ...names.map((name) => `${symbolOf(kind, style)} ${name}`),
+    ...outside.flatMap((cause, index) => [
+      `      ${index === 0 ? style.yellow(cause.text) : cause.text}${leafList(cause.leaves)}`,
+      ...(isDestructive(kind) ? [] : cause.sources.map((source) => `        ${sourceLine(source, style)}`)),
+    ]),
     ...causes.flatMap(({ text, steps = [] }) => [
       `      ${text}`,
-      ...steps.map((step) => `        ${step.location ? `${style.gray(step.location)}  ` : ""}${step.text}`.trimEnd()),
+      ...steps.map((step) => `        ${sourceLine(step, style)}`),
     ]),
     ...(consequences.length === 0 ? [] : [`      ${consequencesTitle(group)}:`]),
     ...consequenceLines(group, String).flatMap((line) =>

@@ -9,6 +9,7 @@ import {
   firstFew,
   groupName,
   instanceNames,
+  joined,
   listedGroups,
   othersOf,
   type Summary,
@@ -74,10 +75,10 @@ export function summarizeMany(plans: readonly ReviewedPlan[]): ManySummary {
     return hasOwn || (changing.includes(plan) && changing.length <= mostHeadlines) ? { plan, summary } : [];
   });
   const placed = (members: readonly Owned<ChangeGroup>[], isMerged: boolean): readonly ChangeGroup[] =>
-    members.slice(0, 1).map(({ entry }) => ({
-      ...entry,
-      items: isMerged ? members.flatMap((each) => each.entry.items) : entry.items,
-      causes: [{ text: place(members) }, ...entry.causes],
+    joined(members.map(({ entry }) => entry)).map((group) => ({
+      ...group,
+      items: isMerged ? group.items : (members[0]?.entry.items ?? []),
+      causes: [{ text: place(members) }, ...group.causes],
     }));
   const sharedGroups = [
     ...widespread.flatMap((members) => placed(members, true)),
@@ -116,16 +117,18 @@ function divide<T>(all: readonly Owned<T>[], keyOf: (entry: T) => string) {
   return { shared, of: (root: string): readonly T[] => own.get(root)?.map(({ entry }) => entry) ?? [] };
 }
 
-/** Equal for groups that the summary shows alike. */
+/** Equal for groups that the summary shows as one. Their values and sources may differ. */
 function groupKey(group: ChangeGroup): string {
-  const { kind, attributes, causes } = group;
+  const { kind, attributes, outside, causes } = group;
   const names = isDestructive(kind) ? instanceNames(group, String) : groupName(group, String);
-  return JSON.stringify([kind, names, attributes, causes, consequenceLines(group, String)]);
+  return JSON.stringify([kind, names, attributes, outside, causes, consequenceLines(group, String)]);
 }
 
 /** Updates such as that of a common tag, which reach different blocks in many roots. */
 function widespreadUpdates(all: readonly Owned<ChangeGroup>[]): readonly (readonly Owned<ChangeGroup>[])[] {
-  const updates = all.filter(({ entry }) => entry.kind === "update" && entry.consequences.length === 0);
+  const updates = all.filter(
+    ({ entry }) => entry.kind === "update" && entry.consequences.length + entry.outside.length === 0,
+  );
   if (new Set(updates.map(({ entry }) => groupKey(entry))).size <= fewestMerged) return [];
   const alike = groupBy(updates, ({ entry }) => entry.attributes.join());
   return [...alike.values()].filter((members) => rootsOf(members).length >= fewestMerged);

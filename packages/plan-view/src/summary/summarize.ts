@@ -5,7 +5,7 @@ import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { PlanDetails, ReviewedPlan } from "../review/review.js";
 import { reviewItems } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
-import { type ChangeGroup, countItems, groupChanges } from "./group-changes.js";
+import { besideEqualSources, type ChangeGroup, countItems, groupChanges, sourcesKey } from "./group-changes.js";
 
 /** What the summary of one plan says, for the terminal and Markdown to lay out. */
 export interface Summary {
@@ -26,7 +26,7 @@ export interface SummarySection {
   readonly rest: string;
 }
 
-/** Per kind of change. Destructive changes, and those with consequences, have no limit. */
+/** Per kind of change. Destructive changes, those with consequences and those that undo an outside change have no limit. */
 const mostGroups = 12;
 const listedKinds: ReadonlySet<ItemKind> = new Set(["destroy", "replace", "forget", "update", "create", "invoke"]);
 
@@ -68,6 +68,18 @@ export function listed(names: readonly string[], code: (name: string) => string 
   return `${shown.map(code).join(", ")} ${more}`.trimEnd();
 }
 
+/** What follows a name: `: a 1 → 2, b and 2 more`. Empty without leaves. */
+export function leafList(leaves: readonly string[], code: (leaf: string) => string = String): string {
+  const { shown, more } = firstFew(leaves, 4);
+  return leaves.length === 0 ? "" : `: ${shown.map(code).join(", ")} ${more}`.trimEnd();
+}
+
+/** Whether the group at `index` is the first one below its sources. */
+export function opensSources(groups: readonly ChangeGroup[], index: number): boolean {
+  const [previous, group] = [groups[index - 1], groups[index]];
+  return group !== undefined && group.sources.length > 0 && (!previous || sourcesKey(previous) !== sourcesKey(group));
+}
+
 /** What a line of the summary says about a group. `code` marks up an address. */
 export function groupName({ kind, items, block }: ChangeGroup, code: (address: string) => string): string {
   const blocks = blockCount(items);
@@ -82,14 +94,26 @@ function blockCount(items: ChangeGroup["items"]): number {
   return new Set(items.map(({ block }) => block)).size;
 }
 
-function joined(alike: readonly ChangeGroup[]): readonly ChangeGroup[] {
-  return alike.slice(0, 1).map((first) => ({ ...first, items: alike.flatMap(({ items }) => items) }));
+/** One group for all of `alike`. If they differ in their values, it names only the attributes. */
+export function joined(alike: readonly ChangeGroup[]): readonly ChangeGroup[] {
+  const haveSame = (part: (group: ChangeGroup) => unknown): boolean =>
+    new Set(alike.map((group) => JSON.stringify(part(group)))).size === 1;
+  return alike.slice(0, 1).map((first) => ({
+    ...first,
+    items: alike.flatMap(({ items }) => items),
+    leaves: haveSame(({ leaves }) => leaves) ? first.leaves : first.attributes,
+    sources: haveSame(sourcesKey) ? first.sources : [],
+  }));
 }
 
 /** A change to the same attributes of many blocks, such as a new tag, is one line. That line names no block. */
 function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
-  const all = [...groupBy(groups, ({ attributes, causes }) => JSON.stringify([attributes, causes])).values()];
-  return all.flatMap((alike) => (alike.length < 4 ? alike : joined(alike)));
+  const merged = (all: readonly ChangeGroup[], keyOf: (group: ChangeGroup) => unknown): readonly ChangeGroup[] =>
+    [...groupBy(all, (group) => JSON.stringify([group.attributes, group.causes, keyOf(group)])).values()].flatMap(
+      (alike) => (alike.length < 4 ? alike : joined(alike)),
+    );
+  const bySources = merged(groups, sourcesKey);
+  return bySources.length <= mostGroups ? bySources : merged(bySources, () => "");
 }
 
 /** A comment keeps or drops a group as a whole, so no group names more blocks than this. */
@@ -104,12 +128,13 @@ function mergedDestructions(groups: readonly ChangeGroup[]): readonly ChangeGrou
 
 function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection {
   const count = countItems(all);
-  const leading = all.filter(({ consequences }) => consequences.length > 0);
-  const others = all.filter(({ consequences }) => consequences.length === 0);
+  const isLeading = ({ consequences, outside }: ChangeGroup): boolean => consequences.length + outside.length > 0;
+  const leading = all.filter(isLeading);
+  const others = all.filter((group) => !isLeading(group));
   const section = (groups: readonly ChangeGroup[], rest = ""): SummarySection => ({
     kind,
     count,
-    groups: [...leading, ...groups],
+    groups: besideEqualSources([...leading, ...groups]),
     rest,
   });
   if (isDestructive(kind)) return section(mergedDestructions(others));

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { formatPath, type Path, type PathStep, stringValue } from "@landform/cty";
-import { escapeLine, type SourceLookup, type SourceRange } from "@landform/diagnostics";
+import { escapeLine, memoize, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import { isValidIdentifier } from "@landform/hcl";
 import type {
   Action,
@@ -29,6 +29,7 @@ export function causeSteps(explanation: Explanation | OutputExplanation, sources
       causeStep(cause, sources),
       cause.kind === "attribute" ? { attribute: escapeLine(attributeName(cause.path)) } : {},
       isDecisive(cause) ? { isDecisive: true } : {},
+      outsideOf(cause),
     ),
   );
   return { steps, ...changeStep(explanation.change) };
@@ -77,6 +78,12 @@ function nameOf({ address, deposedKey }: ResourceInstanceChange): string {
 function isDecisive(cause: Cause): boolean {
   if (cause.kind === "attribute") return cause.forcesReplacement;
   return ["tainted", "requested", "triggered", "noPlace", "leftOver", "destroyAll"].includes(cause.kind);
+}
+
+function outsideOf(cause: Cause): Pick<CauseStep, "outside"> {
+  if (cause.kind === "vanished") return { outside: "undone" };
+  if (cause.kind !== "attribute" || !cause.changedOutside) return {};
+  return { outside: cause.undoesOutside ? "undone" : "overwritten" };
 }
 
 function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
@@ -192,16 +199,17 @@ function originSteps(origins: readonly Origin[], sources: SourceLookup): readonl
 const maxListedChanges = 10;
 
 function originStep(
-  { name, range, setBy, changes, from, mayBeSecret, hideStrings, changedOutside, isUncertain }: Origin,
+  { name, range, setBy, changes, from, mayBeSecret, hideStrings, changedOutside, isUncertain, hasNewValue }: Origin,
   lookup: SourceLookup,
 ): CauseStep {
   const sources = mayBeSecret ? noSources : lookup;
-  return step(`${name}${changedOutside ? " (changed outside since the last run)" : ""}`, [
+  const named = step(`${name}${changedOutside ? " (changed outside since the last run)" : ""}`, [
     ...(range === undefined ? [] : [setBy ? settingStep(name, setBy, range) : sourceStep(range, sources, hideStrings)]),
     ...changes.slice(0, maxListedChanges).map(changeStep),
     ...(changes.length > maxListedChanges ? [step(`and ${changes.length - maxListedChanges} more`)] : []),
     ...(isUncertain ? from.map((origin) => originStep(origin, sources)) : originSteps(from, sources)),
   ]);
+  return hasNewValue ? { hasNewValue, ...named } : named;
 }
 
 /** It names the place and never the value, which can be a secret that nothing marks. */
@@ -224,7 +232,18 @@ function settingStep(name: string, setBy: NonNullable<Origin["setBy"]>, declarat
   }
 }
 
+/** The instances of a block quote the same lines. */
+const sourceSteps = memoize((sources: SourceLookup) => ({
+  withStrings: memoize((range: SourceRange) => quote(range, sources, false)),
+  withoutStrings: memoize((range: SourceRange) => quote(range, sources, true)),
+}));
+
 function sourceStep(range: SourceRange, sources: SourceLookup, hideStrings = false): CauseStep {
+  const { withStrings, withoutStrings } = sourceSteps(sources);
+  return hideStrings ? withoutStrings(range) : withStrings(range);
+}
+
+function quote(range: SourceRange, sources: SourceLookup, hideStrings: boolean): CauseStep {
   const location = `${escapeLine(range.filename)}:${range.start.line}`;
   // Without the blanks that align the argument with its neighbours.
   return { location, ...step(sourceExcerpt(range, sources, hideStrings).replace(/^(\S+) +=/, "$1 =")) };

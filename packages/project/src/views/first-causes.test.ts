@@ -79,13 +79,12 @@ it("puts what leads to a destruction first, and folds only what follows", async 
             main.tf:15  triggers_replace = var.round
 
     Update (2)
-      ~ terraform_data.source: input
-          input changes
-            main.tf:6  input = var.round
-          causes 2 more changes:
-            -/+ terraform_data.follower
-              ~ terraform_data.last: input
-      ~ terraform_data.alone: input
+      main.tf:1  variable "round"
+        ~ terraform_data.source: input 1 → 2
+            causes 2 more changes:
+              -/+ terraform_data.follower
+                ~ terraform_data.last: input
+        ~ terraform_data.alone: input 1 → 2
 
     Create (1)
       + terraform_data.new[0]
@@ -103,12 +102,12 @@ it("puts what leads to a destruction first, and folds only what follows", async 
 
     **Update (2)**
 
-    - \`terraform_data.source\`: \`input\`
-      - input changes: \`main.tf:6  input = var.round\`
-      - causes 2 more changes:
-        - Replace \`terraform_data.follower\`
-        - Update \`terraform_data.last\`: \`input\`
-    - \`terraform_data.alone\`: \`input\`
+    - \`main.tf:1  variable "round"\`
+      - \`terraform_data.source\`: \`input 1 → 2\`
+        - causes 2 more changes:
+          - Replace \`terraform_data.follower\`
+          - Update \`terraform_data.last\`: \`input\`
+      - \`terraform_data.alone\`: \`input 1 → 2\`
 
     **Create (1)**
 

@@ -1,7 +1,9 @@
 import path from "node:path";
+import type { PlanDocument } from "@landform/json-output";
 import {
   concealSecrets,
   createSecretMasker,
+  driftedObjects,
   type Explanation,
   hasEffect,
   hasOldValues,
@@ -93,13 +95,13 @@ function planNotes(plan: Plan): readonly string[] {
 }
 
 function planDetails({ project, plan }: PlanOfProject, schemas: SchemaCatalog, masker: SecretMasker): PlanDetails {
-  const document = shownDocument(plan, schemas);
+  const document = withRealDrift(shownDocument(plan, schemas), plan);
   const explainer = planExplainer(project, plan, schemas);
   const shown = plan.changes.filter(hasEffect);
   const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
   const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));
   const stepsOf = (explanation: Explanation | OutputExplanation) =>
-    masked(shortened(causeSteps(explanation, project.lookup), project), masker).steps ?? [];
+    causeSteps(explanation, project.lookup).steps?.map((step) => published(step, project, masker)) ?? [];
   return {
     ...diffSettings(plan, schemas, project.dialect),
     document,
@@ -114,21 +116,24 @@ function planDetails({ project, plan }: PlanOfProject, schemas: SchemaCatalog, m
   };
 }
 
-/** A step can quote source text, which has no marks. */
-function masked(step: CauseStep, masker: SecretMasker): CauseStep {
-  const { text, steps } = step;
+/** Only a refresh-only plan lists what a provider merely stores in another way, since that is all it changes. */
+function withRealDrift(document: PlanDocument, plan: Plan): PlanDocument {
+  if (plan.mode === "refresh-only") return document;
+  const drifted = driftedObjects(plan);
+  return { ...document, resource_drift: document.resource_drift?.filter(({ address }) => drifted.has(address)) ?? [] };
+}
+
+/**
+ * A step with its secrets masked, since quoted source text has no marks. File names are made relative to the root module,
+ * for readers on other machines.
+ */
+function published(step: CauseStep, project: Project, masker: SecretMasker): CauseStep {
+  const { text, location, steps } = step;
   return {
     ...step,
     text: masker.maskMessage(text),
-    ...(steps && { steps: steps.map((each) => masked(each, masker)) }),
+    ...(location !== undefined &&
+      path.isAbsolute(location) && { location: path.relative(project.directory, location) }),
+    ...(steps && { steps: steps.map((each) => published(each, project, masker)) }),
   };
-}
-
-/** File names are made relative to the root module, for readers on other machines. */
-function shortened(step: CauseStep, project: Project): CauseStep {
-  const { location, steps } = step;
-  if (location === undefined)
-    return { ...step, ...(steps && { steps: steps.map((each) => shortened(each, project)) }) };
-  const relative = path.isAbsolute(location) ? path.relative(project.directory, location) : location;
-  return { ...step, location: relative };
 }

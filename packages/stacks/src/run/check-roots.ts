@@ -39,7 +39,7 @@ export function withPolicyResult<Root extends Omit<RootPlan, "dependsOn">>(
   run: RootsRun,
 ): Root {
   const { findings } = checked;
-  run.report(root.name, findings, policies.withSources(root.content?.project.lookup));
+  (run.reportFindings ?? run.report)(root.name, findings, policies.withSources(root.content?.project.lookup));
   const paused = checked.result.kind === "paused" ? checked.result : undefined;
   return { ...root, status: paused ? root.status : "failed", paused, findings: [...root.findings, ...findings] };
 }

@@ -20,12 +20,13 @@ export function toggleAllRows(): void {
 }
 
 function changeView(change: PageChange): Content {
-  const { kind, address, block, remarks } = change;
+  const { kind, address, block, remarks, outside } = change;
   const plan = planOf(change);
   const facts = [hasManyPlans && plan.name, ...remarks].filter(Boolean);
   return [
     html("h2", {}, html("span", { class: `badge ${kind}` }, data.kinds[kind].title), html("code", {}, address)),
     facts.length > 0 && html("p", { class: "muted" }, facts.join(" · ")),
+    outside !== undefined && html("p", { class: "finding warning" }, `This change ${outside}`),
     plan.findingsAt.get(address)?.map((finding) => findingView(finding)),
     valuesSection(change, toggleAllRows),
     causesSection(plan, causesOf(change)),

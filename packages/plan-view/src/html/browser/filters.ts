@@ -46,8 +46,8 @@ let rowTexts: readonly string[] | undefined;
 function wordFilter(word: string): Filter {
   rowTexts ??= data.rows.map(rowText);
   const isInRow = rowTexts.map((text) => text.includes(word));
-  return ({ address, hint, rows }) =>
-    `${address} ${hint}`.toLowerCase().includes(word) || rows.some((row) => isInRow[row]);
+  return ({ address, hint, heading = "", outside = "", rows }) =>
+    `${address} ${hint} ${heading} ${outside}`.toLowerCase().includes(word) || rows.some((row) => isInRow[row]);
 }
 
 function rowText({ path, before, after, lines = [] }: DiffRow): string {

@@ -1,0 +1,99 @@
+// What the views say about an update, and about any change that undoes an outside change.
+import { formatCount, groupBy, memoize } from "@landform/diagnostics";
+import { allSteps, type CauseStep } from "../review/cause-step.js";
+import { type ReviewItem, withoutKeys } from "../review/review-items.js";
+import { type ChangedLeaf, changedLeaves } from "./changed-leaves.js";
+import { firstSettings } from "./first-causes.js";
+
+/** What a change does to values that were changed outside, or what else it changes. */
+export interface OutsideCause {
+  /** "undoes an outside change" */
+  readonly text: string;
+  /** As of `leafPhrases`. Empty for an object that was deleted. */
+  readonly leaves: readonly string[];
+  /** Where the planned values are set. */
+  readonly sources: readonly CauseStep[];
+}
+
+const outsideWords = { undone: "undoes an outside change", overwritten: "overwrites an outside change" } as const;
+
+/** Empty unless the items undo or overwrite an outside change. */
+export function outsideCauses(items: readonly ReviewItem[]): readonly OutsideCause[] {
+  return (["undone", "overwritten"] as const).flatMap((fate) => {
+    const isWanted = ({ outside }: CauseStep): boolean => outside === fate;
+    if (!items.some((item) => item.causes().some(isWanted))) return [];
+    if (items[0]?.kind === "create")
+      return { text: `${outsideWords[fate]}: the object was deleted or replaced`, leaves: [], sources: [] };
+    return { text: outsideWords[fate], leaves: leafPhrases(items, isWanted), sources: sourcesOf(items, isWanted) };
+  });
+}
+
+/**
+ * The values that change in `items` for the wanted causes, such as `replicas 5 → 2`. Where the items differ in a value,
+ * only its name is given.
+ */
+export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly string[] {
+  const perItem = items.map((item) => item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
+  return [...groupBy(perItem.flat(), ({ name }) => name)].flatMap(([name, leaves]) => {
+    const changes = groupBy(leaves, ({ change }) => change);
+    const isShared = [...changes.values()].every((alike) => alike.length === leaves.length / changes.size);
+    const isUniform = changes.size === 1 || (isShared && leaves.length === changes.size * items.length);
+    return isUniform ? Array.from(changes.keys(), (change) => `${name} ${change}`.trimEnd()) : name;
+  });
+}
+
+const leavesOfItem = memoize((item: ReviewItem) =>
+  changedLeaves(item.diff()).map((leaf) => ({ leaf, key: pathKey(leaf.path) })),
+);
+
+function leavesOf({ attribute }: CauseStep, item: ReviewItem): readonly ChangedLeaf[] {
+  if (attribute === undefined) return [];
+  const wanted = pathKey(attribute);
+  const found = leavesOfItem(item).filter(({ key }) => key.startsWith(wanted) || wanted.startsWith(key));
+  return found.length > 0 ? found.map(({ leaf }) => leaf) : [{ path: attribute, name: attribute, change: "" }];
+}
+
+/** Equal for `a.b` and `a["b"]`, because the diff of an attribute of any type cannot tell a map from an object. */
+function pathKey(path: string): string {
+  return `${path}.`.replace(/[.[\]"]+/g, "\0");
+}
+
+const mostSources = 3;
+
+/** The places that set the new values of the wanted causes, each once. */
+export function sourcesOf(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly CauseStep[] {
+  const sources = new Map<string, CauseStep>();
+  for (const cause of items.flatMap((item) => item.causes())) {
+    if (cause.attribute === undefined || !isWanted(cause)) continue;
+    for (const source of startOf(cause)) sources.set(`${source.location} ${source.text}`, source);
+  }
+  const all = [...sources.values()];
+  if (all.length <= mostSources + 1) return all;
+  return [...all.slice(0, mostSources), { text: `and ${formatCount(all.length - mostSources)} more places` }];
+}
+
+/**
+ * Follow the new value back for as long as exactly one origin accounts for it. If that does not end at the setting of a
+ * variable, the last line is followed by the settings that it depends on, since either can have changed.
+ */
+function startOf(cause: CauseStep): readonly CauseStep[] {
+  let [step, start] = [cause, lineOf(cause)];
+  for (let next = onlyOrigin(step); next !== undefined; next = onlyOrigin(step)) {
+    step = next;
+    start = lineOf(step) ?? start;
+  }
+  const settings = firstSettings(step).filter((setting) => setting !== start);
+  return start === undefined ? settings : [start, ...settings];
+}
+
+function onlyOrigin({ steps = [] }: CauseStep): CauseStep | undefined {
+  const origins = steps.filter((step) => step.steps && allSteps([step]).some(({ hasNewValue }) => hasNewValue));
+  return origins.length === 1 ? origins[0] : undefined;
+}
+
+/** The source line or setting of a cause or an origin. A line that cannot be quoted gets the name of what it sets. */
+function lineOf({ text, attribute, steps: [first] = [] }: CauseStep): CauseStep | undefined {
+  if (first?.isSetting) return first;
+  if (first?.location === undefined) return undefined;
+  return first.text === "" ? { location: first.location, text: withoutKeys(attribute ?? text) } : first;
+}
