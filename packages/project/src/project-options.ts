@@ -44,6 +44,8 @@ export interface ProjectOptions {
   readonly files?: ConfigFiles;
   /** Reads the local disk for a caller that observes it. Unlike `files`, it changes nothing else. */
   readonly disk?: ConfigFiles;
+  /** Contents of variable files to use in place of those on disk. */
+  readonly unsaved?: { readonly get: (file: string) => Uint8Array | undefined };
   /** Receives the paths that programs import, read or pass to a process. */
   readonly onProgramRead?: (file: string) => void;
   /** The file system of functions such as `file`. Defaults to the local disk. */

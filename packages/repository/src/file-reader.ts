@@ -30,3 +30,8 @@ export function attempt<T>(read: () => T): T | undefined {
     return undefined;
   }
 }
+
+/** The disk, with unsaved contents in place of those of some files. */
+export function unsavedReader(unsaved: { readonly get: (file: string) => Uint8Array | undefined }): FileReader {
+  return { ...disk, read: (file) => unsaved.get(file) ?? disk.read(file) };
+}

@@ -9,6 +9,7 @@ export {
 
 // The parts, for `@landform/stacks`.
 
+export { unsavedReader } from "./file-reader.js";
 export { findRoots, labelledPaths } from "./find/find-roots.js";
 export { type Directory, listDirectories } from "./find/list-directories.js";
 export { ModuleScanner } from "./find/module-scanner.js";
@@ -18,7 +19,7 @@ export { RootNames } from "./find/resolve-names.js";
 export { coversRoot, type FormerName, latestName, resolveRenames } from "./find/resolve-renames.js";
 export { expandRoots, noSettings, type RootInstance } from "./find/root-instances.js";
 export { placeOf, type RootPlace } from "./find/root-place.js";
-export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName } from "./find/roots-file.js";
+export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName, scopesIn } from "./find/roots-file.js";
 export { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
 export { ChangeIndex } from "./reads/change-index.js";
 export { FileTree, textOfFile } from "./reads/file-tree.js";

@@ -52,7 +52,13 @@ export { encodeRootsPlan, openRootsPlan } from "./run/saved-roots-plan.js";
 export { withUpstreamSecrets } from "./run/shown-outputs.js";
 export { concealingOptions } from "./secrets/other-states.js";
 export { splitRootAddress } from "./select/root-addresses.js";
-export { affectedRoots, type RootSelection, selectNames, selectRoots } from "./select/select-roots.js";
+export {
+  affectedRoots,
+  type RootSelection,
+  type SelectedRoots,
+  selectNames,
+  selectRoots,
+} from "./select/select-roots.js";
 export type { OpenUnit, UnitNeeds } from "./units/one-unit.js";
 export { cleanStacks, generateStacks, openUnit, openUnitCommands } from "./units/open-unit.js";
 export { fetchPackage as fetchUnitSource } from "./units/unit-packages.js";

@@ -1,12 +1,15 @@
 // Only the ci commands and `plan -watch` use these, so their code is loaded on demand.
 import type { declaredLocations as locate } from "./changes/declared-locations.js";
 import type { filesReadBy as search } from "./changes/file-readers.js";
-import type { unitRounds as rounds } from "./watch/unit-rounds.js";
+import type { unitRounds as rounds } from "./units/unit-rounds.js";
 
-export const unitRounds: typeof rounds =
-  (...given) =>
-  async (...args) =>
-    (await import("./watch/unit-rounds.js")).unitRounds(...given)(...args);
+export const unitRounds: typeof rounds = (...given) => {
+  let open: ReturnType<typeof rounds> | undefined;
+  return async (...args) => {
+    open ??= (await import("./units/unit-rounds.js")).unitRounds(...given);
+    return open(...args);
+  };
+};
 
 export const filesReadBy: typeof search = async (...args) =>
   (await import("./changes/file-readers.js")).filesReadBy(...args);

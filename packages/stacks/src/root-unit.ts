@@ -1,6 +1,7 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
+import type { OpenRound } from "@landform/project/watch";
 import type { StackComponent, Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
 import type { ModuleFetcher, Root, RootsRun } from "./root.js";
@@ -48,6 +49,8 @@ export interface RootUnit extends UnitCommands {
   readonly source: UnitSource | undefined;
   /** The files and directories that it is made from, as absolute paths. */
   readonly paths: readonly string[];
+  /** Gets it ready for a series of plans, with the stored outputs of its dependencies. */
+  readonly rounds: () => OpenRound;
   /** An `exclude` block keeps it out of this command. */
   readonly isExcluded: boolean;
   /** Undefined once the working copy is ready. Until then, the errors that have kept it from being prepared, if any. */

@@ -29,3 +29,4 @@ export type {
   UnitSource,
 } from "./unit.js";
 export { type ReaderOptions, UnitReader } from "./unit-reader.js";
+export type { UnitFileSyntax } from "./unit-syntax.js";

@@ -38,6 +38,7 @@ import { unitError } from "./section.js";
 import { decodeStack, type Stack } from "./stack-file.js";
 import type { OutputsOf, Unit, UnitDraft, UnitOutline, UnitRole } from "./unit.js";
 import { UnitScope } from "./unit-scope.js";
+import { type UnitFileSyntax, unitFileSyntax } from "./unit-syntax.js";
 
 export type { ReaderOptions };
 
@@ -62,15 +63,30 @@ export class UnitReader {
   readonly #refusedOptions: readonly Diagnostic[];
   readonly #files = new Map<string, WithDiagnostics<ConfigFile | undefined>>();
   readonly #unsaved = new Map<string, Uint8Array>();
-  readonly #requests = new Map<string, Promise<void>>();
-  readonly #answers = new Map<string, Answer>();
+  #requests = new Map<string, Promise<void>>();
+  #answers = new Map<string, Answer>();
   /** The results of `uuid` and similar functions, so that every pass over a unit gets the same values. */
-  readonly #drawn = new Map<string, ReturnType<CtyFunction["call"]>>();
-  readonly #startTime = Date.now();
+  #drawn = new Map<string, ReturnType<CtyFunction["call"]>>();
+  #startTime = Date.now();
 
   constructor(options: ReaderOptions) {
     this.#options = options;
     this.#refusedOptions = refusedOptions(options.env);
+  }
+
+  /** A reader of other contents of the files. It starts no program again that this one has started. */
+  withFiles(readFile: NonNullable<ReaderOptions["readFile"]>): UnitReader {
+    const other = new UnitReader({ ...this.#options, readFile });
+    other.#requests = this.#requests;
+    other.#answers = this.#answers;
+    other.#drawn = this.#drawn;
+    other.#startTime = this.#startTime;
+    return other;
+  }
+
+  /** The unit's file as it is written. It starts no program, and reports no errors. */
+  async syntax(file: string): Promise<UnitFileSyntax | undefined> {
+    return (await this.#settle(file, { isOffline: true }, (scope) => unitFileSyntax(scope))).value;
   }
 
   /** The files that a configuration includes. Problems are left for `read` to report. */

@@ -23,7 +23,7 @@ export interface CollectOptions {
   /** Receives the contents of the files that are read, for diagnostic snippets. */
   readonly sources: Map<string, Uint8Array>;
   /** Contents to use in place of those on disk, by absolute path. */
-  readonly unsaved?: ReadonlyMap<string, Uint8Array>;
+  readonly unsaved?: { readonly get: (file: string) => Uint8Array | undefined } | undefined;
 }
 
 const environmentPrefix = "TF_VAR_";

@@ -41,6 +41,7 @@ export async function givenInputs(
     names,
     env,
     options: variables,
+    unsaved: options.unsaved,
     sources,
   });
   const questions = new VariableQuestions(options.askVariable);

@@ -3,6 +3,6 @@
 export { withoutKeptAnswers } from "./kept-provider.js";
 export { KeptProviders } from "./kept-providers.js";
 export { PlanWatch, type WatchCause, type WatchedPlan, type WatchOptions } from "./plan-watch.js";
-export { type UnsavedFiles, unsavedConfigFiles } from "./unsaved-files.js";
+export { UnsavedContents, type UnsavedFiles, unsavedConfigFiles, unsavedFileAccess } from "./unsaved-files.js";
 export type { OpenRound, WatchRound } from "./watch-round.js";
 export { WatchedDisk } from "./watched-disk.js";

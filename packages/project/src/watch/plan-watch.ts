@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseInputs } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import type { InputValues } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import { type State, statesEqual } from "@landform/state";
 import { mergeEnvironments } from "@landform/system";
@@ -16,6 +17,7 @@ import type { RequestOptions } from "../request-options.js";
 import type { PlanRequest, RunHooks } from "../run/plan-request.js";
 import { openPolicies } from "../run/policies.js";
 import { runPlan } from "../run/run-plan.js";
+import type { VariableOption } from "../variable-option.js";
 import { KeptProviders } from "./kept-providers.js";
 import { namedPaths } from "./named-paths.js";
 import { hasRemoteState, localStateFile, remoteStateChange } from "./state-changes.js";
@@ -36,9 +38,13 @@ export interface WatchOptions {
   readonly watch?: RunHooks["watch"];
   /** How often a remote state is fetched to see whether it has changed. */
   readonly statePollMs?: number;
+  /** A unit's after hooks wait for `finish`, because they may delete what the plans of drafts still need. */
+  readonly finishesLater?: boolean;
 }
 
-export interface WatchedPlan extends Pick<WatchRound, "originOf"> {
+export interface WatchedPlan extends Pick<WatchRound, "originOf" | "unitFile" | "rootsDirectory" | "secrets"> {
+  /** The variables and variable files that the plan was given, in rising precedence. */
+  readonly variables: readonly VariableOption[];
   /** Undefined if the root could not be made ready. */
   readonly project: Project | undefined;
   /** Undefined after errors. A plan that a policy denies is still here. */
@@ -80,6 +86,7 @@ export class PlanWatch {
   /** Each plan has its own, because listeners of a signal keep their plan in memory. */
   #interrupt = new AbortController();
   #wake = (): void => {};
+  #finish: (() => Promise<readonly Diagnostic[]> | undefined) | undefined;
   #planning: Promise<unknown> = Promise.resolve();
 
   constructor(options: WatchOptions) {
@@ -119,6 +126,13 @@ export class PlanWatch {
     this.#wake();
   }
 
+  /** End the last round, if that has been left for later, and return the diagnostics of doing so. */
+  async finish(): Promise<readonly Diagnostic[]> {
+    const finish = this.#finish;
+    this.#finish = undefined;
+    return (await finish?.()) ?? [];
+  }
+
   /** Interrupt the plan, if one is running, and stop the providers. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -144,23 +158,26 @@ export class PlanWatch {
     const { project: given } = this.#options;
     const round: WatchRound =
       typeof given === "function" ? await given(disk, this.#interrupt.signal) : { project: given, diagnostics: [] };
-    const { sources: withOwn = (others = sourceLookup(new Map())) => others, originOf } = round;
+    const { sources: withOwn = (others = sourceLookup(new Map())) => others } = round;
     const diags = new DiagnosticList();
     diags.addAll(round.diagnostics);
-    const opened = round.project && (await this.#load(round.project, disk));
+    const opened = round.project && (await this.#load(round.project, round.workspace, disk));
     diags.addAll(opened?.diagnostics ?? []);
     const project = opened && (round.complete?.(opened.value) ?? opened.value);
     const loaded = { project, plan: undefined, findings: [], sources: project?.lookup };
     const result = project === undefined || diags.hasErrors ? loaded : await this.#run(project, round, disk, diags);
-    diags.addAll((await round.finish?.(diags.items)) ?? []);
+    if (round.finish) this.#finish = () => round.finish?.(diags.items);
+    if (!this.#options.finishesLater) diags.addAll(await this.finish());
     disk.finish();
-    await this.#providers?.endPlan(result.plan === undefined);
+    // A draft need not make all requests either, and the files on disk will be planned again.
+    await this.#providers?.endPlan(result.plan === undefined || unsaved.size > 0);
     const readAt = this.#providers?.since ?? new Date();
-    const shown = { sources: withOwn(result.sources), ...(originOf && { originOf }) };
-    return { ...result, ...shown, diagnostics: diags.items, readAt };
+    const { originOf, unitFile, rootsDirectory, secrets, project: { variables = [] } = {} } = round;
+    const setting = { originOf, unitFile, rootsDirectory, secrets, variables };
+    return { ...result, ...setting, sources: withOwn(result.sources), diagnostics: diags.items, readAt };
   }
 
-  async #load(given: WatchedProject, disk: WatchedDisk): ReturnType<typeof openProject> {
+  async #load(given: WatchedProject, chosen: string | undefined, disk: WatchedDisk): ReturnType<typeof openProject> {
     const { directory = ".", env = {}, variables = [] } = given;
     this.#directory = directory;
     await disk.watchRoot(directory, env, variables);
@@ -168,7 +185,7 @@ export class PlanWatch {
       ...given,
       // What one version of a program sets must not reach the next.
       env: mergeEnvironments(env, {}),
-      workspace: await currentWorkspace(env, directory),
+      workspace: chosen ?? (await currentWorkspace(env, directory)),
       forOperation: true,
       readOnlyBackend: true,
       stateReads: this.#stateReads,
@@ -193,7 +210,7 @@ export class PlanWatch {
     disk: WatchedDisk,
     diags: DiagnosticList,
   ): Promise<Pick<WatchedPlan, "project" | "plan" | "findings" | "sources">> {
-    const { unknownVariables = [] } = round;
+    const { unknownVariables = [], givenValues = [], optionalVariables = [] } = round;
     const { policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
     const { directory, env, root, onNotice } = loaded;
     const files = new Map<string, Uint8Array>();
@@ -205,10 +222,13 @@ export class PlanWatch {
       unsaved: disk.unsaved,
     });
     diags.addAll(given.diagnostics);
-    const isKnown = ([name]: readonly [string, unknown]): boolean => !unknownVariables.includes(name);
-    const declared = new Map([...root.module.variables].filter(isKnown));
-    const variables = new Map(parseInputs(new Map([...given.value].filter(isKnown)), declared, diags));
-    for (const name of unknownVariables) variables.set(name, { value: dynamicUnknown, source: "caller" });
+    const unknown = unknownVariables.map((name) => [name, { value: dynamicUnknown, source: "caller" }] as const);
+    const wired: InputValues = new Map([...unknown, ...givenValues]);
+    const declared = new Map([...root.module.variables].filter(([name]) => !wired.has(name)));
+    const isUsed = (name: string): boolean =>
+      declared.has(name) || !(wired.has(name) || optionalVariables.includes(name));
+    const own = parseInputs(new Map([...given.value].filter(([name]) => isUsed(name))), declared, diags);
+    const variables = new Map([...own, ...wired]);
     for (const source of policyPaths) disk.watched.tree(source);
     const { value: policies, diagnostics } = await openPolicies(policyPaths, env, disk.onRead);
     diags.addAll(diagnostics);

@@ -1,4 +1,5 @@
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import type { InputValues } from "@landform/engine";
 import type { Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import type { RequestOptions } from "../request-options.js";
@@ -20,12 +21,22 @@ export interface WatchRound {
   readonly options?: RequestOptions;
   /** The variables that only other roots can tell. */
   readonly unknownVariables?: readonly string[];
+  /** The values of variables that other roots have told. */
+  readonly givenValues?: InputValues;
+  /** The variables that may be given although the root does not declare them. */
+  readonly optionalVariables?: readonly string[];
+  /** In place of the selected workspace. */
+  readonly workspace?: string;
+  /** The configuration of the Terragrunt unit that the root is. */
+  readonly unitFile?: string | undefined;
+  /** The directory of the roots file, if one gives the root its settings. */
+  readonly rootsDirectory?: string | undefined;
   /** Texts to mask. */
-  readonly secrets?: readonly string[];
+  readonly secrets?: readonly string[] | undefined;
   /** Completes the project once it is loaded. */
   readonly complete?: (project: Project) => Project;
   /** For a file or directory of a working copy, the one that it is a copy of. Other paths stay as they are. */
-  readonly originOf?: (file: string) => string;
+  readonly originOf?: ((file: string) => string) | undefined;
   /** Called after the plan, with its diagnostics. Returns further ones. */
-  readonly finish?: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
+  readonly finish?: ((diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>) | undefined;
 }

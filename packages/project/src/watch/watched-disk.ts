@@ -6,7 +6,7 @@ import { type Environment, WatchedFiles } from "@landform/system";
 import { functionAccess } from "../function-access.js";
 import type { ProjectOptions } from "../project-options.js";
 import type { VariableOption } from "../variable-option.js";
-import { nothingUnsaved, type UnsavedFiles, unsavedConfigFiles, unsavedFileAccess } from "./unsaved-files.js";
+import { nothingUnsaved, UnsavedContents, unsavedConfigFiles, unsavedFileAccess } from "./unsaved-files.js";
 
 /** The files whose arrival in a module's directory can change a result. Editors' swap and backup files do not match. */
 const moduleFileNames = /^[^.#].*\.(?:tf|tofu|tfvars|tf(?:vars|test|mock)\.json|(?:tf|tofu)\.json|hcl|[cm]?[jt]s)$/;
@@ -15,7 +15,7 @@ const variablesFileName = /^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$/i;
 /** The local disk for one run of a watched command. Whatever is read through it is added to `watched`. */
 export class WatchedDisk {
   readonly watched = new WatchedFiles();
-  readonly unsaved: UnsavedFiles;
+  readonly unsaved: UnsavedContents;
   readonly #disk: ConfigFiles;
   readonly #contents = new Map<string, Uint8Array>();
   readonly #earlier: ReadonlyMap<string, Uint8Array>;
@@ -23,8 +23,8 @@ export class WatchedDisk {
 
   /** A file that is as it was in the `previous` run gets the same bytes, which `parseFile` does not parse again. */
   constructor(previous?: WatchedDisk, unsaved = nothingUnsaved) {
-    this.unsaved = unsaved;
-    this.#disk = unsavedConfigFiles(nodeConfigFiles, unsaved);
+    this.unsaved = new UnsavedContents(unsaved);
+    this.#disk = unsavedConfigFiles(nodeConfigFiles, this.unsaved);
     this.#earlier = previous === undefined ? new Map() : previous.#contents;
   }
 
@@ -48,8 +48,15 @@ export class WatchedDisk {
    * The options that make a project read through this disk. If the run `mayWrite` what functions such as `file` read, as a
    * test does, those files are watched only from `finish` on.
    */
-  projectOptions({ mayWrite = false } = {}): Pick<ProjectOptions, "disk" | "fileAccess" | "onProgramRead"> {
-    return { disk: this.files, fileAccess: this.#fileAccess(mayWrite), onProgramRead: this.onRead };
+  projectOptions({ mayWrite = false } = {}): Pick<ProjectOptions, "disk" | "fileAccess" | "onProgramRead" | "unsaved"> {
+    const { files: disk, unsaved, onRead: onProgramRead } = this;
+    return { disk, unsaved, fileAccess: this.#fileAccess(mayWrite), onProgramRead };
+  }
+
+  /** Name the paths that a path in a working copy may be a copy of, in falling precedence. */
+  followCopies(originsOf: (copy: string) => readonly string[]): void {
+    this.watched.followCopies(originsOf);
+    this.unsaved.originsOf = originsOf;
   }
 
   #fileAccess(mayWrite: boolean): FileAccess {

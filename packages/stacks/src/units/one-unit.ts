@@ -1,7 +1,8 @@
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
 import { extraArguments } from "@landform/repository";
-import type { UnitSource } from "@landform/terragrunt";
+import type { Environment } from "@landform/system";
+import type { Unit, UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import type { RootLink } from "../roots-plan.js";
 import { linkedOptions } from "../secrets/other-states.js";
@@ -34,6 +35,8 @@ export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"
   readonly args: readonly string[];
   /** The secrets in those arguments and in its generated files. */
   readonly secrets: readonly string[];
+  /** Its environment variables, and so its inputs, if its files had other contents. Undefined after errors. */
+  readonly envWith: (readFile: (file: string) => Uint8Array, diags: DiagnosticList) => Promise<Environment | undefined>;
   /** Run the command under the unit's error rules, and then the hooks that follow it. */
   readonly run: (command: () => Promise<CommandResult>, signal: AbortSignal) => Promise<WithDiagnostics<number>>;
   /** The second half of `run`, for a command that has run once and is not retried. */
@@ -55,11 +58,22 @@ export interface UnitOpening {
   readonly sources: SourceLookup;
 }
 
+/** What a unit shares with the others of its command. */
+export interface SharedRunner {
+  readonly runner: UnitRunner;
+  readonly outputs: UnitOutputs;
+}
+
 /** Get the unit with the configuration `file` ready for one command. */
-export async function openOneUnit(file: string, needs: UnitNeeds, options: RunnerOptions): Promise<UnitOpening> {
+export async function openOneUnit(
+  file: string,
+  needs: UnitNeeds,
+  options: RunnerOptions,
+  shared?: SharedRunner,
+): Promise<UnitOpening> {
   const { command } = options;
-  const runner = new UnitRunner({ ...options, ownFile: file });
-  const outputs = new UnitOutputs(runner);
+  const runner = shared?.runner ?? new UnitRunner({ ...options, ownFile: file });
+  const outputs = shared?.outputs ?? new UnitOutputs(runner);
   const diags = new DiagnosticList();
   const stop = (others?: SourceLookup): UnitOpening => ({
     value: undefined,
@@ -104,6 +118,15 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
     secrets: secretsInSettings(prepared.unit),
+    async envWith(readFile, found) {
+      const sources = { allowsMocks: needs.inputs === "mocked", reader: runner.reader.withFiles(readFile) };
+      const drafted = await outputs.resolve(file, sources, found);
+      if (drafted?.settings === undefined) return undefined;
+      if (settingsText(drafted) === settingsText(prepared.unit))
+        return (await runner.hookContext(drafted, drafted.settings, command, found))?.env;
+      const detail = `The edits would change the source, the generated files or other settings of ${file}, and not only its inputs.`;
+      return void found.add(rootError("Unit has other settings", detail));
+    },
     run: async (attempt, signal) =>
       value.finish(await withRetries(prepared, attempt, (result) => result.failure, signal), signal),
     async finish({ exitCode, failure }, signal) {
@@ -117,4 +140,12 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
     },
   };
   return { ...stop(), value };
+}
+
+/** Equal for equal settings, wherever in the files they are. */
+function settingsText({ source, settings }: Unit): string {
+  return JSON.stringify([source, settings], (name, part: unknown) => {
+    if (name === "range") return undefined;
+    return part instanceof Map ? [...part] : typeof part === "bigint" ? String(part) : part;
+  });
 }

@@ -17,7 +17,7 @@ import {
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
-import { membersOf, type OutputsOf, type Unit } from "@landform/terragrunt";
+import { membersOf, type OutputsOf, type Unit, type UnitReader } from "@landform/terragrunt";
 import { readOutputs } from "../link/load-root.js";
 import type { Outputs } from "../loaded-root.js";
 import { rootError } from "../root.js";
@@ -31,6 +31,8 @@ export interface OutputSources {
   readonly current?: (file: string) => Outputs | undefined;
   /** Only for a command whose result cannot be applied, or that destroys. */
   readonly allowsMocks: boolean;
+  /** Reads the unit itself, in place of the runner's reader. */
+  readonly reader?: UnitReader;
 }
 
 /**
@@ -87,7 +89,7 @@ export class UnitOutputs {
       missing.push(rootError("Dependency has no outputs", detail, range));
       return missingOutput;
     };
-    const { value: unit, diagnostics } = await this.#runner.reader.read(file, { outputsOf });
+    const { value: unit, diagnostics } = await (sources.reader ?? this.#runner.reader).read(file, { outputsOf });
     found.addAll(diagnostics);
     // A dependency that only orders the units needs no outputs.
     if (unit !== undefined && (awaitsApply ? usesMissingOutput(unit) : !isWhollyResolved(unit))) found.addAll(missing);

@@ -15,6 +15,7 @@ import { originsOf } from "./find-stacks.js";
 import { sketchUnit } from "./sketch-unit.js";
 import { unitCommands } from "./unit-commands.js";
 import { UnitOutputs } from "./unit-outputs.js";
+import { unitRounds } from "./unit-rounds.js";
 import { type RunnerOptions, UnitRunner } from "./unit-runner.js";
 import { type UnitTree, unitSteps } from "./unit-steps.js";
 
@@ -109,6 +110,7 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
   const common = {
     ...unitCommands(file, tree.runner, tree.outputs),
     described: unit,
+    rounds: () => unitRounds(file, tree.runner.options, tree.variables, tree),
     directory: path.dirname(file),
     source,
     paths,

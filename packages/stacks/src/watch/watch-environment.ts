@@ -16,6 +16,7 @@ import {
   rootError,
   rootName,
   rootsFileName,
+  unsavedReader,
 } from "@landform/repository";
 import { mergeEnvironments, type Environment as ProcessEnvironment } from "@landform/system";
 import { withOtherStates } from "../secrets/other-states.js";
@@ -38,7 +39,7 @@ export async function watchEnvironment(environment: Environment, options: Enviro
   const { env, variables = [], print = () => {} } = options;
   const unitFile = environment.origin === "unit" ? unitFileIn(environment.directory, env) : undefined;
   if (unitFile !== undefined) {
-    const { unitRounds } = await import("./unit-rounds.js");
+    const { unitRounds } = await import("../units/unit-rounds.js");
     const { value: cliConfig } = await loadCliConfig(env, dialects.tofu);
     const command = { command: "plan", args: [], print: (_: unknown, text: string) => print(text) };
     const runner = { ...command, env, dialect: dialects.tofu, askedDialect: undefined, program, cliConfig };
@@ -52,12 +53,7 @@ export async function watchEnvironment(environment: Environment, options: Enviro
       const { root, base, sources } = rootOf(environment, disk, diags);
       if (root === undefined || diags.hasErrors)
         return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
-      const {
-        workspace,
-        backendConfig,
-        instance: _,
-        ...place
-      } = await placeOf(root, { directory: base, env, variables });
+      const { workspace, backendConfig, ...place } = await placeOf(root, { directory: base, env, variables });
       const named = root.settings.workspace === undefined ? {} : { TF_WORKSPACE: workspace };
       const own = { ...place, env: mergeEnvironments(place.env, named) };
       tool ??= chooseTool(own, backendConfig);
@@ -65,6 +61,7 @@ export async function watchEnvironment(environment: Environment, options: Enviro
       return {
         project: { ...own, dialect, cliConfig },
         diagnostics: [],
+        rootsDirectory: environment.root?.base,
         unknownVariables: root.settings.inputs.map(({ variable }) => variable),
         complete: (project) => withOtherStates(project, []),
       };
@@ -84,7 +81,7 @@ function rootOf(
   if (listed === undefined) return { root: withInferred({ name: ".", settings: noSettings }), base: directory };
   const { base, name } = listed;
   disk.watched.file(path.join(base, rootsFileName));
-  const file = readRootsFile(base, diags);
+  const file = readRootsFile(base, diags, unsavedReader(disk.unsaved));
   const root = expandRoots(base, [rootName(path.relative(base, directory))], file, diags).find(
     (each) => each.name === name,
   );

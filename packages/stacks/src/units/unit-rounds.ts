@@ -1,27 +1,38 @@
 import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
+import { DiagnosticList } from "@landform/diagnostics";
 import { readExtraFlags, type VariableOption } from "@landform/project";
 import type { OpenRound, WatchedDisk, WatchRound } from "@landform/project/watch";
-import { localModuleOf, ModuleScanner } from "@landform/repository";
+import { localModuleOf, ModuleScanner, unsavedReader } from "@landform/repository";
 import { isWithin } from "@landform/system";
 import { type UnitDraft, UnitReader, type UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { withOtherStates } from "../secrets/other-states.js";
-import { openOneUnit } from "../units/one-unit.js";
-import { failureText } from "../units/unit-hooks.js";
-import type { RunnerOptions } from "../units/unit-runner.js";
+import { type OpenUnit, openOneUnit, type SharedRunner } from "./one-unit.js";
+import { failureText } from "./unit-hooks.js";
+import type { RunnerOptions } from "./unit-runner.js";
 
 /**
  * Before each plan of a watch, get the unit with the configuration `file` ready as `plan` does: with its dependencies'
- * outputs, its working copy and its hooks. `variables` are the user's.
+ * outputs, its working copy and its hooks. `variables` are the user's. A plan with unsaved files only evaluates the inputs
+ * again, and takes the rest from the last round.
  */
-export function unitRounds(file: string, options: RunnerOptions, variables: readonly VariableOption[]): OpenRound {
-  return async (disk, signal): Promise<WatchRound> => {
+export function unitRounds(
+  file: string,
+  options: RunnerOptions,
+  variables: readonly VariableOption[],
+  shared?: SharedRunner,
+): OpenRound {
+  let last: { readonly unit: OpenUnit; readonly round: WatchRound } | undefined;
+  const originsOf = (copy: string): readonly string[] =>
+    last ? originsIn(last.unit.source, path.dirname(file), copy) : [];
+  const prepare: OpenRound = async (disk, signal) => {
+    last = undefined;
     const draft = await new UnitReader(options).draft(file);
     await watchConfiguration(draft, disk);
     const needs = { inputs: "mocked", destroys: false, onDirectory: async () => true } as const;
-    const { value: unit, diagnostics, sources } = await openOneUnit(file, needs, { ...options, signal });
+    const { value: unit, diagnostics, sources } = await openOneUnit(file, needs, { ...options, signal }, shared);
     // A hook may write these, as when it decrypts a variable file, so they are watched only from here on.
     for (const each of draft.filesRead) disk.watched.file(each);
     const withOwn: WatchRound["sources"] = (others) => ({
@@ -47,9 +58,8 @@ export function unitRounds(file: string, options: RunnerOptions, variables: read
       (each): VariableOption =>
         typeof each === "string" ? { kind: "file", path: path.resolve(directory, each) } : { kind: "value", ...each },
     );
-    const originsOf = (copy: string): readonly string[] => originsIn(unit.source, path.dirname(file), copy);
-    disk.watched.followCopies(originsOf);
-    return {
+    const round: WatchRound = {
+      unitFile: file,
       project: { ...unit.options, variables: variables.toSpliced(options.presetVariables ?? 0, 0, ...own) },
       diagnostics,
       sources: withOwn,
@@ -57,12 +67,25 @@ export function unitRounds(file: string, options: RunnerOptions, variables: read
       secrets: unit.secrets,
       complete: (project) => withOtherStates(project, [...unit.links]),
       originOf(copy) {
-        const present = originsOf(path.resolve(copy)).filter((each) => existsSync(each));
+        const present = originsIn(unit.source, path.dirname(file), path.resolve(copy)).filter((each) =>
+          existsSync(each),
+        );
         // The unit's file replaces the source's, but a directory stands for the source's module.
         return present.find((each) => statSync(each).isFile()) ?? present.at(-1) ?? copy;
       },
       finish,
     };
+    last = { unit, round };
+    return round;
+  };
+  return async (disk, signal) => {
+    const isDraft = disk.unsaved.size > 0;
+    const round = isDraft && last ? { ...last.round, finish: undefined } : await prepare(disk, signal);
+    disk.followCopies(originsOf);
+    if (!isDraft || last === undefined || round.project === undefined) return round;
+    const diags = new DiagnosticList();
+    const env = await last.unit.envWith(unsavedReader(disk.unsaved).read, diags);
+    return { ...round, project: env && { ...round.project, env }, diagnostics: diags.items };
   };
 }
 

@@ -1,0 +1,77 @@
+import path from "node:path";
+import { DiagnosticList } from "@landform/diagnostics";
+import type { RequestOptions } from "@landform/project";
+import { type OpenRound, PlanWatch, type WatchedDisk, type WatchOptions } from "@landform/project/watch";
+import { expandRoots, pathOf, placeOf, readRootsFile, unsavedReader } from "@landform/repository";
+import { mergeEnvironments } from "@landform/system";
+import type { LinkedRoot } from "../link/link-roots.js";
+import { sharedVariableNames } from "../link/load-root.js";
+import { linksBeforePlan, wiredInputs } from "../link/upstream.js";
+import type { RootSet, RootsRun } from "../root.js";
+import { UpstreamRoots } from "../run/upstream-roots.js";
+import { withOtherStates } from "../secrets/other-states.js";
+import { ownAddresses } from "../select/root-addresses.js";
+import type { SelectedRoots } from "../select/select-roots.js";
+
+/** A root of `-all` that can be planned again and again. */
+export interface WatchedRoot {
+  readonly name: string;
+  /** The options of the run, with only the addresses in this root. */
+  readonly options: RequestOptions;
+  /** Starts nothing before its first plan. */
+  readonly watch: PlanWatch;
+}
+
+/** A watch for each selected root. Unlike in `planRoots`, a root gets the stored outputs of its dependencies. */
+export function watchRoots(
+  { variables }: Pick<RootSet, "variables">,
+  set: SelectedRoots,
+  run: RootsRun,
+  watchOptions: (own: RequestOptions) => Omit<WatchOptions, "project">,
+): readonly WatchedRoot[] {
+  const upstreams = new UpstreamRoots(set, run);
+  const roots = set.selected.flatMap((name) => set.roots.get(name) ?? []);
+  return roots.map((root) => {
+    const rounds = root.unit?.rounds() ?? rootRounds(root, { directory: set.directory, variables }, upstreams);
+    const project: OpenRound = async (disk, signal) => {
+      const round = await rounds(disk, signal);
+      const optionalVariables = [
+        ...(await sharedVariableNames({ variables })),
+        ...(root.settings.variables?.keys() ?? []),
+      ];
+      return { ...round, optionalVariables, secrets: [...(round.secrets ?? []), ...(run.secrets ?? [])] };
+    };
+    const options = ownAddresses(root, run.options ?? {}, []);
+    return { name: root.name, options, watch: new PlanWatch({ ...watchOptions(options), project }) };
+  });
+}
+
+type Shared = Pick<RootSet, "directory" | "variables">;
+
+function rootRounds(root: LinkedRoot, shared: Shared, upstreams: UpstreamRoots): OpenRound {
+  return async (disk) => {
+    const diags = new DiagnosticList();
+    const above = await upstreams.of(root, diags);
+    const inputs = wiredInputs(root, above, { isPlanned: () => false, mayBeMissing: false }, diags);
+    const wired = root.settings.inputs.map(({ variable }) => variable);
+    const { workspace, env = {} } = root.options;
+    const variables = disk.unsaved.size > 0 ? await draftVariables(root, shared, disk, diags) : root.options.variables;
+    const named = root.settings.workspace === undefined ? {} : { TF_WORKSPACE: workspace };
+    return {
+      project: { ...root.options, env: mergeEnvironments(env, named), variables: variables ?? [] },
+      diagnostics: diags.items,
+      rootsDirectory: shared.directory,
+      givenValues: new Map([...inputs].filter(([name]) => wired.includes(name))),
+      complete: (project) => withOtherStates(project, linksBeforePlan(root, above)),
+    };
+  };
+}
+
+/** The root's variables, if the roots file is unsaved. */
+async function draftVariables(root: LinkedRoot, shared: Shared, disk: WatchedDisk, diags: DiagnosticList) {
+  if (root.settings.variables === undefined) return root.options.variables;
+  const base = path.resolve(shared.directory);
+  const file = readRootsFile(base, diags, unsavedReader(disk.unsaved));
+  const drafted = expandRoots(base, [pathOf(root)], file, diags).find(({ name }) => name === root.name);
+  return drafted && (await placeOf(drafted, { ...shared, env: root.options.env ?? {} })).variables;
+}
