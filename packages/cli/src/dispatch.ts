@@ -117,6 +117,7 @@ const spaced =
 
 const documentCommands: ReadonlySet<string> = new Set([
   "adopt",
+  "drift",
   "graph",
   "modules",
   "moves",

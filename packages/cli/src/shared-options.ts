@@ -36,7 +36,7 @@ export async function allRootsCommand(name: string, args: readonly string[]): Pr
 }
 
 const withAllRoots =
-  /^(?:init|validate|plan|apply|destroy|output|graph|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {
@@ -110,7 +110,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:adopt|fmt|graph|lint|metadata_functions|modules(?:_lock)?|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
+  /^(?:adopt|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

@@ -2,6 +2,7 @@
 
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";
+export type { DriftChange, LeftDrift, LeftReason } from "@landform/edits/drift";
 export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releases";
 export type { PlanDocument } from "@landform/json-output";
 export type { MarkdownOptions } from "@landform/plan-view/review";
@@ -16,6 +17,7 @@ export type {
 } from "@landform/project";
 export type { LockInfo, StateStore } from "@landform/state";
 export { type DeclarationOptions, type Declarations, declarationsOf } from "./api/declarations.js";
+export type { DriftOutcome, DriftSettings } from "./api/drift.js";
 export { LandformError } from "./api/error.js";
 export type { ProjectEvent } from "./api/events.js";
 export { openAll } from "./api/lazy-roots.js";
@@ -23,6 +25,7 @@ export { memoryBackend } from "./api/memory-backend.js";
 export { open } from "./api/open.js";
 export type {
   ApplyAllSettings,
+  DriftAllSettings,
   LandformRoots,
   OpenAllOptions,
   PlanAllSettings,

@@ -44,6 +44,7 @@ export const selectionFlags: readonly string[] = ["root", "changed-since", "with
 const unitCommands: Readonly<Record<string, string>> = {
   why: "plan",
   moves: "plan",
+  drift: "plan",
   stack: "output",
   upgrade: "graph",
 };

@@ -1,6 +1,7 @@
 import { invariant } from "@landform/diagnostics";
 import type { Command } from "../command.js";
 import { apply, destroy, plan } from "./change-commands.js";
+import { drift } from "./drift-command.js";
 import { providersLock, stateList } from "./each-root-commands.js";
 import { graph, init, output, show, validate, why } from "./inspect-commands.js";
 import { upgradesOfAllRoots } from "./list-upgrades.js";
@@ -17,6 +18,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     destroy,
     output,
     graph,
+    drift,
     moves,
     show,
     why,

@@ -85,6 +85,10 @@ export const commands: CommandTable = {
     },
   },
   console: entry("Try expressions at an interactive prompt", async () => (await manage()).console),
+  drift: entry(
+    "Edit the code to keep what was changed outside",
+    async () => (await import("../groups/drift.js")).drift,
+  ),
   fmt: entry("Reformat your configuration in the standard style", async () => (await text()).fmt),
   "force-unlock": entry("Remove a state lock that a failed run left behind", async () => (await manage()).forceUnlock),
   get: entry("Install or upgrade modules of this configuration", async () => (await manage()).get),

@@ -8,7 +8,7 @@ import {
   type Project,
   type RequestOptions,
 } from "@landform/project";
-import { PlanWatch, type WatchCause, type WatchedPlan } from "@landform/project/watch";
+import { PlanWatch, type WatchCause, type WatchedPlan, type WatchOptions } from "@landform/project/watch";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import type { CommandContext } from "../command.js";
 import { followingSecrets } from "../follow-secrets.js";
@@ -30,19 +30,11 @@ export interface WatchJob {
 
 /** `plan -watch`. Returns the exit code. */
 export async function watchPlan(job: WatchJob): Promise<number> {
-  const { context, args, policyPaths } = job;
+  const { context, args } = job;
   if (refusesWatch(context, args.used)) return 1;
   warnOfDevOverrides(context);
-  const project = await projectOptions({ ...context, variables: args.variables });
   return untilInterrupted(async (signal) => {
-    const watch = new PlanWatch({
-      project: context.unitRounds?.(args.variables) ?? project,
-      options: context.unitRounds ? typedOptions(args) : args.options,
-      policyPaths,
-      statePath: args.flags.state,
-      prepare: (loaded) => completeRequest(context, loaded, signal),
-      watch: (operation, work) => withOperationStatus(context, operation, work),
-    });
+    const watch = new PlanWatch(await watchOptions(job, signal));
     signal.addEventListener("abort", () => void watch.close());
     try {
       await showPlans(job, watch);
@@ -50,6 +42,18 @@ export async function watchPlan(job: WatchJob): Promise<number> {
       await watch.close();
     }
   });
+}
+
+export async function watchOptions(job: Omit<WatchJob, "explains">, signal: AbortSignal): Promise<WatchOptions> {
+  const { context, args, policyPaths } = job;
+  return {
+    project: context.unitRounds?.(args.variables) ?? (await projectOptions({ ...context, variables: args.variables })),
+    options: context.unitRounds ? typedOptions(args) : args.options,
+    policyPaths,
+    statePath: args.flags.state,
+    prepare: (loaded) => completeRequest(context, loaded, signal),
+    watch: (operation, work) => withOperationStatus(context, operation, work),
+  };
 }
 
 /** The options whose flags are given. The defaults of the others must not override a unit's extra arguments. */

@@ -42,10 +42,10 @@ export async function runInUnit(
   };
   // Terragrunt puts its arguments on the command line, where they override those of TF_CLI_ARGS.
   const preset = countPreset([command, ...member], env, args);
-  if (command === "plan" && takeSwitch(args, "watch").value === true) {
+  if (command === "drift" || (command === "plan" && takeSwitch(args, "watch").value === true)) {
     const presetVariables = takeFlags(args.slice(0, preset), ["var", "var-file"]).taken.length;
     const rounds: CommandContext["unitRounds"] = (variables) =>
-      unitRounds(file, { ...options, presetVariables }, variables);
+      unitRounds(file, { ...options, command: "plan", presetVariables }, variables);
     return run({ ...context, unitDirectory: path.dirname(file), unitRounds: rounds }, args);
   }
   const opening = await openUnit(file, needs, options);

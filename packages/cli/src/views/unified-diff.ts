@@ -1,8 +1,8 @@
 import { structuredPatch } from "diff";
 
-/** The changed lines of a file with three lines around them, as `diff -u` prints them. */
-export function unifiedDiff(before: string, after: string, filename: string): string {
-  const hunks = structuredPatch("", "", before, after, "", "", { context: 3 }).hunks.flatMap((hunk) => [
+/** The changed lines of a file with `context` lines around them, as `diff -u` prints them. */
+export function unifiedDiff(before: string, after: string, filename: string, context = 3): string {
+  const hunks = structuredPatch("", "", before, after, "", "", { context }).hunks.flatMap((hunk) => [
     `@@ -${formatSpan(hunk.oldStart, hunk.oldLines)} +${formatSpan(hunk.newStart, hunk.newLines)} @@`,
     ...hunk.lines,
   ]);

@@ -3,25 +3,36 @@ export interface Proved<Candidate> {
   readonly dropped: readonly Candidate[];
 }
 
+/** Whether a batch holds. A failure can name the candidates that probably caused it. */
+export type Verdict<Candidate> = boolean | { readonly suspects: readonly Candidate[] };
+
 /**
- * Keep the candidates that hold together. All are tried at once, and a batch that fails is halved, so the number of trials
- * follows the number of bad candidates. `holds` gets the batch on trial, and those that are kept so far.
+ * Keep the candidates that hold together. All are tried at once, and a batch that fails is split, so the number of trials
+ * follows the number of bad candidates: into its suspects and the others, or else into halves. `holds` gets the batch on
+ * trial, and those that are kept so far.
  */
 export async function keepProved<Candidate>(
   candidates: readonly Candidate[],
-  holds: (batch: readonly Candidate[], kept: readonly Candidate[]) => Promise<boolean>,
+  holds: (batch: readonly Candidate[], kept: readonly Candidate[]) => Promise<Verdict<Candidate>>,
 ): Promise<Proved<Candidate>> {
   let kept: readonly Candidate[] = [];
   const dropped: Candidate[] = [];
   const tryBatch = async (batch: readonly Candidate[]): Promise<void> => {
-    if (await holds(batch, kept)) kept = [...kept, ...batch];
+    const verdict = await holds(batch, kept);
+    if (verdict === true) kept = [...kept, ...batch];
     else if (batch.length === 1) dropped.push(...batch);
-    else {
-      const middle = Math.ceil(batch.length / 2);
-      await tryBatch(batch.slice(0, middle));
-      await tryBatch(batch.slice(middle));
-    }
+    else for (const part of split(batch, verdict === false ? [] : verdict.suspects)) await tryBatch(part);
   };
   if (candidates.length > 0) await tryBatch(candidates);
   return { kept, dropped };
+}
+
+function split<Candidate>(
+  batch: readonly Candidate[],
+  suspects: readonly Candidate[],
+): readonly (readonly Candidate[])[] {
+  const others = batch.filter((candidate) => !suspects.includes(candidate));
+  if (others.length > 0 && others.length < batch.length) return [others, ...suspects.map((suspect) => [suspect])];
+  const middle = Math.ceil(batch.length / 2);
+  return [batch.slice(0, middle), batch.slice(middle)];
 }

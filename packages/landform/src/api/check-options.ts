@@ -119,7 +119,7 @@ const typeRules: Readonly<Record<OptionDeclaration["type"], Rule>> = {
 
 const table: readonly (readonly [names: readonly string[], Rule])[] = [
   ...optionDeclarations.map(({ name, type }) => [[name], typeRules[type]] as const),
-  [["force", "create", "upgrade", "readOnlyLockFile", "withDependencies", "withDependents"], boolean],
+  [["force", "create", "write", "upgrade", "readOnlyLockFile", "withDependencies", "withDependents"], boolean],
   [["workspace", "testDirectory", "changedSince"], string],
   [
     ["rootParallelism"],

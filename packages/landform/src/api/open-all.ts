@@ -44,6 +44,7 @@ import {
 } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
+import { type DriftOutcome, type DriftSelection, driftKeys, driftOutcome } from "./drift.js";
 import { fromEngineEvent, type ProjectEvent } from "./events.js";
 import { providersOf } from "./open.js";
 import { keysOf, type OpenOptions } from "./options.js";
@@ -82,6 +83,8 @@ interface SelectSettings extends RootSelection {
 
 /** `targets`, `excludes` and `replace` take `ROOT:ADDRESS`. `invoke` is refused. */
 export interface PlanAllSettings extends SelectSettings, PlanningOptions, LimitOptions {}
+
+export interface DriftAllSettings extends SelectSettings, DriftSelection, LimitOptions {}
 
 export interface ApplyAllSettings extends Pick<SelectSettings, "signal">, LimitOptions, ApplyingOptions {
   /** Asked once in each round. */
@@ -184,6 +187,19 @@ export class LandformRoots {
       const { first } = await this.#plan(call, "plan", options, run);
       call.checkSignal();
       return this.#publish(first, call);
+    });
+  }
+
+  /** As `project.drift`, for the selected roots. `targets` and `excludes` take `ROOT:ADDRESS`. */
+  drift(options: DriftAllSettings = {}): Promise<DriftOutcome> {
+    return this.#call(options, [...selectKeys, ...keysOf("both"), ...driftKeys], async (call, run) => {
+      const [set, { keepRootsDrift }] = await Promise.all([
+        this.#setFor(call, "plan"),
+        import("@landform/edits/drift"),
+      ]);
+      const selected = call.take({ value: await selectRoots(set, options, run), diagnostics: [] });
+      const env = mergeEnvironments(process.env, this.#options.env ?? {});
+      return driftOutcome(call, await keepRootsDrift(set, selected, run, { env }), options);
     });
   }
 

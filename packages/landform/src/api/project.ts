@@ -2,6 +2,7 @@ import { parseAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
+import { type DriftOutcome, type DriftSettings, driftKeys, projectDrift } from "./drift.js";
 import {
   type ApplySettings,
   applyKeys,
@@ -65,6 +66,13 @@ export class LandformProject {
   plan(options: PlanSettings = {}): Promise<LandformPlan> {
     return this.#runner.queue(options, [...evaluateKeys, ...planKeys, "policies"], (call) =>
       createPlan(this.#runner, call, options),
+    );
+  }
+
+  /** Find what was changed outside and would be undone, and the edits of the code that keep it. Takes no lock. */
+  drift(options: DriftSettings = {}): Promise<DriftOutcome> {
+    return this.#runner.queue(options, [...evaluateKeys, ...driftKeys], (call) =>
+      projectDrift(this.#runner, call, options),
     );
   }
 

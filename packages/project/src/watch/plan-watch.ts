@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseInputs } from "@landform/config";
+import { type InputValue, parseInputs } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
-import type { InputValues } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import { type State, statesEqual } from "@landform/state";
 import { mergeEnvironments } from "@landform/system";
@@ -223,7 +222,7 @@ export class PlanWatch {
     });
     diags.addAll(given.diagnostics);
     const unknown = unknownVariables.map((name) => [name, { value: dynamicUnknown, source: "caller" }] as const);
-    const wired: InputValues = new Map([...unknown, ...givenValues]);
+    const wired = new Map<string, InputValue>([...unknown, ...givenValues]);
     const declared = new Map([...root.module.variables].filter(([name]) => !wired.has(name)));
     const isUsed = (name: string): boolean =>
       declared.has(name) || !(wired.has(name) || optionalVariables.includes(name));

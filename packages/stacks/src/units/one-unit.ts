@@ -125,7 +125,8 @@ export async function openOneUnit(
       if (settingsText(drafted) === settingsText(prepared.unit))
         return (await runner.hookContext(drafted, drafted.settings, command, found))?.env;
       const detail = `The edits would change the source, the generated files or other settings of ${file}, and not only its inputs.`;
-      return void found.add(rootError("Unit has other settings", detail));
+      found.add(rootError("Unit has other settings", detail));
+      return undefined;
     },
     run: async (attempt, signal) =>
       value.finish(await withRetries(prepared, attempt, (result) => result.failure, signal), signal),

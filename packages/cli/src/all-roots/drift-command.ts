@@ -1,0 +1,25 @@
+import { selectRoots } from "@landform/stacks";
+import { driftFlags, driftOptions, driftSummary } from "../arguments/drift-flags.js";
+import { policyFlag, policyOption } from "../operations/load-policies.js";
+import { rootsCommand } from "./roots-command.js";
+
+export const drift = rootsCommand({
+  synopsis: "drift -all [options] [ROOT:ADDRESS...]",
+  summary: `${driftSummary}, in every root`,
+  options: [...driftOptions, policyOption],
+  flags: { ...driftFlags, ...policyFlag },
+  runs: "plan",
+  mostArguments: Number.POSITIVE_INFINITY,
+  printsDocument: () => true,
+  async run({ context, set, selection, flags, args, run: given }) {
+    const [{ keepRootsDrift }, { concludeDrift }] = await Promise.all([
+      import("@landform/edits/drift"),
+      import("../views/show-drift.js"),
+    ]);
+    const run = { ...given, options: { ...given.options, targets: [...(given.options?.targets ?? []), ...args] } };
+    const selected = await selectRoots(set, selection, run);
+    const kept =
+      selected && (await keepRootsDrift(set, selected, run, { env: context.env, policyPaths: flags.policy }));
+    return kept === undefined ? 1 : concludeDrift(context, kept, flags);
+  },
+});

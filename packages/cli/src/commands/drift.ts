@@ -1,0 +1,61 @@
+import { keepDrift, optionProblems, wholePlan } from "@landform/edits/drift";
+import { addressProblems, planRequestFlags } from "@landform/project";
+import { PlanWatch } from "@landform/project/watch";
+import { driftFlags, driftOptions, driftSummary } from "../arguments/drift-flags.js";
+import { type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import { planArguments } from "../arguments/plan-arguments.js";
+import { runFlags, runHelp } from "../arguments/run-flags.js";
+import type { Command } from "../command.js";
+import { watchInterrupts } from "../interrupts.js";
+import { policyFlag, policyOption } from "../operations/load-policies.js";
+import { watchOptions } from "../operations/watch-plan.js";
+import { report } from "../views/report.js";
+import { concludeDrift } from "../views/show-drift.js";
+import { usageDiagnostic, usageError } from "../views/usage-error.js";
+
+const flags = { ...planRequestFlags, ...runFlags, ...policyFlag, ...driftFlags };
+
+export const drift: Command = {
+  usage: {
+    synopsis: "drift [options] [ADDRESS...]",
+    summary: driftSummary,
+    description: [
+      "Lists what was changed outside and would be undone by the next apply, and shows the edits that keep it. Each edit is planned first, and is left out if it would change another object or environment. Takes no lock, and changes no state or object.",
+      "Addresses, -target and -exclude select the objects whose changes to keep. All objects are still planned.",
+    ],
+    options: [
+      ...driftOptions,
+      policyOption,
+      ...runHelp("plan").filter(({ flag }) => !/^-(?:destroy|refresh|invoke|lock|state-out|backup)/.test(flag)),
+    ],
+  },
+  async run(context, argv) {
+    const ordered: OrderedFlag[] = [];
+    const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
+    if (parsed.error !== undefined) return usageError(context, drift.usage, parsed.error);
+    const late = parsed.args.find((each) => each.startsWith("-"));
+    if (late !== undefined) return usageError(context, drift.usage, `Put ${late} before the addresses.`);
+    const args = await planArguments(parsed, ordered, context);
+    const targets = [...(args.options.targets ?? []), ...parsed.args];
+    const misuse = [
+      ...args.misuse,
+      ...optionProblems(args.options),
+      ...addressProblems({ targets: parsed.args }, context.dialect),
+    ];
+    if (misuse.length > 0) return usageDiagnostic(context, drift.usage, ...misuse);
+    if (report(context, args.diagnostics, { sources: args.sources })) return 1;
+    const interrupts = watchInterrupts({ ...context, terminal: { ...context.terminal, out: () => {} } });
+    try {
+      const options = await watchOptions({ context, args, policyPaths: parsed.flags.policy }, interrupts.graceful);
+      const watch = new PlanWatch({ ...options, options: wholePlan(options.options ?? {}), finishesLater: true });
+      const kept = await keepDrift([{ watch, selection: { ...args.options, targets } }], {
+        env: context.env,
+        signal: interrupts.graceful,
+        report: (_, diagnostics, sources) => void report(context, diagnostics, { sources }),
+      });
+      return kept === undefined ? 1 : await concludeDrift(context, kept, parsed.flags);
+    } finally {
+      interrupts.dispose();
+    }
+  },
+};

@@ -1,0 +1,2 @@
+/** Plans, and the edits that keep drift. */
+export { drift } from "../commands/drift.js";

@@ -1,0 +1,94 @@
+import path from "node:path";
+import { escapeControls, escapeLine, groupBy } from "@landform/diagnostics";
+import { type DriftChange, type DriftFile, type DriftPlace, type KeptDrift, writeDraft } from "@landform/edits/drift";
+import { formatDocument } from "@landform/json-output";
+import { withSlashes } from "@landform/system";
+import { report } from "./report.js";
+import { unifiedDiff } from "./unified-diff.js";
+import type { ViewContext } from "./view-context.js";
+
+export interface DriftFlags {
+  readonly write: boolean;
+  readonly json: boolean;
+  readonly "detailed-exitcode": boolean;
+}
+
+/** Write the edits if that is asked for, and show the result. Returns the exit code. */
+export async function concludeDrift(context: ViewContext, kept: KeptDrift, flags: DriftFlags): Promise<number> {
+  const { changes, files, hasFailed } = kept;
+  if (hasFailed && changes.length === 0) return 1;
+  const isRefused = flags.write && report(context, await writeDraft(kept.draft));
+  const isWritten = flags.write && !isRefused && files.length > 0;
+  context.terminal.out(flags.json ? driftDocument(kept, isWritten) : driftText(context, kept, isWritten));
+  if (hasFailed || isRefused) return 1;
+  const remains = changes.some(({ left }) => left !== undefined || !isWritten);
+  return flags["detailed-exitcode"] && remains ? 2 : 0;
+}
+
+function relative(file: string): string {
+  return withSlashes(path.relative(".", file));
+}
+
+function diffOf({ path: file, before = "", after, masked }: DriftFile): string {
+  return masked
+    ? unifiedDiff(masked.before, masked.after, relative(file), 0)
+    : unifiedDiff(before, after, relative(file));
+}
+
+function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): string {
+  const placed = <Place extends { readonly file: string }>(place: Place | undefined) =>
+    place ? { ...place, file: relative(place.file) } : null;
+  const entries = changes.map(({ root, address, attribute, isSecret, planned, found, place, left }) => ({
+    ...(root !== undefined && { root }),
+    address,
+    attribute: attribute ?? null,
+    sensitive: isSecret,
+    planned: planned ?? null,
+    found: found ?? null,
+    place: placed(place),
+    left: left ? { ...left, ignore: placed(left.ignore) } : null,
+  }));
+  const edits = files.map((file) => ({ file: relative(file.path), diff: diffOf(file) }));
+  return formatDocument({ format_version: "1.0", changes: entries, edits, written: isWritten });
+}
+
+function driftText({ terminal: { style } }: ViewContext, { changes, files }: KeptDrift, isWritten: boolean): string {
+  if (changes.length === 0) return "No drift. The next apply would undo nothing that was changed outside.\n";
+  const [kept, left] = [changes.filter((change) => !change.left), changes.filter((change) => change.left)];
+  const section = (title: string, own: readonly DriftChange[]): readonly string[] =>
+    own.length === 0 ? [] : [`${style.bold(title)}\n${objectLines(own).join("\n")}\n`];
+  const coloured = (line: string): string =>
+    /^(?:---|\+\+\+|[^+-])|^$/.test(line) ? line : (line.startsWith("+") ? style.green : style.red)(line);
+  const diffs = files.map((file) => diffOf(file).split(/\r?\n/).map(escapeControls).map(coloured).join("\n"));
+  const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;
+  const edits = isWritten
+    ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}.`
+    : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
+  const rest = left.length === 0 ? [] : [`${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left.`];
+  return [
+    ...section("Changed outside, and kept by these edits:", kept),
+    ...diffs,
+    ...section("Changed outside, and left for you:", left),
+    `${style.bold([...(kept.length > 0 ? [edits] : []), ...rest].join(" "))}\n`,
+  ].join("\n");
+}
+
+function objectLines(changes: readonly DriftChange[]): readonly string[] {
+  const objects = groupBy(changes, ({ root, address }) => (root === undefined ? address : `${root}:${address}`));
+  return [...objects].flatMap(([name, own]) => [`  ${name}`, ...own.flatMap(changeLines)]).map(escapeLine);
+}
+
+function changeLines({ attribute, summary, place, left }: DriftChange): readonly string[] {
+  const value = `    ${attribute === undefined ? "" : `${attribute}: `}${summary}`;
+  if (left === undefined) return [place ? `${value}  (${placeText(place)})` : value];
+  const { detail, ignore } = left;
+  return [
+    value,
+    `      ${place ? `${placeText(place)}: ` : ""}${detail}`,
+    ...(ignore ? [`      To ignore it, add to ${placeText(ignore)}: ${ignore.rule}`] : []),
+  ];
+}
+
+function placeText({ file, line }: Pick<DriftPlace, "file"> & Partial<DriftPlace>): string {
+  return line === undefined ? relative(file) : `${relative(file)}:${line}`;
+}

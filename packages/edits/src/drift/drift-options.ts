@@ -1,0 +1,60 @@
+// From the options of a plan to those of `keepDrift`, for the command line and the library alike.
+
+import { type AbsResourceInstance, type AddressPattern, matchesPattern, parsePattern } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import type { RequestOptions } from "@landform/project";
+
+/** The values to keep: those of the objects at `targets`, or of all if there are none, except at `excludes`. */
+export interface DriftSelection extends Pick<RequestOptions, "targets" | "excludes"> {
+  /** Only these, as in `DriftChange`. */
+  readonly attributes?: readonly string[];
+}
+
+/** `attribute` is undefined for a deleted object. */
+export type DriftFilter = (address: AbsResourceInstance, attribute: string | undefined) => boolean;
+
+/** An edit is proved by a plan of every object, so targets only select the values to keep. */
+export function wholePlan({ targets: _targets, excludes: _excludes, ...options }: RequestOptions): RequestOptions {
+  return options;
+}
+
+export function filterOf({ targets = [], excludes = [], attributes }: DriftSelection): DriftFilter {
+  const [wanted, unwanted] = [patternsOf(targets), patternsOf(excludes)];
+  return (address, attribute = "") =>
+    (targets.length === 0 || wanted.some((each) => matchesPattern(each, address))) &&
+    !unwanted.some((each) => matchesPattern(each, address)) &&
+    attributes?.includes(attribute) !== false;
+}
+
+function patternsOf(texts: readonly string[]): readonly AddressPattern[] {
+  return texts.flatMap((text) => parsePattern(text) ?? []);
+}
+
+export function optionProblems({ mode = "normal", refresh, invoke }: RequestOptions): readonly Diagnostic[] {
+  const refused = [mode !== "normal" && mode, refresh === false && "refresh=false", invoke !== undefined && "invoke"];
+  return refused.flatMap((name): readonly Diagnostic[] => {
+    const detail = `Drift is what a normal plan reads and would undo. Remove -${name}.`;
+    return name ? [{ severity: "error", summary: `Cannot use -${name} with drift`, detail }] : [];
+  });
+}
+
+/** A mistyped address must not pass for one without drift. A unit's extra arguments can make a plan partial. */
+export function planProblems(plan: Plan, { targets = [] }: DriftSelection): readonly Diagnostic[] {
+  const isPartial = plan.mode !== "normal" || plan.skippedRefresh || plan.targets.length + plan.excludes.length > 0;
+  if (isPartial) return [partialPlan];
+  return patternsOf(targets)
+    .filter((pattern) => !plan.changes.some(({ address }) => matchesPattern(pattern, address)))
+    .map(({ text }) => ({
+      severity: "warning",
+      summary: "No object at this address",
+      detail: `The plan has nothing at ${text}. The state list command shows which addresses there are.`,
+    }));
+}
+
+const partialPlan: Diagnostic = {
+  severity: "error",
+  summary: "Cannot keep drift with a partial plan",
+  detail:
+    "Only a plan that reads and plans every object can prove an edit. Remove -target, -exclude, -refresh=false, -refresh-only or -destroy from the extra arguments of the plan.",
+};

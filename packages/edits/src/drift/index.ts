@@ -1,0 +1,9 @@
+// Keeps in the code what was changed outside. This is a separate entry so that other commands do not load it.
+// Start with keep-drift.ts.
+
+export type { FileChange } from "../files/draft.js";
+export { writeDraft } from "../files/write-draft.js";
+export { type DriftSelection, optionProblems, wholePlan } from "./drift-options.js";
+export { type DriftOptions, type DriftTarget, type KeptDrift, keepDrift } from "./keep-drift.js";
+export { keepRootsDrift } from "./keep-roots-drift.js";
+export type { DriftChange, DriftFile, DriftPlace, DriftResult, LeftDrift, LeftReason } from "./result.js";

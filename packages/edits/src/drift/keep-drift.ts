@@ -1,0 +1,115 @@
+import { Limiter } from "@landform/dag";
+import { hasErrors } from "@landform/diagnostics";
+import { driftedObjects } from "@landform/plan";
+import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
+import { Draft } from "../files/draft.js";
+import { describeChanges } from "./describe-changes.js";
+import { type DriftSelection, filterOf, planProblems } from "./drift-options.js";
+import { DriftedRoot } from "./drifted-root.js";
+import { maskFile } from "./mask-files.js";
+import { isPlanned } from "./planned.js";
+import type { EnvironmentOptions } from "./proof/repository-view.js";
+import { Interrupted, proveEdits } from "./prove-edits.js";
+import type { DriftChange, DriftReport, DriftResult } from "./result.js";
+
+export interface DriftTarget {
+  /** Set for one of many roots. */
+  readonly name?: string;
+  readonly watch: PlanWatch;
+  /** The watch's last plan, if the caller has one. The caller then also goes on with the watch, which is otherwise closed. */
+  readonly planned?: WatchedPlan;
+  /** By default every value is kept. */
+  readonly selection?: DriftSelection;
+}
+
+export interface DriftOptions extends EnvironmentOptions {
+  readonly report: DriftReport;
+  /** The files that the edits start from, of which `planned` must be the plan. By default those on disk. */
+  readonly draft?: Draft;
+  /** How many roots are first planned at once. */
+  readonly parallelism?: number;
+  /** Closes the watches. */
+  readonly signal?: AbortSignal;
+}
+
+export interface KeptDrift extends DriftResult {
+  /** For `writeDraft`. */
+  readonly draft: Draft;
+  /** A root could not be planned, and has been reported. */
+  readonly hasFailed: boolean;
+}
+
+/** The providers of a root run until its edits are proved, so only so many roots that have drifted are edited together. */
+const mostOpenRoots = 16;
+
+/** Find what was changed outside and would be undone, and the edits that keep it. Undefined after an interrupt. */
+export async function keepDrift(
+  targets: readonly DriftTarget[],
+  options: DriftOptions,
+): Promise<KeptDrift | undefined> {
+  const { parallelism = 1, signal } = options;
+  const closeAll = () => Promise.all(targets.filter(({ planned }) => !planned).map(({ watch }) => watch.close()));
+  const onAbort = (): void => void closeAll();
+  if (signal?.aborted) return undefined;
+  signal?.addEventListener("abort", onAbort);
+  let hasFailed = false;
+  const report: DriftReport = (root, diagnostics, sources) => {
+    hasFailed ||= hasErrors(diagnostics);
+    options.report(root, diagnostics, sources);
+  };
+  try {
+    let draft = options.draft ?? Draft.empty();
+    const [changes, texts, sources] = [[] as DriftChange[], [] as string[], new Map<string, Uint8Array>()];
+    const waiting = [...targets];
+    const limiter = new Limiter(parallelism);
+    while (waiting.length > 0) {
+      const group: { readonly target: DriftTarget; readonly root: DriftedRoot }[] = [];
+      while (waiting.length > 0 && group.length < mostOpenRoots) {
+        const next = waiting.splice(0, mostOpenRoots - group.length);
+        const opened = await Promise.all(next.map((target) => limiter.run(() => openRoot(target, draft, report))));
+        group.push(...next.flatMap((target, at) => (opened[at] ? { target, root: opened[at] } : [])));
+      }
+      draft = await proveEdits(
+        group.map(({ root }) => root),
+        draft,
+        options,
+      );
+      for (const { target, root } of group) {
+        changes.push(...(await describeChanges(root, draft)));
+        texts.push(...root.secrets.texts);
+        for (const [name, source] of root.first.project.sources) sources.set(name, source);
+        await end(target, root.first, report);
+      }
+    }
+    return { changes, files: draft.changes().map((file) => maskFile(file, { texts, sources })), draft, hasFailed };
+  } catch (error) {
+    if (error instanceof Interrupted) return undefined;
+    throw error;
+  } finally {
+    signal?.removeEventListener("abort", onAbort);
+    await closeAll();
+  }
+}
+
+/** Undefined if nothing has drifted there, and after errors. */
+async function openRoot(target: DriftTarget, draft: Draft, report: DriftReport): Promise<DriftedRoot | undefined> {
+  const { name, watch, selection = {} } = target;
+  const first = target.planned ?? (await watch.plan(draft.files));
+  if (first === undefined) throw new Interrupted();
+  const problems = [...first.diagnostics, ...(first.plan ? planProblems(first.plan, selection) : [])];
+  report(name, problems, first.sources);
+  if (isPlanned(first) && !hasErrors(problems) && driftedObjects(first.plan).size > 0)
+    return DriftedRoot.open(name, watch, first, filterOf(selection));
+  await end(target, first, report);
+  return undefined;
+}
+
+async function end(
+  { name, watch, planned }: DriftTarget,
+  { sources }: WatchedPlan,
+  report: DriftReport,
+): Promise<void> {
+  if (planned) return;
+  report(name, await watch.finish(), sources);
+  await watch.close();
+}

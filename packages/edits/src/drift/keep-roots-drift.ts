@@ -1,0 +1,38 @@
+import path from "node:path";
+import type { RootSet, RootsRun, SelectedRoots } from "@landform/stacks";
+import { watchRoots } from "@landform/stacks/watch";
+import type { Environment } from "@landform/system";
+import { optionProblems, wholePlan } from "./drift-options.js";
+import { type KeptDrift, keepDrift } from "./keep-drift.js";
+
+export interface RootsDriftOptions {
+  readonly env: Environment;
+  /** The files and directories of `-policy`. */
+  readonly policyPaths?: readonly string[];
+}
+
+/**
+ * `keepDrift` for the selected roots. The targets among the options of `run` select the values to keep. A root that fails
+ * is reported, and the others go on. Undefined after an interrupt or an invalid option.
+ */
+export async function keepRootsDrift(
+  set: RootSet,
+  selected: SelectedRoots,
+  run: RootsRun,
+  { env, policyPaths = [] }: RootsDriftOptions,
+): Promise<KeptDrift | undefined> {
+  const { options = {}, signal, report, rootParallelism: parallelism } = run;
+  const problems = optionProblems(options);
+  report(undefined, problems);
+  if (problems.length > 0) return undefined;
+  const watched = watchRoots(set, selected, run, (own) => ({
+    options: wholePlan(own),
+    policyPaths,
+    finishesLater: true,
+  }));
+  const targets = watched.map(({ name, watch, options: selection }) => ({ name, watch, selection }));
+  const sharedFiles = set.variables.flatMap((each) =>
+    each.kind === "file" && !each.content ? path.resolve(each.path) : [],
+  );
+  return keepDrift(targets, { env, report, parallelism, signal, sharedFiles, directory: path.resolve(set.directory) });
+}

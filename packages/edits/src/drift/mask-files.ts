@@ -1,0 +1,30 @@
+import { sourceLookup } from "@landform/hcl";
+import { createSecretMasker } from "@landform/plan";
+import type { FileChange } from "../files/draft.js";
+import type { DriftFile } from "./result.js";
+import { looksSecret } from "./secrets.js";
+
+/** What is known of the secrets in files. */
+export interface FileSecrets {
+  readonly texts: readonly string[];
+  /** The configuration files, whose declarations say which variables are sensitive. */
+  readonly sources: ReadonlyMap<string, Uint8Array>;
+}
+
+/** An edit never touches a secret, but a diff would show one that is beside it, or whose line is aligned anew. */
+export function maskFile(file: FileChange, { texts, sources }: FileSecrets): DriftFile {
+  const masker = createSecretMasker(texts);
+  const mask = (text: string): string => {
+    const lookup = sourceLookup(new Map<string, Uint8Array | string>([...sources, [file.path, text]]));
+    const isSecret = (line: string, number: number): boolean =>
+      lookup.hasSecret?.(file.path, number, number) === true || masker.hasSecret(line) || looksSecret(line);
+    const hidden = (line: string): string =>
+      `${/^\s*(?:"?[\w.-]+"?\s*[=:] ?)?/.exec(line)?.[0].replace(/ += ?$/, " = ")}(sensitive value)`;
+    return text
+      .split("\n")
+      .map((line, index) => (line.trim() !== "" && isSecret(line, index + 1) ? hidden(line) : line))
+      .join("\n");
+  };
+  const masked = { before: mask(file.before ?? ""), after: mask(file.after) };
+  return masked.before === (file.before ?? "") && masked.after === file.after ? file : { ...file, masked };
+}

@@ -1,0 +1,107 @@
+import { createHash } from "node:crypto";
+import { childrenOf, contentOf, iteratorOf, type ModuleValues, type Names } from "@landform/analysis";
+import { dynamicUnknown, isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
+import { type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
+import { fromJson } from "../text/documents.js";
+import { inlineLiteral } from "../text/literal.js";
+import { primitiveText } from "../values/parts.js";
+
+/**
+ * A digest of all that a module and those below it give to providers, found without a state. If it is the same for two
+ * versions of the files, so is the plan. What cannot be evaluated counts with its form, and with the values in it that can.
+ */
+export function fingerprint(values: ModuleValues): string {
+  const { module, children, path } = values.node;
+  const { managedResources, dataResources, ephemeralResources, moduleCalls } = module;
+  const form = new Forms(values);
+  const blocks = [...managedResources.values(), ...dataResources.values(), ...ephemeralResources.values()];
+  const repeated = [...blocks, ...moduleCalls.values()].map((block) => {
+    const instances = values.instancesOf(block);
+    const { count, forEach } = block;
+    const { enabled } = "lifecycle" in block ? block.lifecycle : block;
+    const hasUnknownKeys = instances.some(({ key }) => key === undefined);
+    const repetition = [enabled, ...(hasUnknownKeys ? [count, forEach] : [])].map(
+      (each) => each && form.of(each, new Map()),
+    );
+    return [repetition, instances.map(({ key, names }) => [key, form.ofBody(block.body, names, forEach)])];
+  });
+  const providers = Array.from(module.providerConfigs.values(), ({ body }) => form.ofBody(body, new Map()));
+  const outputs = Array.from(module.outputs.values(), ({ expression }) => form.of(expression, new Map()));
+  const below = [...children.values()].flatMap((node) =>
+    values.childrenAt(node).map((child) => fingerprint(child.values)),
+  );
+  return digest([path, repeated, providers, outputs, below]);
+}
+
+export function digest(data: unknown): string {
+  return createHash("sha256").update(JSON.stringify(data)).digest("base64");
+}
+
+export function valueText(value: Value): string {
+  return inlineLiteral(withoutMarksDeep(value).value, "json");
+}
+
+/** The arguments of module calls and the outputs of modules count by themselves, so only local values are followed. */
+class Forms {
+  readonly #values: ModuleValues;
+  readonly #locals = new Map<string, string>();
+
+  constructor(values: ModuleValues) {
+    this.#values = values;
+  }
+
+  /** `forEach` is that of the block which gives `each` its value. */
+  ofBody(body: Body, names: Names, forEach?: Expression): unknown {
+    const { attributes, blocks } = contentOf(body);
+    const inner = blocks.map((block) => {
+      const own = block.type === "dynamic" ? withUnknown(names, [iteratorOf(block)]) : names;
+      return [block.type, block.labels, this.ofBody(block.body, own, forEach)];
+    });
+    return [attributes.map(({ name, expression }) => [name, this.of(expression, names, forEach)]), inner];
+  }
+
+  of(expression: Expression, names: Names, forEach?: Expression): unknown {
+    const value = this.#values.evaluate(expression, names);
+    if (isWhollyKnown(value)) return valueText(value);
+    const of = (inner: Expression, own = names): unknown => this.of(inner, own, forEach);
+    const ofChildren = (): unknown => [expression.kind, childrenOf(expression).map((child) => of(child))];
+    switch (expression.kind) {
+      case "json":
+        return of(fromJson(expression.json, true));
+      case "traversal": {
+        const { root, steps } = expression.traversal;
+        const source = root === "local" && steps[0]?.kind === "attribute" ? this.#local(steps[0].name) : undefined;
+        const element = root === "each" && forEach ? this.of(forEach, new Map()) : undefined;
+        return [formatTraversal(expression.traversal), valueText(value), source, element];
+      }
+      case "conditional": {
+        const truth = primitiveText(withoutMarksDeep(this.#values.evaluate(expression.condition, names)).value);
+        return truth === undefined ? ofChildren() : of(truth === "true" ? expression.whenTrue : expression.whenFalse);
+      }
+      case "object":
+        return expression.items.map(({ key, value: member }) => [key.literalName ?? of(key.expression), of(member)]);
+      case "relativeTraversal":
+        return [of(expression.source), formatSteps(expression.steps)];
+      case "for": {
+        const own = withUnknown(names, [expression.valueName, expression.keyName ?? ""]);
+        return childrenOf(expression).map((child) => of(child, child === expression.collection ? names : own));
+      }
+      default:
+        return ofChildren();
+    }
+  }
+
+  #local(name: string): string | undefined {
+    const local = this.#values.node.module.locals.get(name);
+    if (local !== undefined && !this.#locals.has(name)) {
+      // A value that refers to itself finds this.
+      this.#locals.set(name, "");
+      this.#locals.set(name, digest(this.of(local.expression, new Map())));
+    }
+    return this.#locals.get(name);
+  }
+}
+
+function withUnknown(names: Names, added: readonly string[]): Names {
+  return new Map([...names, ...added.map((name) => [name, dynamicUnknown] as const)]);
+}

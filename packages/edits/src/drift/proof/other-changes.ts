@@ -1,0 +1,100 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
+import { type Change, isReplace, isSameValue, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { listOf, membersOf } from "../values/parts.js";
+
+/** An object for which edits change the plan in another way than by keeping what was changed outside. */
+export interface OtherChange {
+  readonly address: string;
+  /** The values that the edits would give it or take from it. */
+  readonly values: readonly Value[];
+}
+
+export function otherChanges(before: Plan, after: Plan): readonly OtherChange[] {
+  const [old, now, drift] = [managedChanges(before), managedChanges(after), byAddress(before.drift)];
+  return [...new Set([...old.keys(), ...now.keys()])].flatMap((address): readonly OtherChange[] => {
+    const [base, next] = [old.get(address), now.get(address)];
+    if (base?.action === "no-op" && next?.action === "no-op") return [];
+    if (!base || !next) return [{ address, values: [] }];
+    const sides = [base.before, (drift.get(address) ?? base).before, base.after, next.after];
+    const [found, stored, planned, edited] = sides.map((value) => withoutMarksDeep(value).value);
+    // A replacement is planned from the configuration alone, so it differs from the stored object in more than the code does.
+    const values = unwanted({ found, stored: isReplace(base.action) ? planned : stored, planned, edited });
+    return values.length > 0 || !isMilder(next, base) ? [{ address, values }] : [];
+  });
+}
+
+function managedChanges({ changes, deferred }: Plan): ReadonlyMap<string, Change> {
+  const all = [...changes, ...deferred.map(({ change }) => change)];
+  return byAddress(all.filter(({ address }) => address.resource.mode === "managed"));
+}
+
+function byAddress(changes: readonly ResourceInstanceChange[]): ReadonlyMap<string, Change> {
+  const current = changes.filter(({ deposedKey }) => deposedKey === undefined);
+  return new Map(current.map(({ address, change }) => [formatAbsResourceInstance(address), change]));
+}
+
+/** Keeping a value may spare an object its replacement or its update. */
+function isMilder({ action }: Change, { action: earlier }: Change): boolean {
+  if (action === earlier) return true;
+  return isReplace(earlier) ? action === "update" || action === "no-op" : earlier === "update" && action === "no-op";
+}
+
+/** One part of an object: in the state, as it was read, and as planned without and with the edits. */
+type Sides = Readonly<Record<"stored" | "found" | "planned" | "edited", Value | undefined>>;
+
+/** The edited values that are neither what was planned, nor what was found where the plan only restored the state. */
+function unwanted(sides: Sides): readonly Value[] {
+  const { stored, found, planned, edited } = sides;
+  if (planned === edited || (planned && edited && rawEquals(planned, edited))) return [];
+  if (edited?.kind === "unknown") return planned?.kind === "unknown" ? [] : [edited];
+  const own = edited ?? planned;
+  const changed = own ? [own] : [];
+  if (planned?.kind === "unknown") {
+    const isNew = found === undefined && stored === undefined;
+    return isNew || isSameValue(edited, found) || isSameValue(edited, stored) ? [] : changed;
+  }
+  const parts = partsOf(sides);
+  if (parts) return parts.flatMap(unwanted);
+  const isCertain = edited === undefined || isWhollyKnown(edited);
+  if (isCertain && isSameValue(edited, found) && isSameValue(planned, stored)) return [];
+  if (own?.type.kind === "set") return unwantedElements(sides);
+  return isCertain && isSameValue(edited, planned) ? [] : changed;
+}
+
+function partsOf({ stored, found, planned, edited }: Sides): readonly Sides[] | undefined {
+  const at = (pick: (value: Value | undefined) => Value | undefined): Sides => ({
+    stored: pick(stored),
+    found: pick(found),
+    planned: pick(planned),
+    edited: pick(edited),
+  });
+  const [before, after] = [membersOf(planned), membersOf(edited)];
+  if (before ?? after) {
+    const keys = new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])]);
+    return Array.from(keys, (key) => at((value) => membersOf(value)?.get(key)));
+  }
+  const elements = edited?.type.kind === "set" ? undefined : listOf(edited);
+  const isAligned = elements !== undefined && elements.length === listOf(planned)?.length;
+  return isAligned ? elements.map((_, index) => at((value) => listOf(value)?.[index])) : undefined;
+}
+
+function unwantedElements(sides: Sides): readonly Value[] {
+  const has = (side: keyof Sides, element: Value): boolean =>
+    (listOf(sides[side]) ?? []).some((other) => isSameValue(other, element));
+  const added = (listOf(sides.edited) ?? []).filter((element) => !has("planned", element));
+  const removed = (listOf(sides.planned) ?? []).filter((element) => !has("edited", element));
+  return [
+    ...added.filter((element) => !has("found", element) || has("stored", element)),
+    ...removed.filter((element) => has("found", element) || !has("stored", element)),
+  ];
+}
+
+/** The outputs that the edits make differ from the stored ones. */
+export function changedOutputs(before: Plan, after: Plan): readonly string[] {
+  const old = new Map(before.outputChanges.map(({ name, after: value }) => [name, withoutMarksDeep(value).value]));
+  return after.outputChanges.flatMap(({ name, after: value, action }) => {
+    const [planned, edited] = [old.get(name), withoutMarksDeep(value).value];
+    return action === "no-op" || (planned && rawEquals(planned, edited)) ? [] : name;
+  });
+}

@@ -1,0 +1,88 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { repositoryTop } from "@landform/repository";
+import { ancestorsOf, isWithin } from "@landform/system";
+import type { Draft } from "../../files/draft.js";
+import { directoryOf, type Planned } from "../planned.js";
+import { type EnvironmentOptions, RepositoryView } from "./repository-view.js";
+import { type OtherRun, siblingsOf } from "./sibling-runs.js";
+
+/** A root that the command plans. */
+export interface OwnRun {
+  readonly first: Planned;
+  /** The other workspaces of its backend. */
+  readonly workspaces: () => Promise<readonly string[]>;
+}
+
+export interface Reached<Run> {
+  /** The names of the environments that an edit may change, and that the command does not plan. */
+  readonly names: readonly string[];
+  /** The further runs whose plans may change. */
+  readonly runs: readonly Run[];
+}
+
+/** Finds the environments that edits reach, by evaluating the readers of the edited files with and without them. */
+export class OtherEnvironments<Run extends OwnRun> {
+  readonly #runs: readonly Run[];
+  readonly #base: Draft;
+  readonly #options: EnvironmentOptions;
+  readonly #views = new Map<string, Readonly<Record<"before" | "after", RepositoryView>>>();
+
+  constructor(runs: readonly Run[], base: Draft, options: EnvironmentOptions) {
+    this.#runs = runs;
+    this.#base = base;
+    this.#options = options;
+  }
+
+  /** `files` have been edited for the sake of `owners`, which are planned in any case. At most `most` names are found. */
+  async reachedBy(draft: Draft, files: readonly string[], owners: readonly Run[], most: number): Promise<Reached<Run>> {
+    const places = [...owners.map(({ first }) => directoryOf(first)), ...files.map((file) => path.dirname(file))];
+    const top = topOf([...places, ...(this.#options.directory === undefined ? [] : [this.#options.directory])]);
+    const dialect = owners[0]?.first.project.dialect;
+    if (top === undefined || dialect === undefined) return { names: ["its readers outside this repository"], runs: [] };
+    const { before, after } = this.#viewsOf(top);
+    after.show(draft);
+    const readers = await before.readersOf(files);
+    const others = new Map(
+      readers.map(({ name, workspace }): [string, OtherRun] => [name, { name, base: name, workspace }]),
+    );
+    const [names, runs, siblings]: [string[], Run[], OtherRun[]] = [[], [], []];
+    for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
+      const found = await siblingsOf(run.first, await run.workspaces(), before.repository);
+      const readsFile = found.covered.filter((name) => others.delete(name)).length > 0;
+      if (readsFile && !owners.includes(run)) runs.push(run);
+      if (readsFile || owners.includes(run)) siblings.push(...found.others);
+    }
+    for (const other of [...siblings, ...others.values()]) {
+      if (names.length >= most) break;
+      const differs = (await before.digestOf(other, dialect)) !== (await after.digestOf(other, dialect));
+      if (differs || (await after.hidesChange(other, files))) names.push(other.name);
+    }
+    return { names: [...new Set(names)], runs };
+  }
+
+  /** The files of other roots that may read one of these outputs. */
+  readersOfOutputs({ first }: Run, outputs: readonly string[]): Promise<readonly string[]> {
+    const directory = directoryOf(first);
+    const top = topOf([directory, this.#options.directory ?? directory]) ?? directory;
+    return this.#viewsOf(top).before.mentionsOf(outputs, directory);
+  }
+
+  #viewsOf(top: string): Readonly<Record<"before" | "after", RepositoryView>> {
+    const views = this.#views.get(top) ?? {
+      before: new RepositoryView(top, this.#options),
+      after: new RepositoryView(top, this.#options),
+    };
+    this.#views.set(top, views);
+    views.before.show(this.#base);
+    return views;
+  }
+}
+
+/** The checkout of these directories. Without one, the directory that has them all. Undefined if they are in several. */
+function topOf(directories: readonly string[]): string | undefined {
+  const tops = directories.map(repositoryTop);
+  const common = ancestorsOf(tops[0] ?? ".").find((each) => tops.every((top) => isWithin(top, each)));
+  const leavesCheckout = tops.some((top) => top !== common && existsSync(path.join(top, ".git")));
+  return common === undefined || leavesCheckout || path.dirname(common) === common ? undefined : common;
+}

@@ -1,0 +1,138 @@
+import path from "node:path";
+import {
+  type Environment,
+  environmentInputs,
+  fileInputs,
+  isConfigurationFile,
+  isVariablesFile,
+  ModuleValues,
+  readSourceFiles,
+} from "@landform/analysis";
+import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
+import { DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import { analyzeDirectory, functionAccess } from "@landform/project";
+import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
+import { listDirectories, openRepository, type Repository } from "@landform/repository";
+import type { Environment as ProcessEnvironment } from "@landform/system";
+import type { Draft } from "../../files/draft.js";
+import { surroundingsOf } from "../surroundings.js";
+import { digest, fingerprint, valueText } from "./fingerprint.js";
+import { type OtherRun, ownFiles } from "./sibling-runs.js";
+
+export interface EnvironmentOptions {
+  /** The environment variables of the command, without a unit's inputs. */
+  readonly env: ProcessEnvironment;
+  /** Where a command on many roots has found them. */
+  readonly directory?: string;
+  /** The variable files that are given for all roots, as absolute paths. */
+  readonly sharedFiles?: readonly string[];
+}
+
+/** A repository with the files of one draft. */
+export class RepositoryView {
+  readonly repository: Repository;
+  readonly #top: string;
+  readonly #options: EnvironmentOptions;
+  #files: Draft["files"] = new Map();
+  readonly #digests = new Map<string, string>();
+
+  constructor(top: string, options: EnvironmentOptions) {
+    this.repository = openRepository({ directory: top, env: options.env });
+    this.#top = top;
+    this.#options = options;
+  }
+
+  show({ files }: Draft): void {
+    if (files === this.#files) return;
+    for (const file of new Set([...this.#files.keys(), ...files.keys()]))
+      if (files.get(file) !== this.#files.get(file)) this.repository.edit(file, files.get(file));
+    this.#files = files;
+    this.#digests.clear();
+  }
+
+  async readersOf(files: readonly string[]): Promise<readonly Environment[]> {
+    const { repository } = this;
+    const readers: Environment[] = [];
+    for (const file of files) {
+      readers.push(...(await repository.readersOf(file)));
+      if (repository.isLinked(file) || this.#options.sharedFiles?.includes(file)) return repository.environments();
+    }
+    return readers;
+  }
+
+  /** The files outside `directory` that name one of these outputs of some root. */
+  async mentionsOf(outputs: readonly string[], directory: string): Promise<readonly string[]> {
+    const mention = new RegExp(
+      String.raw`\b(?:(?:outputs|values)(?:\.|\["|, *")|output *= *")(?:${outputs.join("|")})(?![\w-])`,
+    );
+    const files = listDirectories(this.#top, { exclude: [] }, new DiagnosticList()).flatMap(({ name, entries }) =>
+      entries
+        .filter((each) => isConfigurationFile(each) || each.endsWith(".hcl"))
+        .map((each) => path.join(this.#top, name, each)),
+    );
+    const others = files.filter((file) => path.dirname(file) !== directory);
+    const contents = await Promise.all(others.map((file) => this.repository.files.read(file)));
+    const found = others.filter((_, at) => mention.test(new TextDecoder().decode(contents[at])));
+    return found.map((file) => path.relative(this.#top, file).replaceAll(path.sep, "/"));
+  }
+
+  /** A unit's input that needs a program or an output is unknown with and without an edit of the files that it is made from. */
+  async hidesChange(other: OtherRun, files: readonly string[]): Promise<boolean> {
+    const environment = await this.#environmentOf(other);
+    if (environment?.origin !== "unit") return false;
+    const readers = await this.readersOf(files.filter((file) => !isConfigurationFile(file) && !isVariablesFile(file)));
+    const given = [...environment.values.values()].flatMap((all) => all.at(-1) ?? []);
+    const isOpen = environment.maySetAnyVariable || given.some(({ value }) => !isWhollyKnown(value));
+    return isOpen && readers.includes(environment);
+  }
+
+  async digestOf(other: OtherRun, dialect: Dialect): Promise<string> {
+    const key = JSON.stringify([other, dialect.name]);
+    const known = this.#digests.get(key) ?? (await this.#digest(other, dialect));
+    this.#digests.set(key, known);
+    return known;
+  }
+
+  async #environmentOf({ base }: OtherRun): Promise<Environment | undefined> {
+    return (await this.repository.environments()).find(({ name }) => name === base);
+  }
+
+  async #digest(other: OtherRun, dialect: Dialect): Promise<string> {
+    const environment = await this.#environmentOf(other);
+    // What cannot be evaluated counts as changed by any edit.
+    if (environment === undefined) return digest(Array.from(this.#files.values(), (bytes) => [...bytes]));
+    const { moduleDirectory: directory, mayHaveOtherFiles } = environment;
+    const { files } = this.repository;
+    const module = await analyzeDirectory(directory, { dialect, files, env: this.#options.env, environment });
+    const input = await this.#inputsOf(other, environment, environmentInputs(module.root.module, environment));
+    const access = {
+      ...functionAccess,
+      files: unsavedFileAccess(functionAccess.files, new UnsavedContents(this.#files)),
+    };
+    const surroundings = surroundingsOf({ dialect, directory, workspace: other.workspace, functionAccess: access });
+    const values = new ModuleValues(module.root, surroundings, input);
+    // Code that cannot be seen may use any variable and any local value.
+    const { variables, locals } = module.root.module;
+    const hasUnseenCode = mayHaveOtherFiles || module.hasPrograms;
+    const exposed = (): readonly Value[] => [
+      ...[...environment.values.keys(), ...variables.keys()].map((name) => input(name) ?? values.variable(name)),
+      ...Array.from(locals.values(), ({ expression }) => values.evaluate(expression)),
+    ];
+    return digest([fingerprint(values), hasUnseenCode && exposed().map(valueText)]);
+  }
+
+  async #inputsOf(other: OtherRun, environment: Environment, own: (name: string) => Value | undefined) {
+    const read = async (paths: readonly string[]) => fileInputs(await readSourceFiles(paths, this.repository.files));
+    if (other.files === undefined) {
+      const shared = await read(environment.origin === "variableFile" ? [] : (this.#options.sharedFiles ?? []));
+      return (name: string) => shared(name) ?? own(name);
+    }
+    const all = environment.variableFiles.map((file) => path.resolve(file.path));
+    const [named, usual] = [
+      await read(other.files),
+      await read(all.filter((file) => !ownFiles(environment).includes(file))),
+    ];
+    return (name: string) => named(name) ?? (other.unknown?.includes(name) ? dynamicUnknown : usual(name));
+  }
+}

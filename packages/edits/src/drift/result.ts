@@ -1,0 +1,75 @@
+import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import type { FileChange } from "../files/draft.js";
+
+/** What was changed outside and would be undone, and the edits that keep it. */
+export interface DriftResult {
+  /** In the order of roots, addresses and attributes. */
+  readonly changes: readonly DriftChange[];
+  /** The files with all edits. They were proved together. */
+  readonly files: readonly DriftFile[];
+}
+
+export interface DriftFile extends FileChange {
+  /** Set if the file may hold secrets: the texts to show, without them. Show only the lines that differ. */
+  readonly masked?: { readonly before: string; readonly after: string };
+}
+
+/** One value that was changed outside, or an object that was deleted. */
+export interface DriftChange {
+  /** Set for one of many roots. */
+  readonly root?: string;
+  readonly address: string;
+  /** Such as `size` or `tags["Owner"]`. Absent for a deleted object. */
+  readonly attribute?: string;
+  /** Such as `2 → 5`: from the code's value to the one outside. It has no secret. */
+  readonly summary: string;
+  readonly isSecret: boolean;
+  /** What the code asks for and what was found, as JSON values. Absent for a secret, and where there is no such entry. */
+  readonly planned?: unknown;
+  readonly found?: unknown;
+  /** Where the edit is, or where the value is written. `file` is absolute. */
+  readonly place?: DriftPlace;
+  /** Set if no edit keeps it. */
+  readonly left?: LeftDrift;
+}
+
+export interface DriftPlace {
+  readonly file: string;
+  readonly line: number;
+}
+
+export interface LeftDrift {
+  readonly reason: LeftReason;
+  /** The reason as a sentence. */
+  readonly detail: string;
+  /** The rule that ignores the value, and where to paste it: into the resource's block, or into `landform.hcl`. */
+  readonly ignore?: { readonly rule: string; readonly file: string; readonly line?: number };
+}
+
+/**
+ * - `deleted`: the object is gone.
+ * - `secret`: the value is a secret, or looks like one.
+ * - `pending`: the code has a change of this value that is not applied yet.
+ * - `object`, `environment`: the edit would change another of these.
+ * - `downloaded`, `program`, `generated`: the value is written in code that is not edited.
+ * - `given`: it comes from `-var` or the environment.
+ * - `reference`: it comes from another object.
+ * - `computed`: an expression gives it that cannot be followed.
+ * - `unproved`: the plan with the edit fails, or still undoes the value.
+ */
+export type LeftReason =
+  | "deleted"
+  | "secret"
+  | "pending"
+  | "object"
+  | "environment"
+  | "downloaded"
+  | "program"
+  | "generated"
+  | "given"
+  | "reference"
+  | "computed"
+  | "unproved";
+
+/** Receives diagnostics as they occur. After an error, that root has no part in the result. */
+export type DriftReport = (root: string | undefined, diagnostics: readonly Diagnostic[], sources: SourceLookup) => void;

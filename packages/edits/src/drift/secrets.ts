@@ -1,0 +1,92 @@
+import { containsMarked, isSecret, plainKey, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
+import { hasSecretFormat, isSecretName } from "@landform/lint";
+import {
+  createSecretMasker,
+  type OutsideChange,
+  type ResourceInstanceChange,
+  type SecretMasker,
+  textsIn,
+} from "@landform/plan";
+import type { SchemaCatalog } from "@landform/project";
+import { hasSensitive, markSensitive } from "@landform/schema";
+import { decodeObject } from "@landform/state";
+import type { Planned } from "./planned.js";
+import { decodedJson, listOf, membersOf, partAt, primitiveText, type Step } from "./values/parts.js";
+
+/** A shorter secret would be found in ordinary names and sizes. */
+const leastLength = 6;
+
+/** The secrets of one plan. A value that was typed into a console has no mark, so it is also judged by its text and its name. */
+export class Secrets {
+  readonly texts: readonly string[];
+  readonly #masker: SecretMasker;
+
+  constructor(planned: Planned, schemas: SchemaCatalog) {
+    this.texts = [...new Set([...(planned.secrets ?? []), ...secretValues(planned, schemas).flatMap(textsIn)])];
+    this.#masker = createSecretMasker(this.texts.filter((text) => text.length >= leastLength));
+  }
+
+  /** `write`: what the leaf would bring into the code is a secret. `show`: any of its values has one. */
+  forbids(use: "write" | "show", { change }: ResourceInstanceChange, leaf: OutsideChange): boolean {
+    if (leaf.isSecret) return true;
+    const keys = leaf.path.map(plainKey);
+    const steps = keys.map((key): Step => (typeof key === "string" ? key : { index: key }));
+    const parent = partAt(withoutMarksDeep(change.before).value, steps.slice(0, -1));
+    const name = nameIn(parent, keys.findLast((key) => typeof key === "string") ?? "");
+    const [old = [], wanted = []] = [leaf.planned, leaf.wanted].map((value) => this.#secretsIn(name, value));
+    return use === "show" ? old.length + wanted.length > 0 : wanted.some((text) => !old.includes(text));
+  }
+
+  #secretsIn(name: string, value: Value | undefined): readonly string[] {
+    if (value === undefined) return [];
+    const text = primitiveText(value);
+    const document = decodedJson(value);
+    if (document) return this.#secretsIn(name, document);
+    if (text !== undefined) {
+      const isNamed = value.type.kind === "string" && text !== "" && isSecretName(name);
+      return isNamed || this.#masker.hasSecret(text) || looksSecret(text) ? [text] : [];
+    }
+    const members = [...(membersOf(value) ?? [])].flatMap(([key, member]) =>
+      this.#secretsIn(nameIn(value, key), member),
+    );
+    return [...members, ...(listOf(value) ?? []).flatMap((element) => this.#secretsIn(name, element))];
+  }
+}
+
+/** In `{ name = "DB_PASSWORD", value = "a" }`, the name of the value is `DB_PASSWORD`. */
+function nameIn(parent: Value | undefined, key: string): string {
+  const members = new Map(Array.from(membersOf(parent) ?? [], ([name, value]) => [name.toLowerCase(), value]));
+  return (key.toLowerCase() === "value" && primitiveText(members.get("name") ?? members.get("key"))) || key;
+}
+
+/** Whether a text has the format of a secret, or a setting such as `password = "a"`, `token: a` or `--api-key=a`. */
+export function looksSecret(text: string): boolean {
+  const settings = text.matchAll(/(?<![\w:-])([\w-]+)["']?[ \t]*[=:](?=[ \t]*["']?[^\s"'])/g);
+  return hasSecretFormat(text) || [...settings].some(([, name = ""]) => isSecretName(name));
+}
+
+function secretValues({ project, plan }: Planned, schemas: SchemaCatalog): readonly Value[] {
+  const variables = [...project.root.module.variables.values()].flatMap((variable) => {
+    const value = plan.origin.inputs?.get(variable.name)?.value ?? variable.default;
+    return value && (variable.sensitive || variable.ephemeral) ? value : [];
+  });
+  const objects = [...plan.changes, ...plan.drift].flatMap(({ change }) => [change.before, change.after]);
+  const data = [...plan.priorState.resources.values()].flatMap(({ resource, provider, instances }) => {
+    const schema = resource.mode === "data" ? schemas.schemaOf(provider.provider, resource) : undefined;
+    if (schema === undefined || !hasSensitive(schema.block)) return [];
+    const decoded = [...instances.values()].flatMap(({ current }) =>
+      current ? decodeObject(current, { schema }) : [],
+    );
+    return decoded.flatMap((object) => ("kind" in object ? [] : markSensitive(object.value, schema.block)));
+  });
+  return [...variables, ...[...objects, ...data, ...plan.variables.values()].flatMap(markedParts)];
+}
+
+function markedParts(value: Value): readonly Value[] {
+  const parts: Value[] = [];
+  walkValue(value, (_, part) => {
+    if (isSecret(part.marks)) parts.push(part);
+    return !isSecret(part.marks) && containsMarked(part);
+  });
+  return parts;
+}

@@ -1,0 +1,83 @@
+import type { Value } from "@landform/cty";
+import { groupBy, type TextEdit } from "@landform/diagnostics";
+import { quoteText } from "@landform/hcl";
+import type { Draft } from "../../files/draft.js";
+import { primitiveText } from "../values/parts.js";
+import { granted } from "../values/wish.js";
+import { containerSplices } from "./container-splices.js";
+import type { Edit, Span, Syntax } from "./edit.js";
+import { inlineLiteral, literalLines, withoutSequences } from "./literal.js";
+import { SourceText, type Splice } from "./source-text.js";
+
+/** The draft with these edits, which all refer to its texts. Undefined if two of them overlap. */
+export function withEdits(draft: Draft, edits: readonly Edit[]): Draft | undefined {
+  const distinct = new Map(edits.map((edit) => [editId(edit), edit]));
+  const byFile = groupBy(distinct.values(), ({ file }) => file);
+  return draft.edit(
+    [...byFile].flatMap(([filename, own]): readonly TextEdit[] => {
+      const source = new SourceText(draft.source(filename) ?? new Uint8Array());
+      return splicesOf(own, source).map((splice) => ({ filename, ...splice }));
+    }),
+  );
+}
+
+/** Equal for edits that do the same. */
+export function editId(edit: Edit): string {
+  const { slot, base, wish } = edit;
+  return slot.kind === "removal" ? slotId(edit) : `${slotId(edit)} ${inlineLiteral(granted(base, wish), "json")}`;
+}
+
+function slotId({ file, slot, wish }: Edit): string {
+  if (slot.kind === "value" || slot.kind === "text") return `${file} ${slot.start}`;
+  const place = `${file} ${slot.container.start} ${slot.container.kind} ${slot.kind}`;
+  if (slot.kind === "member") return `${place} ${slot.name}`;
+  return `${place} ${slot.index} ${slot.kind === "removal" ? "" : inlineLiteral(granted(undefined, wish), "json")}`;
+}
+
+type Merged = Edit & { readonly value: Value };
+
+function splicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[] {
+  const merged = [...groupBy(edits, slotId).values()].flatMap(([first, ...rest]): readonly Merged[] =>
+    first
+      ? [{ ...first, value: rest.reduce((sum, { wish }) => granted(sum, wish), granted(first.base, first.wish)) }]
+      : [],
+  );
+  const replaced = merged.flatMap(({ slot, value, syntax }): readonly Splice[] => {
+    if (slot.kind !== "value" && slot.kind !== "text") return [];
+    const { start, end } = slot;
+    if (slot.kind === "value") return [{ start, end, text: replacement(value, slot, syntax, source) }];
+    return [{ start, end, text: (slot.isQuoted ? quoteText : withoutSequences)(primitiveText(value) ?? "") }];
+  });
+  const inContainers = merged.flatMap(({ slot, value, syntax }) =>
+    "container" in slot ? { ...slot, value, syntax } : [],
+  );
+  const groups = groupBy(inContainers, ({ container }) => `${container.start} ${container.kind}`);
+  const reshaped = [...groups.values()].flatMap((own) => {
+    const removed = new Set(own.flatMap((item) => (item.kind === "removal" ? item.index : [])));
+    const added = own.flatMap((item) => (item.kind === "removal" ? [] : item)).toSorted((a, b) => a.index - b.index);
+    return own[0] ? containerSplices({ ...own[0], removed, added }, source) : [];
+  });
+  return [...replaced, ...reshaped];
+}
+
+/** A string keeps its style: a heredoc, a block of YAML, or YAML's quotes. */
+function replacement(value: Value, { start, end }: Span, syntax: Syntax, source: SourceText): string {
+  const old = source.slice(start, end);
+  const text = value.type.kind === "string" ? primitiveText(value) : undefined;
+  const lineEnd = /\r?\n$/.test(old) ? "\n" : "";
+  const [opener = "", ...lines] = old.trimEnd().split(/\r?\n/);
+  const isHeredoc = syntax === "hcl" && opener.startsWith("<<");
+  if (text?.endsWith("\n") && (isHeredoc || (syntax === "yaml" && opener === "|"))) {
+    const content = (isHeredoc ? lines.slice(0, -1) : lines).filter((line) => line.trim() !== "");
+    const [least = ""] = content.map((line) => /^[ \t]*/.exec(line)?.[0] ?? "").sort((a, b) => a.length - b.length);
+    const indent = isHeredoc && !opener.startsWith("<<-") ? "" : least;
+    const body = (isHeredoc ? withoutSequences(text) : text).slice(0, -1).replace(/^(?=.)/gm, indent);
+    return [opener, body, ...(isHeredoc ? lines.slice(-1) : [])].join("\n") + lineEnd;
+  }
+  if (syntax === "yaml" && text !== undefined && old.startsWith('"')) return JSON.stringify(text);
+  if (syntax === "yaml" && text !== undefined && old.startsWith("'") && /^[ -~]*$/.test(text))
+    return `'${text.replaceAll("'", "''")}'`;
+  // YAML has no text for the null after a key.
+  const gap = old === "" && source.slice(start - 1, start) !== " " ? " " : "";
+  return gap + literalLines(value, syntax).join(`\n${source.indentAt(start)}`) + lineEnd;
+}

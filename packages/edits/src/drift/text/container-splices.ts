@@ -1,0 +1,127 @@
+import type { Value } from "@landform/cty";
+import { membersOf } from "../values/parts.js";
+import type { Container, NewItem, Span, Syntax } from "./edit.js";
+import { blockLines, elementLines, inlineLiteral, keyPrefix, memberLines, withSuffix } from "./literal.js";
+import type { SourceText, Splice } from "./source-text.js";
+
+/** All that comes and goes in one container. Its commas depend on the whole. */
+export interface ItemChanges {
+  readonly container: Container;
+  readonly syntax: Syntax;
+  readonly removed: ReadonlySet<number>;
+  readonly added: readonly AddedItem[];
+}
+
+type AddedItem = NewItem & { readonly value: Value };
+
+export function containerSplices(changes: ItemChanges, source: SourceText): readonly Splice[] {
+  const { container, syntax, added } = changes;
+  const { kind, items, start, end } = container;
+  const hasBrackets = kind !== "file" && (syntax !== "yaml" || /[[{]/.test(source.slice(start, start + 1)));
+  if (!hasBrackets) return lineSplices(changes, source, false);
+  const isOnLines = source.startsLine(end - 1) && items.every((item) => source.startsLine(item.start));
+  if (isOnLines && syntax !== "yaml") return lineSplices(changes, source, true);
+  const isEmptyObject = items.length === 0 && syntax !== "yaml" && (kind === "object" || added.some(isObject));
+  return kind === "block" || isEmptyObject ? openedSplices(changes, source) : inlineSplices(changes, source);
+}
+
+function isObject({ value }: AddedItem): boolean {
+  return membersOf(value) !== undefined;
+}
+
+function linesOf(item: AddedItem, syntax: Syntax): readonly string[] {
+  if (item.kind === "block") return ["", ...blockLines(item.name, item.value, item.schema)];
+  return item.kind === "member" ? memberLines(item.name, item.value, syntax) : elementLines(item.value, syntax);
+}
+
+function joined(lines: readonly string[], indent: string): string {
+  return lines.map((line) => `${line && indent}${line}\n`).join("");
+}
+
+/** Each item has lines of its own. */
+function lineSplices(changes: ItemChanges, source: SourceText, hasBrackets: boolean): readonly Splice[] {
+  const { container, syntax, removed, added } = changes;
+  const { kind, items, end } = container;
+  const [first, last] = [items[0], items.at(-1)];
+  const needsCommas = hasBrackets && (kind === "list" || syntax !== "hcl");
+  const hasCommas = needsCommas || (hasBrackets && first !== undefined && source.commaAfter(first) !== undefined);
+  const endsWithComma = last ? source.commaAfter(last) !== undefined : syntax === "hcl";
+  const sequence = [...items, undefined].flatMap((item, index): readonly (Span | AddedItem)[] => [
+    ...added.filter((each) => each.index === index),
+    ...(item === undefined || removed.has(index) ? [] : [item]),
+  ]);
+  const column = (item: Span): string => source.slice(source.lineStart(item.start), item.start).replace(/[^\t]/g, " ");
+  const indent = kind === "file" ? "" : first ? column(first) : `${source.indentAt(end - 1)}  `;
+  const splices = sequence.flatMap((item, position): readonly Splice[] => {
+    const wantsComma = hasCommas && (endsWithComma || position < sequence.length - 1);
+    if ("value" in item) {
+      const lines = linesOf(item, syntax);
+      const at = insertionPoint(item, source);
+      const lacksLineEnd = at > 0 && source.slice(at - 1, at) !== "\n" && item === added[0];
+      const text = (lacksLineEnd ? "\n" : "") + joined(wantsComma ? withSuffix(lines, ",") : lines, indent);
+      return [{ start: at, end: at, text }];
+    }
+    const comma = source.commaAfter(item);
+    if (!needsCommas || wantsComma === (comma !== undefined)) return [];
+    return [comma ? { ...comma, text: "" } : { start: item.end, end: item.end, text: "," }];
+  });
+  return [...splices, ...items.flatMap((item, index) => (removed.has(index) ? removal(item, source) : []))];
+}
+
+/** After the previous item, so that a comment stays above the next one. */
+function insertionPoint({ container, index }: AddedItem, source: SourceText): number {
+  const [previous, next] = [container.items[index - 1], container.items[index]];
+  if (previous) return source.nextLine(previous.end);
+  if (next) return source.lineStart(next.start);
+  return container.kind === "file" ? container.end : source.lineStart(container.end - 1);
+}
+
+/** An item that stood alone between empty lines, or between one and a brace, takes one of them along. */
+function removal(item: Span, source: SourceText): Splice {
+  const end = source.nextLine(item.end);
+  // The first key of a YAML map can follow a dash.
+  if (!source.startsLine(item.start))
+    return { start: item.start, end: end + source.indentAt(end + 80).length, text: "" };
+  const start = source.lineStart(item.start);
+  const above = source.lineStart(Math.max(0, start - 1));
+  const isAlone =
+    source.slice(above, start).trim() === "" && /^\s*\}?\s*$/.test(source.slice(end, source.nextLine(end + 1)));
+  return { start: isAlone ? above : start, end, text: "" };
+}
+
+/** An empty object, or a block on one line, is spread over several. */
+function openedSplices({ container, syntax, removed, added }: ItemChanges, source: SourceText): readonly Splice[] {
+  const { kind, start, end } = container;
+  const outer = source.indentAt(start);
+  const hasComma = (index: number): boolean => (syntax === "hcl" ? kind === "list" : index < added.length - 1);
+  const lines = added.flatMap((item, index) => withSuffix(linesOf(item, syntax), hasComma(index) ? "," : ""));
+  const closing = `\n${joined(lines, `${outer}  `)}${outer}`;
+  const inside = source.slice(start + 1, end - 1);
+  if (removed.size > 0 || inside.trim() === "")
+    return [{ start: start + 1, end: end - 1, text: added.length === 0 ? "" : closing.replace(/^\n+/, "\n") }];
+  const [from, to] = [end - 1 - inside.trimStart().length, start + 1 + inside.trimEnd().length];
+  return [
+    { start: start + 1, end: from, text: `\n${outer}  ` },
+    { start: to, end: end - 1, text: closing },
+  ];
+}
+
+/** The items share lines, with commas between them. */
+function inlineSplices({ container, syntax, removed, added }: ItemChanges, source: SourceText): readonly Splice[] {
+  const { items, start, end } = container;
+  const textOf = (item: AddedItem): string =>
+    (item.kind === "element" ? "" : keyPrefix(item.name, syntax)) + inlineLiteral(item.value, syntax);
+  const lastKept = items.findLastIndex((_, index) => !removed.has(index));
+  const anchor = items[lastKept];
+  if (anchor === undefined) {
+    const padding = added.length > 0 && source.slice(start, start + 1) === "{" ? " " : "";
+    return [{ start: start + 1, end: end - 1, text: padding + added.map(textOf).join(", ") + padding }];
+  }
+  const before = items.slice(0, lastKept + 1).map(({ start: at }, index): Splice => {
+    const text = added.flatMap((item) => (item.index === index ? `${textOf(item)}, ` : [])).join("");
+    return { start: at, end: removed.has(index) ? (items[index + 1]?.start ?? at) : at, text };
+  });
+  const tail = added.flatMap((item) => (item.index > lastKept ? `, ${textOf(item)}` : [])).join("");
+  const all = [...before, { start: anchor.end, end: items.at(-1)?.end ?? anchor.end, text: tail }];
+  return all.filter((splice) => splice.text !== "" || splice.start < splice.end);
+}

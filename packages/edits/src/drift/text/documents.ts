@@ -1,0 +1,94 @@
+// JSON and YAML as the objects, tuples and literals of HCL, with their ranges, so that one trace serves all three.
+
+import { boolValue, dynamicNull, numberValue, parseNumber, stringValue, type Value } from "@landform/cty";
+import { DiagnosticList, hasErrors, type SourcePosition, type SourceRange } from "@landform/diagnostics";
+import {
+  type Expression,
+  evaluate,
+  type JsonNode,
+  type ObjectItem,
+  parseJsonExpression,
+  parseTemplate,
+} from "@landform/hcl";
+import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
+
+/** With `hasTemplates`, the parts of a string with interpolations belong to no file, since escapes shift their ranges. */
+export function fromJson(node: JsonNode, hasTemplates: boolean): Expression {
+  const { range } = node;
+  if (node.kind === "array")
+    return {
+      kind: "tuple",
+      range,
+      openRange: range,
+      elements: node.elements.map((each) => fromJson(each, hasTemplates)),
+    };
+  if (node.kind === "object") {
+    const items = node.members.map(({ name, nameRange, value }) =>
+      item(name, nameRange, fromJson(value, hasTemplates)),
+    );
+    return { kind: "object", range, openRange: range, items };
+  }
+  if (node.kind === "string" && hasTemplates && /[$%]\{/.test(node.value))
+    return { ...parseTemplate(node.value, "").value, range };
+  return {
+    kind: "literal",
+    range,
+    value: evaluate({ kind: "json", json: node, range }, undefined, new DiagnosticList()),
+  };
+}
+
+/** The JSON text that starts at `start` in a file. Undefined if it is no JSON. */
+export function jsonDocument(text: Uint8Array, filename: string, hasTemplates: boolean, start?: SourcePosition) {
+  const { value, diagnostics } = parseJsonExpression(text, filename, start);
+  return value.kind === "json" && !hasErrors(diagnostics) ? fromJson(value.json, hasTemplates) : undefined;
+}
+
+/** An alias stands for the node of its anchor. Undefined after syntax errors. */
+export function yamlDocument(source: Uint8Array, filename: string): Expression | undefined {
+  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(source);
+  const lineCounter = new LineCounter();
+  const document = parseDocument(text, { lineCounter, schema: "failsafe", uniqueKeys: false });
+  if (document.errors.length > 0) return undefined;
+  const isAscii = text.length === source.length;
+  const position = (offset: number): SourcePosition => {
+    const { line, col: column } = lineCounter.linePos(offset);
+    return { line, column, byte: isAscii ? offset : Buffer.byteLength(text.slice(0, offset)) };
+  };
+  const rangeOf = (node: unknown): SourceRange => {
+    const [start = 0, end = 0] = (isNode(node) && node.range) || [];
+    return { filename, start: position(start), end: position(end) };
+  };
+  const converted = new Map<unknown, Expression>();
+  const convert = (node: unknown): Expression => {
+    const range = rangeOf(node);
+    const known = converted.get(node);
+    if (known) return known;
+    // An alias inside its own anchor finds this.
+    converted.set(node, { kind: "literal", range, value: dynamicNull });
+    const expression = nodeOf(node, range);
+    converted.set(node, expression);
+    return expression;
+  };
+  const nodeOf = (node: unknown, range: SourceRange): Expression => {
+    if (isAlias(node)) return { kind: "parentheses", range, inner: convert(node.resolve(document)) };
+    if (isSeq(node)) return { kind: "tuple", range, openRange: range, elements: node.items.map(convert) };
+    if (!isMap(node)) return { kind: "literal", range, value: scalarValue(node) };
+    const items = node.items.map(({ key, value }) => item(String(key), rangeOf(key), convert(value)));
+    return { kind: "object", range, openRange: range, items };
+  };
+  return convert(document.contents);
+}
+
+function item(name: string, range: SourceRange, value: Expression): ObjectItem {
+  return { key: { literalName: name, range, expression: { kind: "literal", range, value: stringValue(name) } }, value };
+}
+
+/** As `yamldecode` reads the usual scalars. The value only guides the trace. */
+function scalarValue(node: unknown): Value {
+  const text = isScalar(node) ? String(node.value ?? "") : "";
+  if (isScalar(node) && node.type !== "PLAIN") return stringValue(text);
+  if (/^(?:|~|null)$/i.test(text)) return dynamicNull;
+  if (/^(?:y|n|yes|no|on|off|true|false)$/i.test(text)) return boolValue(/^(?:y|yes|on|true)$/i.test(text));
+  const number = /^-?\d+(?:\.\d+)?$/.test(text) ? parseNumber(text) : undefined;
+  return number === undefined ? stringValue(text) : numberValue(number);
+}

@@ -1,0 +1,43 @@
+import type { Value } from "@landform/cty";
+import type { BlockSchema } from "@landform/schema";
+import type { Wish } from "../values/wish.js";
+
+/** `jsonTemplate` is JSON whose strings are templates, as in a `.tf.json` file. */
+export type Syntax = "hcl" | "json" | "jsonTemplate" | "yaml";
+
+/** Offsets in the UTF-8 text of a file. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Something that is written out with its items. The span includes its brackets, if it has any. */
+export interface Container extends Span {
+  readonly kind: "object" | "list" | "block" | "file";
+  readonly items: readonly Span[];
+}
+
+/** A place in a file. New items go before the one at `index`. */
+export type Slot =
+  | ({ readonly kind: "value" } & Span)
+  /** Literal text between the interpolations of a string. */
+  | ({ readonly kind: "text"; readonly isQuoted: boolean } & Span)
+  | { readonly kind: "removal"; readonly container: Container; readonly index: number }
+  | NewItem;
+
+export type NewItem = { readonly container: Container; readonly index: number } & (
+  | { readonly kind: "member"; readonly name: string }
+  | { readonly kind: "element" }
+  | { readonly kind: "block"; readonly name: string; readonly schema: BlockSchema }
+);
+
+/** The slot gets `base` as the wish would have it. Several edits of one slot add up, as two new tags in one new map do. */
+export interface Edit {
+  /** Absolute, and no link. */
+  readonly file: string;
+  readonly line: number;
+  readonly syntax: Syntax;
+  readonly slot: Slot;
+  readonly base?: Value | undefined;
+  readonly wish: Wish;
+}

@@ -1,0 +1,41 @@
+import type { Span } from "./edit.js";
+
+export interface Splice extends Span {
+  readonly text: string;
+}
+
+/** The layout of a file. It has one character for each byte, so that its offsets are those of spans. */
+export class SourceText {
+  readonly #text: string;
+
+  constructor(source: Uint8Array) {
+    this.#text = Buffer.from(source.buffer, source.byteOffset, source.length).toString("latin1");
+  }
+
+  slice(start: number, end?: number): string {
+    return this.#text.slice(start, end);
+  }
+
+  lineStart(offset: number): number {
+    return offset === 0 ? 0 : this.#text.lastIndexOf("\n", offset - 1) + 1;
+  }
+
+  /** The start of the line after the one on which a span ends. */
+  nextLine(end: number): number {
+    return this.#text.indexOf("\n", end - 1) + 1 || this.#text.length;
+  }
+
+  indentAt(offset: number): string {
+    return /^[ \t]*/.exec(this.slice(this.lineStart(offset), offset + 1))?.[0] ?? "";
+  }
+
+  startsLine(offset: number): boolean {
+    return /^(?:\xef\xbb\xbf)?[ \t]*$/.test(this.slice(this.lineStart(offset), offset));
+  }
+
+  /** The comma that follows an item. */
+  commaAfter({ end }: Span): Span | undefined {
+    const gap = /^[ \t]*,/.exec(this.slice(end, this.nextLine(end)))?.[0];
+    return gap === undefined ? undefined : { start: end + gap.length - 1, end: end + gap.length };
+  }
+}

@@ -1,0 +1,178 @@
+// Follows a wish into the arguments and nested blocks of a body.
+
+import { argumentOf, blocksOf, iteratorOf } from "@landform/analysis";
+import { dynamicUnknown, objectValue, tupleValue, type Value } from "@landform/cty";
+import type { SourceRange } from "@landform/diagnostics";
+import type { Block, Body, Expression } from "@landform/hcl";
+import type { BlockSchema } from "@landform/schema";
+import type { Container } from "../text/edit.js";
+import { argumentsOf, blockSchemaOf, isReadOnly } from "../values/arguments.js";
+import { isEmpty, isZero, listOf, membersOf, nearestIndex } from "../values/parts.js";
+import { setTo, under, type Wish, within } from "../values/wish.js";
+import { followItem } from "./follow-collection.js";
+import { addIteration, type Iteration, iterationsOf } from "./follow-loop.js";
+import { binding, editAt, editsIn, evaluated, nothingToDo, type Site, stop, together, type Ways } from "./site.js";
+import { containerOf } from "./written-body.js";
+
+/** The first step of the wish names an argument or a type of blocks. */
+export function followBody(body: Body, schema: BlockSchema, wish: Wish, site: Site): Ways {
+  const [name] = wish.path;
+  if (typeof name !== "string") return stop("computed", body.range);
+  const attribute = schema.attributes.get(name);
+  if (attribute && isReadOnly(attribute)) return nothingToDo;
+  if (attribute?.sensitive || attribute?.writeOnly) return stop("secret", body.range);
+  const nested = blockSchemaOf(schema, name);
+  const expression = attribute && argumentOf(body, name);
+  if (nested && !expression) {
+    const nesting = schema.blockTypes.get(name)?.nesting;
+    if (nesting === "map") return stop("computed", body.range);
+    const isSingle = nesting === "single" || nesting === "group";
+    return followBlocks(body, name, nested, isSingle ? asListWish(within(wish)) : within(wish), site);
+  }
+  const inner = attribute?.nestedType;
+  const own = inner && wish.kind === "add" ? { ...wish, value: argumentsOf(wish.value, inner) } : wish;
+  const asIs = followArgument(body, name, within(own), site);
+  if (own.kind !== "set" || own.path.length > 1 || !isZero(own.value) || !expression || attribute.required) return asIs;
+  // The legacy SDK reads an argument that is not set as its zero value.
+  const unset = followArgument(body, name, { kind: "remove", path: [] }, site);
+  return own.value.type.kind === "string" ? [...unset, ...asIs] : [...asIs, ...unset];
+}
+
+/** Follow a wish into an argument, or add the argument. Without it, the value is `base`. */
+export function followArgument(body: Body, name: string, wish: Wish, site: Site, base?: Value): Ways {
+  const expression = argumentOf(body, name);
+  const written = containerOf(body, site, expression?.range);
+  if (expression === undefined) {
+    if (written === undefined) return notEditable(body.range, site);
+    const { container, range, afterArguments: index } = written;
+    return editAt(range, { kind: "member", container, name, index }, wish, site, base);
+  }
+  const index = written?.container.items.findIndex(({ end }) => end >= expression.range.end.byte) ?? -1;
+  return written && index >= 0
+    ? followItem(expression, wish, written.container, index, site)
+    : site.follow(expression, wish, site);
+}
+
+function notEditable(range: SourceRange, { code }: Site): Ways {
+  const ownership = code.ownership(range.filename);
+  return stop("reason" in ownership ? ownership.reason : "computed", range);
+}
+
+/** A wish for a block of which there is at most one, as a wish for a list of them. */
+function asListWish(wish: Wish): Wish {
+  return wish.kind === "set" && wish.path.length === 0 ? setTo(tupleValue([wish.value])) : under([{ index: 0 }], wish);
+}
+
+/** A nested block, or one of those that a `dynamic` block makes. */
+export interface NestedBlock {
+  readonly body: Body;
+  readonly site: Site;
+  readonly remove: () => Ways;
+}
+
+function followBlocks(body: Body, type: string, schema: BlockSchema, wish: Wish, site: Site): Ways {
+  const [step] = wish.path;
+  const blocks = nestedBlocks(body, type, site);
+  const add = (value: Value): Ways => addBlock(body, type, schema, argumentsOf(value, schema), site);
+  if (step === undefined) {
+    if (wish.kind === "add") return add(wish.value);
+    const added = wish.kind === "set" ? (listOf(wish.value) ?? []) : [];
+    return together([...blocks.map(({ remove }) => remove()), ...added.map(add)]);
+  }
+  const values = blocks.map((block) => blockValue(block, schema));
+  const block = typeof step === "string" ? undefined : blocks[nearestIndex(values, step) ?? -1];
+  const inner = within(wish);
+  if (block === undefined) {
+    // The provider has filled in a block that the configuration lacks.
+    const [name, ...deeper] = inner.path;
+    const isSimple = inner.kind === "set" && typeof name === "string" && deeper.length === 0 && blocks.length === 0;
+    return isSimple
+      ? addBlock(body, type, schema, objectValue({ [name]: inner.value }), site)
+      : stop("computed", body.range);
+  }
+  if (inner.path.length > 0) return followBody(block.body, schema, inner, block.site);
+  return inner.kind === "remove" ? block.remove() : stop("computed", block.body.range);
+}
+
+export function nestedBlocks(body: Body, type: string, site: Site): readonly NestedBlock[] {
+  const all = [...blocksOf(body, type, 0), ...dynamicBlocks(body, type)];
+  return all
+    .toSorted((a, b) => a.body.range.start.byte - b.body.range.start.byte)
+    .flatMap((block): readonly NestedBlock[] => {
+      if (block.type !== "dynamic") return [{ body: block.body, site, remove: () => removeBlock(body, block, site) }];
+      const { forEach, content } = partsOf(block);
+      if (!forEach || !content) return [];
+      return iterationsOf(forEach, site).map((iteration) => ({
+        body: content,
+        site: inIteration(block, iteration, site),
+        remove: () => iteration.follow({ kind: "remove", path: [] }),
+      }));
+    });
+}
+
+function dynamicBlocks(body: Body, type: string): readonly Block[] {
+  return blocksOf(body, "dynamic", 1).filter(({ labels }) => labels[0] === type);
+}
+
+function partsOf({ body }: Block): { readonly forEach?: Expression | undefined; readonly content?: Body | undefined } {
+  return { forEach: argumentOf(body, "for_each"), content: blocksOf(body, "content", 0)[0]?.body };
+}
+
+function inIteration(
+  block: Block,
+  { key, value, follow }: Iteration,
+  site: Site,
+  followKey?: Iteration["follow"],
+): Site {
+  return binding(site, iteratorOf(block), objectValue({ key, value }), (wish) => {
+    const into = wish.path[0] === "value" ? follow : followKey;
+    return into?.(within(wish)) ?? stop("computed", block.headerRange);
+  });
+}
+
+/** What the block says, without the provider's defaults. */
+function blockValue({ body, site }: NestedBlock, schema: BlockSchema): Value {
+  const members = [...schema.attributes.keys(), ...schema.blockTypes.keys()].flatMap((name) => {
+    const [expression, inner] = [argumentOf(body, name), schema.blockTypes.get(name)?.block];
+    const value = inner
+      ? tupleValue(nestedBlocks(body, name, site).map((block) => blockValue(block, inner)))
+      : expression && (evaluated(expression, site) ?? dynamicUnknown);
+    return value ? [[name, value] as const] : [];
+  });
+  return objectValue(new Map(members));
+}
+
+function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, site: Site): Ways {
+  const iterated = dynamicBlocks(body, type).flatMap((block): Ways => {
+    const { forEach, content } = partsOf(block);
+    if (!forEach || !content) return [];
+    return addIteration(forEach, site, (fresh, key) => {
+      const inner = inIteration(block, fresh, site, key);
+      const parts = [...(membersOf(value) ?? [])].map(([name, member]) =>
+        followBody(content, schema, setTo(member, [name]), inner),
+      );
+      // What the content cannot set may be a default of the provider.
+      return together(parts.filter((ways) => editsIn(ways).length > 0));
+    });
+  });
+  const written = containerOf(body, site);
+  if (written === undefined) return [...iterated, ...notEditable(body.range, site)];
+  const { container, range } = written;
+  const last = [...blocksOf(body, type, 0), ...dynamicBlocks(body, type)].at(-1);
+  const index = last ? indexOf(container, last) + 1 : container.items.length;
+  if (container.kind === "block")
+    return [...iterated, ...editAt(range, { kind: "block", container, index, name: type, schema }, setTo(value), site)];
+  const inJson = followArgument(body, type, { kind: "add", path: [], value }, site);
+  return isEmpty(value) ? iterated : [...iterated, ...inJson];
+}
+
+function removeBlock(body: Body, block: Block, site: Site): Ways {
+  const written = containerOf(body, site, block.body.range);
+  if (written?.container.kind !== "block") return notEditable(block.headerRange, site);
+  const slot = { kind: "removal", container: written.container, index: indexOf(written.container, block) } as const;
+  return editAt(block.headerRange, slot, { kind: "remove", path: [] }, site);
+}
+
+function indexOf({ items }: Container, block: Block): number {
+  return items.findIndex(({ start }) => start === block.typeRange.start.byte);
+}

@@ -1,0 +1,87 @@
+// What a data source or a provider block contributes has no path in its configuration, so it is found by its value.
+
+import { argumentOf } from "@landform/analysis";
+import { tupleValue, type Value } from "@landform/cty";
+import type { Body, Expression } from "@landform/hcl";
+import type { BlockSchema } from "@landform/schema";
+import { decodedJson, isAlike, listOf, partAt, pathsWhere, primitiveText } from "../values/parts.js";
+import { granted, setTo, type Wish, within } from "../values/wish.js";
+import { nestedBlocks } from "./follow-body.js";
+import { jsonWishes } from "./follow-text.js";
+import { evaluated, type Site, stop, together, type Ways } from "./site.js";
+
+interface Argument {
+  readonly expression: Expression;
+  readonly site: Site;
+  readonly value: Value | undefined;
+}
+
+/** A wish for a result of a data source that only rearranges its arguments, as one for a policy document does. */
+export function followResult(
+  body: Body,
+  schema: BlockSchema,
+  wish: Wish,
+  current: Value | undefined,
+  site: Site,
+): Ways {
+  const document = decodedJson(current);
+  const found = argumentsIn(body, schema, site);
+  const parts = (jsonWishes(wish, current) ?? []).map((each): Ways => {
+    const last = each.path.at(-1);
+    const isElement = last !== undefined && typeof last !== "string";
+    const depth = each.path.length - (isElement ? 1 : 0);
+    const old = partAt(document, each.path.slice(0, depth));
+    const wanted = granted(old, within(each, depth));
+    return found.flatMap(({ expression, value, site: own }) => {
+      if (!hasSameElements(value, old)) return [];
+      return site.follow(expression, setTo(listOf(value) ? inOrderOf(value, wanted) : wanted), own);
+    });
+  });
+  return parts.length > 0 ? together(parts) : stop("computed", body.range);
+}
+
+/** A wish for an entry of a map that the provider block fills in, such as a default tag. */
+export function followDefault(
+  body: Body,
+  schema: BlockSchema,
+  key: string,
+  old: Value | undefined,
+  wish: Wish,
+  site: Site,
+): Ways {
+  return argumentsIn(body, schema, site).flatMap(({ expression, value, site: own }) =>
+    pathsWhere(value, (part) => primitiveText(old) !== undefined && isAlike(partAt(part, [key]), old)).flatMap((path) =>
+      site.follow(expression, { ...wish, path: [...path, key] }, own),
+    ),
+  );
+}
+
+function argumentsIn(body: Body, schema: BlockSchema, site: Site): readonly Argument[] {
+  const own = [...schema.attributes].flatMap(([name, { sensitive }]) => {
+    const expression = sensitive ? undefined : argumentOf(body, name);
+    return expression ? [{ expression, site, value: evaluated(expression, site) }] : [];
+  });
+  const nested = [...schema.blockTypes].flatMap(([type, { block }]) =>
+    nestedBlocks(body, type, site).flatMap((each) => argumentsIn(each.body, block, each.site)),
+  );
+  return [...own, ...nested];
+}
+
+/** Such documents have a single element in place of a list of one. */
+function elements(value: Value | undefined): readonly Value[] {
+  return listOf(value) ?? (value?.kind === "known" ? [value] : []);
+}
+
+function hasSameElements(a: Value | undefined, b: Value | undefined): boolean {
+  const [first, second] = [elements(a), elements(b)];
+  const isInBoth = (element: Value): boolean => second.some((other) => isAlike(element, other));
+  return first.length > 0 && first.length === second.length && first.every(isInBoth);
+}
+
+function inOrderOf(old: Value | undefined, wanted: Value): Value {
+  const rank = (element: Value): number => {
+    const index = elements(old).findIndex((other) => isAlike(element, other));
+    return index < 0 ? elements(old).length : index;
+  };
+  return tupleValue(elements(wanted).toSorted((a, b) => rank(a) - rank(b)));
+}

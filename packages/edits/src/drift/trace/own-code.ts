@@ -1,0 +1,80 @@
+import { realpathSync } from "node:fs";
+import path from "node:path";
+import { type SourceFile, sourceFile } from "@landform/analysis";
+import { isScriptFile } from "@landform/hcl";
+import type { Project } from "@landform/project";
+import type { WatchedPlan } from "@landform/project/watch";
+import { isWithin } from "@landform/system";
+import type { Draft } from "../../files/draft.js";
+
+/** The file to edit for one that a plan has read, or why there is none. */
+export type Ownership = { readonly file: string } | { readonly reason: "downloaded" | "program" | "generated" };
+
+const downloadDirectories = [".terraform", ".terragrunt-cache", "node_modules"];
+const generatedDirectories = [".terragrunt-stack", "cdktf.out"];
+
+/** The files of one plan, as a draft has them, and which of them are the user's to edit. */
+export class OwnCode {
+  readonly #project: Project;
+  readonly #originOf: WatchedPlan["originOf"];
+  readonly #draft: Draft;
+  readonly #ownership = new Map<string, Ownership>();
+  readonly #parsed = new Map<string, SourceFile | undefined>();
+
+  constructor(project: Project, originOf: WatchedPlan["originOf"], draft: Draft) {
+    this.#project = project;
+    this.#originOf = originOf;
+    this.#draft = draft;
+  }
+
+  ownership(filename: string): Ownership {
+    const found = this.#ownership.get(filename) ?? this.#findOwnership(filename);
+    this.#ownership.set(filename, found);
+    return found;
+  }
+
+  /** The absolute path of the file that people know, which for a unit is not the copy. */
+  origin(filename: string): string {
+    return path.resolve(this.#originOf?.(filename) ?? filename);
+  }
+
+  source(filename: string): Uint8Array | undefined {
+    const file = realPath(this.origin(filename));
+    return file === undefined ? undefined : this.#draft.source(file);
+  }
+
+  parsed(filename: string): SourceFile | undefined {
+    if (!this.#parsed.has(filename)) {
+      const source = this.source(filename);
+      this.#parsed.set(filename, source && sourceFile(filename, source));
+    }
+    return this.#parsed.get(filename);
+  }
+
+  #findOwnership(filename: string): Ownership {
+    if (isScriptFile(filename)) return { reason: "program" };
+    const { directory, dataDirectory, sources } = this.#project;
+    const origin = this.origin(filename);
+    const file = filename === "" ? undefined : realPath(origin);
+    if (file === undefined) return { reason: "generated" };
+    // The root itself may be in such a directory, as a checkout of a module's example is.
+    const steps = [origin, file].flatMap((each) => path.relative(this.origin(directory), each).split(path.sep));
+    const isInCopy = this.origin(directory) !== path.resolve(directory) && isWithin(origin, path.resolve(directory));
+    const isInstalled = isWithin(origin, path.resolve(path.dirname(dataDirectory.modulesManifest)));
+    if (isInCopy || isInstalled || steps.some((step) => downloadDirectories.includes(step)))
+      return { reason: "downloaded" };
+    if (origin.split(path.sep).some((step) => generatedDirectories.includes(step))) return { reason: "generated" };
+    // A unit can generate a file over one of its source.
+    const [read, own] = [sources.get(filename), this.#draft.source(file)];
+    const isOverwritten = origin !== path.resolve(filename) && read && own && Buffer.compare(read, own) !== 0;
+    return isOverwritten ? { reason: "generated" } : { file };
+  }
+}
+
+export function realPath(file: string): string | undefined {
+  try {
+    return realpathSync.native(file);
+  } catch {
+    return undefined;
+  }
+}

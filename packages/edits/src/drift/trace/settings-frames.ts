@@ -1,0 +1,112 @@
+// The files that give a root's variables their values without being variable files: a unit's, and the roots file.
+
+import path from "node:path";
+import { argumentOf, blocksOf, contentOf } from "@landform/analysis";
+import { objectValue, stringValue } from "@landform/cty";
+import { DiagnosticList } from "@landform/diagnostics";
+import { type Body, type Expression, evaluate, type Scope } from "@landform/hcl";
+import type { Project } from "@landform/project";
+import type { UnsavedContents } from "@landform/project/watch";
+import { expandRoots, readRootsFile, rootName, rootsFileName, scopesIn, unsavedReader } from "@landform/repository";
+import type { UnitFileSyntax } from "@landform/terragrunt";
+import { membersOf, partAt, primitiveText } from "../values/parts.js";
+import { under, type Wish, within } from "../values/wish.js";
+import { followArgument } from "./follow-body.js";
+import { binding, evaluated, type Frame, type Site, siteIn, stop, type Ways } from "./site.js";
+
+function evaluating(parent: Scope): Frame["evaluate"] {
+  return (expression, variables) => {
+    const diags = new DiagnosticList();
+    const value = evaluate(expression, { variables, parent }, diags);
+    return diags.hasErrors ? undefined : value;
+  };
+}
+
+export function unitFrame(file: UnitFileSyntax): Frame {
+  const frame: Frame = {
+    directory: path.dirname(file.path),
+    evaluate: evaluating(file.scope),
+    reference(root, wish, from, range) {
+      const [name] = wish.path;
+      if (typeof name !== "string") return stop("computed", range);
+      const local = root === "local" ? file.locals.get(name) : undefined;
+      if (local) return from.follow(local.expression, within(wish), siteIn(frame, from));
+      if (root !== "include") return stop(root === "values" ? "generated" : "reference", range, `${root}.${name}`);
+      const [bare, named] = [file.included(""), file.included(name)];
+      return followConfiguration(named ?? bare, named ? within(wish) : wish, from) ?? stop("computed", range);
+    },
+    call({ name, args: [given] }, wish, from) {
+      const read = name === "read_terragrunt_config" && given && primitiveText(evaluated(given, from));
+      return read ? followConfiguration(file.read(read), wish, from) : undefined;
+    },
+  };
+  return frame;
+}
+
+/** A wish for the value that another file sees of `file`. */
+function followConfiguration(file: UnitFileSyntax | undefined, wish: Wish, from: Site): Ways | undefined {
+  const [section, name] = wish.path;
+  if (file === undefined) return undefined;
+  if (section === "inputs") return followInputs(file, within(wish), from);
+  const local = section === "locals" && typeof name === "string" ? file.locals.get(name) : undefined;
+  return local && from.follow(local.expression, within(wish, 2), siteIn(unitFrame(file), from));
+}
+
+/** Follow a wish into those `inputs` that set the variable which its path starts with, the unit's own first. */
+export function followInputs(unit: UnitFileSyntax, wish: Wish, from: Site): Ways {
+  return unit
+    .merged()
+    .toReversed()
+    .flatMap((file) => {
+      const [body, site] = [from.code.parsed(file.path)?.body, siteIn(unitFrame(file), from)];
+      const inputs = argumentOf(body, "inputs");
+      const isSet = inputs && partAt(evaluated(inputs, site), wish.path.slice(0, 1)) !== undefined;
+      return body && isSet ? followArgument(body, "inputs", wish, site) : [];
+    });
+}
+
+/** The `variables` arguments of the roots file that apply to a root, the last first. */
+export function rootsFileVariables(
+  base: string,
+  { directory, instance }: Pick<Project, "directory" | "instance">,
+  unsaved: UnsavedContents,
+  from: Site,
+): readonly { readonly expression: Expression; readonly site: Site }[] {
+  const ignored = new DiagnosticList();
+  const file = readRootsFile(path.resolve(base), ignored, unsavedReader(unsaved));
+  const name = rootName(path.relative(base, directory));
+  const root = expandRoots(path.resolve(base), [name], file, ignored).find(
+    ({ settings }) => settings.instance === instance,
+  );
+  const body = from.code.parsed(path.resolve(base, rootsFileName))?.body;
+  const locals = blocksOf(body, "locals", 0).flatMap((block) => contentOf(block.body).attributes);
+  const place = objectValue({ path: stringValue(name), name: stringValue(path.basename(path.resolve(directory))) });
+  const frame: Frame = {
+    directory,
+    evaluate: evaluating(scopesIn(directory, new Set())({ local: objectValue(file.locals), root: place })),
+    reference(start, wish, site, range) {
+      const local = start === "local" ? locals.find((each) => each.name === wish.path[0]) : undefined;
+      return local ? site.follow(local.expression, within(wish), siteIn(frame, site)) : stop("computed", range);
+    },
+  };
+  const site = withEach(siteIn(frame, from), body, instance);
+  return (root?.settings.variableExpressions ?? [])
+    .toReversed()
+    .map((expression) => ({ expression, site: site(expression) }));
+}
+
+/** `each` comes from the `for_each` of the expression's own block. */
+function withEach(site: Site, body: Body | undefined, instance: string | undefined): (expression: Expression) => Site {
+  return ({ range }) => {
+    const block = blocksOf(body, "root", 1).findLast((each) => each.typeRange.start.byte <= range.start.byte);
+    const forEach = argumentOf(block?.body, "for_each");
+    if (instance === undefined) return site;
+    const key = stringValue(instance);
+    const value = forEach && membersOf(evaluated(forEach, site))?.get(instance);
+    return binding(site, "each", objectValue({ key, value: value ?? key }), (wish) =>
+      forEach && value && wish.path[0] === "value"
+        ? site.follow(forEach, under([instance], within(wish)), site)
+        : stop("computed", range),
+    );
+  };
+}

@@ -1,0 +1,84 @@
+import { dynamicNull, objectValue, tupleValue, type Value } from "@landform/cty";
+import { exactIndex, isAbsent, isAlike, likeness, listOf, membersOf, nearestIndex, type Step } from "./parts.js";
+
+/** How one part of a value should change. `add` puts an element into the list at `path`, before `next` or at the end. */
+export type Wish = { readonly path: readonly Step[] } & (
+  | { readonly kind: "set"; readonly value: Value }
+  | { readonly kind: "remove" }
+  | { readonly kind: "add"; readonly value: Value; readonly next?: Value | undefined }
+);
+
+export function setTo(value: Value, path: readonly Step[] = []): Wish {
+  return { kind: "set", path, value };
+}
+
+/** The same wish, for a value that has this one at `steps`. */
+export function under(steps: readonly Step[], wish: Wish): Wish {
+  return { ...wish, path: [...steps, ...wish.path] };
+}
+
+/** The same wish, for the part that the first `count` steps lead to. */
+export function within(wish: Wish, count = 1): Wish {
+  return { ...wish, path: wish.path.slice(count) };
+}
+
+type Comparison = (a: Value | undefined, b: Value | undefined) => boolean;
+
+/** The smallest changes that turn `from` into `to`, so that an edit leaves the other entries and their comments alone. */
+export function wishesBetween(
+  from: Value | undefined,
+  to: Value | undefined,
+  isSame: Comparison = isAlike,
+): readonly Wish[] {
+  if (isSame(from, to)) return [];
+  if (to === undefined || to.kind === "null") return [{ kind: "remove", path: [] }];
+  const [old, wanted] = [membersOf(from), membersOf(to)];
+  if (old && wanted)
+    return [...new Set([...old.keys(), ...wanted.keys()])].flatMap((key) =>
+      wishesBetween(old.get(key), wanted.get(key), isSame).map((wish) => under([key], wish)),
+    );
+  const inElements = listOf(from) && listOf(to) ? elementWishes(from, to, isSame) : [];
+  return inElements.length > 0 ? inElements : [setTo(to)];
+}
+
+/** Empty if only the order differs. */
+function elementWishes(from: Value | undefined, to: Value, isSame: Comparison): readonly Wish[] {
+  const [old = [], wanted = []] = [listOf(from), listOf(to)];
+  const isOrdered = from?.type.kind !== "set" && to.type.kind !== "set";
+  const gone = new Set(old.keys());
+  const stays = wanted.map((element) => gone.delete([...gone].find((index) => isSame(old[index], element)) ?? -1));
+  const stepTo = (index: number): Step => ({ index: isOrdered ? index : undefined, value: old[index] });
+  const wishes = wanted.flatMap((value, position): readonly Wish[] => {
+    if (stays[position]) return [];
+    const others = wanted.filter((_, other) => other > position && !stays[other]);
+    // An old element goes to the new one that is most like it.
+    const free = [...gone].filter((at) => others.every((each) => likeness(old[at], each) <= likeness(old[at], value)));
+    const [replaced] = free.toSorted((a, b) => likeness(old[b], value) - likeness(old[a], value));
+    if (replaced === undefined) {
+      const next = isOrdered ? wanted.find((_, other) => other > position && stays[other]) : undefined;
+      return [{ kind: "add", path: [], value, next }];
+    }
+    gone.delete(replaced);
+    return wishesBetween(old[replaced], value, isSame).map((wish) => under([stepTo(replaced)], wish));
+  });
+  return [...wishes, ...Array.from(gone, (index): Wish => ({ kind: "remove", path: [stepTo(index)] }))];
+}
+
+/** `value` as the wish would have it. What is missing on the way is created. */
+export function granted(value: Value | undefined, wish: Wish): Value {
+  const [step] = wish.path;
+  const elements = listOf(value) ?? [];
+  if (step === undefined) {
+    if (wish.kind !== "add") return wish.kind === "set" ? wish.value : dynamicNull;
+    return tupleValue(elements.toSpliced(exactIndex(elements, { value: wish.next }) ?? elements.length, 0, wish.value));
+  }
+  const isRemoved = wish.kind === "remove" && wish.path.length === 1;
+  if (typeof step !== "string") {
+    const index = nearestIndex(elements, step) ?? elements.length;
+    return tupleValue(elements.toSpliced(index, 1, ...(isRemoved ? [] : [granted(elements[index], within(wish))])));
+  }
+  const members = new Map([...(membersOf(value) ?? [])].filter(([, member]) => !isAbsent(member)));
+  if (isRemoved) members.delete(step);
+  else members.set(step, granted(members.get(step), within(wish)));
+  return objectValue(members);
+}

@@ -1,0 +1,177 @@
+// @module-tag long
+
+import { existsSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+/** Each item is a JSON file in the directory `CLOUD`. */
+const provider = `import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { attr, defineProvider, defineResource } from "landform/provider-sdk";
+const fileOf = ({ name }) => process.env.CLOUD + "/" + name + ".json";
+const store = ({ planned }) => (writeFileSync(fileOf(planned), JSON.stringify(planned)), planned);
+const item = defineResource({
+  type: "acme_item",
+  schema: { name: attr.string({ required: true }), size: attr.number({ optional: true }), kind: attr.string({ optional: true }) },
+  create: store,
+  update: store,
+  delete: ({ prior }) => rmSync(fileOf(prior)),
+  read: ({ prior }) => (existsSync(fileOf(prior)) ? JSON.parse(readFileSync(fileOf(prior), "utf8")) : undefined),
+});
+export default defineProvider({ name: "acme", version: "1.0.0", resources: [item] });
+`;
+
+/** `roots` are the directories of the root modules. */
+function repository(files, roots = ["."]) {
+  const box = sandbox({ ...files, "provider.ts": provider, "cloud/.keep": "", ".git/HEAD": "" });
+  const listed = JSON.stringify({
+    landform: { providers: { "hashicorp/acme": path.join(box.directory, "provider.ts") } },
+  });
+  box.write(Object.fromEntries(roots.map((root) => [`${root}/package.json`, listed])));
+  const env = { CLOUD: path.join(box.directory, "cloud"), HOME: path.join(box.directory, ".home"), NO_COLOR: "1" };
+  const run = (line) => box.run(line.split(" "), { env });
+  return {
+    ...box,
+    run,
+    async succeed(line) {
+      const { code, stdout, stderr } = await run(line);
+      expect(code, stdout + stderr).toBe(0);
+      return stdout;
+    },
+    change(name, values) {
+      const file = `cloud/${name}.json`;
+      box.write({ [file]: JSON.stringify({ ...JSON.parse(box.read(file)), ...values }) });
+    },
+  };
+}
+
+const module = `variable "name" {}
+variable "size" { default = 1 }
+variable "kind" { default = "small" }
+
+resource "acme_item" "app" {
+  name = var.name
+  size = var.size
+  kind = "disk-\${var.kind}"
+}
+`;
+
+describe("drift", () => {
+  it("shows the edits, makes them, and changes nothing else", async () => {
+    const box = repository({
+      "main.tf": `${module.replace("${var.kind}", "x")}variable "token" { sensitive = true }\n`,
+      "prod.tfvars": 'name  = "prod"\ntoken = "hunter22"\nsize  = 2 # at night\n',
+      "dev.tfvars": 'name = "dev"\n',
+    });
+    await box.succeed("apply -auto-approve -var-file=prod.tfvars");
+    box.change("prod", { size: 5, kind: "disk-y" });
+    const state = box.read("terraform.tfstate");
+    expect(await box.run("drift -var-file=prod.tfvars -detailed-exitcode")).toEqual({
+      code: 2,
+      stderr: "",
+      stdout: `Changed outside, and kept by these edits:
+  acme_item.app
+    size: 2 → 5  (prod.tfvars:3)
+
+--- old/prod.tfvars
++++ new/prod.tfvars
+@@ -3 +3 @@
+-size  = 2 # at night
++size  = 5 # at night
+
+Changed outside, and left for you:
+  acme_item.app
+    kind: "disk-x" → "disk-y"
+      main.tf:8: An edit here would also change dev.tfvars.
+      To ignore it, add to main.tf:5: lifecycle { ignore_changes = [kind] }
+
+Add -write to edit 1 file and keep 1 change. 1 change is left.
+`,
+    });
+    const document = JSON.parse(await box.succeed("drift -var-file=prod.tfvars -write -json acme_item.app"));
+    expect(document).toMatchObject({
+      format_version: "1.0",
+      written: true,
+      edits: [{ file: "prod.tfvars" }],
+      changes: [
+        { attribute: "kind", left: { reason: "environment" } },
+        { attribute: "size", planned: 2, found: 5, place: { file: "prod.tfvars", line: 3 }, left: null },
+      ],
+    });
+    expect(box.read("prod.tfvars")).toBe('name  = "prod"\ntoken = "hunter22"\nsize  = 5 # at night\n');
+    expect(box.read("terraform.tfstate")).toBe(state);
+    expect((await box.run("drift -refresh=false")).stderr).toContain("Cannot use -refresh=false with drift");
+  });
+
+  it("edits a roots file, and a shared file only if all its readers have drifted alike", async () => {
+    const roots = (size) =>
+      `root "app" {\n  for_each  = { prod = { size = ${size} }, dev = { size = 2 } }\n  workspace = each.key\n  variables = { name = each.key, size = each.value.size }\n}\n`;
+    const box = repository(
+      {
+        "landform.roots.hcl": roots(2),
+        "app/main.tf": module,
+        "web/main.tf": module,
+        "web/terraform.tfvars": 'name = "web"\n',
+        "kind.tfvars": 'kind = "a"\n',
+      },
+      ["app", "web"],
+    );
+    for (const root of ["app", "web"])
+      symlinkSync("../kind.tfvars", path.join(box.directory, root, "kind.auto.tfvars"));
+    await box.succeed("init -all");
+    await box.succeed("apply -all -auto-approve");
+    box.change("prod", { kind: "disk-b", size: 5 });
+    box.change("web", { kind: "disk-b" });
+    await box.succeed("drift -all -write");
+    expect([box.read("kind.tfvars"), box.read("landform.roots.hcl")]).toEqual(['kind = "a"\n', roots(5)]);
+    box.change("dev", { kind: "disk-b" });
+    await box.succeed("drift -all -write -detailed-exitcode");
+    expect([box.read("kind.tfvars"), box.read("landform.roots.hcl")]).toEqual(['kind = "b"\n', roots(5)]);
+  });
+
+  it("edits a unit's inputs and the files that they come from, and runs its hooks once", async () => {
+    const unit = (name, inputs) => `include "root" {
+  path = find_in_parent_folders("root.hcl")
+}
+locals {
+  env = read_terragrunt_config("env.hcl")
+}
+inputs = {
+  name = "${name}"
+${inputs}}
+`;
+    const root = `terraform {
+  source = "\${get_parent_terragrunt_dir()}/module"
+  after_hook "count" {
+    commands = ["plan"]
+    execute  = ["sh", "-c", "echo ran >> \${get_terragrunt_dir()}/.hooks"]
+  }
+}
+inputs = {
+  kind = "shared"
+}
+`;
+    const size = "  size = local.env.locals.size\n";
+    const box = repository(
+      {
+        "root.hcl": root,
+        "module/main.tf": module,
+        "prod/terragrunt.hcl": unit("prod", size),
+        "prod/env.hcl": "locals {\n  size = 2\n}\n",
+        "dev/terragrunt.hcl": unit("dev", ""),
+        "dev/env.hcl": "",
+      },
+      ["module"],
+    );
+    await box.succeed("apply -all -auto-approve");
+    box.change("prod", { size: 5, kind: "disk-own" });
+    await box.succeed("-chdir=prod drift -write -detailed-exitcode");
+    expect(box.read("prod/env.hcl")).toBe("locals {\n  size = 5\n}\n");
+    expect(box.read("prod/terragrunt.hcl")).toBe(unit("prod", `${size}  kind = "own"\n`));
+    expect([box.read("prod/.hooks"), existsSync(path.join(box.directory, "dev/.hooks"))]).toEqual(["ran\n", false]);
+    box.change("dev", { size: 3 });
+    expect(await box.succeed("drift -all -write -detailed-exitcode")).toContain("dev:acme_item.app");
+    expect(box.read("dev/terragrunt.hcl")).toBe(unit("dev", "  size = 3\n"));
+    expect([box.read("root.hcl"), box.read("module/main.tf")]).toEqual([root, module]);
+  });
+});
