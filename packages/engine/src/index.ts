@@ -42,6 +42,7 @@ export { schemasByMode } from "./providers/schemas.js";
 export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";
+export { identityFromArguments } from "./resource/identity-from-arguments.js";
 export { type TestRequest, test } from "./test-runs/test.js";
 export type {
   CleanupResult,

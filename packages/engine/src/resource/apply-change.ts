@@ -15,6 +15,7 @@ import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landfo
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { writeOnlyIsNull } from "./check-write-only.js";
+import { withAdoptAdvice } from "./failed-create.js";
 import { knownIdentity } from "./identity.js";
 import { withConfigMarks, withCopiesConcealed } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
@@ -60,7 +61,9 @@ export async function applyResourceChange(
   const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, change.after, response, found);
   const mayExist = change.action === "create" && isResultLost(response, value, block.signal?.aborted === true);
-  for (const diagnostic of mayExist ? withAdvice(found.items, instance) : found.items) diags.add(diagnostic);
+  const wasRefused = change.action === "create" && !mayExist && value?.kind === "null";
+  const advised = wasRefused ? await withAdoptAdvice(found.items, instance, change.after) : found.items;
+  for (const diagnostic of mayExist ? withAdvice(advised, instance) : advised) diags.add(diagnostic);
   return {
     value: value && withCopiesConcealed(withConfigMarks(value, paths, block), instance, config),
     private: response.private,
