@@ -34,7 +34,8 @@ export const adopt: Command = {
     synopsis: "adopt [options] [TYPE | TYPE=ID]...",
     summary: "Find unmanaged objects and write their code",
     description: [
-      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*". If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource. Neither objects nor states are changed.',
+      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*". If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
+      "Without types, looks for the objects that the plan would create although they exist, as after a lost state. Neither objects nor states are changed.",
     ],
     options: [
       { flag: "-write", text: "Write resource and import blocks to new files, and plan them." },

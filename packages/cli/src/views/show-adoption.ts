@@ -1,19 +1,20 @@
 import { abridge, escapeLine, formatCount, groupBy } from "@landform/diagnostics";
-import { commandOf, type Dialect } from "@landform/dialect";
-import type { AdoptedObject, Adoption, WrittenCode } from "@landform/edits/adopt";
+import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
+import type { AdoptedObject, Adoption, OpenCreations, WrittenCode } from "@landform/edits/adopt";
 import { shellWord } from "@landform/engine";
 
 /** What `adopt` prints for people. */
 export function adoptionText(adoption: Adoption, dialect: Dialect): string {
-  const { objects, skipped, written } = adoption;
+  const { objects, skipped, creations, written } = adoption;
   const paragraphs = [
     table(objects.map((each) => [each.address ?? each.type, each.name, each.id === each.name ? "" : (each.id ?? "")])),
     section(
       "Left out:",
-      skipped.map(({ type, name, reason }) => `${type} ${name}: ${reason}`),
+      skipped.map(({ type, address = type, name, reason }) => `${address} ${name}: ${reason}`),
     ),
     unlistedLines(adoption),
     ...(written ? writtenParagraphs(objects, written, dialect) : [[foundLine(adoption)]]),
+    ...(creations ? creationParagraphs(creations, dialect) : []),
   ];
   return paragraphs
     .filter(({ length }) => length > 0)
@@ -21,10 +22,45 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
     .join("\n");
 }
 
-function foundLine({ objects, managed }: Adoption): string {
+function foundLine({ objects, managed, creations }: Adoption): string {
+  if (creations !== undefined && objects.length > 0)
+    return `The plan would create ${count(objects.length, "object that exists", "objects that exist")} already. To write the import blocks, add -write.`;
+  if (creations !== undefined) return "No object that the plan would create is known to exist.";
   const others = managed === 0 ? "" : ` ${count(managed, "object is", "objects are")} managed already.`;
   if (objects.length === 0) return `Found nothing to adopt.${others}`;
   return `Found ${count(objects.length, "object", "objects")} that no state manages.${others} To write the code, add -write.`;
+}
+
+function creationParagraphs({ matches, unchecked }: OpenCreations, dialect: Dialect): readonly (readonly string[])[] {
+  const hasBlocks = hasFeature(dialect, "importBlocks");
+  const offers = matches.flatMap(({ address, objects, count: total, ambiguous }) =>
+    objects.map(({ name, id = "", changes = [], block }) => {
+      const remarks = [
+        ...(total > 1 ? [`one of ${formatCount(total)} matches`] : ambiguous ? ["matches several blocks"] : []),
+        ...(changes.length > 0 ? [`would change ${changes.join(", ")}`] : []),
+      ];
+      const lines = hasBlocks ? block.trimEnd().split("\n") : [importCommand(address, id, dialect)];
+      // Pasting the whole list must not decide what is open.
+      return [`# ${[name, ...remarks].join("; ")}`, ...lines.map((line) => (ambiguous ? `# ${line}` : line))];
+    }),
+  );
+  const heading = `These objects look like ones that the plan would create. Check each, and ${hasBlocks ? "paste its block into a .tf file" : "run its command"}:`;
+  const reasons = Array.from(
+    groupBy(unchecked, ({ reason }) => reason),
+    ([reason, group]) =>
+      section(
+        `Not looked up, because ${reason}:`,
+        abridge(
+          group.map(({ address }) => address),
+          20,
+        ),
+      ),
+  );
+  return [offers.length > 0 ? [heading] : [], ...offers, ...reasons];
+}
+
+function importCommand(address: string, id: string, dialect: Dialect): string {
+  return `${commandOf(dialect)} import ${shellWord(address)} ${shellWord(id)}`;
 }
 
 function unlistedLines({ unlisted }: Adoption): readonly string[] {
@@ -48,13 +84,13 @@ function writtenParagraphs(
   dialect: Dialect,
 ): readonly (readonly string[])[] {
   const changing = objects.filter(({ changes = [] }) => changes.length > 0);
-  const commands = importCommands.map(({ address, id }) => `${commandOf(dialect)} import ${address} ${shellWord(id)}`);
+  const commands = importCommands.map(({ address, id }) => importCommand(address, id, dialect));
   const verdict =
     changing.length === 0
       ? "Every adopted object is imported unchanged."
       : `${formatCount(objects.length - changing.length)} of ${formatCount(objects.length)} adopted objects are imported unchanged.`;
   return [
-    [`Wrote ${files.join(" and ")}.`],
+    files.length > 0 ? [`Wrote ${files.join(" and ")}.`] : [],
     section(
       "Set these variables before you plan:",
       table(variables.map(({ name, description }) => [name, description])),

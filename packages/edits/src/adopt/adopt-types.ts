@@ -1,15 +1,22 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
-import { DiagnosticList, invariant, type WithDiagnostics, withoutRepeats } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  invariant,
+  type WithDiagnostics,
+  withoutRepeats,
+} from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
 import { selectionProblems } from "@landform/project";
 import type { AdoptedObject, Adoption, AdoptRequest } from "./adoption.js";
 import { writeCode } from "./code/write-code.js";
+import { adoptCreations } from "./creations/adopt-creations.js";
 import { textAt } from "./data.js";
 import { byTypeAndName, type FindInput, type FoundObject, findObjects } from "./objects/find-objects.js";
 import { managedObjects } from "./objects/read-states.js";
 import { type Search, searchesFor } from "./objects/searches.js";
 import { Secrets } from "./secrets.js";
-import { type AdoptingRoot, AdoptSession } from "./session.js";
+import { type AdoptingRoot, AdoptSession, lacksResource } from "./session.js";
 
 /**
  * Find the objects of some types that no state manages, and write their code if that is asked for. No object and no state is
@@ -35,7 +42,17 @@ async function adoptIn(
   diags: DiagnosticList,
 ): Promise<Adoption | undefined> {
   diags.addAll(await selectionProblems(session.project));
-  const searches = diags.hasErrors ? [] : await searchesFor(session, request, diags);
+  if (diags.hasErrors) return undefined;
+  const { project } = session;
+  const namesObjects =
+    request.types.length > 0 || project.root.module.imports.some((each) => lacksResource(project, each));
+  if (!namesObjects) {
+    const isNarrowed = [request.names, request.tags, request.providers].some((each = []) => each.length > 0);
+    if (!isNarrowed) return adoptCreations(session, request.write === true, diags);
+    diags.add(missingTypes);
+    return undefined;
+  }
+  const searches = await searchesFor(session, request, diags);
   if (diags.hasErrors) return undefined;
   const { value: managed, diagnostics } = await managedObjects(session);
   diags.addAll(diagnostics);
@@ -54,6 +71,12 @@ async function adoptIn(
   diags.addAll(result.diagnostics);
   return result.value;
 }
+
+const missingTypes: Diagnostic = {
+  severity: "error",
+  summary: "No resource types",
+  detail: 'Names, tags and providers narrow a search for resource types. Add a type or a pattern, such as "aws_*".',
+};
 
 async function adoptFound(input: FindInput, diags: DiagnosticList): Promise<Adoption | undefined> {
   const { session, request, managed } = input;

@@ -1,6 +1,9 @@
 /** What `adopt` is asked for. */
 export interface AdoptRequest {
-  /** Each is a resource type, a pattern of types, or `TYPE=ID`. With none, the `import` blocks without a resource count. */
+  /**
+   * Each is a resource type, a pattern of types, or `TYPE=ID`.
+   * With none, the `import` blocks without a resource count. Without those, the objects that the plan would create do.
+   */
   readonly types: readonly string[];
   /** Patterns, of which one must match an object's name or ID. */
   readonly names?: readonly string[] | undefined;
@@ -21,6 +24,8 @@ export interface Adoption {
   /** The unmanaged objects that cannot be adopted. */
   readonly skipped: readonly SkippedObject[];
   readonly unlisted: readonly UnlistedType[];
+  /** Set if the plan's creations were looked up. It has those that are neither in `objects` nor in `skipped`. */
+  readonly creations?: OpenCreations;
   /** Set if code was written. */
   readonly written?: WrittenCode;
 }
@@ -36,8 +41,27 @@ export interface AdoptedObject {
   readonly changes?: readonly string[];
 }
 
-export interface SkippedObject extends Pick<AdoptedObject, "type" | "name"> {
+export interface SkippedObject extends Pick<AdoptedObject, "type" | "name" | "address"> {
   readonly reason: string;
+}
+
+export interface OpenCreations {
+  readonly matches: readonly Match[];
+  /** Those that may exist, but cannot be looked up. */
+  readonly unchecked: readonly { readonly address: string; readonly reason: string }[];
+  /** How many have no object. */
+  readonly new: number;
+}
+
+/** Existing objects that look like one that the plan would create. A person has to decide. */
+export interface Match {
+  readonly address: string;
+  /** At most five of the best matches, each with the `import` block that would choose it. */
+  readonly objects: readonly (Omit<AdoptedObject, "type" | "address"> & { readonly block: string })[];
+  /** How many match equally well. */
+  readonly count: number;
+  /** Another object or another block matches as well. */
+  readonly ambiguous: boolean;
 }
 
 /** A type whose objects cannot be found. */
@@ -59,7 +83,7 @@ export interface WrittenCode {
 }
 
 /** The document of `adopt -json`. */
-export function adoptionDocument({ objects, managed, skipped, unlisted, written }: Adoption): object {
+export function adoptionDocument({ objects, managed, skipped, unlisted, creations, written }: Adoption): object {
   const { importCommands = [], ...code } = written ?? {};
   return {
     format_version: "1.0",
@@ -67,6 +91,7 @@ export function adoptionDocument({ objects, managed, skipped, unlisted, written 
     managed,
     skipped,
     unlisted,
+    ...(creations && { creations }),
     ...(written && { written: { ...code, import_commands: importCommands } }),
   };
 }

@@ -6,6 +6,8 @@ export {
   type Adoption,
   type AdoptRequest,
   adoptionDocument,
+  type Match,
+  type OpenCreations,
   type SkippedObject,
   type UnlistedType,
   type WrittenCode,

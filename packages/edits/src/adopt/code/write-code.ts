@@ -1,20 +1,19 @@
 import path from "node:path";
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { withoutMarksDeep } from "@landform/cty";
 import { abridge, type Diagnostic, type DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Plan, ResourceInstanceChange } from "@landform/plan";
-import { openRepository } from "@landform/repository";
+import type { ResourceInstanceChange } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
 import { writeDraft } from "../../files/write-draft.js";
 import type { SkippedObject, WrittenCode } from "../adoption.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { firstError } from "../objects/read-object.js";
-import type { AdoptSession, DraftPlan } from "../session.js";
+import type { DraftPlan } from "../session.js";
 import { type CodeInput, chooseBlocks } from "./choose-blocks.js";
 import { managedTargets } from "./managed-targets.js";
+import { newFiles, sharedModuleWarning } from "./new-files.js";
 import { type Adoptee, type RenderedCode, renderFiles } from "./render-files.js";
-import { differences } from "./trials.js";
+import { changedMembers, countsOf, objectionTo } from "./verdict.js";
 
 export interface CodeResult {
   readonly adopted: readonly {
@@ -29,6 +28,8 @@ export interface CodeResult {
 
 /** Dropping an object turns the references to it into literals, so the plan is made again. Few rounds drop any. */
 const mostRounds = 5;
+
+const limitAdvice = "Before you apply another one, give the new blocks a count that limits them to this one.";
 
 /**
  * Write the code for some objects into new files. A plan of the whole root module proves it first: an object that the plan
@@ -61,7 +62,7 @@ export async function writeCode(input: CodeInput, diags: DiagnosticList): Promis
     const saved = hasImportBlocks ? draft : withoutImports;
     diags.addAll(await writeDraft(saved));
     if (diags.hasErrors) break;
-    diags.addAll(await sharedModuleWarning(session));
+    diags.addAll(await sharedModuleWarning(session, limitAdvice));
     const written = {
       files: [files.resources, files.imports]
         .filter((file) => saved.files.has(file))
@@ -82,19 +83,6 @@ export async function writeCode(input: CodeInput, diags: DiagnosticList): Promis
   return { adopted: [], skipped };
 }
 
-/** `adopted.tf` and `adopted_imports.tf`, with a number if the module has either. OpenTofu would prefer a `.tofu` file. */
-async function newFiles({ project }: AdoptSession): Promise<{ readonly resources: string; readonly imports: string }> {
-  const present = new Set(
-    ((await project.files.list(project.directory)) ?? []).map((name) => name.toLowerCase().split(".")[0]),
-  );
-  for (let number = 1; ; number++) {
-    const stem = number === 1 ? "adopted" : `adopted_${number}`;
-    const fileOf = (name: string): string => path.resolve(project.directory, `${name}.tf`);
-    if (!present.has(stem) && !present.has(`${stem}_imports`))
-      return { resources: fileOf(stem), imports: fileOf(`${stem}_imports`) };
-  }
-}
-
 /** Why the plan speaks against some objects. */
 function objections(
   adoptees: readonly Adoptee[],
@@ -111,12 +99,7 @@ function objections(
   }
   const reasonFor = ({ address }: Adoptee): string | undefined => {
     const [error, planned] = [errors.get(address), changes.get(address)];
-    if (error !== undefined) return `its plan fails: ${firstError([error])}`;
-    if (planned === undefined) return undefined;
-    if (planned.change.importing === undefined) return "the plan does not import it";
-    const isKept = planned.change.action === "no-op" || planned.change.action === "update";
-    const causes = planned.requiredReplace.flatMap(([first]) => (first?.kind === "attribute" ? first.name : []));
-    return isKept ? undefined : `the plan would replace it, because of ${[...new Set(causes)].join(", ")}`;
+    return error === undefined ? objectionTo(planned) : `its plan fails: ${firstError([error])}`;
   };
   return new Map(adoptees.flatMap((each) => [reasonFor(each) ?? []].flat().map((reason) => [each, reason] as const)));
 }
@@ -128,30 +111,4 @@ function unproved(reasons: ReadonlyMap<Adoptee, string>): Diagnostic {
   );
   const detail = `Nothing was written. Leave these objects out with -name or -tag.\n\n${lines.join("\n")}`;
   return { severity: "error", summary: "The plan does not keep the objects", detail };
-}
-
-function changedMembers(planned: ResourceInstanceChange | undefined): readonly string[] {
-  if (planned === undefined || planned.change.action === "no-op") return [];
-  const { before, after } = planned.change;
-  const changed = [...differences(withoutMarksDeep(before).value, withoutMarksDeep(after).value).keys()];
-  return changed.length > 0 ? changed : ["(a value becomes sensitive)"];
-}
-
-function countsOf({ changes }: Plan): WrittenCode["plan"] {
-  const managed = changes.filter(({ address }) => address.resource.mode === "managed");
-  const count = (word: string): number => managed.filter(({ change }) => change.action.includes(word)).length;
-  const imported = managed.filter(({ change }) => change.importing !== undefined).length;
-  return { import: imported, add: count("create"), change: count("update"), destroy: count("delete") };
-}
-
-/** The objects exist for one environment, but a resource block is for all that run the module. */
-async function sharedModuleWarning({ project, root: { roots } }: AdoptSession): Promise<readonly Diagnostic[]> {
-  const environments = roots ? await openRepository(roots).environmentsOf(project.directory) : [];
-  if (environments.length < 2) return [];
-  const names = abridge(
-    environments.map(({ name }) => name),
-    5,
-  ).join(", ");
-  const detail = `This module runs as ${names}. Each would import the same objects. Before you apply another one, give the new blocks a count that limits them to this one.`;
-  return [{ severity: "warning", summary: "The new code is for one environment", detail }];
 }

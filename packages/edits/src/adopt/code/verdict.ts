@@ -1,0 +1,27 @@
+import { withoutMarksDeep } from "@landform/cty";
+import type { Plan, ResourceInstanceChange } from "@landform/plan";
+import type { WrittenCode } from "../adoption.js";
+import { differences } from "./trials.js";
+
+/** Why the planned change of an object speaks against its `import` block. */
+export function objectionTo(planned: ResourceInstanceChange | undefined): string | undefined {
+  if (planned === undefined) return undefined;
+  if (planned.change.importing === undefined) return "the plan does not import it";
+  const isKept = planned.change.action === "no-op" || planned.change.action === "update";
+  const causes = planned.requiredReplace.flatMap(([first]) => (first?.kind === "attribute" ? first.name : []));
+  return isKept ? undefined : `the plan would replace it, because of ${[...new Set(causes)].join(", ")}`;
+}
+
+export function changedMembers(planned: ResourceInstanceChange | undefined): readonly string[] {
+  if (planned === undefined || planned.change.action === "no-op") return [];
+  const { before, after } = planned.change;
+  const changed = [...differences(withoutMarksDeep(before).value, withoutMarksDeep(after).value).keys()];
+  return changed.length > 0 ? changed : ["(a value becomes sensitive)"];
+}
+
+export function countsOf({ changes }: Plan): WrittenCode["plan"] {
+  const managed = changes.filter(({ address }) => address.resource.mode === "managed");
+  const count = (word: string): number => managed.filter(({ change }) => change.action.includes(word)).length;
+  const imported = managed.filter(({ change }) => change.importing !== undefined).length;
+  return { import: imported, add: count("create"), change: count("update"), destroy: count("delete") };
+}

@@ -1,0 +1,174 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { dialects } from "@landform/dialect";
+import { openProject, StateSession } from "@landform/project";
+import { attr, defineProvider, defineResource } from "@landform/provider-sdk";
+import { open } from "landform";
+import { expect, it, onTestFinished } from "vitest";
+import { adoptTypes } from "../adopt-types.js";
+
+const fixed = (more = {}) => attr.string({ required: true, onChange: "replace", ...more });
+const id = attr.string({ computed: true, useStateForUnknown: true });
+const note = attr.string({ optional: true });
+
+/** A role's identity is its name. Networks and subnets get IDs, and can be listed. A queue can only be imported. */
+function cloudProvider(objects) {
+  let serial = 0;
+  const type = (name, schema, more, idOf = () => `${name}-${++serial}`) => {
+    const all = () => objects.filter((each) => each.type === name).map(({ state }) => state);
+    const resource = {
+      type: `acme_${name}`,
+      schema: { id, note, ...schema },
+      create({ planned }) {
+        const state = { ...planned, id: idOf(planned) };
+        if (all().some((each) => each.id === state.id)) throw new Error("name is taken");
+        objects.push({ type: name, state });
+        return state;
+      },
+      read: ({ prior }) => all().find((each) => each.id === prior.id),
+      update: ({ planned }) => planned,
+      delete() {},
+      import: ({ id: given, identity }) => ({ id: given || (identity.id ?? identity.name), name: identity?.name }),
+    };
+    const list = { find: () => all().map((state) => ({ displayName: state.id, state })) };
+    return defineResource({ ...resource, ...more(list) });
+  };
+  const listed = (list) => ({ identity: { attributes: { id: "required" } }, list });
+  const byName = ({ name }) => name;
+  const resources = [
+    type("role", { name: fixed(), path: fixed() }, () => ({ identity: { attributes: { name: "required" } } }), byName),
+    type("network", { cidr: fixed() }, listed),
+    type("subnet", { network: fixed(), cidr: fixed() }, listed),
+    type("queue", { name: fixed() }, () => ({}), byName),
+  ];
+  return defineProvider({ name: "acme", version: "1.0.0", resources });
+}
+
+const block = (type, name, values) =>
+  `resource "acme_${type}" "${name}" {\n${Object.entries(values)
+    .map(([key, text]) => `  ${key} = ${text}\n`)
+    .join("")}}\n`;
+const role = (label, name = `"${label}"`, more = {}) => block("role", label, { name, path: '"/"', ...more });
+const network = (label, cidr) => block("network", label, { cidr: `"${cidr}"` });
+const subnet = (label, parent) =>
+  block("subnet", label, { network: `acme_network.${parent}.id`, cidr: '"10.0.1.0/24"' });
+
+/** A root whose objects were made from `files`, and whose state is lost. */
+async function lostState(files) {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-adopt-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const write = (texts) => {
+    for (const [name, text] of Object.entries(texts)) {
+      mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+      writeFileSync(path.join(directory, name), text);
+    }
+  };
+  write(files);
+  const objects = [];
+  const provider = cloudProvider(objects);
+  const env = { HOME: path.join(directory, ".home") };
+  const library = await open({ directory, env, dialect: "terraform", providers: { "hashicorp/acme": provider } });
+  await library.apply();
+  rmSync(path.join(directory, "terraform.tfstate"));
+  const adopt = async (request = {}) => {
+    const providers = [{ type: "acme", version: "1.0.0", create: async () => provider.open() }];
+    const options = { directory, dialect: dialects.terraform, env, providers };
+    const { value: project } = await openProject(options);
+    const { value: state } = await StateSession.open(project, { onlyPlans: true });
+    const result = await adoptTypes({ project, options, state, variables: new Map() }, { types: [], ...request });
+    await state.close();
+    expect(result.diagnostics).toEqual([]);
+    return result.value;
+  };
+  return { write, objects, library, adopt, imports: path.join(directory, "adopted_imports.tf") };
+}
+
+const pairsOf = ({ creations }) =>
+  creations.matches.map(
+    ({ address, objects, ambiguous }) => `${address} ${ambiguous ? "?" : "="} ${objects.map(({ id }) => id)}`,
+  );
+
+it("imports what has an identity, in modules and for_each, and through other imports", async () => {
+  const root = await lostState({
+    "main.tf": 'module "team" {\n  source = "./team"\n  for_each = toset(["a", "b"])\n  name = each.key\n}\n',
+    "team/main.tf": `variable "name" {}\n${role("one", "var.name")}${role("two", '"${acme_role.one.id}-2"')}`,
+  });
+  root.write({ "new.tf": role("new") });
+  const listed = await root.adopt();
+  expect(listed.objects.map(({ address, id }) => `${address} ${id}`)).toEqual([
+    'module.team["a"].acme_role.one a',
+    'module.team["b"].acme_role.one b',
+    'module.team["a"].acme_role.two a-2',
+    'module.team["b"].acme_role.two b-2',
+  ]);
+  expect([listed.creations.new, existsSync(root.imports)]).toEqual([1, false]);
+  expect((await root.adopt({ write: true })).written.plan).toEqual({ import: 4, add: 1, change: 0, destroy: 0 });
+  await root.library.apply();
+  expect(root.objects).toHaveLength(5);
+});
+
+it("only offers what looks alike, and tells twins apart by their parents", async () => {
+  const files = {
+    "main.tf": network("a", "10.0.0.0/16") + network("b", "10.1.0.0/16") + subnet("a", "a") + subnet("b", "b"),
+  };
+  const root = await lostState({ ...files, "queue.tf": block("queue", "jobs", { name: '"jobs"' }) });
+  root.write({
+    "new.tf": network("new", "10.9.0.0/16") + subnet("new", "new") + block("queue", "new", { name: '"x"' }),
+  });
+  const found = await root.adopt({ write: true });
+  const idOf = (test) => root.objects.find(({ state }) => test(state)).state.id;
+  const [a, b] = ["10.0.0.0/16", "10.1.0.0/16"].map((cidr) => idOf((each) => each.cidr === cidr));
+  expect(pairsOf(found).sort()).toEqual([
+    `acme_network.a = ${a}`,
+    `acme_network.b = ${b}`,
+    "acme_queue.jobs = jobs",
+    `acme_subnet.a = ${idOf((each) => each.network === a)}`,
+    `acme_subnet.b = ${idOf((each) => each.network === b)}`,
+  ]);
+  expect(found.creations).toMatchObject({ new: 2, unchecked: [{ address: "acme_queue.new" }] });
+  expect([found.objects, existsSync(root.imports)]).toEqual([[], false]);
+});
+
+it("chooses none of several equal objects", async () => {
+  const root = await lostState({ "main.tf": network("a", "10.0.0.0/16") + network("b", "10.0.0.0/16") });
+  expect(pairsOf(await root.adopt())).toEqual([
+    "acme_network.a ? network-1,network-2",
+    "acme_network.b ? network-1,network-2",
+  ]);
+});
+
+it("leaves out an object that the plan would replace, or that has a block already", async () => {
+  const root = await lostState({ "main.tf": role("a") + role("b") + role("c") });
+  const imported = 'import {\n  to = acme_role.b\n  id = "b"\n}\n';
+  root.write({
+    "main.tf":
+      role("a", '"a"', { path: '"/other"' }) +
+      role("b") +
+      imported +
+      role("twin", '"b"') +
+      role("c", '"c"', { note: '"x"' }),
+  });
+  const found = await root.adopt({ write: true });
+  expect(found.skipped.map(({ address, reason }) => `${address}: ${reason}`)).toEqual([
+    "acme_role.a: the plan would replace it, because of path",
+    "acme_role.twin: it is acme_role.b already",
+  ]);
+  expect(found.objects).toMatchObject([{ address: "acme_role.c", changes: ["note"] }]);
+  expect(readFileSync(root.imports, "utf8")).toBe('import {\n  to = acme_role.c\n  id = "c"\n}\n');
+});
+
+it("neither writes nor shows a name that is sensitive", async () => {
+  const name = 'sensitive("hunter2-9f3k")';
+  const root = await lostState({ "main.tf": role("a", name) + block("queue", "a", { name }) });
+  const found = await root.adopt({ write: true });
+  expect(JSON.stringify(found)).not.toContain("hunter2");
+  expect([found.creations.unchecked.length, existsSync(root.imports)]).toEqual([2, false]);
+});
+
+it("is named by the error of a create whose object exists", async () => {
+  const root = await lostState({ "main.tf": role("a") + block("queue", "jobs", { name: '"jobs"' }) });
+  const { diagnostics } = await root.library.apply().catch((error) => error);
+  const advised = diagnostics.filter((each) => JSON.stringify(each).includes("landform adopt -write"));
+  expect([diagnostics.length, advised.map(({ address }) => address)]).toEqual([2, ["acme_role.a"]]);
+});

@@ -1,0 +1,52 @@
+import { type AbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { type Value, withoutMarksDeep } from "@landform/cty";
+import { confidentialTexts } from "@landform/hcl";
+import { isPlainWord, type Leaves, leavesOf, type Plan } from "@landform/plan";
+import { dataOf, stringsIn } from "../data.js";
+import type { ImportSource, ReadObject } from "../objects/read-object.js";
+
+/** An object that the plan would create. */
+export interface Creation {
+  readonly address: string;
+  readonly type: string;
+  readonly provider: AbsProviderConfig;
+  /** With its marks. Importing another object can make more of it known. */
+  readonly planned: Value;
+  readonly leaves: Leaves;
+}
+
+/** An existing object that a creation might import instead. */
+export interface Pair {
+  readonly creation: Creation;
+  readonly object: ReadObject;
+  /** What the provider calls the object. */
+  readonly name: string;
+}
+
+export function creationsIn({ changes }: Plan): readonly Creation[] {
+  return changes
+    .filter(({ change }) => change.action === "create")
+    .map(({ address, provider, change: { after } }) => ({
+      address: formatAbsResourceInstance(address),
+      type: address.resource.type,
+      provider,
+      planned: after,
+      leaves: leavesOf(after),
+    }));
+}
+
+/** Equal for one object, however it was found. */
+export function objectKey(type: string, identity: Value | undefined, source?: ImportSource): string {
+  return JSON.stringify([type, identity ? dataOf(identity) : source && textsOf(source)]);
+}
+
+export function textsOf(source: ImportSource): readonly string[] {
+  return "id" in source ? [source.id] : stringsIn(dataOf(withoutMarksDeep(source.identity).value));
+}
+
+/** Whether `text` repeats a sensitive argument of the creation. */
+export function holdsSecretOf({ planned }: Creation, text: string): boolean {
+  return confidentialTexts(planned).some(
+    (secret) => secret === text || (secret !== "" && !isPlainWord(secret) && text.includes(secret)),
+  );
+}

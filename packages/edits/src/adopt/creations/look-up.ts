@@ -1,0 +1,179 @@
+import { asList, asMap, asString, containsMarked, type Value } from "@landform/cty";
+import { type ConfiguredProvider, formatIdentity, identityFromArguments } from "@landform/engine";
+import { leavesOf } from "@landform/plan";
+import type { BlockSchema } from "@landform/schema";
+import { ImportSources } from "../objects/import-block.js";
+import { TypeLists } from "../objects/list-all.js";
+import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
+import { firstError, type ReadObject, readObject, type Unread } from "../objects/read-object.js";
+import type { AdoptSession } from "../session.js";
+import { type Creation, holdsSecretOf, objectKey, type Pair, textsOf } from "./creation.js";
+import { likeness, type Profile, profileOf } from "./likeness.js";
+
+/** What a provider can tell about one creation. */
+export type Finding =
+  /** The arguments give an identity, and this object has it. */
+  | { readonly kind: "identified"; readonly pair: Pair }
+  /** These objects match equally well. A higher `score` is a better match. */
+  | { readonly kind: "matches"; readonly pairs: readonly Pair[]; readonly count: number; readonly score: number }
+  /** The object exists, but must not be imported. */
+  | { readonly kind: "refused"; readonly name: string; readonly reason: string }
+  | { readonly kind: "unchecked"; readonly reason: string }
+  | { readonly kind: "new" };
+
+interface Listed {
+  readonly key: string;
+  readonly name: string;
+  readonly identity: Value;
+  readonly value: Value;
+  readonly profile: Profile;
+}
+
+/** The unmanaged objects of a type, or why they are not known. */
+export type Listing = readonly Listed[] | string;
+
+export interface LookUpContext {
+  readonly session: AdoptSession;
+  readonly provider: ConfiguredProvider;
+  readonly managed: ManagedObjects;
+  /** By type. They outlast a round. */
+  readonly listings: Map<string, Promise<Listing>>;
+  /** The `objectKey` of each object that has a block by now. */
+  readonly taken: ReadonlySet<string>;
+}
+
+/** Of many equal matches, this many are read and shown. */
+const mostMatches = 5;
+
+/** Looks for the objects of one provider configuration's creations. */
+export class LookUp {
+  readonly #context: LookUpContext;
+  readonly #sources: ImportSources;
+  readonly #lists: TypeLists;
+
+  constructor(context: LookUpContext) {
+    const { provider, session } = context;
+    this.#context = context;
+    this.#sources = new ImportSources(provider, session.project.dialect);
+    this.#lists = new TypeLists(provider, session.root.signal);
+  }
+
+  /** Undefined if the arguments do not give the identity. */
+  async byIdentity(creation: Creation): Promise<Finding | undefined> {
+    const schema = this.#context.provider.schemas.identities.get(creation.type);
+    const identity = schema && identityFromArguments(schema, creation.planned);
+    if (identity === undefined) return undefined;
+    if (containsMarked(identity)) return { kind: "unchecked", reason: "the identity is sensitive" };
+    const read = await this.#read(creation.type, { identity });
+    if (read.kind !== "read") return read.kind === "missing" ? { kind: "new" } : unchecked(read);
+    const found = await this.#sources.find(creation.type, read.identity ?? identity, read.value);
+    const name = found.kind === "read" && "id" in found.source ? found.source.id : formatIdentity(identity);
+    if (found.kind !== "read") return { kind: "refused", name, reason: found.reason };
+    const pair = { creation, object: found, name };
+    return this.#objection(pair) ?? { kind: "identified", pair };
+  }
+
+  /** For a creation whose identity is not known. */
+  async byLikeness(creation: Creation): Promise<Finding> {
+    const { listings, provider, taken } = this.#context;
+    const { type } = creation;
+    if (!this.#lists.canList(type)) return this.#byArgument(creation);
+    if (!listings.has(type)) listings.set(type, this.#list(type));
+    const listing = (await listings.get(type)) ?? [];
+    if (typeof listing === "string") return { kind: "unchecked", reason: listing };
+    const parts = [...(provider.schemas.identities.get(type)?.attributes ?? [])];
+    const scope = new Set(parts.flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : name)));
+    const planned = profileOf(creation.leaves);
+    const scores = listing.map(({ key, profile }) => (taken.has(key) ? 0 : likeness(planned, profile, scope)));
+    const score = scores.reduce((highest, each) => Math.max(highest, each), 0);
+    if (score === 0) return { kind: "new" };
+    const best = listing.filter((_, index) => scores[index] === score);
+    const pairs: Pair[] = [];
+    for (const { identity, value, name } of best.slice(0, mostMatches)) {
+      const object = await this.#sources.find(type, identity, value);
+      if (object.kind !== "read") return unchecked(object);
+      const objection = this.#objection({ creation, object, name });
+      if (objection !== undefined) return objection;
+      pairs.push({ creation, object, name });
+    }
+    return { kind: "matches", pairs, count: best.length, score };
+  }
+
+  /** The ID of many objects is one of their arguments. That is a guess, so finding nothing does not prove the object new. */
+  async #byArgument(creation: Creation): Promise<Finding> {
+    const schema = this.#context.provider.schemas.resourceTypes.get(creation.type)?.block;
+    const planned = profileOf(creation.leaves);
+    for (const id of schema ? possibleIds(schema, creation.planned) : []) {
+      const object = await this.#read(creation.type, { id });
+      if (object.kind !== "read") continue;
+      const profile = profileOf(leavesOf(object.value));
+      const hasArgument = [...planned.texts].some(
+        ([path, text]) => text === id.toLowerCase() && profile.texts.get(path) === text,
+      );
+      if (!hasArgument) continue;
+      const pair = { creation, object, name: id };
+      return this.#objection(pair) ?? { kind: "matches", pairs: [pair], count: 1, score: 1 };
+    }
+    return { kind: "unchecked", reason: "the provider cannot list this type" };
+  }
+
+  async #list(type: string): Promise<Listing> {
+    const { value: listed, diagnostics } = await this.#lists.list(type);
+    const problem = firstError(diagnostics);
+    if (problem !== undefined) return `the list fails: ${problem}`;
+    const unmanaged: Listed[] = [];
+    for (const { identity, displayName, value: sent } of listed) {
+      const read = sent === undefined ? await this.#read(type, { identity }) : undefined;
+      const value = read?.kind === "read" ? read.value : sent;
+      if (value === undefined || this.#context.managed.find({ type, identity, value }) !== undefined) continue;
+      const name = displayName || formatIdentity(identity);
+      unmanaged.push({ key: objectKey(type, identity), name, identity, value, profile: profileOf(leavesOf(value)) });
+    }
+    return unmanaged;
+  }
+
+  #objection({ creation, object, name }: Pair): Finding | undefined {
+    if ([name, ...textsOf(object.source)].some((text) => holdsSecretOf(creation, text)))
+      return {
+        kind: "refused",
+        name: "(sensitive value)",
+        reason: "its ID is sensitive. Import it with an expression",
+      };
+    if (this.#context.taken.has(objectKey(object.type, object.identity, object.source)))
+      return { kind: "refused", name, reason: "another block describes the same object" };
+    const manager = this.#context.managed.find(object);
+    if (manager === undefined) return undefined;
+    const advice = manager.config === undefined ? '. If it was moved, run "landform moves"' : "";
+    return { kind: "refused", name, reason: `it is ${formatManaged(manager)} already${advice}` };
+  }
+
+  #read(type: string, source: ReadObject["source"]): Promise<ReadObject | Unread> {
+    return readObject(this.#context.provider, type, source, this.#context.session.project.dialect);
+  }
+}
+
+function unchecked({ reason }: Unread): Finding {
+  return { kind: "unchecked", reason };
+}
+
+/**
+ * The strings that may name an object: required arguments, and optional ones that the provider would otherwise make up. They
+ * are also taken from a required block, such as `metadata`.
+ */
+function possibleIds(schema: BlockSchema, planned: Value): readonly string[] {
+  if (planned.kind !== "known") return [];
+  const members = asMap(planned);
+  const own = [...schema.attributes].flatMap(([name, { required, optional, computed }]) => {
+    const value = members.get(name);
+    const isNaming = required || (optional && computed);
+    return isNaming && value?.kind === "known" && value.type.kind === "string" && !containsMarked(value)
+      ? [asString(value)]
+      : [];
+  });
+  const nested = [...schema.blockTypes].flatMap(([name, { block, nesting, minItems, maxItems }]) => {
+    const list = members.get(name);
+    const isOne = nesting === "list" && minItems === 1 && maxItems === 1 && list?.kind === "known";
+    return isOne && !containsMarked(list) ? asList(list).flatMap((each) => possibleIds(block, each)) : [];
+  });
+  return [...new Set([...own, ...nested])].filter((text) => /^\S+$/.test(text));
+}
