@@ -21,14 +21,17 @@ describe("the module lock file", () => {
   });
 
   it.each([
-    { text: "format_version = 2\nother {}\n", want: "has format 2" },
+    { text: "format_version = 2\nother {}\n", end: "", want: "has format 2" },
     { text: `<<<<<<< HEAD\n${block}`, want: ".landform.lock.hcl:1: " },
+    { text: "", end: "", want: '"format_version"' },
     { text: block + block, want: ":5: Duplicate block" },
     { text: block.replace("m1:", "h1:"), want: ':3: Invalid value. "hash" must be' },
     { text: block.replace("}", 'commit = "--help"\n}'), want: '"commit" must be a whole commit ID' },
     { text: 'module "a" {\n  source = "x"\n}\n', want: "Missing required argument" },
-  ])("refuses a file with: $want", ({ text, want }) => {
-    expect(parseModuleLocks(Buffer.from(text)).diagnostics).toMatchObject([{ detail: expect.stringContaining(want) }]);
+  ])("refuses a file with: $want", ({ text, want, end = "format_version = 1\n" }) => {
+    expect(parseModuleLocks(Buffer.from(`${text}${end}`)).diagnostics).toMatchObject([
+      { detail: expect.stringContaining(want) },
+    ]);
   });
 
   it.each([

@@ -69,7 +69,8 @@ export async function readModuleLocks(
   }
 }
 
-const versionSchema = { attributes: [{ name: "format_version" }], blocks: [] };
+/** A file that has lost its content must not pass for one without locks. */
+const versionSchema = { attributes: [{ name: "format_version", required: true }], blocks: [] };
 const fileSchema = {
   ...versionSchema,
   blocks: [
@@ -92,7 +93,7 @@ export function parseModuleLocks(content: Uint8Array): WithDiagnostics<ModuleLoc
   const { value: body, diagnostics } = parseFile(content, moduleLocksName, false);
   diags.addAll(diagnostics);
   const written = partialContentOf(body, versionSchema, diags).content.attributes.get("format_version");
-  const version = textOf(written, /^\d+$/, "a number", diags) ?? formatVersion;
+  const version = textOf(written, /^\d+$/, "a number", diags);
   if (!diags.hasErrors && version !== formatVersion) {
     const detail = `${moduleLocksName} has format ${version}, and this release of landform reads format ${formatVersion}. Install a newer release.`;
     return { value: new Map(), diagnostics: [{ severity: "error", summary: "Unsupported module lock file", detail }] };
