@@ -65,7 +65,7 @@ async function runCommand(
   help: boolean,
   context: CommandContext,
 ): Promise<number> {
-  const all = await allRootsCommand(name, args);
+  const all = await allRootsCommand(name, args, (inner, own) => runCommand(entry, name, own, false, inner));
   const command = all ?? withSharedOptions(await entry.load(), name, context.dialect);
   const asksHelp = help || args.some((argument) => /^--?(help|h)$/.test(argument));
   if (asksHelp) {

@@ -28,15 +28,19 @@ export function withSharedOptions(command: Command, name: string, dialect: Diale
 }
 
 /** With `-all` in `args`, the command for many roots. The bundle of the usual command is then not loaded. */
-export async function allRootsCommand(name: string, args: readonly string[]): Promise<Command | undefined> {
+export async function allRootsCommand(
+  name: string,
+  args: readonly string[],
+  runHere: Command["run"],
+): Promise<Command | undefined> {
   if (!withAllRoots.test(name) || takeSwitch(args, "all").value !== true) return undefined;
-  const { usage, run } = (await import("./groups/all-roots.js")).commandForAllRoots(name);
+  const { usage, run } = (await import("./groups/all-roots.js")).commandForAllRoots(name, runHere);
   const plain = allRoots.wrap(run, name);
   return { usage, run: showingValues.test(name) ? showSensitive.wrap(plain, name) : plain };
 }
 
 const withAllRoots =
-  /^(?:init|validate|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|fmt|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {

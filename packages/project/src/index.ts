@@ -93,6 +93,7 @@ export {
   encodeProjectPlan,
   type OpenedPlan,
   openPlanFile,
+  readPlanRecord,
   writePlanBytes,
   writeProjectPlan,
 } from "./plan/plan-files.js";

@@ -19,6 +19,7 @@ export {
   type ModuleFetcher,
   type Root,
   type RootSet,
+  type RootStage,
   type RootsRun,
   rootError,
 } from "./root.js";
@@ -45,12 +46,17 @@ export {
 export { includeRemoved } from "./run/include-removed.js";
 export { initUsableRoots } from "./run/init-usable-roots.js";
 export { lockRootModules } from "./run/lock-modules.js";
+export { openOwnPlans } from "./run/open-own-plans.js";
+export { type OwnPlanFiles, planFileOf } from "./run/own-plan-files.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
 export { missingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
-export { encodeRootsPlan, openRootsPlan } from "./run/saved-roots-plan.js";
+export { OwnPlanSaver } from "./run/save-own-plans.js";
+export { encodeRootsPlan, isRootsPlanFile, openRootsPlan } from "./run/saved-roots-plan.js";
 export { withUpstreamSecrets } from "./run/shown-outputs.js";
 export { concealingOptions } from "./secrets/other-states.js";
+export type { Component, Components } from "./select/find-components.js";
+export { findComponents, validateComponents } from "./select/on-demand.js";
 export { splitRootAddress } from "./select/root-addresses.js";
 export {
   affectedRoots,

@@ -2,7 +2,7 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
 import type { OpenRound } from "@landform/project/watch";
-import type { StackComponent, Unit, UnitSource } from "@landform/terragrunt";
+import type { Filter, StackComponent, Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
 import type { ModuleFetcher, Root, RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
@@ -19,6 +19,8 @@ export interface UnitCommand {
   readonly print: (directory: string | undefined, text: string) => void;
   /** `false` keeps units from being initialized when they need it. */
   readonly initializes?: boolean;
+  /** The command's filters. They decide which stacks are generated, and which units outside the directory are read. */
+  readonly filters?: readonly Filter[] | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -51,6 +53,10 @@ export interface RootUnit extends UnitCommands {
   readonly paths: readonly string[];
   /** Gets it ready for a series of plans, with the stored outputs of its dependencies. */
   readonly rounds: () => OpenRound;
+  /** The files that its Terragrunt configuration reads, as absolute paths. */
+  readonly reading: () => readonly string[];
+  /** The plan file that its `extra_arguments` give this command, as far as they are known. The path is absolute. */
+  readonly planFile?: string | undefined;
   /** An `exclude` block keeps it out of this command. */
   readonly isExcluded: boolean;
   /** Undefined once the working copy is ready. Until then, the errors that have kept it from being prepared, if any. */
@@ -97,12 +103,17 @@ export interface RootUnit extends UnitCommands {
    * Evaluate the unit with the applied outputs, and call `apply` between its hooks. Undefined if an error came first.
    */
   readonly apply: <T>(
-    planned: PlanToReview,
+    planned: PlanToApply,
     applied: (name: string) => Outputs | undefined,
     run: RootsRun,
     apply: (resolved: ReadonlyMap<string, Value>, run: RootsRun, links: readonly RootLink[]) => Promise<T>,
     diags: DiagnosticList,
   ) => Promise<T | undefined>;
+}
+
+export interface PlanToApply extends PlanToReview {
+  /** The plan was saved by itself, so the plans of its dependencies may be from another run. */
+  readonly isSavedAlone?: boolean;
 }
 
 export interface UnitSketch extends Pick<LoadedRoot, "project" | "inputs" | "isPartial" | "location"> {

@@ -102,6 +102,9 @@ export interface ModuleFetcher {
   fetchSource?(source: UnitSource, hosts: ServiceHostsOptions): Promise<string | undefined>;
 }
 
+/** `excluded`: by `skip` or an `exclude` block. `done`: applied, or through a command that does not plan. */
+export type RootStage = "selected" | "excluded" | "started" | "skipped" | "planned" | "done";
+
 /** How an operation on many roots runs, and where it reports. */
 export interface RootsRun {
   /** Receives diagnostics as they occur. `root` is undefined for those about the whole set. */
@@ -129,6 +132,10 @@ export interface RootsRun {
   readonly onLeftOut?: (reason: string) => void;
   /** The dependents of a root that fails are still planned and applied, with the outputs that its state has. */
   readonly continuesAfterFailure?: boolean;
+  /** After a root has failed, no further root starts. */
+  readonly failsFast?: boolean;
+  /** Receives how far each root has come. Failures arrive in `report`. `cause` is the root that has kept it from running. */
+  readonly onStage?: (root: string, stage: RootStage, cause?: string) => void;
   /** The maximum number of concurrent roots, which also bounds the number of provider processes. */
   readonly rootParallelism: number;
 }

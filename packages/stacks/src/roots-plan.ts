@@ -1,8 +1,8 @@
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, shape } from "@landform/diagnostics";
 import { isApplyable, type PlanMode } from "@landform/plan";
 import type { PausedRun, PlanToReview } from "@landform/project";
 import type { Transfer } from "./root-move.js";
-import type { RootUnit } from "./root-unit.js";
+import type { PlanToApply, RootUnit } from "./root-unit.js";
 
 /** The plans of many roots, in dependency order. */
 export interface RootsPlan {
@@ -50,7 +50,7 @@ export interface RootPlan {
    */
   readonly links: RootLink[];
   /** The plan to apply. Set if the status is `planned` or `partial`, and if a policy has denied it. */
-  readonly content?: PlanToReview;
+  readonly content?: PlanToApply;
   /** The run that applies `content`. Set once the policies have passed it. */
   readonly paused?: PausedRun | undefined;
   /** What reviewers see: `content`, or for a waiting root a preview in which all changes are deferred. */
@@ -91,6 +91,17 @@ export type RootLink = {
       readonly hasPlainKeys?: boolean;
     }
 );
+
+/** Validates a link that has been read from a file. */
+export function isRootLink(link: unknown): link is RootLink {
+  const { text, list, object, oneOf, optional, either } = shape;
+  const outputs = { secretOutputs: optional(list(text)), nullOutputs: optional(list(object({ name: text }))) };
+  const hasKind = either(
+    object({ kind: oneOf("remoteState"), address: text }),
+    object({ kind: oneOf("variable"), variable: text, output: text }),
+  );
+  return object({ root: text, ...outputs })(link) && hasKind(link);
+}
 
 export function isUnfinished({ status }: Pick<RootPlan, "status">): boolean {
   return status === "partial" || status === "waiting";

@@ -4,10 +4,11 @@ export const needInput: readonly string[] = ["apply", "import", "init", "plan", 
 
 /** The options whose value may be the next word. */
 const takesValue =
-  /^-(?:backend-config|backup|changed-since|exclude|from-module|generate-config-out|id|lock-timeout|out|parallelism|plugin-dir|policy|replace|root|root-parallelism|state|state-out|target|var|var-file)$/;
+  /^-(?:backend-config|backup|changed-since|exclude|filter|from-module|generate-config-out|id|json-out-dir|lock-timeout|out|out-dir|parallelism|plan|plugin-dir|policy|replace|report-file|report-format|root|root-parallelism|json-into|lint|module|deprecation|state|state-out|target-file|exclude-file|invoke|target|var|var-file)$/;
 
-/** The options that select units. Like Terragrunt's own options for that, they are not passed on. */
-const selectsUnits = /^-(?:all|changed-since|root|root-parallelism|with-dependencies|with-dependents)(?:=|$)/;
+/** The options of a run on many units. Like Terragrunt's own options, they are not passed on. */
+const selectsUnits =
+  /^-(?:all|changed-since|each|fail-fast|filter|(?:json-)?out-dir|report-file|report-format|root|root-parallelism|with-dependencies|with-dependents)(?:=|$)/;
 
 const hasSubcommands = /^(?:env|metadata|providers|state|workspace)$/;
 
@@ -19,13 +20,7 @@ export function commandLine({
 }: Pick<ReaderOptions, "command" | "args" | "startDirectory">): readonly string[] {
   const rest = [...args];
   const subcommand = hasSubcommands.test(command) && !rest[0]?.startsWith("-") ? rest.splice(0, 1) : [];
-  const options: (readonly [string, ...string[]])[] = [];
-  const operands: string[] = [];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const option = word.replace(/^--/, "-");
-    if (word.startsWith("-")) options.push([option, ...rest.splice(0, takesValue.test(option) ? 1 : 0)]);
-    else operands.push(word);
-  }
+  const { options, operands } = splitArguments(rest);
   // In one unit, Terragrunt moves -no-color to the end. With `run --all`, it adds the options that turn off prompts.
   const given =
     startDirectory === undefined
@@ -36,4 +31,29 @@ export function commandLine({
     ...(needInput.includes(command) ? ["-input=false"] : []),
   ].filter((added) => startDirectory !== undefined && !given.some(([option]) => option === added));
   return [command, ...subcommand, ...given.flat(), ...unasked, ...operands];
+}
+
+/** The arguments of a command on many units that are meant for each unit. */
+export function passedArguments(args: readonly string[]): readonly string[] {
+  const { options, operands } = splitArguments(args);
+  return [...options.filter(([option]) => !selectsUnits.test(option)).flat(), ...operands];
+}
+
+/** The options first, as Terragrunt passes them on. */
+export function operandsLast(args: readonly string[]): readonly string[] {
+  const { options, operands } = splitArguments(args);
+  return args.includes("--") ? args : [...options.flat(), ...operands];
+}
+
+/** Each option has one hyphen, and comes with its value if that is the next word. */
+function splitArguments(args: readonly string[]) {
+  const rest = [...args];
+  const options: (readonly [string, ...string[]])[] = [];
+  const operands: string[] = [];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const option = word.replace(/^--/, "-");
+    if (word.startsWith("-")) options.push([option, ...rest.splice(0, takesValue.test(option) ? 1 : 0)]);
+    else operands.push(word);
+  }
+  return { options, operands };
 }

@@ -2,12 +2,22 @@
 
 export { type AssumedCredentials, assumeUnitRole } from "./aws-identity.js";
 export { languageRelease, laterFunctions } from "./built-ins.js";
+export { operandsLast, passedArguments } from "./command-line.js";
 export { blockTypesIn } from "./config-file.js";
+export {
+  addsByEdges,
+  applyFilters,
+  type Filterable,
+  isExternal,
+  relativePath,
+  selectsStack,
+} from "./filters/apply-filters.js";
+export { type Filter, type FilterTerm, parseFilter } from "./filters/parse-filter.js";
 export { ownFunctionNames } from "./functions.js";
 export { generationOf } from "./generated-files.js";
 export { inputText, partlyKnownInput } from "./input-text.js";
 export { type BlockType, language, removedFields, stackFileName, valuesFileName } from "./language.js";
-export { isOptionOn, isOptionSet } from "./option-variables.js";
+export { isOptionOn, isOptionSet, withPresentNames } from "./option-variables.js";
 export { unknownVariable } from "./partial-text.js";
 export { pinsReleaseBefore } from "./pinned-release.js";
 export { membersOf } from "./section.js";

@@ -9,12 +9,24 @@ import { unitError } from "./section.js";
 const refused: readonly (readonly [RegExp, string])[] = [
   [/^(?:ALL|GRAPH(?:_ROOT)?)$/, "use -all and -with-dependents"],
   [/^(?:CONFIG|WORKING_DIR)$/, "use -chdir"],
-  [/^(?:FILTERS?(?:_FILE|_AFFECTED)?|EXCLUDES_FILE|(?:MODULES|UNITS)_THAT_INCLUDE)$/, "use -root or -changed-since"],
-  [/^(?:QUEUE_)?(?:(?:IN|EX)CLUDE_DIR|INCLUDE_(?:EXTERNAL\w*|UNITS_READING))$/, "use -root or -with-dependencies"],
-  [/^(?:JSON_)?OUT_DIR$/, "use plan -all with -out or -json"],
-  [/^REPORT_(?:FILE|FORMAT|SCHEMA_FILE)$/, "use -summary"],
-  [/^(?:AUTH_PROVIDER_CMD|INPUTS_DEBUG|DESTROY_DEPENDENCIES_CHECK|FAIL_FAST)$/, ""],
-  [/^(?:QUEUE_IGNORE_DAG_ORDER|IGNORE_DEPENDENCY_ORDER|STRICT_(?:MODE|CONTROL)|EXPERIMENT(?:_MODE|AL_ENGINE)?)$/, ""],
+  [/^FILTER(?:_AFFECTED)?$/, "use -all with -filter"],
+  [/^REPORT_SCHEMA_FILE$/, ""],
+  [/^(?:AUTH_PROVIDER_CMD|INPUTS_DEBUG|DESTROY_DEPENDENCIES_CHECK)$/, ""],
+  [/^(?:QUEUE_IGNORE_DAG_ORDER|IGNORE_DEPENDENCY_ORDER|STRICT_(?:MODE|CONTROL)|EXPERIMENT(?:AL_ENGINE)?)$/, ""],
+];
+
+/**
+ * These change only a run on many units. Terragrunt's form of such a command turns most of them into our options, so
+ * they remain only beside `-all`.
+ */
+const refusedForMany: typeof refused = [
+  [/^(?:FILTERS_FILE|(?:QUEUE_)?EXCLUDES_FILE|(?:MODULES|UNITS)_THAT_INCLUDE)$/, "use -filter"],
+  [/^(?:QUEUE_)?(?:(?:IN|EX)CLUDE_DIR|INCLUDE_(?:EXTERNAL\w*|UNITS_READING))$/, "use -filter"],
+  [/^(?:JSON_)?OUT_DIR$/, "use -out-dir or -json-out-dir"],
+  [/^REPORT_(?:FILE|FORMAT)$/, "use -report-file"],
+  [/^FAIL_FAST$/, "use -fail-fast"],
+  // One experiment finds units behind symbolic links. The syntax of the others is refused where it is used.
+  [/^EXPERIMENT_MODE$/, ""],
 ];
 
 /** These are part of Terragrunt 1.0, but scripts still ask for them. */
@@ -33,12 +45,24 @@ const renamed: Readonly<Record<string, string>> = {
   TERRAGRUNT_IAM_ASSUME_ROLE_SESSION_NAME: "TG_IAM_ASSUME_ROLE_SESSION_NAME",
   TERRAGRUNT_IAM_WEB_IDENTITY_TOKEN: "TG_IAM_ASSUME_ROLE_WEB_IDENTITY_TOKEN",
   TERRAGRUNT_IAM_ASSUME_ROLE_WEB_IDENTITY_TOKEN: "TG_IAM_ASSUME_ROLE_WEB_IDENTITY_TOKEN",
-  TERRAGRUNT_AUTO_INIT: "TG_NO_AUTO_INIT",
   TERRAGRUNT_NO_AUTO_INIT: "TG_NO_AUTO_INIT",
-  TERRAGRUNT_AUTO_RETRY: "TG_NO_AUTO_RETRY",
   TERRAGRUNT_NO_AUTO_RETRY: "TG_NO_AUTO_RETRY",
+};
+
+/** Former variables whose successors take other values. */
+const replaced: Readonly<Record<string, string>> = {
+  TERRAGRUNT_AUTO_INIT: "TG_NO_AUTO_INIT",
+  TERRAGRUNT_AUTO_RETRY: "TG_NO_AUTO_RETRY",
   TERRAGRUNT_DEBUG: "TF_LOG",
 };
+
+/** `env` with the value of each former variable under its present name too, unless that is set. */
+export function withPresentNames(env: Environment): Environment {
+  const added = Object.entries(renamed).flatMap(([former, name]) =>
+    env[former] && !env[name] ? [[name, env[former]] as const] : [],
+  );
+  return { ...env, ...Object.fromEntries(added) };
+}
 
 /** Whether the variable of an option has a value that is not false. */
 export function isOptionSet(value: string | undefined): boolean {
@@ -58,13 +82,16 @@ export function isOptionOn(env: Environment, name: keyof typeof formerSwitches):
 }
 
 /** An error for each option in `env` that would change a run of Terragrunt, and that we do not honour. */
-export function refusedOptions(env: Environment): readonly Diagnostic[] {
+export function refusedOptions(env: Environment, isForMany: boolean): readonly Diagnostic[] {
+  const rules = isForMany ? [...refused, ...refusedForMany] : refused;
   return Object.entries(env).flatMap(([name, value]) => {
     const option = /^(?:TG|TERRAGRUNT)_(\w+)$/.exec(name)?.[1];
     if (option === undefined || !value) return [];
     if (option === "EXPERIMENT" && value.split(",").every((each) => completedExperiments.test(each))) return [];
-    const rule = isOptionSet(value) ? refused.find(([pattern]) => pattern.test(option)) : undefined;
-    const advice = renamed[name] ? `use ${renamed[name]}` : rule?.[1];
+    const rule = isOptionSet(value) ? rules.find(([pattern]) => pattern.test(option)) : undefined;
+    const present = renamed[name];
+    const successor = present && !env[present] ? present : replaced[name];
+    const advice = successor ? `use ${successor}` : rule?.[1];
     if (advice === undefined) return [];
     const flag = name.startsWith("TG_") ? ` or --${option.toLowerCase().replaceAll("_", "-")}` : "";
     const detail = `landform does not support ${name}${flag}. Remove it, ${advice ? `and ${advice}` : "or run Terragrunt"}.`;

@@ -71,7 +71,7 @@ export class UnitReader {
 
   constructor(options: ReaderOptions) {
     this.#options = options;
-    this.#refusedOptions = refusedOptions(options.env);
+    this.#refusedOptions = refusedOptions(options.env, options.startDirectory !== undefined);
   }
 
   /** A reader of other contents of the files. It starts no program again that this one has started. */
@@ -93,6 +93,12 @@ export class UnitReader {
   async includedBy(file: string, { isOffline = false } = {}): Promise<readonly string[]> {
     const { value } = await this.#settle(file, { isOffline }, ({ includes }) => includes);
     return value?.map((each) => each.file.path) ?? [];
+  }
+
+  /** The same files by the labels of their `include` blocks. No program starts. */
+  async includesByLabel(file: string): Promise<ReadonlyMap<string, string>> {
+    const { value = [] } = await this.#settle(file, { isOffline: true }, ({ includes }) => includes);
+    return new Map(value.map((each) => [each.label, each.file.path]));
   }
 
   /** Read the unit whose configuration is at the absolute path `file`. Undefined after errors. */

@@ -21,6 +21,17 @@ import type { Command } from "../command.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
+import {
+  eachOption,
+  openOwn,
+  outDirOption,
+  ownPlanFiles,
+  ownPlanFlags,
+  planTargets,
+  refuseWithSavedPlan,
+  savingFlags,
+  unitsNamePlans,
+} from "./own-plans.js";
 import { rootList } from "./root-listeners.js";
 import { type RootsJob, rootsCommand, selectionFlags } from "./roots-command.js";
 import {
@@ -49,12 +60,7 @@ export async function planSelected({ context, set, selection, run, say }: Job, o
 
 /** Undefined after errors, which have been shown. */
 export async function openSaved({ context, set, selection, run, given }: Job, file: string, use: "show" | "apply") {
-  const refuse = (name: string): undefined =>
-    void reportError(
-      context,
-      "Invalid argument",
-      `-${name} cannot change a saved plan. Remove it, or create a new plan.`,
-    );
+  const refuse = (name: string): undefined => refuseWithSavedPlan(context, name);
   const ignored = [...selectionFlags, ...declaredFlagNames(({ step }) => step === "plan")].filter((name) =>
     given.has(name),
   );
@@ -72,6 +78,9 @@ export const plan = rootsCommand({
   summary: "Plan every root with the planned outputs of the roots that it depends on",
   options: [
     { flag: "-out=FILE", text: "Save the plans of all roots to one file, for apply -all." },
+    { flag: "-each", text: "Make -out save an ordinary plan in the working directory of each root." },
+    { flag: "-out-dir=DIR", text: "Save an ordinary plan for each root, as DIR/ROOT/tfplan.tfplan." },
+    { flag: "-json-out-dir=DIR", text: "Write the plan of each root as JSON, to DIR/ROOT/tfplan.json." },
     {
       flag: "-detailed-exitcode",
       text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
@@ -83,7 +92,7 @@ export const plan = rootsCommand({
   flags: {
     ...policyFlag,
     ...formatFlags,
-    out: flag.optionalString(),
+    ...savingFlags,
     "detailed-exitcode": flag.bool(),
     explain: flag.bool(),
   },
@@ -92,19 +101,22 @@ export const plan = rootsCommand({
   printsDocument: isDocument,
   async run(job) {
     const { context, flags, run, say } = job;
+    const targets = await planTargets(job, flags);
+    if (targets === undefined) return 1;
+    const { saver, oneFile } = targets;
     const policies = await loadPolicies(context, flags.policy);
-    const planned = policies && (await planSelected(job, { policies }))?.first;
+    const planned = policies && (await planSelected(job, { policies, saver }))?.first;
     if (planned === undefined) return 1;
     const hasFailed = planned.roots.some(isUnplanned);
     const explanations = flags.explain && !hasFailed ? await explainRoots(planned) : undefined;
     await showRootsPlan(job, planned, formatOf(flags), explanations);
     if (hasFailed) return 1;
-    if (flags.out !== undefined) {
+    if (oneFile !== undefined) {
       const { value, diagnostics } = await encodeRootsPlan(planned);
-      const problems = value === undefined ? diagnostics : await writePlanBytes(value, flags.out);
+      const problems = value === undefined ? diagnostics : await writePlanBytes(value, oneFile);
       run.report(undefined, problems);
       if (hasErrors(problems)) return 1;
-      say(`\nSaved the plan. To apply it, run: ${context.program} apply -all ${JSON.stringify(flags.out)}\n`);
+      say(`\nSaved the plan. To apply it, run: ${context.program} apply -all ${JSON.stringify(oneFile)}\n`);
     }
     return flags["detailed-exitcode"] && planned.roots.some(hasChanges) ? 2 : 0;
   },
@@ -116,10 +128,11 @@ function applyCommand(name: "apply" | "destroy"): Command {
     summary: name === "apply" ? "Apply every root in dependency order" : "Destroy every root, dependents first",
     options: [
       { flag: "-auto-approve", text: "Do not ask for approval, in any round." },
+      ...(name === "apply" ? [eachOption, outDirOption] : []),
       ...formatOptions.slice(0, 1),
       policyOption,
     ],
-    flags: { ...policyFlag, "auto-approve": flag.bool(), summary: flag.bool() },
+    flags: { ...policyFlag, ...ownPlanFlags, "auto-approve": flag.bool(), summary: flag.bool() },
     runs: "apply",
     mostArguments: name === "apply" ? 1 : 0,
     async run(job) {
@@ -130,11 +143,15 @@ function applyCommand(name: "apply" | "destroy"): Command {
         return reportError(context, "Invalid argument", `-${modeFlag} is an option of plan and apply. Remove it.`);
       const policies = await loadPolicies(context, flags.policy);
       if (policies === undefined) return 1;
-      const fresh =
-        file === undefined
-          ? await planSelected(job, { policies, ...(name === "destroy" && { mode: name }) })
-          : undefined;
-      const first = file === undefined ? fresh?.first : await openSaved(job, file, "apply");
+      if (name === "destroy" && flags["out-dir"])
+        return reportError(context, "Invalid argument", "A saved plan already says what to do. Apply it with apply.");
+      const own =
+        (await ownPlanFiles(flags, file)) ?? (file === undefined && (await unitsNamePlans(job)) ? {} : undefined);
+      const openPlans = own ? () => openOwn(job, own) : file !== undefined && (() => openSaved(job, file, "apply"));
+      const fresh = openPlans
+        ? undefined
+        : await planSelected(job, { policies, ...(name === "destroy" && { mode: name }) });
+      const first = openPlans ? await openPlans() : fresh?.first;
       if (first === undefined) return 1;
       const onPlan = async (planned: RootsPlan): Promise<void> => {
         if (fresh !== undefined || flags.summary) await showRootsPlan(job, planned, flags.summary ? "summary" : "text");

@@ -9,16 +9,20 @@ import {
   initRoots,
   isUnplanned,
   outputsOfRoots,
+  planFileOf,
   type RootsPlan,
   selectRoots,
   validateRoots,
   withUpstreamSecrets,
 } from "@landform/stacks";
 import { flag } from "../arguments/flags.js";
+import type { Command } from "../command.js";
 import { reportError } from "../views/report.js";
 import { showHidingNote } from "../views/show-state.js";
 import { addressesIn, similarAddress } from "../views/similar-address.js";
 import { openSaved, planSelected } from "./change-commands.js";
+import { inEachDirectory } from "./in-each-directory.js";
+import { eachOption, outDirOption, ownPlanFiles, ownPlanFlags } from "./own-plans.js";
 import { rootList } from "./root-listeners.js";
 import { type RootsJob, rootsCommand } from "./roots-command.js";
 import { explanationsText, formatFlags, formatOf, formatOptions, showRootsPlan } from "./show-roots.js";
@@ -145,22 +149,53 @@ export const graph = rootsCommand({
   },
 });
 
-export const show = rootsCommand({
-  synopsis: "show -all [options] PLAN",
-  summary: "Show a plan that plan -all has saved",
-  options: formatOptions,
-  flags: formatFlags,
-  mostArguments: 1,
-  printsDocument: () => true,
-  async run(job) {
-    const [file] = job.args;
-    if (file === undefined)
-      return reportError(job.context, "Missing plan file", 'Name a file from "plan -all -out=FILE".');
-    const plan = await openSaved(job, file, "show");
-    if (plan !== undefined) await showRootsPlan(job, plan, formatOf(job.flags));
-    return plan === undefined ? 1 : 0;
-  },
-});
+/** `showHere` is the command without `-all`. */
+export function show(showHere: Command["run"]): Command {
+  return rootsCommand({
+    synopsis: "show -all [options] [PLAN]",
+    summary: "Show a plan that plan -all has saved, or the state of every root",
+    options: [...formatOptions, eachOption, outDirOption],
+    flags: { ...formatFlags, ...ownPlanFlags },
+    mostArguments: 1,
+    printsDocument: () => true,
+    async run(job) {
+      const [file] = job.args;
+      const format = formatOf(job.flags);
+      const own = await ownPlanFiles(job.flags, file);
+      if (own !== undefined || file === undefined) {
+        const options = format === "text" ? [] : [`-${format}`];
+        return inEachDirectory(job, showHere, (root) => options.concat((own && planFileOf(root, own)) ?? []));
+      }
+      const plan = await openSaved(job, file, "show");
+      if (plan !== undefined) await showRootsPlan(job, plan, format);
+      return plan === undefined ? 1 : 0;
+    },
+  });
+}
+
+/** `formatHere` is the command without `-all`. */
+export function fmt(formatHere: Command["run"]): Command {
+  const flags = {
+    check: flag.bool(),
+    diff: flag.bool(),
+    recursive: flag.bool(),
+    list: flag.bool(),
+    write: flag.bool(),
+  };
+  return rootsCommand({
+    synopsis: "fmt -all [options]",
+    summary: "Run fmt in the directory of every root",
+    options: [{ flag: "-check", text: "This and -diff, -list, -recursive and -write are passed on." }],
+    flags,
+    mostArguments: 0,
+    run(job) {
+      const options = Object.entries(job.flags).flatMap(([name, value]) =>
+        job.given.has(name) ? `-${name}=${value}` : [],
+      );
+      return inEachDirectory(job, formatHere, () => options);
+    },
+  });
+}
 
 export const why = rootsCommand({
   synopsis: "why -all [options] [[ROOT:]ADDRESS [PLAN]]",

@@ -10,8 +10,9 @@ import {
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
 import { defaultRootParallelism, openRoots } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
-import { isOptionOn } from "@landform/terragrunt";
+import { isOptionOn, passedArguments } from "@landform/terragrunt";
 import { countPreset } from "../arguments/environment-arguments.js";
+import { filterOption, readFilters } from "../arguments/filter-flag.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { OptionHelp, Usage } from "../arguments/help.js";
 import { requestFlagProblems } from "../arguments/plan-arguments.js";
@@ -19,6 +20,7 @@ import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
+import { RunReport, reportFormats } from "../run-report.js";
 import { report, reportError } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { inRoot, listeners, type RootListeners, rootList } from "./root-listeners.js";
@@ -26,10 +28,14 @@ import { rootsRunFlags, rootsRunHelp, singleRootProblems, withoutRoot } from "./
 
 const commonFlags = {
   root: flag.list(),
+  filter: flag.list(),
   "changed-since": flag.string(),
   "with-dependencies": flag.bool(),
   "with-dependents": flag.bool(),
   "root-parallelism": flag.integer(0),
+  "fail-fast": flag.bool(),
+  "report-file": flag.string(),
+  "report-format": flag.string(),
   ...parallelismFlag,
   var: flag.list(),
   "var-file": flag.list(),
@@ -38,7 +44,13 @@ const commonFlags = {
   input: flag.bool(true),
 };
 
-export const selectionFlags: readonly string[] = ["root", "changed-since", "with-dependencies", "with-dependents"];
+export const selectionFlags: readonly string[] = [
+  "root",
+  "filter",
+  "changed-since",
+  "with-dependencies",
+  "with-dependents",
+];
 
 /** The commands that Terragrunt units take for another. */
 const unitCommands: Readonly<Record<string, string>> = {
@@ -59,6 +71,10 @@ export const commonOptions: readonly OptionHelp[] = [
   { flag: "-changed-since=REV", text: "Select the roots that read a file which differs from this Git revision." },
   { flag: "-with-dependencies", text: "Add the roots that the selected ones depend on." },
   { flag: "-with-dependents", text: "Add the roots that depend on the selected ones." },
+  filterOption,
+  { flag: "-fail-fast", text: "Start no further root after one has failed." },
+  { flag: "-report-file=FILE", text: "Write the result of each root to this file, as Terragrunt does." },
+  { flag: "-report-format=NAME", text: 'The format of that file, "csv" or "json". By default, its extension decides.' },
   { flag: "-root-parallelism=8", text: "How many roots run at once." },
   { flag: "-parallelism=10", text: "How many provider calls run at once in each root." },
   { flag: "-var 'NAME=VALUE'", text: "Set a variable in the roots that declare it. Can be repeated." },
@@ -73,7 +89,7 @@ export interface RootsJob<Flags extends FlagSet = FlagSet> {
   readonly context: CommandContext;
   readonly set: RootSet;
   readonly selection: RootSelection;
-  readonly run: RootsRun & RootListeners;
+  readonly run: RootsRun & RootListeners & { readonly onFailure?: (root: string, cause: string) => void };
   readonly flags: FlagValues<Flags>;
   readonly given: ReadonlySet<string>;
   readonly args: readonly string[];
@@ -125,11 +141,18 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         return reportError(context, "Invalid argument", "-root-parallelism must be at least 1.");
       if (parsed.given.has("changed-since") && common["changed-since"] === "")
         return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
+      if (common["report-format"] !== "" && !reportFormats.includes(common["report-format"]))
+        return reportError(context, "Invalid argument", '-report-format is either "csv" or "json".');
+      if (parsed.given.has("changed-since") && common.filter.length > 0)
+        return reportError(context, "Invalid argument", "With -filter, write the revision as a filter: [REVISION].");
+      const filters = await readFilters(common.filter, context.env);
+      if (typeof filters === "string") return reportError(context, "Invalid filter", filters);
       const preset: OrderedFlag[] = [];
       parseFlags(argv.slice(0, countPreset([name], context.env, argv)), specs, (one) => preset.push(one));
+      const typed = { command: unitCommands[name] ?? name, args: context.typedArguments ?? argv };
       const { value: set, diagnostics } = await openRootsHere(context, variables.options, {
-        command: unitCommands[name] ?? name,
-        args: context.typedArguments ?? argv,
+        ...typed,
+        filters: filters.filters,
         presetVariables: variableOptions(preset).options.length,
         hasSavedPlan: parsed.args.length > 0 && parsed.args.length === definition.mostArguments,
       });
@@ -147,22 +170,41 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         options: requestOptions(requested),
         onLeftOut: (reason) => say(`${escapeLine(reason)}\n`),
         continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
+        failsFast: common["fail-fast"],
         rootParallelism: rootParallelism > 0 ? rootParallelism : defaultRootParallelism,
       };
       const selection = {
         roots: common.root,
-        changedSince: common["changed-since"] || undefined,
+        filters: filters.filters,
+        changedSince: common["changed-since"] || filters.changedSince,
         withDependencies: common["with-dependencies"],
         withDependents: common["with-dependents"],
       };
       const mayAsk = common.input && !/^(?:0|false)$/i.test(context.env.TF_INPUT ?? "");
       try {
         const { given, args } = parsed;
-        return await definition.run({ context, set, selection, run, flags, given, args, mayAsk, say });
+        const job = { context, set, selection, run, flags, given, args, mayAsk, say };
+        if (common["report-file"] === "") return await definition.run(job);
+        const results = new RunReport([typed.command, ...passedArguments(typed.args)]);
+        const exitCode = await definition.run({ ...job, run: reportingTo(results, run) });
+        return report(context, await results.write(common["report-file"], common["report-format"])) ? 1 : exitCode;
       } finally {
         run.showRepeats();
         interrupts.dispose();
       }
+    },
+  };
+}
+
+function reportingTo(results: RunReport, run: RootsJob["run"]): RootsJob["run"] {
+  return {
+    ...run,
+    onStage: (root, stage, cause) => results.note(root, stage, cause),
+    onFailure: (root, cause) => results.fail(root, cause),
+    report(root, diagnostics, sources) {
+      const error = diagnostics.find(({ severity }) => severity === "error");
+      if (root !== undefined && error !== undefined) results.fail(root, error.summary);
+      run.report(root, diagnostics, sources);
     },
   };
 }

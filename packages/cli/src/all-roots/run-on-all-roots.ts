@@ -3,7 +3,7 @@ import type { Command } from "../command.js";
 import { apply, destroy, plan } from "./change-commands.js";
 import { drift } from "./drift-command.js";
 import { providersLock, stateList } from "./each-root-commands.js";
-import { graph, init, output, show, validate, why } from "./inspect-commands.js";
+import { fmt, graph, init, output, show, validate, why } from "./inspect-commands.js";
 import { upgradesOfAllRoots } from "./list-upgrades.js";
 import { modulesLockOfAllRoots } from "./lock-modules.js";
 import { moves } from "./moves-command.js";
@@ -20,7 +20,6 @@ const commands: ReadonlyMap<string, Command> = new Map(
     graph,
     drift,
     moves,
-    show,
     why,
     state_list: stateList,
     providers_lock: providersLock,
@@ -31,8 +30,10 @@ const commands: ReadonlyMap<string, Command> = new Map(
   }),
 );
 
-/** The command that runs on every root module below the working directory. It takes its arguments without `-all`. */
-export function commandForAllRoots(name: string): Command {
+/** The command that runs on every root module below the working directory. It takes its arguments without `-all`. `runHere` runs the command without `-all`. */
+export function commandForAllRoots(name: string, runHere: Command["run"]): Command {
+  if (name === "show") return show(runHere);
+  if (name === "fmt") return fmt(runHere);
   const command = commands.get(name);
   invariant(command !== undefined, "only these commands accept -all");
   return command;

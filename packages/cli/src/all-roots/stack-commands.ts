@@ -4,25 +4,44 @@ import { escapeLine } from "@landform/diagnostics";
 import { formatSource, formatValue } from "@landform/hcl";
 import { formatJson, valueJson } from "@landform/json-output";
 import { cleanStacks, generateStacks, type Outputs, outputsOfRoots, withUpstreamSecrets } from "@landform/stacks";
-import { flag } from "../arguments/flags.js";
+import { readFilters } from "../arguments/filter-flag.js";
+import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { rawText } from "../views/raw-text.js";
 import { report, reportError } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 import { rootsCommand, rootsOptionsHere } from "./roots-command.js";
 
-export const stackGenerate = withoutOptions(
-  "stack generate",
-  "Write the units of each terragrunt.stack.hcl in this directory or below. Commands with -all do this by themselves.",
-  async (context) => {
-    const options = await rootsOptionsHere(context, [], { command: "stack", args: ["generate"] });
+const generateSummary =
+  "Write the units of each terragrunt.stack.hcl in this directory or below. Commands with -all do this by themselves.";
+
+export const stackGenerate: Command = {
+  usage: {
+    synopsis: "stack generate [options]",
+    summary: generateSummary,
+    description: [generateSummary],
+    options: [
+      { flag: "-filter=QUERY", text: 'Select stacks, as in "./prod | type=stack". Other queries select only units.' },
+    ],
+  },
+  async run(context, argv) {
+    const { flags, args, error } = parseFlags(argv, { filter: flag.list() });
+    if (error !== undefined || args.length > 0)
+      return usageError(context, stackGenerate.usage, error ?? "This command takes no arguments.");
+    const given = await readFilters(flags.filter, context.env);
+    if (typeof given === "string") return reportError(context, "Invalid filter", given);
+    const options = await rootsOptionsHere(context, [], {
+      command: "stack",
+      args: ["generate"],
+      filters: given.filters,
+    });
     const { value, diagnostics, sources } = await generateStacks(options);
     for (const directory of value) context.terminal.out(`Generated ${escapeLine(directory)}\n`);
     if (report(context, diagnostics, { sources })) return 1;
     if (value.length === 0) context.terminal.out("There is nothing to generate.\n");
     return 0;
   },
-);
+};
 
 export const stackClean = withoutOptions(
   "stack clean",

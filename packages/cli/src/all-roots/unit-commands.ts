@@ -123,7 +123,7 @@ function inOneOrAll<Flags extends FlagSet, T>(definition: UnitCommand<Flags, T>)
 }
 
 /** What is unknown becomes null. With `hiding`, marked values and its secrets are left out. */
-function jsonOf(marked: Value, hiding?: Pick<RenderedUnit, "secrets">): Json {
+export function jsonOf(marked: Value, hiding?: Pick<RenderedUnit, "secrets">): Json {
   const hidden = "(sensitive value)";
   if (hiding && hasMark(marked, "sensitive")) return hidden;
   const { value } = withoutMarks(marked);

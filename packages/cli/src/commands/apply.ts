@@ -204,7 +204,7 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
   if (report(context, inputs.diagnostics, { sources: sourceLookup(inputs.sources) })) return 1;
   const policies = await loadPolicies(context, job.policyPaths);
   if (policies === undefined) return 1;
-  const [project, earlierPlan] = [await followingSecrets(value.project), value.plan];
+  const [project, earlierPlan] = [await followingSecrets(value.project, value.plan), inputs.plan];
   return runJob(job, { project, earlierPlan, policies, options: args.options, variables: inputs.value }, diagnostics);
 }
 

@@ -10,7 +10,7 @@ const commandsByTask: Readonly<Record<string, readonly string[]>> = {
   "Manage providers and modules": ["providers", "modules", "get", "upgrade"],
   "Work in a team": ["ci", "server", "worker", "migrate", "login", "logout"],
   "Use TypeScript": ["types", "synth"],
-  "Use Terragrunt's files": ["render", "stack", "backend"],
+  "Use Terragrunt's files": ["find", "list", "hcl", "render", "stack", "backend"],
   "About landform": ["version", "metadata"],
 };
 

@@ -6,7 +6,7 @@ import { formatConfig, formatSource, sourceLookup } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { report } from "../views/report.js";
+import { report, reportError } from "../views/report.js";
 import { unifiedDiff } from "../views/unified-diff.js";
 import { usageError } from "../views/usage-error.js";
 
@@ -18,6 +18,7 @@ const flags = {
   recursive: flag.bool(),
   hcl: flag.bool(),
   "exclude-dir": flag.list(),
+  filter: flag.list(),
 };
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
@@ -40,6 +41,10 @@ export const fmt: Command = {
       { flag: "-recursive", text: "Also format files in subdirectories." },
       { flag: "-hcl", text: "Format the .hcl files instead, such as Terragrunt's, also in subdirectories." },
       { flag: "-exclude-dir=NAME", text: "Skip the subdirectories of this name. Can be repeated." },
+      {
+        flag: "-filter=QUERY",
+        text: 'Select files by their paths, as in "./prod/**" or "!./old/**". Can be repeated.',
+      },
       { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
@@ -47,7 +52,11 @@ export const fmt: Command = {
     const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, fmt.usage, parsed.error);
     const targets = parsed.args.length === 0 ? ["."] : parsed.args;
-    const job = new FormatJob(context, parsed.flags);
+    const { filter } = parsed.flags;
+    const isSelected =
+      filter.length === 0 ? () => true : (await import("../groups/terragrunt-syntax.js")).fileFilter(filter);
+    if (typeof isSelected === "string") return reportError(context, "Invalid filter", isSelected);
+    const job = new FormatJob(context, parsed.flags, isSelected);
     if (targets.length === 1 && targets[0] === "-") await job.formatInput();
     else for (const target of targets) await job.formatTarget(target || ".");
     if (report(context, job.problems, { sources: job.sources })) return errorCode;
@@ -74,11 +83,13 @@ class FormatJob {
   unformatted = 0;
   readonly #context: CommandContext;
   readonly #flags: Flags;
+  readonly #isSelected: (file: string) => boolean;
   readonly #texts = new Map<string, string>();
   readonly sources = hidingVariablesFiles(sourceLookup(this.#texts));
 
-  constructor(context: CommandContext, flags: Flags) {
+  constructor(context: CommandContext, flags: Flags, isSelected: (file: string) => boolean) {
     this.#context = context;
+    this.#isSelected = isSelected;
     this.#flags = flags;
   }
 
@@ -128,7 +139,7 @@ class FormatJob {
       if (entry.isDirectory()) {
         const { recursive, hcl, "exclude-dir": excluded } = this.#flags;
         if ((recursive || hcl) && !excluded.includes(entry.name)) await this.#formatDirectory(file);
-      } else if (this.#isFormattable(entry.name)) {
+      } else if (this.#isFormattable(entry.name) && this.#isSelected(file)) {
         await this.#formatFile(file);
       }
     }

@@ -89,10 +89,19 @@ export const commands: CommandTable = {
     "Edit the code to keep what was changed outside",
     async () => (await import("../groups/drift.js")).drift,
   ),
+  find: entry("Print the paths of Terragrunt's units and stacks", async () => (await allRoots()).find),
   fmt: entry("Reformat your configuration in the standard style", async () => (await text()).fmt),
   "force-unlock": entry("Remove a state lock that a failed run left behind", async () => (await manage()).forceUnlock),
   get: entry("Install or upgrade modules of this configuration", async () => (await manage()).get),
   graph: entry("Print the dependency graph in DOT format", async () => (await manage()).graph),
+  hcl: {
+    summary: "Check Terragrunt's files",
+    description: 'Commands for terragrunt.hcl and terragrunt.stack.hcl. "hcl fmt" is the same as "fmt -hcl".',
+    members: {
+      validate: entry("Evaluate every unit and stack", async () => (await allRoots()).hclValidate),
+    },
+  },
+  list: entry("Show Terragrunt's units and stacks", async () => (await allRoots()).list),
   migrate: entry(
     "Copy an organization to a landform server",
     async () => (await import("../groups/migrate.js")).migrate,

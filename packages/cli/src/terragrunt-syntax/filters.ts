@@ -1,83 +1,84 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
-import process from "node:process";
-import { runGit } from "@landform/system";
+import { fileProblem, limits } from "@landform/diagnostics";
+import { type Environment, readBounded, runGit } from "@landform/system";
+import { pinsReleaseBefore } from "@landform/terragrunt";
 
-/** One `--filter`: parts that are joined by `|`, all of which must hold. */
-interface Filter {
-  readonly roots: string[];
-  since?: string;
-  dependencies?: boolean;
-  dependents?: boolean;
+/** Terragrunt's options of one command line. Reading one removes it. */
+export interface Options {
+  readonly take: (name: string) => readonly string[];
+  readonly has: (name: string) => boolean;
+  readonly hasFormerNames: boolean;
+  /** The absolute path in which the command runs. */
+  readonly directory: string;
+  readonly env: Record<string, Environment[string]>;
 }
 
-export class UnsupportedFilter extends Error {}
+export class UnreadableFilters extends Error {}
 
-/** The value of `-root` for one of Terragrunt's paths, which names a unit without those below it. */
-export function exactRoot(pattern: string, directory: string): string {
-  const relative = path.relative(directory, path.resolve(directory, pattern)).replaceAll(path.sep, "/");
-  return `=${relative.replace(/\/\*\*$/, "/*/**") || "."}`;
+/** The queries of `--filter` and `--filter-affected`. Any of them makes a command run on many units. */
+export async function typedFilters({ take, has, directory, env }: Options): Promise<readonly string[]> {
+  return [...take("filter"), ...(has("filter-affected") ? [`[${await defaultBranch(directory, env)}]`] : [])];
 }
 
-/** The options of `-all` that select the same units as these filters. Throws `UnsupportedFilter` if there are none. */
-export async function filterArguments(texts: readonly string[], directory: string): Promise<readonly string[]> {
-  const filters = await Promise.all(texts.map((text) => parseFilter(text, directory)));
-  const adding = filters.filter(
-    ({ roots, since }) => since !== undefined || roots.some((each) => !each.startsWith("!")),
-  );
-  const shapeOf = ({ roots, ...rest }: Filter): string =>
-    JSON.stringify([rest, roots.length > 0, roots.filter((each) => each.startsWith("!"))]);
-  // Our options hold for the whole selection.
-  if (new Set(adding.map(shapeOf)).size > 1) throw new UnsupportedFilter(texts.join(" and "));
-  const { since, dependencies, dependents } = adding[0] ?? {};
+/**
+ * All queries of a command on many units: `typed`, and those that other options and files stand for. Undefined if
+ * the options select nothing. Throws `UnreadableFilters`.
+ */
+export function allFilters(typed: readonly string[], options: Options): readonly string[] | undefined {
+  const { take, has, directory } = options;
+  const isFormer = (): boolean => options.hasFormerNames || pinsReleaseBefore(directory, [1, 0]) === true;
+  // Before 1.0, a pattern that starts with `**` also matched in the directory itself.
+  const asPaths = (pattern: string): readonly string[] => {
+    const [, rest] = /^(?:\.\/)?\*\*\/(.+)/s.exec(pattern) ?? [];
+    return rest !== undefined && isFormer() ? [`{${pattern}}`, `{${rest}}`] : [`{${pattern}}`];
+  };
+  const included = [
+    ...take("queue-include-dir").flatMap(asPaths),
+    ...[...take("queue-include-units-reading"), ...take("units-that-include")].map((each) => `reading=${each}`),
+  ];
+  const isStrict = has("queue-strict-include") && isFormer();
+  if (isStrict && included.length + typed.length === 0) return undefined;
+  const withExternal = has("queue-include-external") && !isStrict;
+  // Since 1.0 the option selects every unit with its dependencies, whatever else is included.
+  const external = included.length > 0 && isFormer() ? included.map((each) => `${each}...`) : ["{./**}..."];
+  const excluded = [
+    ...take("queue-exclude-dir"),
+    ...linesOf(take("queue-excludes-file"), ".terragrunt-excludes", directory),
+  ];
   return [
-    ...filters.flatMap(({ roots }) => roots.map((root) => `-root=${root}`)),
-    ...(since === undefined ? [] : [`-changed-since=${since}`]),
-    ...(dependencies ? ["-with-dependencies"] : []),
-    ...(dependents ? ["-with-dependents"] : []),
+    ...typed,
+    ...included,
+    ...(withExternal ? external : []),
+    ...excluded.flatMap(asPaths).map((each) => `!${each}`),
+    ...storedFilters(options),
   ];
 }
 
-async function parseFilter(text: string, directory: string): Promise<Filter> {
-  const filter: Filter = { roots: [] };
-  const parts = text.split("|").map((part) => part.trim());
-  for (const part of parts.filter((each) => each !== "type=unit" && each !== "!type=stack")) {
-    const [, not, before, target = "", after] = /^(!)?(\.\.\.)?(.*?)(\.\.\.)?$/s.exec(part) ?? [];
-    const [, from, to = "HEAD"] = /^\[(.+?)(?:\.\.\.(.+))?\]$/.exec(target) ?? [];
-    const pattern = from === undefined ? patternOf(target) : undefined;
-    const isSecond = !not && filter.roots.some((each) => !each.startsWith("!"));
-    if (from !== undefined && !not && filter.since === undefined && (await isHead(to, directory))) filter.since = from;
-    else if (pattern !== undefined && !isSecond) filter.roots.push(`${not ?? ""}${exactRoot(pattern, directory)}`);
-    else throw new UnsupportedFilter(text);
-    if ((before || after) && (not || parts.length > 1)) throw new UnsupportedFilter(text);
-    if (before) filter.dependents = true;
-    if (after) filter.dependencies = true;
+/** The queries in `.terragrunt-filters`, or in the file that replaces it. Throws `UnreadableFilters`. */
+export function storedFilters({ take, has, directory, env }: Options): readonly string[] {
+  const files = take("filters-file");
+  const isTurnedOff = has("no-filters-file");
+  // Without this variable, a command with `-all` refuses these files.
+  if ([".terragrunt-filters", ".terragrunt-excludes"].some((each) => existsSync(path.join(directory, each))))
+    env.TG_NO_FILTERS_FILE = "true";
+  return isTurnedOff ? [] : linesOf(files, ".terragrunt-filters", directory);
+}
+
+/** The lines of the last of `given`, or else of the file `usual` if it exists, without comments. */
+function linesOf(given: readonly string[], usual: string, directory: string): readonly string[] {
+  const file = path.resolve(directory, given.at(-1) ?? usual);
+  if (given.length === 0 && !existsSync(file)) return [];
+  try {
+    const lines = new TextDecoder().decode(readBounded(file, limits.sourceFileBytes)).split("\n");
+    return lines.map((line) => line.trim()).filter((line) => line !== "" && !line.startsWith("#"));
+  } catch (error) {
+    throw new UnreadableFilters(`${file} selects the units, but cannot be read: ${fileProblem(error, file)}.`);
   }
-  return filter;
-}
-
-/** Without a slash, a target is the name of a directory at any depth. */
-function patternOf(target: string): string | undefined {
-  const [, braced, named] = /^(?:\{(.+)\}|path=(.+))$/.exec(target) ?? [];
-  const pattern = braced ?? named ?? (/[/\\]|^\.$/.test(target) ? target : `**/${target.replace(/^name=/, "")}`);
-  return /^\^|\/\^|[={}]/.test(pattern) || target === "" ? undefined : pattern;
-}
-
-/** We plan the files that are checked out, so a range must end there. */
-async function isHead(revision: string, directory: string): Promise<boolean> {
-  if (revision === "HEAD") return true;
-  const commits = await gitText(["rev-parse", "--end-of-options", "HEAD", `${revision}^{commit}`], directory);
-  return /^(\w{40,})\n\1$/m.test(commits);
 }
 
 /** The branch that `--filter-affected` compares with. */
-export async function defaultBranch(directory: string): Promise<string> {
-  return (
-    (await gitText(["symbolic-ref", "--quiet", "--short", "refs/remotes/origin/HEAD"], directory)).trim() || "main"
-  );
-}
-
-/** Empty if Git fails. */
-async function gitText(args: readonly string[], directory: string): Promise<string> {
-  const result = await runGit(args, { directory, env: process.env });
-  return result.kind === "finished" ? result.stdout : "";
+async function defaultBranch(directory: string, env: Environment): Promise<string> {
+  const result = await runGit(["symbolic-ref", "--quiet", "--short", "refs/remotes/origin/HEAD"], { directory, env });
+  return (result.kind === "finished" && result.stdout.trim()) || "main";
 }

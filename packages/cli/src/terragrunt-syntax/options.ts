@@ -2,16 +2,17 @@ import type { Environment } from "@landform/system";
 import { isOptionSet } from "@landform/terragrunt";
 
 /** Terragrunt's options with a value. */
-const withValue = `auth-provider-cmd config download-dir excludes-file experiment feature filter filters-file graph-root
+const withValue = `auth-provider-cmd config download-dir experiment feature filter filters-file graph-root
   iam-assume-role iam-assume-role-duration iam-assume-role-session-name iam-assume-role-web-identity-token json-out-dir
   log-custom-format log-format log-level no-tip out-dir provider-cache-dir provider-cache-hostname provider-cache-port
-  provider-cache-registry-names provider-cache-token queue-exclude-dir queue-include-dir queue-include-units-reading
-  report-file report-format report-schema-file source source-map strict-control tf-path working-dir`.split(/\s+/);
+  provider-cache-registry-names provider-cache-token queue-exclude-dir queue-excludes-file queue-include-dir
+  queue-include-units-reading report-file report-format report-schema-file source source-map strict-control tf-path
+  units-that-include working-dir`.split(/\s+/);
 
 const switches = `all backend-bootstrap backend-require-bootstrap dependency-fetch-output-from-state
   destroy-dependencies-check disable-bucket-update experiment-mode fail-fast filter-affected filter-allow-destroy graph
   inputs-debug log-disable log-show-abs-paths no-auto-approve no-auto-init no-auto-provider-cache-dir no-auto-retry no-cas
-  no-destroy-dependencies-check no-stack-generate no-stack-validate no-tips non-interactive provider-cache queue-exclude-external
+  no-destroy-dependencies-check no-filters-file no-stack-generate no-stack-validate no-tips non-interactive provider-cache queue-exclude-external
   queue-ignore-dag-order queue-ignore-errors queue-include-external queue-strict-include source-update strict-mode
   summary-disable summary-per-unit tf-forward-stdout use-partial-parse-config-cache`.split(/\s+/);
 
@@ -23,12 +24,19 @@ const valuesByCommand: Readonly<Record<string, readonly string[]>> = {
   hcl: ["parallelism", "exclude-dir", "file"],
   hclfmt: ["exclude-dir", "file"],
   render: ["format"],
+  find: ["format"],
+  list: ["format"],
 };
 
 /** The names that followed `--terragrunt-`, where they differ from today's. */
 const formerNames: Readonly<Record<string, string>> = {
   "include-dir": "queue-include-dir",
   "exclude-dir": "queue-exclude-dir",
+  "excludes-file": "queue-excludes-file",
+  "modules-that-include": "units-that-include",
+  "strict-validate": "strict",
+  "hclvalidate-json": "json",
+  "hclvalidate-show-config-path": "show-config-path",
   "strict-include": "queue-strict-include",
   "ignore-dependency-errors": "queue-ignore-errors",
   "ignore-dependency-order": "queue-ignore-dag-order",
@@ -91,7 +99,7 @@ export function takeOption(
   name: string,
 ): readonly string[] {
   const variable = env[variableOf(name)] ?? env[formerVariableOf(name)] ?? "";
-  const isList = name.startsWith("queue-");
+  const isList = /^(?:queue|units)-/.test(name);
   const preset = isOptionSet(variable) ? (isList ? variable.split(",") : [variable]) : [];
   const values = options.get(name) ?? preset;
   options.delete(name);

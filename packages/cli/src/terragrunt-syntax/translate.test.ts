@@ -4,23 +4,37 @@ import { translateTerragrunt } from "./translate.js";
 const translate = (line, env = {}) => translateTerragrunt(line.split(" "), env);
 
 it.each([
-  ["run --all -- plan -lock=false", "plan -all -lock=false"],
-  ["run -a plan", "plan -all"],
-  ["run-all apply --terragrunt-non-interactive", "apply -all -auto-approve"],
-  ["--non-interactive run --all --no-auto-approve apply", "apply -all"],
+  ["run --all -- plan -lock=false", "plan -all -each -lock=false"],
+  ["run -a plan", "plan -all -each"],
+  ["plan -all -out=x --non-interactive", "plan -all -out=x"],
+  ["run-all apply --terragrunt-non-interactive", "apply -all -each -auto-approve"],
+  ["run-all apply tfplan -lock-timeout 1m", "apply -all -each -lock-timeout 1m tfplan"],
+  ["--non-interactive run --all --no-auto-approve apply", "apply -all -each"],
   ["apply --non-interactive", "apply"],
   ["destroy --all --non-interactive", "destroy -all -auto-approve"],
-  ["stack run apply --non-interactive --parallelism 2", "apply -all -root-parallelism=2 -auto-approve"],
+  ["stack run apply --non-interactive --parallelism 2", "apply -all -root-parallelism=2 -each -auto-approve"],
   ["run --all --working-dir live --no-color -- state list", "-chdir=live state list -all --no-color"],
   ["--no-color --working-dir=live plan", "-chdir=live plan --no-color"],
   [
-    "run-all plan --terragrunt-include-dir prod/** --terragrunt-exclude-dir ./prod/db/",
-    "plan -all -root==prod/*/** -root=!=prod/db",
+    "run-all init --terragrunt-include-dir prod/** --terragrunt-exclude-dir **/db",
+    "init -all -filter={prod/**} -filter=!{**/db} -filter=!{db}",
   ],
-  ["run --filter ./prod/app... plan", "plan -all -root==prod/app -with-dependencies"],
-  ["plan --filter ...db --filter !./dev/*", "plan -all -root==**/db -root=!=dev/* -with-dependents"],
-  ["plan --filter [main...HEAD]|./prod/*", "plan -all -root==prod/* -changed-since=main"],
-  ["plan --filter ...[HEAD~1]", "plan -all -changed-since=HEAD~1 -with-dependents"],
+  ["init --filter ...db --filter !./dev/*", "init -all -filter=...db -filter=!./dev/*"],
+  ["init --all --queue-include-external", "init -all -filter={./**}..."],
+  ["init --all --queue-include-external --queue-include-dir a", "init -all -filter={a} -filter={./**}..."],
+  [
+    "run-all init --terragrunt-include-external-dependencies --terragrunt-include-dir a",
+    "init -all -filter={a} -filter={a}...",
+  ],
+  ["init --all --queue-include-units-reading env.hcl", "init -all -filter=reading=env.hcl"],
+  ["plan --all --out-dir o --json-out-dir j --fail-fast", "plan -all -out-dir=o -json-out-dir=j -fail-fast -each"],
+  ["init --all --out-dir o --report-file r.csv", "init -all -report-file=r.csv"],
+  ["find --format json --filter a --working-dir live", "-chdir=live find -filter=a -format=json"],
+  ["hclvalidate --terragrunt-hclvalidate-json", "hcl validate -json"],
+  ["validate-inputs --terragrunt-strict-validate", "hcl validate -inputs -filter=. -strict"],
+  ["hcl fmt --filter ./a/**", "fmt -filter=./a/** -hcl"],
+  ["stack generate --filter ./a|type=stack", "stack generate -filter=./a|type=stack"],
+  ["run --all --filter a -- fmt -check", "fmt -all -filter=a -check"],
   ["run --all refresh", "apply -all -refresh-only -auto-approve"],
   ["run --all -- fmt -check", "fmt -recursive -check"],
   ["hcl fmt --check --diff --exclude-dir vendor", "fmt -exclude-dir=vendor -hcl --check --diff"],
@@ -41,21 +55,21 @@ it.each(["plan --parallelism 3", "test --filter a.tftest.hcl", "server --config 
 it("reads the variables of options, and passes on the options that it has no counterpart for", async () => {
   const env = { TG_NON_INTERACTIVE: "true", TG_QUEUE_EXCLUDE_DIR: "a,b", TG_WORKING_DIR: "live", HOME: "/" };
   expect(await translate("run --all apply --source ../m --feature a=1 --feature b=2", env)).toEqual({
-    argv: ["-chdir=live", "apply", "-all", "-root=!=a", "-root=!=b", "-auto-approve"],
+    argv: ["-chdir=live", "apply", "-all", "-filter=!{a}", "-filter=!{b}", "-each", "-auto-approve"],
     env: { HOME: "/", TG_SOURCE: "../m", TG_FEATURE: "a=1,b=2" },
   });
   expect((await translate("apply -all", env)).argv).toEqual(["apply", "-all"]);
 });
 
 it.each([
-  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_NO_AUTO_APPROVE: "true" }, "apply -all"],
-  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_AUTO_APPROVE: "false" }, "apply -all"],
-  ["run-all apply", { TERRAGRUNT_NON_INTERACTIVE: "true" }, "apply -all -auto-approve"],
-  ["run-all plan", { TERRAGRUNT_PARALLELISM: "1" }, "plan -all -root-parallelism=1"],
-  ["run-all plan", { TERRAGRUNT_EXCLUDE_DIR: "a" }, "plan -all -root=!=a"],
+  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_NO_AUTO_APPROVE: "true" }, "apply -all -each"],
+  ["run-all apply --terragrunt-non-interactive", { TERRAGRUNT_AUTO_APPROVE: "false" }, "apply -all -each"],
+  ["run-all apply", { TERRAGRUNT_NON_INTERACTIVE: "true" }, "apply -all -each -auto-approve"],
+  ["run-all plan", { TERRAGRUNT_PARALLELISM: "1" }, "plan -all -root-parallelism=1 -each"],
+  ["run-all plan", { TERRAGRUNT_EXCLUDE_DIR: "a" }, "plan -all -filter=!{a} -each"],
   ["hclfmt", { TERRAGRUNT_CHECK: "true" }, "fmt -check -hcl"],
   ["hcl fmt", { TG_CHECK: "true", TG_DIFF: "false" }, "fmt -check -hcl"],
-  ["stack output --filter ./a", { TG_JSON: "1" }, "stack output -root==a -json"],
+  ["stack output --filter ./a", { TG_JSON: "1" }, "stack output -filter=./a -json"],
 ])("honours the variables of %s: %j", async (line, env, want) => {
   expect((await translate(line, env)).argv).toEqual(want.split(" "));
 });
@@ -69,18 +83,13 @@ it.each([
   expect((await translate(line)).nothingToRun !== undefined).toBe(want);
 });
 
-it.each([
-  "reading=a.hcl",
-  "a --filter b...",
-  "[main...HEAD] --filter a",
-  "![main]",
-  "...^a",
-  "a|b",
-  "[main...no-such-ref]",
-])("refuses the filter %s, which would select other units", async (filter) =>
-  expect((await translate(`apply --filter ${filter}`)).error).toMatch(/^Unsupported filter/),
-);
+it("gives a former variable its present name, also in our own form of a command", async () => {
+  expect(await translate("plan", { TERRAGRUNT_TFPATH: "tofu" })).toEqual({
+    argv: ["plan"],
+    env: { TERRAGRUNT_TFPATH: "tofu", TG_TF_PATH: "tofu" },
+  });
+});
 
-it("names our counterpart of a command that we lack", async () => {
-  expect((await translate("hcl validate --inputs")).error).toContain('"render -all"');
+it("refuses a file of filters that it cannot read", async () => {
+  expect((await translate("run --all plan --filters-file missing")).error).toMatch(/missing selects the units/);
 });

@@ -1,8 +1,7 @@
 import path from "node:path";
-import { escapeLine } from "@landform/diagnostics";
 import type { Environment } from "@landform/system";
-import { pinsReleaseBefore } from "@landform/terragrunt";
-import { defaultBranch, exactRoot, filterArguments, UnsupportedFilter } from "./filters.js";
+import { operandsLast, withPresentNames } from "@landform/terragrunt";
+import { allFilters, type Options, storedFilters, typedFilters, UnreadableFilters } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
 export interface Translation {
@@ -15,38 +14,52 @@ export interface Translation {
 
 /** Terragrunt's commands, and ours that do the same. */
 const commands: readonly (readonly [theirs: string, ours: string])[] = [
+  ["run-all graph-dependencies", "graph -all"],
+  ["run-all validate-inputs", "hcl validate -inputs"],
   ["run-all", "-all"],
   ["stack run", "-all"],
   ["run", ""],
   ["hcl fmt", "fmt -hcl"],
   ["hcl format", "fmt -hcl"],
   ["hclfmt", "fmt -hcl"],
+  ["hcl validate", "hcl validate"],
+  ["hclvalidate", "hcl validate"],
+  ["validate-inputs", "hcl validate -inputs -filter=."],
   ["dag graph", "graph -all"],
   ["graph-dependencies", "graph -all"],
   ["render-json", "render -json -write"],
+  ["find", "find"],
+  ["fd", "find"],
+  ["list", "list"],
+  ["ls", "list"],
+  ["stack generate", "stack generate"],
 ];
 
 /** The commands that Terragrunt passes on without `run`. Others, such as `test` and `server`, have options of the same names. */
 const shortcuts =
   /^(?:apply|backend|console|destroy|fmt|force-unlock|graph|import|init|output|plan|providers|refresh|render|show|stack|state|taint|untaint|validate|workspace)$/;
 
-/** Terragrunt's commands that we lack, and the nearest of ours. */
-const lacking: readonly (readonly [theirs: RegExp, ours: string])[] = [
-  [/^(?:find|list)\b/, '"graph -all -json" lists the units and their dependencies'],
-  [
-    /^(?:hcl validate|hclvalidate)\b/,
-    '"render -all" evaluates every unit, and "validate -all" checks their modules too',
-  ],
-];
+/** The commands that look at every unit without `-all`, and take `-filter`. */
+const searching = /^(?:find|list|hcl validate|fmt -hcl|stack generate)$/;
 
 /** Switches that our commands have under the same name, and that Terragrunt also reads from variables such as `TG_CHECK`. */
 const switchesByCommand: Readonly<Record<string, readonly string[]>> = {
   "fmt -hcl": ["check", "diff"],
+  "hcl validate": ["inputs", "json", "show-config-path", "strict"],
+  find: ["dag", "dependencies", "exclude", "include", "json", "no-hidden", "reading"],
   render: ["json", "write"],
   "stack output": ["json", "raw"],
 };
 
-const families = /^(?:state|providers|workspace|backend|stack)$/;
+/** Options with a value that commands with `-all` have under the same name, with the commands on which they have an effect. */
+const valuesForAll: Readonly<Record<string, RegExp>> = {
+  "out-dir": /^(?:plan|apply|destroy|show)$/,
+  "json-out-dir": /^plan$/,
+  "report-file": /^/,
+  "report-format": /^/,
+};
+
+const families = /^(?:state|providers|workspace|backend|stack|hcl)$/;
 
 /** Pipelines list the changed units with this option, and the list may be empty. */
 const nothingIncluded =
@@ -56,57 +69,47 @@ const nothingIncluded =
  * Our command line for one of Terragrunt's. An option without a counterpart becomes its variable, which the reader of units
  * honours, refuses or ignores. Any other command line is returned as it is.
  */
-export async function translateTerragrunt(argv: readonly string[], given: Environment): Promise<Translation> {
+export async function translateTerragrunt(argv: readonly string[], original: Environment): Promise<Translation> {
+  const env = { ...withPresentNames(original) };
   const line = splitOptions(argv);
   const start = line.words.findIndex((word) => !word.startsWith("-"));
   const typed = line.words.slice(start);
   const found = commands.find(([theirs]) => `${typed.join(" ")} `.startsWith(`${theirs} `));
-  const [lacked, advice] = lacking.find(([theirs]) => theirs.test(typed.join(" "))) ?? [];
-  if (lacked) return { argv, env: given, error: `landform lacks this command of Terragrunt. ${advice}.` };
   const isShortcut = shortcuts.test(typed[0] ?? "") && line.options.size > 0;
-  if (start < 0 || (found === undefined && !isShortcut)) return { argv, env: given };
+  if (start < 0 || (found === undefined && !isShortcut)) return { argv, env };
 
-  const env = { ...given };
   const take = (name: string): readonly string[] => takeOption(line, env, name);
   const has = (name: string): boolean => take(name).length > 0;
   const leading = line.words.slice(0, start);
   const [chdir = take("working-dir").at(-1)] = leading.flatMap((word) => /^--?chdir=(.*)/.exec(word)?.[1] ?? []);
-  const directory = path.resolve(chdir ?? ".");
+  const options = { take, has, env, directory: path.resolve(chdir ?? "."), hasFormerNames: line.hasFormerNames };
   const translated = [...(found?.[1].split(" ") ?? []), ...typed.slice(found?.[0].split(" ").length ?? 0)];
   const { command, args } = splitCommand(translated.filter((word) => word !== ""));
   const [name = ""] = command;
+  const ours = args.includes("-hcl") ? "fmt -hcl" : command.join(" ");
 
-  const included = take("queue-include-dir");
-  const selection = [
-    ...included.map((each) => `-root=${exactRoot(each, directory)}`),
-    ...take("queue-exclude-dir").map((each) => `-root=!${exactRoot(each, directory)}`),
-  ];
-  const filters = [...take("filter"), ...(has("filter-affected") ? [`[${await defaultBranch(directory)}]`] : [])];
+  const filters = await typedFilters(options);
   const isAll = has("all") || args.includes("-all") || filters.length > 0;
+  let head: readonly string[] | undefined;
   try {
-    selection.push(...(await filterArguments(filters, directory)));
+    if (searching.test(ours)) head = [...command, ...filterFlags([...filters, ...storedFilters(options)])];
+    else if (isAll) head = commandForAll(command, filters, { ...options, isNative: typed.includes("-all") });
+    else head = command;
   } catch (error) {
-    if (!(error instanceof UnsupportedFilter)) throw error;
-    const advice =
-      "landform selects by name, path and a Git range up to HEAD. Use -root, -changed-since, -with-dependencies and -with-dependents.";
-    return { argv, env, error: `Unsupported filter: ${escapeLine(error.message)}\n${advice}` };
+    if (!(error instanceof UnreadableFilters)) throw error;
+    return { argv, env, error: error.message };
   }
-  const isStrict = has("queue-strict-include") && (line.hasFormerNames || pinsReleaseBefore(directory, [1, 0]));
-  if (isAll && isStrict && included.length + filters.length === 0) return { argv, env, nothingToRun: nothingIncluded };
-  const asksApproval = has("no-auto-approve") || /^(?:0|f|false)$/i.test(env.TERRAGRUNT_AUTO_APPROVE ?? "");
-  const mayApprove = has("non-interactive") && !asksApproval;
-  const forAll = [
-    ...selection,
-    ...take("parallelism").map((each) => `-root-parallelism=${each}`),
-    ...(mayApprove && /^(?:apply|destroy)$/.test(name) ? ["-auto-approve"] : []),
-  ];
+  if (head === undefined) return { argv, env, nothingToRun: nothingIncluded };
+  // These have no effect on one unit.
+  for (const option of ["queue-include-dir", "queue-exclude-dir", "parallelism"]) take(option);
   const added = [
     ...leading.filter((word) => /^--?no-color$/.test(word)),
-    ...(switchesByCommand[found?.[1] || command.join(" ")] ?? []).filter(has).map((each) => `-${each}`),
-    ...take("format").map((format) => `-${format}`),
+    ...(switchesByCommand[ours] ?? []).filter(has).map((each) => `-${each}`),
+    ...take("format").map((format) => (/^(?:find|list)$/.test(name) ? `-format=${format}` : `-${format}`)),
     ...take("exclude-dir").map((each) => `-exclude-dir=${each}`),
   ];
   const targets = name === "fmt" ? [...take("file"), ...(args.includes("--stdin") ? ["-"] : [])] : [];
+  const passed = args.filter((word) => word !== "-all" && word !== "--stdin");
   // A stack's sources are fetched whenever it is generated.
   if (name === "stack") take("source-update");
   for (const [option, values] of line.options) env[variableOf(option)] = values.join(",");
@@ -115,9 +118,9 @@ export async function translateTerragrunt(argv: readonly string[], given: Enviro
     argv: [
       ...(chdir === undefined ? [] : [`-chdir=${chdir}`]),
       ...leading.filter((word) => !/^--?(?:chdir=|no-color$)/.test(word)),
-      ...(isAll ? commandForAll(command, forAll) : command),
+      ...head,
       ...added,
-      ...args.filter((word) => word !== "-all" && word !== "--stdin"),
+      ...(/^(?:apply|show)$/.test(name) ? operandsLast(passed) : passed),
       ...targets,
     ],
   };
@@ -131,9 +134,35 @@ function splitCommand(words: readonly string[]): { command: readonly string[]; a
   return { command: words.slice(at, at + length), args: words.toSpliced(at, length) };
 }
 
-function commandForAll(command: readonly string[], options: readonly string[]): readonly string[] {
-  if (command[0] === "fmt") return ["fmt", "-recursive"];
-  if (command[0] === "refresh") return ["apply", "-all", "-refresh-only", "-auto-approve", ...options];
-  if (command.join(" ") === "stack output") return [...command, ...options];
-  return command[0] === "stack" ? command : [...command, "-all", ...options];
+/** The command with the options for many units. Undefined if those select nothing. `isNative`: the line has our `-all`. */
+function commandForAll(
+  command: readonly string[],
+  typed: readonly string[],
+  options: Options & { readonly isNative: boolean },
+): readonly string[] | undefined {
+  const { take, has, env, isNative } = options;
+  const [name = ""] = command;
+  const filters = allFilters(typed, options);
+  if (filters === undefined) return undefined;
+  const asksApproval = has("no-auto-approve") || /^(?:0|f|false)$/i.test(env.TERRAGRUNT_AUTO_APPROVE ?? "");
+  const mayApprove = has("non-interactive") && !asksApproval;
+  const values = Object.entries(valuesForAll).flatMap(([option, commands]) =>
+    take(option).flatMap((value) => (commands.test(name) ? `-${option}=${value}` : [])),
+  );
+  const flags = [
+    ...filterFlags(filters),
+    ...take("parallelism").map((each) => `-root-parallelism=${each}`),
+    ...values,
+    ...(has("fail-fast") ? ["-fail-fast"] : []),
+    ...(!isNative && /^(?:plan|apply|show)$/.test(name) ? ["-each"] : []),
+    ...(mayApprove && /^(?:apply|destroy)$/.test(name) ? ["-auto-approve"] : []),
+  ];
+  if (name === "fmt" && filters.length + values.length === 0) return ["fmt", "-recursive"];
+  if (name === "refresh") return ["apply", "-all", "-refresh-only", "-auto-approve", ...flags];
+  if (command.join(" ") === "stack output") return [...command, ...flags];
+  return name === "stack" ? [...command, ...filterFlags(filters)] : [...command, "-all", ...flags];
+}
+
+function filterFlags(filters: readonly string[]): readonly string[] {
+  return filters.map((each) => `-filter=${each}`);
 }

@@ -3,16 +3,36 @@ import path from "node:path";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import { openUnit, type UnitNeeds, unitRounds } from "@landform/stacks";
+import { operandsLast } from "@landform/terragrunt";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { discardOlderPlan } from "../discard-older-plan.js";
 import { projectOptions } from "../project-options.js";
+import { RunReport } from "../run-report.js";
 import { report } from "../views/report.js";
 
+/** `runAsUnit`, with the report that `--report-file` asks for. */
+export async function runInUnit(...given: Parameters<typeof runAsUnit>): Promise<number> {
+  const [file, name, , context] = given;
+  const { TG_REPORT_FILE: reportFile, TG_REPORT_FORMAT: format = "" } = context.env;
+  if (!reportFile) return runAsUnit(...given);
+  const [target, unit] = [path.resolve(reportFile), path.basename(path.dirname(file))];
+  const results = new RunReport(name.split("_"));
+  results.note(unit, "started");
+  const exitCode = await runAsUnit(...given);
+  if (hasFailed(exitCode, name)) results.fail(unit, `Exit code ${exitCode}`);
+  else results.note(unit, "done");
+  return report(context, await results.write(target, format)) ? 1 : exitCode;
+}
+
+function hasFailed(exitCode: number, command: string): boolean {
+  return exitCode !== 0 && !(exitCode === 2 && command === "plan");
+}
+
 /** Run a command as Terragrunt would: in the unit's working directory, with its inputs, arguments and hooks. */
-export async function runInUnit(
+async function runAsUnit(
   file: string,
   name: string,
   run: Command["run"],
@@ -62,6 +82,9 @@ export async function runInUnit(
   if (writesToCopy && report(aside, [writingToCopy])) return 1;
   process.chdir(directory);
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
+  const merged = args.toSpliced(preset, 0, ...extra.rest);
+  // The extra arguments of these commands may end in a saved plan.
+  const allArguments = /^(?:apply|show)$/.test(name) && extra.rest.length > 0 ? operandsLast(merged) : merged;
   let printed = "";
   // A unit that names its tool chooses the dialect as that command would.
   const own = program === "landform" ? { ...dialect, command: program } : dialect;
@@ -95,9 +118,8 @@ export async function runInUnit(
   };
   const attempt = async () => {
     printed = "";
-    const exitCode = await run(inner, args.toSpliced(preset, 0, ...extra.rest));
-    const hasFailed = exitCode !== 0 && !(exitCode === 2 && command === "plan");
-    return { exitCode, failure: hasFailed ? printed : undefined };
+    const exitCode = await run(inner, allArguments);
+    return { exitCode, failure: hasFailed(exitCode, command) ? printed : undefined };
   };
   const { value, diagnostics } = await unit.run(attempt, interruptSignal());
   report(aside, diagnostics, { sources });

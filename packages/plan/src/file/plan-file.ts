@@ -9,6 +9,7 @@ import { encodePlan } from "./encode-plan.js";
 import { pendingPolicyEntries, readPendingPolicies } from "./pending-policies.js";
 import { notesEntries, readNotes } from "./plan-notes.js";
 import { readPlanMessage } from "./read-plan-message.js";
+import { type RootRecord, readRootRecord, rootRecordEntries } from "./root-record.js";
 import type { StoredPlan } from "./stored-plan.js";
 import { readRules, ruleEntries, rulesVersionSuffix } from "./stored-rules.js";
 
@@ -22,6 +23,7 @@ export interface PlanFileContent {
   readonly recovery?: string | undefined;
   /** Says which parts of that state come from the secrets of other states. */
   readonly marks?: string | undefined;
+  readonly rootRecord?: RootRecord | undefined;
   readonly config: ConfigSnapshot;
   /** The text of the dependency lock file. */
   readonly lockFile: string;
@@ -51,6 +53,7 @@ export async function formatPlanFile(
       ...notesEntries(plan),
       ...pendingPolicyEntries(plan),
       ...ruleEntries(plan),
+      ...rootRecordEntries(content.rootRecord),
       ...(recovery === undefined ? [] : [text(recoveryName, recovery)]),
       ...(marks === undefined ? [] : [text(marksName, marks)]),
     ],
@@ -81,6 +84,7 @@ export interface PlanFile {
   readonly recovery?: string;
   /** See `PlanFileContent.marks`. */
   readonly marks?: string;
+  readonly rootRecord?: RootRecord;
 }
 
 /**
@@ -124,6 +128,9 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   const terraformVersion = plan.terraformVersion.replace(rulesVersionSuffix, "");
   const rules = readRules(entries, terraformVersion !== plan.terraformVersion);
   if (rules === undefined) return planFileError("read", "the plan's lifecycle rules are damaged or of a later version");
+  const record = readRootRecord(entries);
+  if (record === undefined)
+    return planFileError("read", "the plan's record of other roots is damaged or of a later version");
   const lockFile = entries.get(lockFileName);
   const recovery = entries.get(recoveryName);
   const marks = entries.get(marksName);
@@ -133,6 +140,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
     previousRunState,
     config: readConfigSnapshot(entries),
     lockFile: lockFile && new TextDecoder().decode(lockFile),
+    ...record,
     ...(recovery && { recovery: new TextDecoder().decode(recovery) }),
     ...(marks && { marks: new TextDecoder().decode(marks) }),
   };

@@ -12,6 +12,7 @@ export interface ExtraFlags {
   /** The names of the flags, with the commands that have each. */
   readonly given: ReadonlyMap<string, readonly FlagCommand[]>;
   readonly request: RequestOptions;
+  readonly out?: string;
   /** In rising precedence: the paths of variable files, and the values of `-var`. */
   readonly variables: readonly (string | { readonly name: string; readonly text: string })[];
   readonly state: { readonly lock?: boolean; readonly lockTimeoutMs?: number };
@@ -92,6 +93,7 @@ export function readExtraFlags(words: readonly string[]): ExtraFlags | FlagProbl
   return {
     given: new Map([...given].map((each) => [each, commandsWith(each)])),
     request: Object.fromEntries(declared.map((option) => [option.name, options[option.name]])),
+    ...(given.has("out") && { out: flags.out }),
     variables: ordered.flatMap(variableOf),
     state: {
       ...(given.has("lock") && { lock: flags.lock }),

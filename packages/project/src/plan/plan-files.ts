@@ -16,6 +16,7 @@ import {
   type PlanFile,
   type PlanFileError,
   planProblem,
+  type RootRecord,
   type SchemaLookup,
 } from "@landform/plan";
 import { isEncryptionProblem } from "@landform/state";
@@ -66,6 +67,7 @@ export async function encodeProjectPlan(
     serial: plan.origin.serial,
     recovery: plan.origin.recovery,
     marks: plan.origin.marks,
+    rootRecord: plan.origin.rootRecord,
     config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
@@ -104,6 +106,8 @@ export interface PlanFileOptions
   readonly directory?: string;
   /** Also check that the installed providers are those that the plan was made with, and that its TypeScript gives the same result. */
   readonly toApply?: boolean;
+  /** The caller applies the plan together with those of the other roots that it was made with. */
+  readonly withOtherRoots?: boolean;
 }
 
 /** Open a saved plan, given as a path or as its content. */
@@ -121,6 +125,15 @@ export async function openPlanFile(
   const { read, dialect } = value;
   const opened = await decodeOpened(read, config, { ...located, encryption, dialect }, directory !== undefined);
   return { ...opened, diagnostics: [...diagnostics, ...opened.diagnostics] };
+}
+
+/** What a saved plan says about the other roots that it was made with, if anything. */
+export async function readPlanRecord(
+  file: string,
+  options: PlanFileOptions,
+): Promise<WithDiagnostics<RootRecord | undefined>> {
+  const { value, diagnostics } = await readSavedPlan(file, options);
+  return { value: value?.read.rootRecord, diagnostics };
 }
 
 async function findDirectory(file: string | Uint8Array, options: PlanFileOptions): Promise<string | undefined> {
@@ -204,6 +217,7 @@ async function decodeOpened(
   options: PlanFileOptions & Pick<ProjectOptions, "encryption">,
   isDirectoryKnown: boolean,
 ): Promise<WithDiagnostics<OpenedPlan | undefined>> {
+  if (options.toApply && read.rootRecord?.needsOtherRoots && !options.withOtherRoots) return failed(needsOtherRoots);
   const plannedLocks = parseLockFile(read.lockFile ?? "", lockFileName).value;
   const opened = await openProject({
     ...options,
@@ -234,7 +248,8 @@ async function decodeOpened(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
   const { lineage, serial } = read.priorState;
-  const origin = { lineage, serial, recovery: read.recovery, marks: read.marks, sources: opened.value.sources };
+  const { recovery, marks, rootRecord } = read;
+  const origin = { lineage, serial, recovery, marks, rootRecord, sources: opened.value.sources };
   opened.value.otherStates?.marks?.onRead(read.marks, origin);
   const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
   const value: OpenedPlan = {
@@ -262,6 +277,11 @@ async function bypassesRules(
 const madeWithoutRules = problem(
   "Saved plan ignores the lifecycle rules",
   "landform.hcl has lifecycle rules that this plan was made without, by another tool or before they were written or edited. Create a new plan with landform.",
+);
+
+const needsOtherRoots = problem(
+  "Saved plan cannot be applied alone",
+  "It was made together with the plans of other roots, and it waits for their applies or moves objects between their states. Apply those roots with -all, or create a new plan here.",
 );
 
 const directoryGiven =

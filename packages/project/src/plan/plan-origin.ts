@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import type { Plan } from "@landform/plan";
+import type { Plan, RootRecord } from "@landform/plan";
 import type { Project } from "../project.js";
 import type { StateSession } from "../state/state-session.js";
 
@@ -20,6 +20,8 @@ export interface PlanOrigin {
   readonly sources: Project["sources"];
   /** The variables that the plan was created with, ephemeral ones included. A saved plan has none. */
   readonly inputs?: InputValues;
+  /** Set in the plan that one root of many has saved by itself. */
+  readonly rootRecord?: RootRecord | undefined;
   /** Why a saved plan can be shown but not applied. */
   readonly problem?: Diagnostic;
 }

@@ -1,5 +1,5 @@
 import { type InputValue, parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
-import { convert, friendlyName, isConversionError, rawEquals, type Value } from "@landform/cty";
+import { convert, friendlyName, isConversionError, isWhollyKnown, rawEquals, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
@@ -11,13 +11,14 @@ import type { ProjectPlan } from "./plan-origin.js";
 
 /**
  * Read the variables for applying a saved plan: its own values, and the current values of ephemeral variables, which no
- * plan stores. `sources` has the variables files, for snippets.
+ * plan stores. `sources` has the variables files, for snippets. A plan that was made together with those of other roots
+ * can have unknown variables, which get their current values in `plan`.
  */
 export async function readSavedPlanInputs(
   project: Project,
   plan: ProjectPlan,
   options: readonly VariableOption[],
-): Promise<WithDiagnostics<InputValues> & { readonly sources: Project["sources"] }> {
+): Promise<WithDiagnostics<InputValues> & { readonly sources: Project["sources"]; readonly plan: ProjectPlan }> {
   const sources = new Map(project.sources);
   const diags = new DiagnosticList();
   const collected = await collectInputs({ directory: project.directory, env: project.env, options, sources });
@@ -28,8 +29,23 @@ export async function readSavedPlanInputs(
   const given = [...parseInputs(collected.value, withoutRequired(declared), diags)].filter(
     ([name, { source }]) => declared.get(name)?.ephemeral === true || explicit.has(name) || source === "environment",
   );
-  const { value, diagnostics } = checkPlanInputs(project, plan, new Map(given));
-  return { value, diagnostics: [...diags.items, ...diagnostics], sources };
+  const completed = withLateVariables(plan, new Map(given), diags);
+  const { value, diagnostics } = checkPlanInputs(project, completed, new Map(given));
+  return { value, diagnostics: [...diags.items, ...diagnostics], sources, plan: completed };
+}
+
+/** The apply checks that each change still fits the plan with these values. */
+function withLateVariables(plan: ProjectPlan, given: InputValues, diags: DiagnosticSink): ProjectPlan {
+  const unknown = [...plan.variables].filter(([, value]) => !isWhollyKnown(value));
+  if (unknown.length === 0) return plan;
+  const variables = new Map(plan.variables);
+  for (const [name] of unknown) {
+    const input = given.get(name);
+    const detail = `var.${name} comes from another root, and was not known when the plan was made. Give it with -var, or apply the plans of both roots with -all.`;
+    if (input === undefined) diags.add({ severity: "error", summary: "No value for required variable", detail });
+    else variables.set(name, input.value);
+  }
+  return { ...plan, variables };
 }
 
 /** The variables to apply a plan with. Reports `given` values that would change the plan, and missing ephemeral ones. */

@@ -82,6 +82,8 @@ export interface UnitOptions {
   readonly run: ExtraFlags["state"];
   readonly request: ExtraFlags["request"];
   readonly init: ExtraFlags["init"];
+  /** The file in which `plan` saves its plan, or the one that `apply` is given. */
+  readonly planFile: string | undefined;
 }
 
 /** The flags that choose what is planned. With `-all`, they also decide which roots run, and in which order. */
@@ -91,8 +93,11 @@ const choosingFlags = optionDeclarations
 
 /** Decode the extra arguments of `init` and of commands with `-all`. One that such a run cannot honour is an error. */
 export function unitOptions(unit: Unit, settings: UnitSettings, command: string, diags: DiagnosticSink): UnitOptions {
+  let applied: string | undefined;
   const words = blocksFor(settings, command).flatMap((block) => {
-    const own = argumentsOf(unit, block);
+    const operand = command === "apply" ? lastOperand(block.args) : undefined;
+    applied = operand ?? applied;
+    const own = argumentsOf(unit, operand === undefined ? block : { ...block, args: block.args.slice(0, -1) });
     const refused = refusedAmong(own);
     if (refused === undefined) return own;
     const detail = `${refused} is invalid, or cannot be passed to ${command === "init" ? "an automatic init" : `${command} -all`}. Remove it, or run ${command} in the unit.`;
@@ -103,7 +108,9 @@ export function unitOptions(unit: Unit, settings: UnitSettings, command: string,
   invariant(!("kind" in read), "the arguments of each block are valid");
   const locate = (file: string): string => path.resolve(unit.source.workingDirectory, file);
   const { backendConfig = [], pluginDirectories, ...init } = read.init;
+  const planFile = command === "plan" ? read.out : applied;
   return {
+    planFile: planFile ? locate(planFile) : undefined,
     variables: read.variables.map((each) =>
       typeof each === "string" ? { kind: "file", path: locate(each) } : { kind: "value", ...each },
     ),
@@ -112,6 +119,12 @@ export function unitOptions(unit: Unit, settings: UnitSettings, command: string,
     request: read.request,
     init: { ...init, ...(pluginDirectories && { pluginDirectories: pluginDirectories.map(locate) }) },
   };
+}
+
+/** The last word, if it is neither a flag nor the value of one. */
+function lastOperand(words: readonly string[]): string | undefined {
+  const [all, others] = [readExtraFlags(words), readExtraFlags(words.slice(0, -1))];
+  return "kind" in all && all.kind === "notFlag" && !("kind" in others) ? words.at(-1) : undefined;
 }
 
 /** Names an argument that a run with `-all` cannot honour, if there is one. */

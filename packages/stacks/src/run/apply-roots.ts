@@ -74,7 +74,8 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
       outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
     }
     const stopped = new Set([...outcomes.values()].filter(hasStopped).map(({ name }) => name));
-    if (stopped.size > 0 && (!run.continuesAfterFailure || run.signal.aborted)) return result("failed");
+    if (stopped.size > 0 && (!run.continuesAfterFailure || run.failsFast || run.signal.aborted))
+      return result("failed");
     const waiting = plan.roots.filter(
       (root) => (isUnfinished(root) || postponed.has(root.name)) && !stopped.has(root.name),
     );
@@ -112,9 +113,9 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
 }
 
 /** Even a run that continues after failures stops for a policy's denial, and for a move that lacks one side's plan. */
-function stopsRound(root: RootPlan, { continuesAfterFailure }: RootsRun): boolean {
+function stopsRound(root: RootPlan, { continuesAfterFailure, failsFast }: RootsRun): boolean {
   const isDenied = root.content !== undefined;
-  return isUnplanned(root) && (!continuesAfterFailure || isDenied || root.transfer !== undefined);
+  return isUnplanned(root) && (!continuesAfterFailure || failsFast === true || isDenied || root.transfer !== undefined);
 }
 
 const outdatedWarning: Diagnostic = {
@@ -171,6 +172,7 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
   const dependents = (name: string) =>
     plan.roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
   const planned = (name: string) => outputsOfPlan(plan.roots.find((each) => each.name === name));
+  let firstFailure: RootOutcome | undefined;
   return walkRoots<RootPlan, RootOutcome>(
     isDestroy ? [...plan.roots].reverse() : plan.roots,
     (root) => (isDestroy ? dependents(root.name) : root.dependsOn),
@@ -179,13 +181,14 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       const { name } = root;
       if (isUnplanned(root)) return { name, status: "failed", counts: [] };
       const before = run.continuesAfterFailure ? ended.filter((each) => !hasStopped(each)) : ended;
-      const failed = before.find(hasStopped);
+      const failed = before.find(hasStopped) ?? (run.failsFast ? firstFailure : undefined);
       const unmoved = root.transfer && versions === undefined ? "the move between states did not finish" : undefined;
       const reason = run.signal.aborted
         ? "the run was interrupted"
         : (unmoved ?? (failed && `${failed.name} did not finish`));
       if (reason !== undefined) {
         const skipped: RootOutcome = { name, status: "skipped", reason, counts: [] };
+        run.onStage?.(name, "skipped", failed?.name);
         track(name, skipped);
         return skipped;
       }
@@ -207,7 +210,10 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
         return waiting;
       }
       track(name);
+      run.onStage?.(name, "started");
       const outcome = await applyRoot(root, paused, versions?.get(name), before, run);
+      if (outcome.status === "failed") firstFailure ??= outcome;
+      else run.onStage?.(name, outcome.status === "applied" ? "done" : "planned");
       track(name, outcome);
       return outcome;
     },

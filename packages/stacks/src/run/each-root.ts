@@ -144,13 +144,18 @@ async function eachRoot<T>(
 ): Promise<ByRoot<T>> {
   const names = await selectNames(set, selection, run);
   const limiter = new Limiter(run.rootParallelism);
+  let firstFailure: string | undefined;
   const visit = async (root: Root): Promise<[string, T | undefined]> => {
-    if (run.signal.aborted) return [root.name, undefined];
+    const isSkipped = run.signal.aborted || (run.failsFast === true && firstFailure !== undefined);
+    run.onStage?.(root.name, isSkipped ? "skipped" : "started", isSkipped ? firstFailure : undefined);
+    if (isSkipped) return [root.name, undefined];
     const { problems = [] } = root;
     const { value, diagnostics, sources }: RootResult<T> = hasErrors(problems)
       ? { value: undefined, diagnostics: problems, sources: set.sources }
       : await work(root);
     run.report(root.name, diagnostics, sources);
+    if (hasErrors(diagnostics)) firstFailure ??= root.name;
+    else run.onStage?.(root.name, "done");
     return [root.name, hasErrors(diagnostics) ? undefined : value];
   };
   const roots = names?.flatMap((name) => set.roots.get(name) ?? []);

@@ -34,6 +34,7 @@ import { withKnownInputs } from "./known-inputs.js";
 import { withRemovalOrder } from "./removal-order.js";
 import { remainsOf } from "./removal-remains.js";
 import { rootHooks, rootSettings } from "./run-root.js";
+import type { OwnPlanSaver } from "./save-own-plans.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { UpstreamRoots } from "./upstream-roots.js";
 import { walkRoots } from "./walk-roots.js";
@@ -42,6 +43,8 @@ export interface PlanRootsOptions extends PlanningOptions {
   readonly policies?: Policies;
   /** The plans that earlier rounds have applied. */
   readonly applied?: readonly RootPlan[];
+  /** Saves each root's plan by itself. */
+  readonly saver?: OwnPlanSaver;
 }
 
 type Planned = Omit<RootPlan, "dependsOn">;
@@ -63,7 +66,7 @@ interface Planning {
  * stored outputs. In a destroy plan all roots do so, and dependents are planned first. A removed root always gets such a plan.
  */
 export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, run: RootsRun): Promise<RootsPlan> {
-  const { policies = noPolicies, applied = [], ...own } = options;
+  const { policies = noPolicies, applied = [], saver, ...own } = options;
   const merged = { ...run.options, ...own };
   const { mode = "normal" } = merged;
   const set = mode === "destroy" ? withoutProtected(all, run) : all;
@@ -89,25 +92,32 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       root,
       dependsOn: root.former && mode !== "destroy" ? [] : nearestSelected(root, planning),
     }));
+  let firstFailure: RootPlan | undefined;
   const plans = await walkRoots<(typeof roots)[number], RootPlan>(
     roots,
     ({ dependsOn }) => (mode === "destroy" ? [] : dependsOn),
     run.rootParallelism,
     async ({ name, root, dependsOn }, dependencies) => {
       const before = run.continuesAfterFailure ? dependencies.filter((each) => !isUnplanned(each)) : dependencies;
-      const failed = before.find(isUnplanned);
+      const failed = before.find(isUnplanned) ?? (run.failsFast ? firstFailure : undefined);
       const transfer = planning.moves.transferOf(name);
       const former = root.former && { commit: root.former.commit };
       const manner = former && mode !== "destroy" ? removing : planning;
-      const plan = (ready: LinkedRoot, own: RootsRun) => planRoot(ready, before, { ...manner, run: own });
+      const plan = async (ready: LinkedRoot, own: RootsRun): Promise<Planned> => {
+        const planned = await planRoot(ready, before, { ...manner, run: own });
+        return saver?.save(ready, { ...planned, dependsOn, transfer }) ?? planned;
+      };
       const addressed = {
         ...run,
         options: ownAddresses(root, former ? destroying : { ...merged, allowDeferral }, applied),
       };
       if (failed === undefined && !run.signal.aborted) {
+        run.onStage?.(name, "started");
         const planned = await withMoves(name, planning, () =>
           planWithUnits(root, before, { mode: manner.mode, run: addressed }, plan),
         );
+        if (isUnplanned(planned)) firstFailure ??= { ...planned, dependsOn };
+        else run.onStage?.(name, "planned");
         if (run.continuesAfterFailure && isUnplanned(planned)) {
           // From here on it supplies its stored outputs, like a root that was never selected.
           selected.delete(name);
@@ -118,6 +128,7 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
           : [];
         return { ...planned, notes: [...origin, ...planned.notes], dependsOn, transfer, former };
       }
+      run.onStage?.(name, "skipped", failed?.name);
       const reason = failed === undefined ? "the run was interrupted" : `${failed.name} has no plan`;
       return {
         name,
@@ -134,6 +145,7 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
     mode === "destroy"
       ? withKeptObjectsChecked(plans, { ...run, options: merged })
       : withRemovalOrder(withoutSharedFiles(plans, run), set.roots);
+  await saver?.finish(checked);
   const { chdir } = set;
   const plan =
     applied.length === 0

@@ -36,7 +36,7 @@ import {
 } from "../moves/saved-transfer.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "../root.js";
 import type { Giver } from "../root-move.js";
-import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
+import { isRootLink, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { withOtherStates } from "../secrets/other-states.js";
 import { initialized } from "./include-removed.js";
 
@@ -49,7 +49,7 @@ const versionWithMoves = "1.1";
 const versionWithHistory = "1.2";
 
 /** `plan` and `shown` are ordinary saved plans in base64, each encrypted as its root says. Nothing else holds values. */
-interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "links" | "notes" | "former"> {
+export interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "links" | "notes" | "former"> {
   readonly plan?: string | undefined;
   /** Absent if it is the same as `plan`. */
   readonly shown?: string | undefined;
@@ -103,6 +103,12 @@ export async function encodeRootsPlan({
   return { value, diagnostics };
 }
 
+/** Whether `file` is one plan of many roots, of any release. */
+export async function isRootsPlanFile(file: string): Promise<boolean> {
+  const content = await readFile(file).catch(() => undefined);
+  return content?.toString("latin1", 0, 100).startsWith(`{"format":"${format}"`) === true;
+}
+
 /** Open a saved plan of many roots, given as a path or as its content. Undefined after errors, which have been reported. */
 export async function openRootsPlan(
   source: string | Uint8Array,
@@ -126,7 +132,7 @@ export async function openRootsPlan(
     if (root === undefined) return undefined;
     // Once a unit is prepared, its environment also holds its inputs.
     const given = { explicit, env: root.options.env ?? {} };
-    return limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, given, run));
+    return limiter.run(async () => openSavedRoot(saved, await forSavedPlan(root, saved), use, given, run));
   });
   const roots = (await Promise.all(opened)).filter((root) => root !== undefined);
   if (roots.length < opened.length) return undefined;
@@ -172,7 +178,8 @@ function forSavedPlan(root: Root, { plan, shown }: SavedRoot): Promise<Root> | R
   return root.unit && (plan ?? shown) !== undefined ? root.unit.prepare(root, true) : root;
 }
 
-async function openRoot(
+/** Undefined after errors, which have been reported. */
+export async function openSavedRoot(
   saved: SavedRoot,
   root: Root,
   use: "show" | "apply",
@@ -188,7 +195,11 @@ async function openRoot(
   const transfer = saved.transfer && decodeTransfer(saved.name, saved.transfer);
   const open = async (text: string | undefined, toApply: boolean) => {
     if (text === undefined) return undefined;
-    const { value, diagnostics } = await openPlanFile(Buffer.from(text, "base64"), { ...root.options, toApply });
+    const { value, diagnostics } = await openPlanFile(Buffer.from(text, "base64"), {
+      ...root.options,
+      toApply,
+      withOtherRoots: true,
+    });
     const inputs = value && toApply ? await inputsToApply(value, root, given, run) : undefined;
     const misplaced = value && toApply ? workspaceProblems(value.plan, root) : [];
     const problems = [...diagnostics, ...misplaced, ...(inputs?.diagnostics ?? [])];
@@ -305,19 +316,11 @@ const isRemains = shape.list(shape.object({ name: shape.text, note: shape.text, 
 
 function isSavedRoot(value: unknown): value is SavedRoot {
   const { text, list, object, oneOf, optional, either } = shape;
-  const isLink = (link: unknown): link is RootLink =>
-    object({ root: text, secretOutputs: optional(list(text)), nullOutputs: optional(list(object({ name: text }))) })(
-      link,
-    ) &&
-    either(
-      object({ kind: oneOf("remoteState"), address: text }),
-      object({ kind: oneOf("variable"), variable: text, output: text }),
-    )(link);
   const hasPlan = either(
     object({ status: oneOf("waiting"), plan: oneOf(undefined) }),
     object({ status: oneOf("planned", "partial"), plan: text }),
   );
-  const members = { name: text, dependsOn: list(text), notes: list(text), links: list(isLink) };
+  const members = { name: text, dependsOn: list(text), notes: list(text), links: list(isRootLink) };
   const former = optional(object({ commit: isCommit }));
   return (
     hasPlan(value) && object({ ...members, former, shown: optional(text), transfer: optional(isSavedTransfer) })(value)

@@ -10,8 +10,8 @@ import {
   withMarks,
   withoutMarks,
 } from "@landform/cty";
-import type { OtherStates, Project, StateReads } from "@landform/project";
-import type { RootLink } from "../roots-plan.js";
+import type { OtherStates, Project, ProjectPlan, StateReads } from "@landform/project";
+import { isRootLink, type RootLink } from "../roots-plan.js";
 import { stateReaders } from "../state-readers.js";
 import { MarksKeeper } from "./marks-keeper.js";
 import { originOf, receivedSecrets, secretVariable } from "./received-secrets.js";
@@ -22,6 +22,14 @@ import { originOf, receivedSecrets, secretVariable } from "./received-secrets.js
  */
 export function withOtherStates(project: Project, links: RootLink[]): Project {
   return { ...project, otherStates: otherStatesOf(links, project.stateReads) };
+}
+
+/** The same with the links in a plan that one root of many has saved by itself. */
+export function withRecordedLinks(project: Project, { origin }: ProjectPlan): Project {
+  const links = origin.rootRecord?.links;
+  const linked = withOtherStates(project, Array.isArray(links) ? links.filter(isRootLink) : []);
+  linked.otherStates?.marks?.onRead(origin.marks, origin);
+  return linked;
 }
 
 /** The project options that conceal the secrets in `links`, for a root that runs alone. */

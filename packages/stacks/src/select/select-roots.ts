@@ -2,6 +2,7 @@ import path from "node:path";
 import { reachable } from "@landform/dag";
 import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import { isAtOrBelow, matchesRoot } from "@landform/repository";
+import type { Filter } from "@landform/terragrunt";
 import type { ChangedRoots } from "../changes/changed-roots.js";
 import type { Dependents } from "../changes/find-dependents.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "../link/link-roots.js";
@@ -9,6 +10,7 @@ import type { Purpose } from "../link/load-root.js";
 import { conflictsIn, inDependencyOrder } from "../link/root-conflicts.js";
 import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
 import { withPreparedUnits } from "../units/unit-runs.js";
+import { filterRoots } from "./filter-roots.js";
 import { isTargeted, ownAddressProblems, rootNameProblems } from "./root-addresses.js";
 import { emptySelectionNotes, exclusionNotes } from "./selection-notes.js";
 import { sharedPrograms } from "./shared-programs.js";
@@ -17,6 +19,8 @@ import { sharedPrograms } from "./shared-programs.js";
 export interface RootSelection {
   /** Paths or patterns, each of which selects the roots at or below it. `=` at the start omits those below, `!` before that leaves the roots out, and `@NAME` at the end selects one instance. */
   readonly roots?: readonly string[] | undefined;
+  /** Terragrunt's filters, which narrow the selection further. With them, `changedSince` only gives their Git ranges a meaning. */
+  readonly filters?: readonly Filter[] | undefined;
   /** Exactly these roots, in place of `changedSince`. */
   readonly names?: readonly string[] | undefined;
   /** Keep only the roots that have changed since this Git revision. */
@@ -152,12 +156,14 @@ async function matchRoots(
   selection: RootSelection,
   run: RootsRun,
 ): Promise<(ChangedRoots & { readonly leftOut: readonly string[] }) | undefined> {
-  const { roots: patterns = [], names: only, changedSince } = selection;
+  const { roots: patterns = [], filters = [], names: only, changedSince } = selection;
   const names = [...set.roots.keys()];
-  const changed =
+  const unfiltered =
     changedSince === undefined
       ? { value: { names: only ?? names, removed: [] }, diagnostics: [] }
       : await (await import("../changes/changed-roots.js")).changedRoots(set, changedSince);
+  const changed =
+    filters.length === 0 ? unfiltered : { ...unfiltered, value: filterRoots(set, filters, unfiltered.value, only) };
   const matches = (name: string, pattern: string): boolean => {
     const root = set.roots.get(name);
     if (root === undefined) return false;
@@ -189,9 +195,11 @@ async function matchRoots(
   };
   const notes = [
     ...(runnable.length < asked.length ? exclusionNotes(asked, set) : []),
-    ...(matched.length === 0 ? emptySelectionNotes(steps, changedSince) : []),
+    ...(matched.length === 0 ? emptySelectionNotes(steps, changedSince, filters.length > 0) : []),
   ];
   for (const note of notes) run.onLeftOut?.(note);
+  for (const root of asked) if (isExcluded(root, selection)) run.onStage?.(root.name, "excluded");
+  for (const { name } of matched) run.onStage?.(name, "selected");
   return { ...changed.value, names: namesOf(matched), leftOut };
 }
 

@@ -23,7 +23,12 @@ export interface SelectionSteps {
 }
 
 /** Why the first step that left no root did so. Empty if `exclusionNotes` explains it. */
-export function emptySelectionNotes(steps: SelectionSteps, changedSince: string | undefined): readonly string[] {
+export function emptySelectionNotes(
+  steps: SelectionSteps,
+  changedSince: string | undefined,
+  hasFilters: boolean,
+): readonly string[] {
+  if (steps.changed.length === 0 && hasFilters) return ["The filters select no root."];
   const since = changedSince === undefined ? undefined : `has changed since ${changedSince}`;
   if (steps.changed.length === 0) return since ? [`No root ${since}.`] : [];
   if (steps.included.length === 0) return [`None of the roots that were asked for ${since ?? "can run this command"}.`];

@@ -33,10 +33,11 @@ export async function findUnits(
     scanner.scan(path.join(base, name)).hasTerragruntFile
       ? candidates.map((each) => path.join(base, name, each)).filter((each) => existsSync(each))
       : [];
-  const refused = names.flatMap((name) => present(name, refusedFileNames));
+  // Terragrunt reads these only where it is started. Its form of a command turns them into filters, and sets the variable.
+  const refused = names.includes(".") && !options.env.TG_NO_FILTERS_FILE ? present(".", refusedFileNames) : [];
   const files = names.flatMap((name) => present(name, unitFileNames).slice(0, 1));
   for (const each of refused) {
-    const detail = `landform does not support ${path.relative(base, each)}. Run it with Terragrunt, or exclude its directory in ${rootsFileName}.`;
+    const detail = `${path.relative(base, each)} selects units only for Terragrunt's form of a command, such as "run --all plan". Use that form, or set TG_NO_FILTERS_FILE=true to ignore the file.`;
     diags.add(rootError("Unsupported Terragrunt file", detail));
   }
   if (files.length + (stacks?.failures.size ?? 0) === 0 || diags.hasErrors) return { plain: names, units: [] };

@@ -4,9 +4,11 @@ import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { type CliConfig, withTemporaryDirectory } from "@landform/installer";
 import { isWithin, writeInPlace } from "@landform/system";
 import {
+  type Filter,
   isOptionSet,
   type ReaderOptions,
   type StackComponent,
+  selectsStack,
   stackDirectoryName,
   stackFileName,
   UnitReader,
@@ -20,6 +22,8 @@ export interface GenerateOptions extends ReaderOptions {
   readonly cliConfig?: CliConfig | undefined;
   /** Only find out which units there are: start no program, and leave the units empty. */
   readonly listsOnly?: boolean;
+  /** Their paths start at `startDirectory`. */
+  readonly filters?: readonly Filter[] | undefined;
 }
 
 /** The `stack` blocks that have led to a stack file. */
@@ -87,6 +91,8 @@ class StackGenerator {
   async generate(directory: string, parents: Parents): Promise<void> {
     const file = path.join(directory, stackFileName);
     if (this.visited.has(directory) || !existsSync(file)) return;
+    const { filters = [], startDirectory = directory } = this.#options;
+    if (!selectsStack(filters, directory, startDirectory)) return;
     this.visited.add(directory);
     const { value, diagnostics } = await this.reader.readStack(file, { isOffline: this.#options.listsOnly });
     const ofStack = [...parents.madeFrom, ...value.filesRead];

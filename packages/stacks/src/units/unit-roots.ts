@@ -2,15 +2,16 @@ import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { Limiter } from "@landform/dag";
-import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
-import { localModuleOf, type ModuleScanner } from "@landform/repository";
+import { localModuleOf, type ModuleScanner, unitOptions } from "@landform/repository";
 import { ancestorsOf } from "@landform/system";
 import type { Unit, UnitOutline } from "@landform/terragrunt";
 import { defaultRootParallelism, type ModuleFetcher, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { RootUnit } from "../root-unit.js";
+import { externalUnits, filesReadFor } from "./external-units.js";
 import { originsOf } from "./find-stacks.js";
 import { sketchUnit } from "./sketch-unit.js";
 import { unitCommands } from "./unit-commands.js";
@@ -47,7 +48,11 @@ export async function unitRoots(
   const read = await Promise.all(
     files.filter((file) => !included.has(file)).map((file) => limiter.run(() => readUnit(file, runner))),
   );
-  const usable = read.filter(({ file, unit }) => unit === undefined || hasModule(unit, nameOf(file), diags));
+  const search = { base, filters: options.filters ?? [], reader: runner.reader };
+  const external = await externalUnits(read, search, (file) => readUnit(file, runner));
+  const usable = [...read, ...external].filter(
+    ({ file, unit }) => unit === undefined || hasModule(unit, nameOf(file), diags),
+  );
   const units = [...usable, ...failedStacks(stacks, runner)];
   const names = new Map(units.map(({ file }) => [file, nameOf(file)]));
   const excluded = excludedFiles(units.flatMap(({ unit }) => unit ?? []));
@@ -114,6 +119,9 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
     directory: path.dirname(file),
     source,
     paths,
+    reading: () => filesReadFor({ file, outline }),
+    planFile:
+      unit?.settings && unitOptions(unit, unit.settings, tree.runner.options.command, new DiagnosticList()).planFile,
     isExcluded,
     unprepared: diagnostics,
     sources: tree.runner.sources.bind(tree.runner),
@@ -151,7 +159,7 @@ function hasModule({ source, directory, settings }: Unit, name: string, diags: D
   return false;
 }
 
-function missingDependencies({ dependencies }: UnitOutline): readonly Diagnostic[] {
+export function missingDependencies({ dependencies }: UnitOutline): readonly Diagnostic[] {
   return dependencies
     .filter(({ file }) => !existsSync(file))
     .map(({ file, range }) => rootError("Dependency not found", `There is no ${file}. Correct the path.`, range));

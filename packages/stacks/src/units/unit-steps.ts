@@ -13,6 +13,7 @@ import type { Outputs } from "../loaded-root.js";
 import { type Root, type RootsRun, rootError } from "../root.js";
 import type { RootUnit } from "../root-unit.js";
 import { unappliedRules, withRetries } from "./error-rules.js";
+import { namesSavedPlan, outdatedInputs } from "./saved-inputs.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { isWhollyResolved, type OutputSources, type UnitOutputs } from "./unit-outputs.js";
 import { type UnitRunner, withCurrentWorkspace } from "./unit-runner.js";
@@ -151,7 +152,9 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       const opened = isFixed && linked.unit?.unprepared === undefined ? undefined : await open(linked, unit, diags);
       const context = opened?.prepared ?? (await runner.hookContext(unit, unit.settings, command, diags));
       // Terragrunt looks for optional files before it runs the hooks.
-      const variables = withVariables(unitOptions(unit, unit.settings, command, new DiagnosticList()).variables);
+      const { variables: extra, planFile } = unitOptions(unit, unit.settings, command, new DiagnosticList());
+      const variables = withVariables(extra);
+      if (isApplying && planFile !== undefined) diags.add(namesSavedPlan(planFile));
       if (context && !diags.hasErrors) diags.addAll(await runBeforeHooks(context, command));
       if (context === undefined || diags.hasErrors) return undefined;
       hasRunBeforeHooks = true;
@@ -170,7 +173,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
           ...root,
           project: isKnown ? project : withDeferringProviders(project),
           inputs: await variablesOf(unit.inputs, root.project, root.options.variables ?? [], shared),
-          ...(root.unit && { unit: { ...root.unit, links: secretLinks(unit) } }),
+          ...(root.unit && { unit: { ...root.unit, links: secretLinks(unit), planFile } }),
         },
         run: withExtraArguments(run, context, command),
         retrying: (plan) => withRetries(context, plan, ({ findings }) => failureText(findings), run.signal),
@@ -203,14 +206,15 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       return !isDeepStrictEqual([unit.inputs, unit.settings], [now?.inputs, now?.settings]);
     },
 
-    async apply({ plan, project }, applied, run, apply, diags) {
+    async apply({ plan, project, isSavedAlone }, applied, run, apply, diags) {
       const current = (other: string): Outputs | undefined => applied(nameOf(other));
       const sources = { current, allowsMocks: plan.mode === "destroy" };
       const found = new DiagnosticList();
       const unit = isFixed ? described : await outputs.resolve(file, sources, found);
       if (found.hasErrors) diags.addAll(found.items);
       const context = unit?.settings && (await runner.hookContext(unit, unit.settings, command, diags));
-      if (context && !hasRunBeforeHooks) diags.addAll(await runBeforeHooks(context, command));
+      if (context && isSavedAlone) diags.addAll(outdatedInputs(described, { plan, project }, context.env));
+      if (context && !hasRunBeforeHooks && !diags.hasErrors) diags.addAll(await runBeforeHooks(context, command));
       const resolved = context && resolvedVariables(context.unit, plan, project, diags);
       if (context === undefined || resolved === undefined || diags.hasErrors) return undefined;
       const result = await apply(resolved, withExtraArguments(run, context, command), secretLinks(context.unit));

@@ -1,0 +1,144 @@
+import { readFile } from "node:fs/promises";
+import { contract, findCycles, Limiter, topologicalOrder } from "@landform/dag";
+import { type Diagnostic, fileProblem, groupBy, hasErrors, shape } from "@landform/diagnostics";
+import type { RootRecord } from "@landform/plan";
+import { readPlanRecord } from "@landform/project";
+import { declaredDependencies, graphOf } from "../link/link-roots.js";
+import { sharedVariableNames } from "../link/load-root.js";
+import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
+import { isRootLink, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
+import { nameInSet, type OwnPlanFiles, planFileOf } from "./own-plan-files.js";
+import { openSavedRoot, type SavedRoot } from "./saved-roots-plan.js";
+
+/** The members that `OwnPlanSaver` writes. */
+interface OwnRecord extends RootRecord, Pick<RootPlan, "status" | "dependsOn" | "notes"> {
+  readonly movesObjects: boolean;
+  readonly links: readonly RootLink[];
+  /** For each link, the path to its root. */
+  readonly linkedRoots: readonly string[];
+}
+
+/**
+ * Open the plan that each of the roots `names` has saved, in order to apply them together. A plan may also have been
+ * made in its root alone, or by another tool. Undefined after errors, which have been reported.
+ */
+export async function openOwnPlans(
+  set: RootSet,
+  names: readonly string[],
+  files: OwnPlanFiles,
+  run: RootsRun,
+): Promise<RootsPlan | undefined> {
+  const fail = (problems: readonly Diagnostic[]): undefined => void run.report(undefined, problems);
+  const roots = names.flatMap((name) => set.roots.get(name) ?? []);
+  const misplaced = fileProblems(roots, files);
+  if (misplaced.length > 0) return fail(misplaced);
+  const explicit = await sharedVariableNames(set);
+  const limiter = new Limiter(run.rootParallelism);
+  const open = async (root: Root): Promise<RootPlan | undefined> => {
+    // Once a unit is prepared, its environment also holds its inputs.
+    const given = { explicit, env: root.options.env ?? {} };
+    const ready = (await root.unit?.prepare(root, true)) ?? root;
+    const saved = await readSavedRoot(ready, planFileOf(root, files) ?? "", set, run);
+    const opened = saved && (await openSavedRoot(saved, ready, "apply", given, run));
+    return opened?.content ? { ...opened, content: { ...opened.content, isSavedAlone: true } } : opened;
+  };
+  const opened = await Promise.all(roots.map((root) => limiter.run(() => open(root))));
+  const plans = opened.filter((plan) => plan !== undefined);
+  if (plans.length < opened.length) return undefined;
+  const byMode = groupBy(plans, ({ shown }) => shown?.plan.mode ?? "normal");
+  if (byMode.size > 1) return fail([mixedModes(byMode)]);
+  const [mode = "normal"] = byMode.keys();
+  const ordered = inOrder(plans, set);
+  return "severity" in ordered ? fail([ordered]) : { mode, chdir: set.chdir, roots: ordered };
+}
+
+function fileProblems(roots: readonly Root[], files: OwnPlanFiles): readonly Diagnostic[] {
+  return [...groupBy(roots, (root) => planFileOf(root, files))].flatMap(([file, members]) => {
+    const names = someNames(members.map(({ name }) => name));
+    if (file === undefined) {
+      const detail = `The extra_arguments of some units name a saved plan, but these have none: ${names}. Apply the two groups one after the other.`;
+      return rootError("Missing plan file", detail);
+    }
+    const detail = `${file} has the plan of one root, but would be applied in ${names}. Select that root.`;
+    return members.length > 1 ? rootError("Roots share a plan file", detail) : [];
+  });
+}
+
+async function readSavedRoot(root: Root, file: string, set: RootSet, run: RootsRun): Promise<SavedRoot | undefined> {
+  const { name, unit } = root;
+  const fail = (...found: readonly Diagnostic[]): undefined => void run.report(name, found, unit?.sources());
+  if (hasErrors(unit?.unprepared ?? [])) return fail(...(unit?.unprepared ?? []));
+  let content: Buffer;
+  try {
+    content = await readFile(file);
+  } catch (error) {
+    const detail = `${file} cannot be read: ${fileProblem(error, file)}. Select the roots that were planned, or plan this one.`;
+    return fail(rootError("Missing plan file", detail));
+  }
+  const { value: record = withoutOtherRoots, diagnostics } = await readPlanRecord(file, root.options);
+  if (hasErrors(diagnostics)) return fail(...diagnostics);
+  if (!isOwnRecord(record)) return fail(rootError("Error reading plan file", `${file} is damaged. Create a new plan.`));
+  if (record.movesObjects) return fail(movesObjects);
+  const inSet = (saved = ""): string => saved && nameInSet(name, saved, set.directory);
+  return {
+    name,
+    status: record.status,
+    dependsOn: record.dependsOn.map(inSet),
+    links: record.links.map((link, index) => ({ ...link, root: inSet(record.linkedRoots[index]) })),
+    notes: record.notes,
+    [record.status === "waiting" ? "shown" : "plan"]: content.toString("base64"),
+  };
+}
+
+const withoutOtherRoots: OwnRecord = {
+  needsOtherRoots: false,
+  movesObjects: false,
+  status: "planned",
+  dependsOn: [],
+  links: [],
+  linkedRoots: [],
+  notes: [],
+};
+
+function isOwnRecord(record: RootRecord): record is OwnRecord {
+  const { text, list, object, oneOf } = shape;
+  const names = { dependsOn: list(text), linkedRoots: list(text), notes: list(text) };
+  const status = oneOf("planned", "partial", "waiting");
+  return object({ ...names, status, movesObjects: oneOf(true, false), links: list(isRootLink) })(record);
+}
+
+const movesObjects = rootError(
+  "Saved plan cannot be applied",
+  'It moves objects between states, which needs one plan of all roots. Use "plan -all -out=FILE" and "apply -all FILE", or apply without a saved plan.',
+);
+
+function mixedModes(byMode: ReadonlyMap<string, readonly RootPlan[]>): Diagnostic {
+  const groups = [...byMode].map(([mode, plans]) => `${mode} in ${someNames(plans.map(({ name }) => name))}`);
+  const detail = `The plans have different modes: ${groups.join("; ")}. Apply each group by itself.`;
+  return rootError("Saved plans do not fit together", detail);
+}
+
+/** The plans in dependency order, each with the nearest of the others that it depends on. */
+function inOrder(plans: readonly RootPlan[], { roots }: RootSet): readonly RootPlan[] | Diagnostic {
+  const byName = new Map(plans.map((plan) => [plan.name, plan]));
+  const dependenciesOf = (name: string): readonly string[] => {
+    const root = roots.get(name);
+    const all = [...(root ? declaredDependencies(root) : []), ...(byName.get(name)?.dependsOn ?? [])];
+    return all.filter((other) => roots.has(other));
+  };
+  const whole = graphOf([...roots.keys()], dependenciesOf);
+  const cycle = findCycles(whole).find((members) => members.filter((name) => byName.has(name)).length > 1);
+  if (cycle)
+    return rootError("Cycle between roots", `${someNames(cycle)} depend on each other. Select only one of them.`);
+  const inCycles = new Set(findCycles(whole).flat());
+  const acyclic = graphOf([...roots.keys()], (name) =>
+    dependenciesOf(name).filter((other) => !(inCycles.has(name) && inCycles.has(other))),
+  );
+  const graph = contract(acyclic, (name) => byName.has(name));
+  const namesAt = (indexes: readonly number[] = []): readonly string[] =>
+    indexes.flatMap((index) => graph.vertices[index] ?? []);
+  return topologicalOrder(graph).flatMap((index) => {
+    const plan = byName.get(graph.vertices[index] ?? "");
+    return plan ? { ...plan, dependsOn: namesAt(graph.dependencies[index]) } : [];
+  });
+}

@@ -1,0 +1,128 @@
+import { mkdirSync, rmSync } from "node:fs";
+import path from "node:path";
+import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
+import { formatDocument, planDocument } from "@landform/json-output";
+import { discardSavedPlan, encodeProjectPlan, type PlanToReview, planSchemas, writePlanBytes } from "@landform/project";
+import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
+import { isUnfinished, isUnplanned, type RootPlan } from "../roots-plan.js";
+import { jsonFileOf, nameFrom, type OwnPlanFiles, planFileOf } from "./own-plan-files.js";
+
+/** Saves an ordinary plan for each root, during one `plan`. A root that fails is left without one. */
+export class OwnPlanSaver {
+  readonly #set: RootSet;
+  readonly #files: OwnPlanFiles;
+  readonly #run: Pick<RootsRun, "report">;
+  /** The roots that have been saved, by their plan files. */
+  readonly #saved = new Map<string, Root>();
+
+  constructor(set: RootSet, files: OwnPlanFiles, run: Pick<RootsRun, "report">) {
+    this.#set = set;
+    this.#files = files;
+    this.#run = run;
+  }
+
+  /** Whether any root is known to need a file. */
+  get isWanted(): boolean {
+    return [...this.#set.roots.values()].some((root) => this.#hasFiles(root));
+  }
+
+  /** Discard the older plans of these roots. Call this before anything can fail, or a pipeline could apply them. */
+  async discard(names: readonly string[]): Promise<boolean> {
+    const problems: Diagnostic[] = [];
+    for (const root of names.flatMap((name) => this.#set.roots.get(name) ?? []))
+      problems.push(...(await this.#discard(root)));
+    this.#run.report(undefined, problems);
+    return problems.length === 0;
+  }
+
+  /** Save a root's plan before its after hooks run, which may read it. Returns the plan, or its failure. */
+  async save(root: Root, plan: RootPlan): Promise<RootPlan> {
+    const { shown } = plan;
+    if (!this.#hasFiles(root)) return plan;
+    const problems =
+      shown === undefined || isUnplanned(plan)
+        ? await this.#discard(root)
+        : [...(await this.#savePlan(root, plan, shown)), ...(await this.#saveJson(root, shown))];
+    this.#run.report(root.name, problems);
+    return hasErrors(problems) ? { ...plan, status: "failed", findings: [...plan.findings, ...problems] } : plan;
+  }
+
+  /** Discard the plans that a hook or a later check has failed, and warn of those that lack changes. */
+  async finish(plans: readonly RootPlan[]): Promise<void> {
+    const failed = new Set(plans.filter(isUnplanned).map(({ name }) => name));
+    for (const root of this.#saved.values())
+      if (failed.has(root.name)) this.#run.report(root.name, await this.#discard(root));
+    const incomplete = plans
+      .filter(isUnfinished)
+      .flatMap(({ name }) => this.#set.roots.get(name) ?? [])
+      .filter((root) => this.#hasFiles(root));
+    if (incomplete.length === 0) return;
+    const detail = `These need values that are known only when their dependencies have been applied, so their own plans lack changes or are missing: ${someNames(incomplete.map(({ name }) => name))}. Apply the dependencies, and plan again.`;
+    this.#run.report(undefined, [{ severity: "warning", summary: "Saved plans are incomplete", detail }]);
+  }
+
+  #hasFiles(root: Root): boolean {
+    return (planFileOf(root, this.#files) ?? jsonFileOf(root, this.#files)) !== undefined;
+  }
+
+  async #discard(root: Root): Promise<readonly Diagnostic[]> {
+    const [file, json] = [planFileOf(root, this.#files), jsonFileOf(root, this.#files)];
+    return [
+      ...(file === undefined ? [] : await discardSavedPlan(file)),
+      ...(json === undefined ? [] : changingFiles(json, () => rmSync(json, { force: true }))),
+    ];
+  }
+
+  async #savePlan(root: Root, planned: RootPlan, { project, plan }: PlanToReview): Promise<readonly Diagnostic[]> {
+    const file = planFileOf(root, this.#files);
+    if (file === undefined) return [];
+    const other = this.#saved.get(file)?.name ?? root.name;
+    if (other !== root.name) return [sharedFile(file, [other, root.name], this.#files)];
+    this.#saved.set(file, root);
+    const fromHere = (name: string): string => name && nameFrom(root.name, name, this.#set.directory);
+    const movesObjects = planned.transfer !== undefined;
+    const rootRecord = {
+      needsOtherRoots: movesObjects || isUnfinished(planned),
+      movesObjects,
+      status: planned.status,
+      dependsOn: planned.dependsOn.map(fromHere),
+      // The name of a link's root is shown as the origin of a secret.
+      links: planned.links,
+      linkedRoots: planned.links.map((link) => fromHere(link.root)),
+      notes: planned.notes,
+    };
+    const { value, diagnostics } = await encodeProjectPlan(
+      project,
+      { ...plan, origin: { ...plan.origin, rootRecord } },
+      ".",
+    );
+    return value === undefined ? diagnostics : write(file, value);
+  }
+
+  async #saveJson(root: Root, { project, plan }: PlanToReview): Promise<readonly Diagnostic[]> {
+    const file = jsonFileOf(root, this.#files);
+    if (file === undefined) return [];
+    const { value, diagnostics } = planDocument(plan, project.root, await planSchemas(project, plan), project.dialect);
+    return hasErrors(diagnostics) ? diagnostics : write(file, Buffer.from(formatDocument(value)));
+  }
+}
+
+/** Terragrunt lets the units overwrite a file that their `extra_arguments` name, so that is only a warning. */
+function sharedFile(file: string, roots: readonly [string, string], { name }: OwnPlanFiles): Diagnostic {
+  const detail = `${roots.join(" and ")} both save their plans in ${file}, which keeps that of ${roots[0]}. Give each its own file, or use -out-dir.`;
+  return { severity: name ? "error" : "warning", summary: "Roots share a plan file", detail };
+}
+
+async function write(file: string, content: Uint8Array): Promise<readonly Diagnostic[]> {
+  const problems = changingFiles(file, () => mkdirSync(path.dirname(file), { recursive: true }));
+  return problems.length > 0 ? problems : writePlanBytes(content, file);
+}
+
+function changingFiles(file: string, change: () => unknown): readonly Diagnostic[] {
+  try {
+    change();
+    return [];
+  } catch (error) {
+    return [rootError("Failed to write plan file", `${file} cannot be written: ${fileProblem(error, file)}.`)];
+  }
+}

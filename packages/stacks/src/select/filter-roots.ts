@@ -1,0 +1,38 @@
+import path from "node:path";
+import { pathOf } from "@landform/repository";
+import { applyFilters, type Filter, type Filterable } from "@landform/terragrunt";
+import type { ChangedRoots } from "../changes/changed-roots.js";
+import { declaredDependencies } from "../link/link-roots.js";
+import type { RootSet } from "../root.js";
+
+/**
+ * The present and the removed roots that `filters` select, among `only` if that is given. Their Git ranges stand for
+ * `changed`. They follow the dependencies that files declare, so no root is loaded.
+ */
+export function filterRoots(
+  set: RootSet,
+  filters: readonly Filter[],
+  changed: ChangedRoots,
+  only: readonly string[] | undefined,
+): ChangedRoots {
+  const changedNames = new Set(changed.names);
+  const present = [...set.roots.values()].map(
+    (root): Filterable => ({
+      name: root.name,
+      path: pathOf(root),
+      type: "unit",
+      dependencies: declaredDependencies(root),
+      source: root.unit?.described?.source.text,
+      hasChanged: changedNames.has(root.name),
+      ...(root.unit && { reading: root.unit.reading }),
+    }),
+  );
+  const gone = changed.removed.map((name): Filterable => ({ name, path: name, type: "unit", hasChanged: true }));
+  const selected = applyFilters(filters, [...present, ...gone], path.resolve(set.directory));
+  const names = new Set(selected.map(({ name }) => name));
+  return {
+    ...changed,
+    names: (only ?? [...set.roots.keys()]).filter((name) => names.has(name)),
+    removed: changed.removed.filter((name) => names.has(name)),
+  };
+}

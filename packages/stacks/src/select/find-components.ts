@@ -1,0 +1,125 @@
+import path from "node:path";
+import { compareStrings, type Value } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import { sourceLookup } from "@landform/hcl";
+import { listDirectories, readRootsFile } from "@landform/repository";
+import {
+  applyFilters,
+  type Filterable,
+  membersOf,
+  relativePath,
+  stackFileName,
+  type Unit,
+  type UnitOutline,
+  UnitReader,
+} from "@landform/terragrunt";
+import { changedRoots } from "../changes/changed-roots.js";
+import { openRoots } from "../open-roots.js";
+import type { RootsOptions } from "../roots-options.js";
+import { externalUnits, filesReadFor, unitFileOf } from "../units/external-units.js";
+import { runnerOptions } from "../units/find-units.js";
+
+/** A directory with a `terragrunt.hcl` or a stack file. Its name is its path. */
+export interface Component extends Filterable {
+  readonly type: "unit" | "stack";
+  /** An absolute path. Undefined for a unit that a Git range has removed. */
+  readonly file?: string;
+  /** The absolute paths of the files that it includes, by their labels. */
+  readonly includes?: ReadonlyMap<string, string>;
+  /** Its `exclude` block. */
+  readonly exclude?: Value | undefined;
+  /** `skip` or that block keeps it out of the command in the options. */
+  readonly isExcluded?: boolean;
+}
+
+export interface Components {
+  /** In the order of their paths. */
+  readonly all: readonly Component[];
+  readonly selected: readonly Component[];
+  readonly diagnostics: readonly Diagnostic[];
+  readonly sources: SourceLookup;
+}
+
+interface ReadUnit {
+  readonly file: string;
+  readonly unit: Unit | undefined;
+  readonly outline: UnitOutline;
+}
+
+/**
+ * List the units and stacks that are on the disk, as Terragrunt's `find` does. That includes templates, and units with
+ * errors. Only the path of a dependency can start a program, and only `changedSince` generates stacks.
+ */
+export async function findComponents(options: RootsOptions, changedSince: string | undefined): Promise<Components> {
+  const base = path.resolve(options.directory);
+  const { filters = [] } = options.units;
+  const diags = new DiagnosticList();
+  const rootsFile = readRootsFile(options.directory, diags);
+  const directories = listDirectories(base, rootsFile, diags);
+  // No unit runs, so the options that only change such a run are no errors.
+  const { startDirectory: _, ...readerOptions } = await runnerOptions(options);
+  const reader = new UnitReader(readerOptions);
+  const read = async (file: string): Promise<ReadUnit> => {
+    const { value: unit } = await reader.read(file, { isOffline: true });
+    return { file, unit, outline: unit ?? (await reader.outline(file)).value };
+  };
+  const units: ReadUnit[] = [];
+  for (const file of directories.flatMap((each) => unitFileOf(base, each) ?? [])) units.push(await read(file));
+  units.push(...(await externalUnits(units, { base, filters, reader }, read)));
+  const found = await Promise.all([
+    ...units.map((unit) => unitComponent(unit, base, reader)),
+    ...directories
+      .filter(({ entries }) => entries.includes(stackFileName))
+      .map(({ name }) => stackComponent(path.join(base, name, stackFileName), base, reader)),
+  ]);
+  const listed = changedSince === undefined ? found : await withChanges(found, options, changedSince, diags);
+  const all = listed.toSorted((a, b) => compareStrings(a.path, b.path));
+  const sources = sourceLookup(new Map([...rootsFile.sources, ...reader.sources]));
+  return { all, selected: applyFilters(filters, all, base), diagnostics: diags.items, sources };
+}
+
+function placeOf(file: string, base: string): Pick<Component, "name" | "path"> {
+  const name = relativePath(base, path.dirname(file));
+  return { name, path: name };
+}
+
+async function unitComponent({ file, unit, outline }: ReadUnit, base: string, reader: UnitReader): Promise<Component> {
+  return {
+    ...placeOf(file, base),
+    type: "unit",
+    file,
+    dependencies: [...new Set(outline.dependencies.map((each) => placeOf(each.file, base).name))].sort(compareStrings),
+    reading: () => filesReadFor({ file, outline }),
+    source: outline.source?.text,
+    includes: await reader.includesByLabel(file),
+    exclude: unit && membersOf(unit.rendered())?.get("exclude"),
+    isExcluded: unit?.exclusion !== undefined,
+  };
+}
+
+async function stackComponent(file: string, base: string, reader: UnitReader): Promise<Component> {
+  const { filesRead } = (await reader.readStack(file, { isOffline: true })).value;
+  const outline = { filesRead, dependencies: [], source: undefined };
+  return { ...placeOf(file, base), type: "stack", file, reading: () => filesReadFor({ file, outline }) };
+}
+
+/** Mark the components that `-changed-since` selects, and add the removed units. A stack has changed if one of its units has. */
+async function withChanges(
+  components: readonly Component[],
+  options: RootsOptions,
+  revision: string,
+  diags: DiagnosticList,
+): Promise<readonly Component[]> {
+  const opened = await openRoots({ ...options, offline: true, units: { ...options.units, command: "graph" } });
+  const changed = opened.value.roots.size === 0 ? undefined : await changedRoots(opened.value, revision);
+  diags.addAll([...opened.diagnostics, ...(changed?.diagnostics ?? [])].filter(({ severity }) => severity === "error"));
+  const { names = [], removed = [] } = changed?.value ?? {};
+  const hasChanged = ({ name, type }: Component): boolean =>
+    type === "unit"
+      ? names.includes(name)
+      : names.some((each) => each.startsWith(path.posix.join(name, ".terragrunt-stack/")));
+  return [
+    ...components.map((each) => ({ ...each, hasChanged: hasChanged(each) })),
+    ...removed.map((name): Component => ({ name, path: name, type: "unit", hasChanged: true })),
+  ];
+}

@@ -1,0 +1,9 @@
+// Only `find`, `list` and `hcl validate` use these, so their code is loaded on demand.
+import type { findComponents as find } from "./find-components.js";
+import type { validateComponents as validate } from "./validate-components.js";
+
+export const findComponents: typeof find = async (...args) =>
+  (await import("./find-components.js")).findComponents(...args);
+
+export const validateComponents: typeof validate = async (...args) =>
+  (await import("./validate-components.js")).validateComponents(...args);

@@ -1,0 +1,43 @@
+import { parseInput } from "@landform/config";
+import { convert, isConversionError, isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import type { PlanToReview } from "@landform/project";
+import type { Environment } from "@landform/system";
+import type { Unit } from "@landform/terragrunt";
+import { rootError } from "../root.js";
+
+/**
+ * An error if a unit's saved plan has other values than its dependencies give now, in `env`. They were mocks, or came
+ * from plans that have not been applied. `described` has been read without outputs.
+ */
+export function outdatedInputs(
+  described: Unit,
+  { plan, project }: PlanToReview,
+  env: Environment,
+): readonly Diagnostic[] {
+  if (plan.mode === "destroy") return [];
+  const differing = [...project.root.module.variables.values()].filter((variable) => {
+    const { name, constraint } = variable;
+    const [planned, text] = [plan.variables.get(name), env[`TF_VAR_${name}`]];
+    const input = described.inputs?.get(name);
+    const needsOutputs = described.inputs === undefined || (input !== undefined && !isWhollyKnown(input));
+    const isOverridden = (plan.variableSources?.get(name)?.kind ?? "environment") !== "environment";
+    if (!needsOutputs || isOverridden || text === undefined || !planned || !isWhollyKnown(planned)) return false;
+    const now = parseInput({ kind: "text", text, source: "environment" }, variable, new DiagnosticList());
+    const asDeclared = (marked: Value): Value => {
+      const { value } = withoutMarksDeep(marked);
+      const converted = convert(value, constraint);
+      return isConversionError(converted) ? value : converted;
+    };
+    return now === undefined || !rawEquals(asDeclared(planned), asDeclared(now.value));
+  });
+  if (differing.length === 0) return [];
+  const names = differing.map(({ name }) => `var.${name}`).join(", ");
+  const detail = `The plan was made with other values than the unit's dependencies give now, for ${names}. Plan the unit again.`;
+  return [rootError("Saved plan is stale", detail)];
+}
+
+export function namesSavedPlan(file: string): Diagnostic {
+  const detail = `extra_arguments give this unit the saved plan ${file}, but this command makes a new plan. Remove the argument, or run apply in the unit.`;
+  return rootError("Unsupported extra argument", detail);
+}

@@ -1,0 +1,130 @@
+import path from "node:path";
+import { addToGroup } from "@landform/diagnostics";
+import { matchesGlob, matchesName, withSlashes } from "@landform/system";
+import type { Filter, FilterTarget, FilterTerm } from "./parse-filter.js";
+
+/** What filters choose from: a unit, a stack, another root or a file. */
+export interface Filterable {
+  readonly name: string;
+  /** From the base directory, with forward slashes. It starts with `..` if the item is external. */
+  readonly path: string;
+  readonly type?: "unit" | "stack";
+  /** The names of other items. */
+  readonly dependencies?: readonly string[];
+  /** The files that its Terragrunt configuration reads, as absolute paths. */
+  readonly reading?: () => readonly string[];
+  readonly source?: string | undefined;
+  /** It differs from the Git revision that the filters name. */
+  readonly hasChanged?: boolean;
+}
+
+/**
+ * The items that `filters` select, in their order. `base` is an absolute path. Filters add up. One that starts with `!`
+ * takes away what its negated terms name. External items are selected only by following edges.
+ */
+export function applyFilters<Item extends Filterable>(
+  filters: readonly Filter[],
+  items: readonly Item[],
+  base: string,
+): readonly Item[] {
+  const edges = edgesOf(items);
+  const own = items.filter((item) => !isExternal(item.path));
+  const named = (term: FilterTerm): ReadonlySet<string> => {
+    const start = (followsEdges(term) ? own : items).filter((item) => matches(item, term.target, base));
+    const names = start.map(({ name }) => name);
+    return new Set([
+      ...(term.omitsTarget ? [] : names),
+      ...reached(names, edges.dependencies, term.dependencies),
+      ...reached(names, edges.dependents, term.dependents),
+    ]);
+  };
+  const intersect = (filter: Filter): readonly Item[] =>
+    filter.reduce<readonly Item[]>(
+      (left, term) => {
+        const names = named(term);
+        return left.filter(({ name }) => names.has(name) !== term.isNegated);
+      },
+      followsEdges(filter[0]) ? items : own,
+    );
+  const adding = filters.filter(([first]) => !first.isNegated);
+  const added = new Set(adding.length === 0 ? own : adding.flatMap(intersect));
+  const negations = filters.filter(([first]) => first.isNegated).flatMap((terms) => terms.filter(isNegated));
+  const taken = new Set(negations.flatMap((term) => [...named(term)]));
+  return items.filter((item) => added.has(item) && !taken.has(item.name));
+}
+
+/** Whether a stack file in `directory` is generated. As in Terragrunt, only the filters with `type=stack` decide that. */
+export function selectsStack(filters: readonly Filter[], directory: string, base: string): boolean {
+  const isAboutStacks = ({ target, isNegated }: FilterTerm): boolean =>
+    target.kind === "type" && target.pattern === (isNegated ? "unit" : "stack");
+  const name = relativePath(base, directory);
+  const stack: Filterable = { name, path: name, type: "stack", hasChanged: true };
+  const deciding = filters.filter((terms) => terms.some(isAboutStacks));
+  return deciding.length === 0 || applyFilters(deciding, [stack], base).length > 0;
+}
+
+/** Whether a filter adds what it reaches in this direction, which may be outside the base directory. */
+export function addsByEdges(filters: readonly Filter[], direction: "dependencies" | "dependents"): boolean {
+  return filters.some((terms) => !terms[0].isNegated && terms.some((term) => term[direction] > 0));
+}
+
+export function isExternal(relative: string): boolean {
+  return relative === ".." || relative.startsWith("../");
+}
+
+/** The path from `base` with forward slashes, or `.`. */
+export function relativePath(base: string, file: string): string {
+  return withSlashes(path.relative(base, path.resolve(base, file))) || ".";
+}
+
+function matches(item: Filterable, target: FilterTarget, base: string): boolean {
+  if (target.kind === "changes") return item.hasChanged === true;
+  const { pattern } = target;
+  switch (target.kind) {
+    case "name":
+      return matchesName(path.basename(path.resolve(base, item.path)), pattern);
+    case "path": {
+      const wanted = relativePath(base, pattern);
+      return isExternal(item.path) === isExternal(wanted) && matchesPath(item.path, wanted);
+    }
+    case "reading":
+      return (item.reading?.() ?? []).some((file) =>
+        matchesPath(relativePath(base, file), relativePath(base, pattern)),
+      );
+    case "source":
+      return item.source !== undefined && matchesGlob(item.source, pattern);
+    case "type":
+      return item.type === pattern;
+    case "external":
+      return String(isExternal(item.path)) === pattern;
+  }
+}
+
+/** At the start or the end of a longer pattern, `**` stands for at least one step. */
+function matchesPath(file: string, pattern: string): boolean {
+  return matchesGlob(file, pattern.replace(/\/\*\*$/, "/*/**").replace(/^\*\*\//, "*/**/"));
+}
+
+function isNegated(term: FilterTerm): boolean {
+  return term.isNegated;
+}
+
+function followsEdges({ dependencies, dependents }: FilterTerm): boolean {
+  return dependencies > 0 || dependents > 0;
+}
+
+function edgesOf(items: readonly Filterable[]) {
+  const dependents = new Map<string, string[]>();
+  for (const { name, dependencies = [] } of items) for (const each of dependencies) addToGroup(dependents, each, name);
+  return { dependencies: new Map(items.map(({ name, dependencies = [] }) => [name, dependencies])), dependents };
+}
+
+/** The names that at least one and at most `depth` edges lead to. */
+function reached(start: readonly string[], edges: ReadonlyMap<string, readonly string[]>, depth: number): Set<string> {
+  const found = new Set<string>();
+  for (let front = start, steps = 0; steps < depth && front.length > 0; steps++) {
+    front = [...new Set(front.flatMap((name) => edges.get(name) ?? []))].filter((name) => !found.has(name));
+    for (const name of front) found.add(name);
+  }
+  return found;
+}
