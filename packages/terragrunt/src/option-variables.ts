@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Environment } from "@landform/system";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import { unitError } from "./section.js";
 
 /**
@@ -61,7 +61,7 @@ export function withPresentNames(env: Environment): Environment {
   const added = Object.entries(renamed).flatMap(([former, name]) =>
     env[former] && !env[name] ? [[name, env[former]] as const] : [],
   );
-  return { ...env, ...Object.fromEntries(added) };
+  return added.length === 0 ? env : mergeEnvironments(env, Object.fromEntries(added));
 }
 
 /** Whether the variable of an option has a value that is not false. */

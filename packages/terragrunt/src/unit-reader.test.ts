@@ -259,7 +259,7 @@ describe("reading a unit", () => {
     ["TG_AUTH_PROVIDER_CMD", "x", 1],
     ["TG_EXPERIMENT", "stacks", 0],
     ["TG_EXPERIMENT", "stacks,cas", 1],
-    ["TG_OUT_DIR", "plans", 1],
+    ["TG_OUT_DIR", "plans", 0],
     ["TG_QUEUE_IGNORE_DAG_ORDER", "true", 1],
     ["TERRAGRUNT_AUTO_INIT", "false", 1],
     ["TG_FAIL_FAST", "false", 0],

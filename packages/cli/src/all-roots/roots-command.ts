@@ -143,10 +143,10 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
       if (common["report-format"] !== "" && !reportFormats.includes(common["report-format"]))
         return reportError(context, "Invalid argument", '-report-format is either "csv" or "json".');
-      if (parsed.given.has("changed-since") && common.filter.length > 0)
-        return reportError(context, "Invalid argument", "With -filter, write the revision as a filter: [REVISION].");
       const filters = await readFilters(common.filter, context.env);
       if (typeof filters === "string") return reportError(context, "Invalid filter", filters);
+      if (parsed.given.has("changed-since") && filters.changedSince !== undefined)
+        return reportError(context, "Invalid argument", "Use either -changed-since or a filter with a Git range.");
       const preset: OrderedFlag[] = [];
       parseFlags(argv.slice(0, countPreset([name], context.env, argv)), specs, (one) => preset.push(one));
       const typed = { command: unitCommands[name] ?? name, args: context.typedArguments ?? argv };

@@ -40,7 +40,7 @@ const shortcuts =
   /^(?:apply|backend|console|destroy|fmt|force-unlock|graph|import|init|output|plan|providers|refresh|render|show|stack|state|taint|untaint|validate|workspace)$/;
 
 /** The commands that look at every unit without `-all`, and take `-filter`. */
-const searching = /^(?:find|list|hcl validate|fmt -hcl|stack generate)$/;
+const searching = /^(?:find|list|fmt -hcl|stack generate)$/;
 
 /** Switches that our commands have under the same name, and that Terragrunt also reads from variables such as `TG_CHECK`. */
 const switchesByCommand: Readonly<Record<string, readonly string[]>> = {
@@ -70,14 +70,15 @@ const nothingIncluded =
  * honours, refuses or ignores. Any other command line is returned as it is.
  */
 export async function translateTerragrunt(argv: readonly string[], original: Environment): Promise<Translation> {
-  const env = { ...withPresentNames(original) };
+  const given = withPresentNames(original);
   const line = splitOptions(argv);
   const start = line.words.findIndex((word) => !word.startsWith("-"));
   const typed = line.words.slice(start);
   const found = commands.find(([theirs]) => `${typed.join(" ")} `.startsWith(`${theirs} `));
   const isShortcut = shortcuts.test(typed[0] ?? "") && line.options.size > 0;
-  if (start < 0 || (found === undefined && !isShortcut)) return { argv, env };
+  if (start < 0 || (found === undefined && !isShortcut)) return { argv, env: given };
 
+  const env = { ...given };
   const take = (name: string): readonly string[] => takeOption(line, env, name);
   const has = (name: string): boolean => take(name).length > 0;
   const leading = line.words.slice(0, start);
@@ -92,7 +93,8 @@ export async function translateTerragrunt(argv: readonly string[], original: Env
   const isAll = has("all") || args.includes("-all") || filters.length > 0;
   let head: readonly string[] | undefined;
   try {
-    if (searching.test(ours)) head = [...command, ...filterFlags([...filters, ...storedFilters(options)])];
+    if (ours === "hcl validate") head = [...command, ...filterFlags(allFilters(filters, options) ?? [])];
+    else if (searching.test(ours)) head = [...command, ...filterFlags([...filters, ...storedFilters(options)])];
     else if (isAll) head = commandForAll(command, filters, { ...options, isNative: typed.includes("-all") });
     else head = command;
   } catch (error) {
@@ -101,7 +103,8 @@ export async function translateTerragrunt(argv: readonly string[], original: Env
   }
   if (head === undefined) return { argv, env, nothingToRun: nothingIncluded };
   // These have no effect on one unit.
-  for (const option of ["queue-include-dir", "queue-exclude-dir", "parallelism"]) take(option);
+  for (const option of ["queue-include-dir", "queue-exclude-dir", "parallelism", "non-interactive", "no-auto-approve"])
+    take(option);
   const added = [
     ...leading.filter((word) => /^--?no-color$/.test(word)),
     ...(switchesByCommand[ours] ?? []).filter(has).map((each) => `-${each}`),

@@ -6,15 +6,10 @@ import { declaredDependencies } from "../link/link-roots.js";
 import type { RootSet } from "../root.js";
 
 /**
- * The present and the removed roots that `filters` select, among `only` if that is given. Their Git ranges stand for
- * `changed`. They follow the dependencies that files declare, so no root is loaded.
+ * The present and the removed roots that `filters` select. Their Git ranges stand for `changed`. Without one, they select
+ * among `changed`. They follow the dependencies that files declare, so no root is loaded.
  */
-export function filterRoots(
-  set: RootSet,
-  filters: readonly Filter[],
-  changed: ChangedRoots,
-  only: readonly string[] | undefined,
-): ChangedRoots {
+export function filterRoots(set: RootSet, filters: readonly Filter[], changed: ChangedRoots): ChangedRoots {
   const changedNames = new Set(changed.names);
   const present = [...set.roots.values()].map(
     (root): Filterable => ({
@@ -29,10 +24,11 @@ export function filterRoots(
   );
   const gone = changed.removed.map((name): Filterable => ({ name, path: name, type: "unit", hasChanged: true }));
   const selected = applyFilters(filters, [...present, ...gone], path.resolve(set.directory));
+  const hasRanges = filters.some((terms) => terms.some(({ target }) => target.kind === "changes"));
   const names = new Set(selected.map(({ name }) => name));
   return {
     ...changed,
-    names: (only ?? [...set.roots.keys()]).filter((name) => names.has(name)),
+    names: (hasRanges ? [...set.roots.keys()] : changed.names).filter((name) => names.has(name)),
     removed: changed.removed.filter((name) => names.has(name)),
   };
 }

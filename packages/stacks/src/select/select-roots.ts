@@ -19,7 +19,7 @@ import { sharedPrograms } from "./shared-programs.js";
 export interface RootSelection {
   /** Paths or patterns, each of which selects the roots at or below it. `=` at the start omits those below, `!` before that leaves the roots out, and `@NAME` at the end selects one instance. */
   readonly roots?: readonly string[] | undefined;
-  /** Terragrunt's filters, which narrow the selection further. With them, `changedSince` only gives their Git ranges a meaning. */
+  /** Terragrunt's filters, which narrow the selection further. If they have Git ranges, `changedSince` is the revision of those. */
   readonly filters?: readonly Filter[] | undefined;
   /** Exactly these roots, in place of `changedSince`. */
   readonly names?: readonly string[] | undefined;
@@ -163,7 +163,7 @@ async function matchRoots(
       ? { value: { names: only ?? names, removed: [] }, diagnostics: [] }
       : await (await import("../changes/changed-roots.js")).changedRoots(set, changedSince);
   const changed =
-    filters.length === 0 ? unfiltered : { ...unfiltered, value: filterRoots(set, filters, unfiltered.value, only) };
+    filters.length === 0 ? unfiltered : { ...unfiltered, value: filterRoots(set, filters, unfiltered.value) };
   const matches = (name: string, pattern: string): boolean => {
     const root = set.roots.get(name);
     if (root === undefined) return false;
