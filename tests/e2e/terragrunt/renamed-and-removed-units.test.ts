@@ -56,6 +56,20 @@ describe.each([
     expect([ids("kept"), ids("retired")]).toEqual([kept, []]);
   });
 
+  it.skipIf(skips)(
+    "destroys from --out-dir only the removed units that the filters select",
+    { timeout: 180_000, tags: "sampled" },
+    async () => {
+      const { run, git, ids, remove } = repository(program, { ...unit("kept"), ...unit("retired"), ...unit("spared") });
+      expect((await run("run --all -- apply")).code).toBe(0);
+      for (const name of ["retired", "spared"]) remove(name);
+      git("commit -qam retire");
+      const filtered = "run --all --filter [HEAD^1...HEAD] --filter !spared --filter-allow-destroy --out-dir plans";
+      for (const command of ["plan", "apply"]) expect((await run(`${filtered} -- ${command}`)).code).toBe(0);
+      expect(["kept", "retired", "spared"].map((name) => ids(name).length)).toEqual([1, 0, 1]);
+    },
+  );
+
   it.skipIf(skips || !haveMoto)(
     "migrates a state in S3 (needs moto_server)",
     { timeout: 180_000, tags: "sampled" },

@@ -6,7 +6,6 @@ import {
   encodeRootsPlan,
   explainRoots,
   hasChanges,
-  includeRemoved,
   isUnfinished,
   isUnplanned,
   openRootsPlan,
@@ -14,7 +13,6 @@ import {
   selectNames,
   selectRoots,
 } from "@landform/stacks";
-import { isOptionSet } from "@landform/terragrunt";
 import { flag } from "../arguments/flags.js";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
@@ -31,6 +29,7 @@ import {
   refuseWithSavedPlan,
   savingFlags,
   unitsNamePlans,
+  withRemovedRoots,
 } from "./own-plans.js";
 import { rootList } from "./root-listeners.js";
 import { type RootsJob, rootsCommand, selectionFlags } from "./roots-command.js";
@@ -47,9 +46,9 @@ import {
 type Job = Omit<RootsJob, "flags">;
 
 /** The plan of the selected roots, and a way to plan some of them again. Undefined after errors, which have been shown. */
-export async function planSelected({ context, set, selection, run, say }: Job, options: PlanRootsOptions) {
-  const destroysAll = isOptionSet(context.env.TG_FILTER_ALLOW_DESTROY);
-  const all = await includeRemoved(set, { ...selection, destroysAll }, run);
+export async function planSelected(job: Job, options: PlanRootsOptions) {
+  const { selection, run, say } = job;
+  const all = await withRemovedRoots(job);
   const linked = all && (await selectRoots(all, selection, run));
   if (linked === undefined) return undefined;
   if (linked.selected.length < linked.roots.size) say(`Selected ${rootList(linked.selected)}\n`);

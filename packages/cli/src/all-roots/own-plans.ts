@@ -1,13 +1,16 @@
 // The options with which each root has a saved plan of its own.
 import path from "node:path";
 import {
+  includeRemoved,
   isRootsPlanFile,
   type OwnPlanFiles,
   OwnPlanSaver,
   openOwnPlans,
+  type RootSet,
   type RootsPlan,
   selectNames,
 } from "@landform/stacks";
+import { isOptionSet } from "@landform/terragrunt";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import { reportError } from "../views/report.js";
@@ -44,11 +47,18 @@ export async function unitsNamePlans(job: Job): Promise<boolean> {
 
 /** Undefined after errors, which have been shown. */
 export async function openOwn(job: Job, files: OwnPlanFiles): Promise<RootsPlan | undefined> {
-  const { context, set, selection, run, given } = job;
+  const { context, selection, run, given } = job;
   const ignored = declaredFlagNames(({ step }) => step === "plan").find((name) => given.has(name));
   if (ignored !== undefined) return refuseWithSavedPlan(context, ignored);
-  const names = await selectNames(set, selection, run);
-  return names && openOwnPlans(set, names, files, run);
+  const set = await withRemovedRoots(job);
+  const names = set && (await selectNames(set, selection, run));
+  return set && names && openOwnPlans(set, names, files, run);
+}
+
+/** The roots with the removed ones that the command destroys. Undefined after errors, which have been shown. */
+export function withRemovedRoots({ context, set, selection, run }: Job): Promise<RootSet | undefined> {
+  const destroysAll = isOptionSet(context.env.TG_FILTER_ALLOW_DESTROY);
+  return includeRemoved(set, { ...selection, destroysAll }, run);
 }
 
 export function refuseWithSavedPlan(context: Job["context"], name: string): undefined {

@@ -1,9 +1,9 @@
 /** The commands with `-all`, and those for pull requests, which need nearly the same code. */
 
 export { guardOneRoot } from "@landform/stacks";
+export { find, hclValidate, list } from "../all-roots/component-commands.js";
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";
-export { find, hclValidate, list } from "../all-roots/component-commands.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
 export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-commands.js";
 export { backendBootstrap, render } from "../all-roots/unit-commands.js";

@@ -142,7 +142,7 @@ export async function initialized(root: Root, set: RootSet, run: RootsRun): Prom
     sources: set.sources,
     roots: new Map([[root.name, root]]),
   };
-  const { onLeftOut: _, ...quiet } = run;
+  const { onLeftOut: _, onStage: __, ...quiet } = run;
   if (problems.length === 0) await initRoots(alone, {}, { onlyIfNeeded: true }, { ...quiet, options: {}, report });
   return { ...root, problems };
 }

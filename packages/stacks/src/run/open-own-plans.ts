@@ -8,6 +8,7 @@ import { sharedVariableNames } from "../link/load-root.js";
 import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
 import { isRootLink, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { nameInSet, type OwnPlanFiles, planFileOf } from "./own-plan-files.js";
+import { withRemovalOrder } from "./removal-order.js";
 import { openSavedRoot, type SavedRoot } from "./saved-roots-plan.js";
 
 /** The members that `OwnPlanSaver` writes. */
@@ -28,7 +29,9 @@ export async function openOwnPlans(
   files: OwnPlanFiles,
   run: RootsRun,
 ): Promise<RootsPlan | undefined> {
-  const fail = (problems: readonly Diagnostic[]): undefined => void run.report(undefined, problems);
+  const fail = (problems: readonly Diagnostic[]): undefined => {
+    run.report(undefined, problems);
+  };
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   const misplaced = fileProblems(roots, files);
   if (misplaced.length > 0) return fail(misplaced);
@@ -45,11 +48,15 @@ export async function openOwnPlans(
   const opened = await Promise.all(roots.map((root) => limiter.run(() => open(root))));
   const plans = opened.filter((plan) => plan !== undefined);
   if (plans.length < opened.length) return undefined;
-  const byMode = groupBy(plans, ({ shown }) => shown?.plan.mode ?? "normal");
+  const byMode = groupBy(
+    plans.filter(({ former }) => former === undefined),
+    ({ shown }) => shown?.plan.mode ?? "normal",
+  );
   if (byMode.size > 1) return fail([mixedModes(byMode)]);
   const [mode = "normal"] = byMode.keys();
-  const ordered = inOrder(plans, set);
-  return "severity" in ordered ? fail([ordered]) : { mode, chdir: set.chdir, roots: ordered };
+  const ordered = inOrder(plans, set, mode);
+  if ("severity" in ordered) return fail([ordered]);
+  return { mode, chdir: set.chdir, roots: mode === "destroy" ? ordered : withRemovalOrder(ordered, set.roots) };
 }
 
 function fileProblems(roots: readonly Root[], files: OwnPlanFiles): readonly Diagnostic[] {
@@ -66,7 +73,9 @@ function fileProblems(roots: readonly Root[], files: OwnPlanFiles): readonly Dia
 
 async function readSavedRoot(root: Root, file: string, set: RootSet, run: RootsRun): Promise<SavedRoot | undefined> {
   const { name, unit } = root;
-  const fail = (...found: readonly Diagnostic[]): undefined => void run.report(name, found, unit?.sources());
+  const fail = (...found: readonly Diagnostic[]): undefined => {
+    run.report(name, found, unit?.sources());
+  };
   if (hasErrors(unit?.unprepared ?? [])) return fail(...(unit?.unprepared ?? []));
   let content: Buffer;
   try {
@@ -86,6 +95,7 @@ async function readSavedRoot(root: Root, file: string, set: RootSet, run: RootsR
     dependsOn: record.dependsOn.map(inSet),
     links: record.links.map((link, index) => ({ ...link, root: inSet(record.linkedRoots[index]) })),
     notes: record.notes,
+    former: root.former && { commit: root.former.commit },
     [record.status === "waiting" ? "shown" : "plan"]: content.toString("base64"),
   };
 }
@@ -119,10 +129,16 @@ function mixedModes(byMode: ReadonlyMap<string, readonly RootPlan[]>): Diagnosti
 }
 
 /** The plans in dependency order, each with the nearest of the others that it depends on. */
-function inOrder(plans: readonly RootPlan[], { roots }: RootSet): readonly RootPlan[] | Diagnostic {
+function inOrder(
+  plans: readonly RootPlan[],
+  { roots }: RootSet,
+  mode: RootsPlan["mode"],
+): readonly RootPlan[] | Diagnostic {
   const byName = new Map(plans.map((plan) => [plan.name, plan]));
   const dependenciesOf = (name: string): readonly string[] => {
     const root = roots.get(name);
+    // `withRemovalOrder` places a removed root among the others.
+    if (root?.former && mode !== "destroy") return [];
     const all = [...(root ? declaredDependencies(root) : []), ...(byName.get(name)?.dependsOn ?? [])];
     return all.filter((other) => roots.has(other));
   };

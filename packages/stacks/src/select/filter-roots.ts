@@ -22,7 +22,9 @@ export function filterRoots(set: RootSet, filters: readonly Filter[], changed: C
       ...(root.unit && { reading: root.unit.reading }),
     }),
   );
-  const gone = changed.removed.map((name): Filterable => ({ name, path: name, type: "unit", hasChanged: true }));
+  const gone = changed.removed
+    .filter((name) => !set.roots.has(name))
+    .map((name): Filterable => ({ name, path: name, type: "unit", hasChanged: true }));
   const selected = applyFilters(filters, [...present, ...gone], path.resolve(set.directory));
   const hasRanges = filters.some((terms) => terms.some(({ target }) => target.kind === "changes"));
   const names = new Set(selected.map(({ name }) => name));

@@ -71,7 +71,8 @@ async function checkInputs(
   const { inputs, settings } = unit;
   if (inputs === undefined || settings === undefined) {
     const detail = "They need outputs that a dependency does not have yet. Apply it, or give it mock_outputs.";
-    return void diags.add({ severity: "warning", summary: "Inputs are not checked", detail });
+    diags.add({ severity: "warning", summary: "Inputs are not checked", detail });
+    return undefined;
   }
   const prepared = await runner.prepare(unit, settings, "plan", diags);
   if (prepared === undefined) return undefined;
