@@ -85,7 +85,7 @@ function entry({ path, name }: Place, key: string): Place {
 /** One element that gives way to another is compared with it, as that is how an element of a set changes. */
 function elementLeaves(elements: readonly DiffNode[], place: Place): readonly Leaf[] {
   const having = (wanted: DiffNode["action"]) => elements.filter(({ action }) => action === wanted);
-  const [removed, added] = [having("delete"), having("create")];
+  const [removed, added] = withoutEqualPairs(having("delete"), having("create"), place);
   const updated = elements.flatMap((element, index) => {
     if (element.action !== "update") return [];
     const name = elements.length === 1 ? place.name : `${place.name}[${index}]`;
@@ -96,13 +96,36 @@ function elementLeaves(elements: readonly DiffNode[], place: Place): readonly Le
   return [...updated, ...wholeElements(removed, "-", place), ...wholeElements(added, "+", place)];
 }
 
+/** Providers built on the legacy SDK replace the other elements of a changing set too, with null for their empty values. */
+function withoutEqualPairs(removed: readonly DiffNode[], added: readonly DiffNode[], place: Place) {
+  if (removed.length === 0 || added.length === 0 || removed[0]?.kind === "primitive") return [removed, added] as const;
+  const keyOf = (element: DiffNode): string =>
+    JSON.stringify(
+      filledLeaves(element, place).map(({ name, before, after, words }) => [name, before ?? after, unsigned(words)]),
+    );
+  const candidates = groupBy(added, keyOf);
+  const gone = removed.filter((element) => candidates.get(keyOf(element))?.pop() === undefined);
+  return [gone, [...candidates.values()].flat()] as const;
+}
+
+/** The leaves of an element that is added or removed, without its empty values. */
+function filledLeaves(element: DiffNode, place: Place): readonly Leaf[] {
+  return leavesIn(element, place).filter(
+    ({ before, after, words }) => words !== undefined || (before ?? after ?? "") !== "",
+  );
+}
+
+function unsigned(words = ""): string {
+  return words.replace(/^[-+] /, "");
+}
+
 function comparedLeaves(old: DiffNode, next: DiffNode, place: Place): readonly Leaf[] {
-  const byName = groupBy([...leavesIn(old, place), ...leavesIn(next, place)], ({ name }) => name);
+  const byName = groupBy([...filledLeaves(old, place), ...filledLeaves(next, place)], ({ name }) => name);
   return [...byName.values()].flatMap((leaves): readonly Leaf[] => {
     const [first, second, ...others] = leaves;
     if (first === undefined || second === undefined) return leaves;
     if (others.length > 0 || first.words !== undefined || second.words !== undefined) {
-      const sides = groupBy(leaves, ({ words = "" }) => words.replace(/^[-+] /, ""));
+      const sides = groupBy(leaves, ({ words }) => unsigned(words));
       return [...sides.values()].filter((alike) => alike.length === 1).flat();
     }
     return formatJson(first.before ?? null) === formatJson(second.after ?? null)

@@ -23,7 +23,7 @@ function demoProvider(cloud) {
       tags,
       tags_all: attr.map(types.string, { computed: true }),
       spec: block.list({ replicas: text, image: text }),
-      rule: block.set({ port: attr.integer({ optional: true }), note: text }),
+      rule: block.set({ port: attr.integer({ optional: true }), note: text, from: text }),
     },
     plan: ({ planned, client }) => ({ ...planned, tags_all: { ...client, ...planned.tags } }),
     create: store,
@@ -137,6 +137,17 @@ describe("a change says that it undoes an outside change", () => {
       "for one instance of a block",
       { "size = 10": "size = 20" },
       (cloud) => Object.assign(cloud.disk1.tags_all, { By: "me" }),
+    ],
+    [
+      "without the elements that only lose an empty value",
+      {},
+      (cloud) =>
+        Object.assign(cloud.queue, {
+          rule: [
+            { port: 80, note: "http", from: "" },
+            { port: 22, note: "ssh", from: "" },
+          ],
+        }),
     ],
     ["by a replacement", {}, (cloud) => Object.assign(cloud.web, { image: "two" })],
     ["by a creation", {}, (cloud) => delete cloud.queue],
