@@ -104,10 +104,12 @@ export function answerRequests(connection: Connection, workspace: Workspace): vo
       return actions.filter(({ kind }) => only?.some((wanted) => `${kind}.`.startsWith(`${wanted}.`)) ?? true);
     }),
   );
-  connection.onExecuteCommand(async ({ command, arguments: [uri, mode] = [] }) => {
+  connection.onExecuteCommand(async ({ command, arguments: given = [] }) => {
+    const [uri, mode] = given;
     if (command === planCommands.start) return plan.start(uri, mode);
     if (command === planCommands.stop) return plan.stop();
     if (command === planCommands.refresh) return plan.refresh();
+    if (command === planCommands.keep) return plan.keep(given[0]);
     if (command === "landform.dialectChoices") return dialectChoices(String(uri), workspace);
     if (command === "landform.environments") return environments({ textDocument: { uri: String(uri) } });
     return new ResponseError(ErrorCodes.InvalidParams, `There is no command ${command}.`);

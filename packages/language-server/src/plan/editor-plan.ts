@@ -1,13 +1,16 @@
 import type { Environment } from "@landform/analysis";
+import { Limiter } from "@landform/dag";
 import { messageOf } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
-import type { PlanWatch } from "@landform/project/watch";
+import type { PlanWatch, WatchCause, WatchedPlan } from "@landform/project/watch";
 import { watchEnvironment } from "@landform/stacks/watch";
 import {
+  type CodeAction,
   type CodeLens,
   CodeLensRefreshRequest,
   type Connection,
   MessageType,
+  type Range,
   ShowMessageNotification,
 } from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
@@ -16,6 +19,7 @@ import type { Document } from "../workspace/document.js";
 import { followed } from "../workspace/followed.js";
 import { environmentsOfFile } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
+import { type DriftedValue, driftActions, driftLenses } from "./drift-places.js";
 import { planLenses } from "./plan-lenses.js";
 import { type ShownPlan, shownPlan } from "./shown-plan.js";
 
@@ -34,7 +38,11 @@ interface Running {
   choice: string;
   /** A failure is also shown as a message. True only until the first result. */
   announcesFailure: boolean;
+  /** A watch makes one plan at a time, for a saved file or for the proof of an edit. */
+  readonly turns: Limiter;
   watch?: PlanWatch;
+  /** The last plan, if it would undo an outside change. */
+  planned?: WatchedPlan | undefined;
   shown?: ShownPlan;
 }
 
@@ -82,9 +90,27 @@ export class EditorPlan {
     this.#running?.watch?.readAgain();
   }
 
-  lenses(document: Document): CodeLens[] {
+  async lenses(document: Document): Promise<CodeLens[]> {
     const shown = this.#running?.shown;
-    return shown === undefined ? [] : planLenses(document, shown);
+    return shown === undefined ? [] : [...planLenses(document, shown), ...(await driftLenses(document, shown.drift))];
+  }
+
+  quickFixes(document: Document, range: Range): Promise<CodeAction[]> {
+    return driftActions(document, range, this.#running?.shown?.drift ?? []);
+  }
+
+  /** Have the editor make the edits that keep these values. Returns the reason if some are not kept. */
+  async keep(values: readonly DriftedValue[]): Promise<string | undefined> {
+    const running = this.#running;
+    const { keepValues } = await import("./keep-values.js");
+    const kept = await running?.turns.run(async () => {
+      const { watch, planned } = running;
+      return watch && planned && keepValues(values, { watch, planned }, this.#workspace);
+    });
+    if (kept === undefined) return "The plan no longer undoes this value.";
+    if (kept.edit === undefined) return kept.problem;
+    const { applied } = await this.#connection.workspace.applyEdit(kept.edit);
+    return applied ? kept.problem : "The editor has not made the edit.";
   }
 
   async #followedIn(document: Document): Promise<readonly Environment[]> {
@@ -113,7 +139,13 @@ export class EditorPlan {
 
   #run(document: Document, environment: Environment, announcesFailure = false): void {
     void this.#running?.watch?.close();
-    const running: Running = { document, environment, announcesFailure, choice: choiceIn(this.#workspace) };
+    const running: Running = {
+      document,
+      environment,
+      announcesFailure,
+      choice: choiceIn(this.#workspace),
+      turns: new Limiter(1),
+    };
     this.#running = running;
     this.#follow(running).catch(async (bug: unknown) => {
       logBug(this.#connection, bug);
@@ -131,14 +163,23 @@ export class EditorPlan {
     const watch = await openWatch(running.environment, this.#workspace);
     if (this.#running !== running) return;
     running.watch = watch;
-    for (let planned = await watch.plan(); planned !== undefined; planned = await watch.plan()) {
-      const shown = await shownPlan(planned);
-      if (this.#running !== running) return;
-      running.shown = shown;
-      this.#show(running, shown);
-      running.announcesFailure = false;
-      if ((await watch.nextCause()) !== undefined) planning();
+    for (;;) {
+      const { next } = await running.turns.run(() => this.#planOnce(running, watch));
+      if ((await next) === undefined) return;
+      planning();
     }
+  }
+
+  /** Make and show a plan. `next` watches its files from now on, before a proof can plan other texts. */
+  async #planOnce(running: Running, watch: PlanWatch): Promise<{ readonly next?: Promise<WatchCause | undefined> }> {
+    const planned = await watch.plan();
+    const shown = planned && (await shownPlan(planned));
+    if (shown === undefined || this.#running !== running) return {};
+    running.shown = shown;
+    running.planned = shown.drift.length > 0 ? planned : undefined;
+    this.#show(running, shown);
+    running.announcesFailure = false;
+    return { next: watch.nextCause() };
   }
 
   #show({ environment: { directory }, announcesFailure }: Running, { state, text, detail }: PlanStatus): void {

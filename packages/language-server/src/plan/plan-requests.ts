@@ -1,3 +1,4 @@
+import { isRecord } from "@landform/diagnostics";
 import {
   type CodeAction,
   CodeActionKind,
@@ -10,6 +11,7 @@ import {
 } from "vscode-languageserver";
 import { type Document, pathOf } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
+import type { DriftedValue } from "./drift-places.js";
 import type { EditorPlan } from "./editor-plan.js";
 import { planCommands } from "./plan-commands.js";
 
@@ -28,8 +30,13 @@ export class PlanRequests {
     return (await this.#plan)?.lenses(document) ?? [];
   }
 
+  async actions(document: Document, params: CodeActionParams): Promise<CodeAction[]> {
+    const fixes = (await (await this.#plan)?.quickFixes(document, params.range)) ?? [];
+    return [...fixes, ...(await this.#commands(document, params))];
+  }
+
   /** For editors without an extension. An action that is always there must not light the bulb, so it has to be asked for. */
-  async actions(document: Document, { context }: CodeActionParams): Promise<CodeAction[]> {
+  async #commands(document: Document, { context }: CodeActionParams): Promise<CodeAction[]> {
     const isAsked = context.triggerKind === CodeActionTriggerKind.Invoked || context.only !== undefined;
     if (
       !isAsked ||
@@ -63,6 +70,14 @@ export class PlanRequests {
     return problem === undefined ? null : refusal(problem);
   }
 
+  async keep(values: unknown): Promise<ResponseError | null> {
+    if (!Array.isArray(values) || values.length === 0 || !values.every(isDriftedValue))
+      return refusal(`${planCommands.keep} takes the argument that its quick fix gives.`);
+    const plan = await this.#plan;
+    const problem = plan === undefined ? "No plan is running." : await plan.keep(values);
+    return problem === undefined ? null : refusal(problem);
+  }
+
   async stop(): Promise<void> {
     await (await this.#plan)?.stop();
   }
@@ -70,6 +85,10 @@ export class PlanRequests {
   async refresh(): Promise<void> {
     (await this.#plan)?.readAgain();
   }
+}
+
+function isDriftedValue(value: unknown): value is DriftedValue {
+  return isRecord(value) && typeof value.address === "string" && typeof value.attribute === "string";
 }
 
 function refusal(message: string): ResponseError {

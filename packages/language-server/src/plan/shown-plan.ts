@@ -5,6 +5,7 @@ import { blockOutcomes, totalsOf, withoutIdleDrift } from "@landform/plan-view/w
 import { loadReviewViews } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
+import { type DriftPlace, driftPlaces } from "./drift-places.js";
 
 /** What the editor shows of one plan. */
 export interface ShownPlan {
@@ -17,6 +18,7 @@ export interface ShownPlan {
   /** Undefined if there is no plan. */
   readonly outcomeOf: ReturnType<typeof blockOutcomes> | undefined;
   readonly errors: readonly Diagnostic[];
+  readonly drift: readonly DriftPlace[];
 }
 
 const width = 100;
@@ -44,6 +46,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
       prefixes,
       outcomeOf: undefined,
       errors: errors.map(inOriginalFile),
+      drift: [],
     };
   }
   const { reviewedPlan, renderSummary } = await loadReviewViews();
@@ -56,6 +59,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
     prefixes,
     outcomeOf: reviewed.details && blockOutcomes(reviewed.details),
     errors: [],
+    drift: await driftPlaces(project, plan, originOf),
   };
 }
 

@@ -68,7 +68,7 @@ function piecesOf(document: Document, edits: readonly TextEdit[]): readonly Piec
 }
 
 /** The smallest edit, so that an editor keeps its cursor and shows a short preview. */
-function difference(filename: string, { start, old, text }: Piece): TextEdit {
+export function difference(filename: string, { start, old, text }: Piece): TextEdit {
   const [before, after] = [[...old], [...text]];
   let same = 0;
   while (same < before.length && before[same] === after[same]) same++;
