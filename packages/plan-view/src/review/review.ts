@@ -17,6 +17,8 @@ export interface ReviewedPlan {
 
 export interface PlanDetails extends Pick<PlanRenderOptions, "dialect" | "mode" | "schemaOf" | "actionSchemaOf"> {
   readonly document: PlanDocument;
+  /** The addresses of all objects that were changed outside, if `document` leaves some of them out. */
+  readonly drifted?: readonly string[];
   /** The causes of one of the document's `resource_changes`, the most important first. */
   readonly causesOf: (change: ResourceChangeDocument) => readonly CauseStep[];
   /** The causes of an output's change, or of the part of it that `keys` lead to. */

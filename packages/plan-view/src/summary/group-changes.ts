@@ -38,7 +38,7 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
   const items = reviewItems(details);
   const isExplained = details.mode !== "destroy";
   const starts: ReadonlyMap<ReviewItem, ReviewItem> = isExplained ? firstCauses(items) : new Map();
-  const drifted = new Set(items.flatMap(({ kind, address }) => (kind === "drift" ? address : [])));
+  const drifted = new Set(details.drifted ?? details.document.resource_drift?.map(({ address }) => address));
   const firsts = groupAlike(
     items.filter((item) => !starts.has(item)),
     details,
@@ -62,13 +62,17 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
 
 /** What first causes must have in common to be one group. Only the `drifted` addresses can undo an outside change. */
 function reasonOf(item: ReviewItem, drifted: ReadonlySet<string>): unknown {
-  const outside = drifted.has(item.address) ? item.causes().flatMap((cause) => cause.outside ?? []) : [];
+  const outside = hasDrifted(item, drifted) ? item.causes().flatMap((cause) => cause.outside ?? []) : [];
   return [...new Set(outside), ...(isDestructive(item.kind) ? mainCauses(item).map(briefly) : [])];
+}
+
+function hasDrifted({ change }: ReviewItem, drifted: ReadonlySet<string>): boolean {
+  return change !== undefined && drifted.has(change.address);
 }
 
 function explained(group: ChangeGroup, drifted: ReadonlySet<string>): ChangeGroup {
   const { kind, items } = group;
-  const outside = outsideCauses(items.filter(({ address }) => drifted.has(address)));
+  const outside = outsideCauses(items.filter((item) => hasDrifted(item, drifted)));
   if (kind !== "update") return { ...group, outside, causes: isDestructive(kind) ? sharedCauses(group) : [] };
   const isOfCode = (cause: CauseStep): boolean => cause.outside === undefined;
   const sources = sourcesOf(items, isOfCode);

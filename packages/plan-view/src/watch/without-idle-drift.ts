@@ -9,5 +9,6 @@ export function withoutIdleDrift(plan: ReviewedPlan): ReviewedPlan {
   const { details } = plan;
   if (details === undefined) return plan;
   const document = { ...details.document, resource_drift: shownDrift(details.document, details.mode) };
-  return { ...plan, details: { ...details, document } };
+  const drifted = details.document.resource_drift?.map(({ address }) => address) ?? [];
+  return { ...plan, details: { ...details, document, drifted } };
 }
