@@ -4,9 +4,8 @@ import { type FileChange, keepDrift } from "@landform/edits/drift";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
 import { decodeText, withSlashes } from "@landform/system";
 import type { WorkspaceEdit } from "vscode-languageserver";
-import { difference } from "../refactor/formatted-edit.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { workspaceEdit } from "../workspace/workspace-edit.js";
+import { difference, workspaceEdit } from "../workspace/workspace-edit.js";
 import type { DriftedValue } from "./drift-places.js";
 
 export interface KeptValues {

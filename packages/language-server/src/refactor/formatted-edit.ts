@@ -3,7 +3,7 @@ import { applyEdits, formatSource } from "@landform/hcl";
 import type { WorkspaceEdit } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { workspaceEdit } from "../workspace/workspace-edit.js";
+import { difference, type Piece, workspaceEdit } from "../workspace/workspace-edit.js";
 
 /** `edits` with the line ends of their files, spaced as `fmt` would. A line that was not formatted before stays as it is. */
 export async function formattedEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {
@@ -12,13 +12,6 @@ export async function formattedEdit(edits: readonly TextEdit[], workspace: Works
     return document?.file.body.kind === "native" ? formatted(document, own) : own;
   });
   return workspaceEdit((await Promise.all(each)).flat(), workspace);
-}
-
-/** A line of the file, or the lines that one edit spans, before and after the edits. */
-interface Piece {
-  readonly start: number;
-  readonly old: string;
-  readonly text: string;
 }
 
 function formatted(document: Document, edits: readonly TextEdit[]): readonly TextEdit[] {
@@ -46,6 +39,7 @@ function spaced(parts: readonly string[]): readonly string[] {
   });
 }
 
+/** Each line of the file, or the lines that one edit spans. */
 function piecesOf(document: Document, edits: readonly TextEdit[]): readonly Piece[] {
   const { source } = document.file;
   const waiting = edits.toSorted((a, b) => b.start - a.start);
@@ -65,17 +59,4 @@ function piecesOf(document: Document, edits: readonly TextEdit[]): readonly Piec
     pieces.push({ start, old, text: Buffer.from(bytes).toString() });
   }
   return pieces;
-}
-
-/** The smallest edit, so that an editor keeps its cursor and shows a short preview. */
-export function difference(filename: string, { start, old, text }: Piece): TextEdit {
-  const [before, after] = [[...old], [...text]];
-  let same = 0;
-  while (same < before.length && before[same] === after[same]) same++;
-  while (before.length > same && after.length > same && before.at(-1) === after.at(-1)) {
-    before.pop();
-    after.pop();
-  }
-  const offset = (length: number): number => start + Buffer.byteLength(before.slice(0, length).join(""));
-  return { filename, start: offset(same), end: offset(before.length), text: after.slice(same).join("") };
 }

@@ -28,3 +28,23 @@ export async function workspaceEdit(edits: readonly TextEdit[], workspace: Works
     ]),
   };
 }
+
+/** A part of a file that begins at the byte `start`, before and after some edits. */
+export interface Piece {
+  readonly start: number;
+  readonly old: string;
+  readonly text: string;
+}
+
+/** The smallest edit, so that an editor keeps its cursor and shows a short preview. */
+export function difference(filename: string, { start, old, text }: Piece): TextEdit {
+  const [before, after] = [[...old], [...text]];
+  let same = 0;
+  while (same < before.length && before[same] === after[same]) same++;
+  while (before.length > same && after.length > same && before.at(-1) === after.at(-1)) {
+    before.pop();
+    after.pop();
+  }
+  const offset = (length: number): number => start + Buffer.byteLength(before.slice(0, length).join(""));
+  return { filename, start: offset(same), end: offset(before.length), text: after.slice(same).join("") };
+}
