@@ -10,6 +10,7 @@ export { guardOneRoot } from "./moves/guard-one-root.js";
 export { migrateState } from "./moves/migrate-state.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
 export { stateProject } from "./moves/read-state.js";
+export { renamedAloneWarnings } from "./moves/renamed-alone.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
 export { declaredLocations, filesReadBy, unitRounds } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";

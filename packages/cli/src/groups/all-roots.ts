@@ -1,6 +1,6 @@
 /** The commands with `-all`, and those for pull requests, which need nearly the same code. */
 
-export { guardOneRoot } from "@landform/stacks";
+export { guardOneRoot, renamedAloneWarnings } from "@landform/stacks";
 export { find, hclValidate, list } from "../all-roots/component-commands.js";
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";

@@ -19,6 +19,7 @@ import { isEmptyConfiguration, openForOperation, readInputs, stateAccess } from 
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { report } from "../views/report.js";
 import { loadPolicies } from "./load-policies.js";
+import { withRenameWarning } from "./renamed-root-check.js";
 import { type PlanView, runHooks } from "./run-hooks.js";
 
 /** A command that calls `runPlan`: `plan`, `apply`, `destroy`, `refresh` or `why`. */
@@ -85,6 +86,7 @@ export async function runJob(
   warnings: readonly Diagnostic[],
 ): Promise<number> {
   const { context, args, interrupts, goal, planPath, generateConfigPath } = job;
+  const guard = pendingMovesCheck(context, loaded.project, interrupts.graceful);
   const request: PlanRequest = {
     ...loaded,
     goal,
@@ -94,7 +96,7 @@ export async function runJob(
     state: stateAccess(context, args.flags),
     signal: interrupts.graceful,
     abandon: interrupts.forced,
-    checkMoves: pendingMovesCheck(context, loaded.project, interrupts.graceful),
+    checkMoves: loaded.earlierPlan ? guard : withRenameWarning(guard, context, loaded.project, interrupts.graceful),
   };
   const { hooks, flush } = runHooks(job, request, warnings);
   let code = 1;

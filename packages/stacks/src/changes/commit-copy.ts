@@ -3,7 +3,7 @@ import { copyFile, link, symlink } from "node:fs/promises";
 import path from "node:path";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { pathOf, rootsFileName } from "@landform/repository";
-import { linkDirectory, writeInPlace } from "@landform/system";
+import { comparablePath, isWithin, linkDirectory, writeInPlace } from "@landform/system";
 import type { Root } from "../root.js";
 import { type Git, GitFailure } from "./git-changes.js";
 import { definesRoot } from "./removed-roots.js";
@@ -11,18 +11,28 @@ import { definesRoot } from "./removed-roots.js";
 const caches = /^\.(?:git|terraform|terragrunt-cache|terragrunt-stack)$/;
 const stateFiles = /\.tfstate[^/]*(?:\/|$)/;
 
+/** The files of an earlier commit. All paths are absolute. */
+export interface CommitCopy {
+  /** The copy of the set's directory. */
+  readonly directory: string;
+  /** It stands for `original`, a directory above the repository. */
+  readonly home: string;
+  readonly original: string;
+}
+
 /**
- * Write the files of `commit` below the `.terraform` of the real path `base`, unless they are there, and return the copy of
- * `base`. What Git does not keep, such as local states and variable files, is linked from the working tree, so that a root in
+ * Write the files of `commit` below the `.terraform` of the real path `base`, unless they are there.
+ * What Git does not keep, such as local states and variable files, is linked from the working tree, so that a root in
  * the copy reads and writes the states that it had. Rejects with a `GitFailure`.
  */
-export async function copyOfCommit(base: string, commit: string, git: Git): Promise<string> {
+export async function copyOfCommit(base: string, commit: string, git: Git): Promise<CommitCopy> {
   const top = path.resolve(base, (await git(["rev-parse", "--show-cdup"])).trim());
   const home = path.join(base, ".terraform", "former-roots", commit.slice(0, 12));
-  // State keys are often made from the name of the repository's directory.
-  const copy = path.join(home, path.basename(top));
+  // State keys are often made from the name of the repository's directory, and local states may lie above it.
+  const original = path.resolve(top, "../../..");
+  const copy = path.join(home, path.relative(original, top));
   try {
-    if (!existsSync(copy)) await exportCommit(commit, copy, git);
+    if (!existsSync(copy)) await exportCommit(commit, home, copy, git);
     const list = async (...options: readonly string[]) =>
       (await git(["ls-files", "--full-name", "-z", ...options, "--", ":/"])).split("\0").slice(0, -1);
     const kept = (await list("--stage")).flatMap((entry) =>
@@ -34,13 +44,25 @@ export async function copyOfCommit(base: string, commit: string, git: Git): Prom
   } catch (error) {
     throw asGitFailure(error, home);
   }
-  return path.join(copy, path.relative(top, base));
+  return { directory: path.join(copy, path.relative(top, base)), home, original };
+}
+
+/** If a relative path has led out of the repository to the local state `file`, link it or the directory of states that it is in. */
+export async function linkOutsideState(file: string, { home, original }: CommitCopy): Promise<void> {
+  if (existsSync(file) || !isWithin(file, comparablePath(home))) return;
+  const steps = path.relative(comparablePath(home), file).split(path.sep);
+  const missing = steps
+    .map((_, index) => path.join(...steps.slice(0, index + 1)))
+    .find((each) => !existsSync(path.join(home, each)));
+  if (missing === undefined || !existsSync(path.join(original, ...steps))) return;
+  await linkMissing(path.join(original, missing), path.join(home, missing)).catch((error) => {
+    throw asGitFailure(error, home);
+  });
 }
 
 /** The copy appears at once, so neither a kill nor a second command leaves a part of it. */
-async function exportCommit(commit: string, copy: string, git: Git): Promise<void> {
-  const home = path.dirname(copy);
-  mkdirSync(home, { recursive: true });
+async function exportCommit(commit: string, home: string, copy: string, git: Git): Promise<void> {
+  mkdirSync(path.dirname(copy), { recursive: true });
   await writeInPlace(path.join(home, "..", ".gitignore"), "*\n");
   const staging = mkdtempSync(path.join(home, "staging-"));
   try {

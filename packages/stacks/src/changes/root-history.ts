@@ -2,8 +2,9 @@ import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { parseRootsFile, type RootRemoval, rootsFileName } from "@landform/repository";
+import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
-import { copyOfCommit, linkOwnStates } from "./commit-copy.js";
+import { type CommitCopy, copyOfCommit, linkOutsideState, linkOwnStates } from "./commit-copy.js";
 import { type Git, GitFailure, gitIn, startOf } from "./git-changes.js";
 import { definesRoot } from "./removed-roots.js";
 
@@ -33,7 +34,7 @@ export class RootHistory {
   readonly #git: Git;
   readonly #opened = new Map<string, Promise<Search>>();
   readonly #found = new Map<string, Search>();
-  readonly #copies = new Map<string, Promise<string>>();
+  readonly #copies = new Map<string, Promise<CommitCopy>>();
 
   constructor(directory: string, past: RootsPast) {
     this.#directory = directory;
@@ -138,7 +139,8 @@ export class RootHistory {
     const base = await realpath(this.#directory);
     const copying = this.#copies.get(commit) ?? copyOfCommit(base, commit, this.#git);
     this.#copies.set(commit, copying);
-    const directory = await copying;
+    const copy = await copying;
+    const { directory } = copy;
     const { value, diagnostics } = await this.#past.openCopy(directory, name);
     const error = diagnostics.find(({ severity }) => severity === "error");
     if (error !== undefined)
@@ -147,7 +149,11 @@ export class RootHistory {
         reason: `Commit ${commit.slice(0, 10)} cannot be read: ${error.summary}. ${error.detail}`,
       };
     const roots = [...value.roots.values()];
-    for (const root of roots) await linkOwnStates(root, base);
+    for (const root of roots) {
+      await linkOwnStates(root, base);
+      const file = (await loadRoot(root, new Set(), "graph")).location?.file;
+      if (file !== undefined) await linkOutsideState(file, copy);
+    }
     return roots.length === 0 ? { kind: "absent" } : { kind: "found", commit, directory, roots };
   }
 

@@ -25,7 +25,7 @@ const shared = {
   "root.hcl": `remote_state {
   backend  = "local"
   generate = { path = "backend.tf", if_exists = "overwrite" }
-  config   = { path = "STATES/\${path_relative_to_include()}.json" }
+  config   = { path = "\${get_repo_root()}/../\${path_relative_to_include()}.json" }
 }`,
 };
 
@@ -248,7 +248,7 @@ describe("a removed block", () => {
 
   it("destroys units in reverse order, also from a shallow clone and with a module that is gone", async () => {
     const repo = await setUp({
-      ...shared,
+      "root.hcl": shared["root.hcl"].replace("${get_repo_root()}/..", "STATES"),
       ...unit("kept", "", thing("k")),
       ...unit("net", "", thing("n")),
       "modules/db/main.tf": `${required}variable "v" {}\n${thing("d", "var.v")}`,
@@ -279,6 +279,31 @@ describe("a removed block", () => {
     expect([repo.calls.sort(), repo.names("repo/app/terraform.tfstate.d/dev/terraform.tfstate")]).toEqual([
       ["delete dev", "delete u"],
       [],
+    ]);
+    expectSilence(await repo.plan());
+  });
+
+  it("destroys the unit of a stack file, and leaves a root that becomes an instance its objects", async () => {
+    const stack = (...names) =>
+      names.map((name) => `unit "${name}" {\n source = "../units/${name}"\n path = "${name}"\n}\n`).join("");
+    const repo = await setUp({
+      ...shared,
+      ...unit("units/a", "", thing("a")),
+      ...unit("units/b", "", thing("b")),
+      "app/main.tf": required + thing("c"),
+      "live/terragrunt.stack.hcl": stack("a", "b"),
+      [file]: 'exclude = ["units"]\nroot "app" {}\n',
+    });
+    const blocks = removed("live/.terragrunt-stack/b") + moved("app", "app@prod");
+    repo.commit({
+      "live/terragrunt.stack.hcl": stack("a"),
+      [file]: `exclude = ["units"]\nroot "app@prod" { workspace = "prod" }\n${blocks}`,
+    });
+    repo.commit();
+    await repo.apply();
+    expect([repo.calls, repo.names("repo/app/terraform.tfstate.d/prod/terraform.tfstate")]).toEqual([
+      ["delete b"],
+      ["c"],
     ]);
     expectSilence(await repo.plan());
   });

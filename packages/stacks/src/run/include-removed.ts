@@ -1,9 +1,9 @@
 import { type Graph, reachable } from "@landform/dag";
-import type { Diagnostic } from "@landform/diagnostics";
-import { coversRoot, isAtOrBelow, latestName, type RootRemoval } from "@landform/repository";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { coversRoot, isAtOrBelow, latestName, matchesRoot, type RootRemoval } from "@landform/repository";
 import { GitFailure, gitChanges } from "../changes/git-changes.js";
 import { removedRoots } from "../changes/removed-roots.js";
-import { RootHistory } from "../changes/root-history.js";
+import { type FormerRoots, RootHistory } from "../changes/root-history.js";
 import { graphOf, linkLoaded } from "../link/link-roots.js";
 import { FormerStates, reasonOf, sketchAll } from "../moves/former-states.js";
 import {
@@ -43,40 +43,60 @@ export async function includeRemoved(
   const states = new FormerStates(set, run);
   const roots = new Map(set.roots);
   const graphs = new Map<string, Graph<string>>();
-  let hasFailed = false;
-  const reportUnchecked = ({ from, range }: Removal, reason: string): void => {
-    const detail = `It is not known whether ${from} has objects to destroy. ${reason}${range ? "\n\nIf it has none, delete this block." : ""}`;
-    const error = rootError("Removed root cannot be checked", detail, range);
-    hasFailed ||= since !== undefined;
-    run.report(undefined, [since === undefined ? { ...error, severity: "warning" } : error], set.sources);
+  const toDestroy = async (root: Root, removal: Removal, found: FormerRoots): Promise<Root | undefined> => {
+    const state = await states.of(root);
+    const { commit, directory } = found;
+    if (state.kind === "unreadable") {
+      const error = unchecked({ ...removal, from: root.name }, reasonOf(state.diagnostics));
+      if (since !== undefined) return { ...root, former: { commit, users: [], uses: [] }, problems: [error] };
+      run.report(undefined, [{ ...error, severity: "warning" }], set.sources);
+    }
+    if (state.kind !== "held") return undefined;
+    const graph = graphs.get(commit) ?? (await graphIn(directory, past, run));
+    graphs.set(commit, graph);
+    const problems = state.readers.length > 0 ? [stillRead(root.name, state.readers, removal)] : [];
+    const former = { commit, ...formerEdges(root.name, graph, past) };
+    return initialized({ ...root, former, problems: [...(root.problems ?? []), ...problems] }, set, run);
   };
+  const missing: Diagnostic[] = [];
   for (const removal of await removalsToCheck(set, history, options)) {
     const found = await history.find(removal.from, true);
     if (found.kind !== "found") {
-      reportUnchecked(removal, found.kind === "absent" ? "No commit in Git's history has that root." : found.reason);
+      const error = unchecked(
+        removal,
+        found.kind === "absent" ? "No commit in Git's history has that root." : found.reason,
+      );
+      missing.push(since === undefined ? { ...error, severity: "warning" } : error);
       continue;
     }
-    // An instance may have a block of its own, and a directory that is left with instances keeps those.
+    // An instance may have a block of its own.
     const hasOwnFate = ({ name }: Root): boolean =>
       roots.has(name) ||
       latestName(name, past.renames) !== name ||
       (name !== removal.from && past.removals.some(({ from }) => from === name));
-    for (const root of found.roots.filter((each) => !hasOwnFate(each))) {
-      const state = await states.of(root);
-      if (state.kind === "unreadable") reportUnchecked({ ...removal, from: root.name }, reasonOf(state.diagnostics));
-      if (state.kind !== "held") continue;
-      const problems = state.readers.length > 0 ? [stillRead(root.name, state.readers, removal)] : [];
-      const graph = graphs.get(found.commit) ?? (await graphIn(found.directory, past, run));
-      graphs.set(found.commit, graph);
-      const former = { commit: found.commit, ...formerEdges(root.name, graph, past) };
-      roots.set(
-        root.name,
-        await initialized({ ...root, former, problems: [...(root.problems ?? []), ...problems] }, set, run),
-      );
+    for (const root of found.roots.filter((each) => !hasOwnFate(each) && isAskedFor(each, options.roots))) {
+      const ready = await toDestroy(root, removal, found);
+      if (ready !== undefined) roots.set(root.name, ready);
     }
   }
   for (const root of roots.values()) if (root.former) roots.set(root.name, withPresentEdges(root, roots, past));
-  return hasFailed ? undefined : { ...set, roots };
+  run.report(undefined, missing, set.sources);
+  return hasErrors(missing) ? undefined : { ...set, roots };
+}
+
+function unchecked({ from, range }: Removal, reason: string): Diagnostic {
+  const detail = `It is not known whether ${from} has objects to destroy. ${reason}${range ? "\n\nIf it has none, delete this block." : ""}`;
+  return rootError("Removed root cannot be checked", detail, range);
+}
+
+/** A job for one environment may have no access to the states of the others. */
+function isAskedFor(root: Root, patterns: readonly string[] = []): boolean {
+  const included = includedPatterns(patterns);
+  return included.length === 0 || included.some((each) => matchesRoot(root, each, isAtOrBelow));
+}
+
+function includedPatterns(patterns: readonly string[]): readonly string[] {
+  return patterns.filter((each) => !each.startsWith("!")).map((each) => each.replace(/^=/, ""));
 }
 
 async function removalsToCheck(
@@ -102,7 +122,7 @@ async function removalsToCheck(
     const hasBlock = (name: string): boolean => [...removals, ...renames].some(({ from }) => coversRoot(from, name));
     wanted.push(...removed.flatMap((from) => (hasBlock(from) ? [] : { from })));
   }
-  const included = patterns.filter((each) => !each.startsWith("!")).map((each) => each.replace(/^=/, ""));
+  const included = includedPatterns(patterns);
   const mayBeSelected = ({ from }: Removal): boolean =>
     included.some((each) => each.includes("@") || isAtOrBelow(from.replace(/@[^/]*$/, ""), each));
   return included.length === 0 ? wanted : wanted.filter(mayBeSelected);
