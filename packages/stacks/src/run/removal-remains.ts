@@ -12,6 +12,8 @@ import { rootsMovesText } from "../moves/write-moves.js";
 import { type RootSet, someNames } from "../root.js";
 import type { Remains, RootPlan, RootsPlan } from "../roots-plan.js";
 
+const gone = "This root has been removed.";
+
 /** What becomes of the objects of the `removed` roots, none of which is destroyed. */
 export async function remainsOf(
   removed: readonly string[],
@@ -22,9 +24,9 @@ export async function remainsOf(
   const history = RootHistory.of(set);
   const { renames = [], removals = [] } = set.past ?? {};
   const describe = async (name: string): Promise<Remains> => {
-    const settled = (note: string): Remains => ({ name, note, isOpen: false });
+    const settled = (note: string): Remains => ({ name, note: `${gone} ${note}`, isOpen: false });
     const latest = latestName(name, renames);
-    if (latest !== name) return settled(`It is now ${latest}.`);
+    if (latest !== name) return { name, note: `This root has been renamed to ${latest}.`, isOpen: false };
     const block = removals.find(({ from }) => coversRoot(from, name));
     const found = await history?.find(name, false);
     const root = found?.kind === "found" ? found.roots.find((each) => each.name === name) : undefined;
@@ -40,7 +42,11 @@ export async function remainsOf(
         : "";
     if (block) return settled(`Its removed block forgets what does not move to another root of ${objects}.${readers}`);
     const isRenamed = plans.some(({ likelyRename }) => likelyRename?.from === name);
-    return { name, note: `Nothing is destroyed, and no root manages ${objects}.${readers}`, isOpen: !isRenamed };
+    return {
+      name,
+      note: `${gone} Nothing is destroyed, and no root manages ${objects}.${readers}`,
+      isOpen: !isRenamed,
+    };
   };
   const remains: Remains[] = [];
   for (const name of removed) remains.push(await describe(name));

@@ -43,11 +43,9 @@ export async function reviewedRoots(
       },
     });
   }
-  const noteOf = (name: string): string => remains.find((each) => each.name === name)?.note ?? removalNote;
-  return [
-    ...reviewed,
-    ...removed.map((name) => ({ name, notes: [`This root has been removed. ${noteOf(name)}`], findings: [] })),
-  ];
+  const noteOf = (name: string): string =>
+    remains.find((each) => each.name === name)?.note ?? `This root has been removed. ${removalNote}`;
+  return [...reviewed, ...removed.map((name) => ({ name, notes: [noteOf(name)], findings: [] }))];
 }
 
 /** The causes of one change or output. */

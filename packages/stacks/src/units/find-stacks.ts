@@ -1,7 +1,7 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { RootsFile } from "@landform/repository";
-import { type Directory, listDirectories } from "@landform/repository";
+import { type Directory, listDirectories, rootsFileName } from "@landform/repository";
 import { someNames } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { GenerateOptions } from "./generate-stacks.js";
@@ -34,11 +34,14 @@ export async function directoriesWithStacks(
   const { generateStacks } = await import("./generate-stacks.js");
   const stacks = await generateStacks(tops, await options());
   const all = listDirectories(base, file, new DiagnosticList());
+  const hasBlock = (name: string): boolean => [...file.renames, ...file.removals].some(({ from }) => from === name);
   const undeclared = all.flatMap(({ name, entries }) =>
-    entries.includes("terragrunt.hcl") && kindOf(path.join(base, name), stacks) === "undeclared" ? name : [],
+    entries.includes("terragrunt.hcl") && !hasBlock(name) && kindOf(path.join(base, name), stacks) === "undeclared"
+      ? name
+      : [],
   );
   if (undeclared.length > 0) {
-    const detail = `No stack file declares these any more, so they are not run: ${someNames(undeclared)}. If one has a new path, move its state there with "state pull" and "state push". If it is gone for good, run destroy in it. Then delete its directory.`;
+    const detail = `No stack file declares these any more, so they are not run: ${someNames(undeclared)}. If one has a new path, give it a moved block in ${rootsFileName}, and if it is gone for good, a removed block. If it has no objects, delete its directory.`;
     diags.add({ severity: "warning", summary: "Units are no longer declared", detail });
   }
   return { directories: usableDirectories(base, all, stacks), stacks };
