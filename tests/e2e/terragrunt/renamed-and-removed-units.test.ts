@@ -44,16 +44,21 @@ describe.each([
   { tool: "Terragrunt (needs LANDFORM_TERRAGRUNT_1_0)", program: terragrunt, skips: !terragrunt },
 ])("$tool", ({ program, skips }) => {
   it.skipIf(skips)("destroys a removed unit only with --filter-allow-destroy", { timeout: 180_000 }, async () => {
-    const { run, git, ids, remove } = repository(program, { ...unit("kept"), ...unit("retired") });
+    const { run, git, ids, remove, write } = repository(program, {
+      ...unit("kept"),
+      ...unit("hidden"),
+      ...unit("retired"),
+    });
     expect((await run("run --all -- apply")).code).toBe(0);
-    const kept = ids("kept");
+    const kept = ["kept", "hidden"].map(ids);
     remove("retired");
-    git("commit -qam retire");
+    write({ "live/landform.roots.hcl": 'exclude = ["hidden"]' });
+    for (const line of ["add -A", "commit -qm retire"]) git(line);
     const filtered = "run --all --filter [HEAD^1...HEAD]";
     expect([(await run(`${filtered} -- apply`)).code, ids("retired").length]).toEqual([0, 1]);
     expect((await run(`${filtered} --filter-allow-destroy -- plan -detailed-exitcode`)).code).toBe(2);
     expect((await run(`${filtered} --filter-allow-destroy -- apply`)).code).toBe(0);
-    expect([ids("kept"), ids("retired")]).toEqual([kept, []]);
+    expect(["kept", "hidden", "retired"].map(ids)).toEqual([...kept, []]);
   });
 
   it.skipIf(skips)(

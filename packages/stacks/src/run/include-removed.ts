@@ -1,6 +1,15 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
 import { type Graph, reachable } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { coversRoot, isAtOrBelow, latestName, matchesRoot, type RootRemoval } from "@landform/repository";
+import {
+  coversRoot,
+  isAtOrBelow,
+  latestName,
+  matchesRoot,
+  type RootRemoval,
+  unitFileNames,
+} from "@landform/repository";
 import { GitFailure, gitChanges } from "../changes/git-changes.js";
 import { removedRoots } from "../changes/removed-roots.js";
 import { type FormerRoots, RootHistory } from "../changes/root-history.js";
@@ -19,10 +28,11 @@ import type { RootSelection } from "../select/select-roots.js";
 import { initRoots } from "./each-root.js";
 
 export interface RemovalOptions extends Pick<RootSelection, "roots" | "changedSince">, Pick<RootsPast, "deepen"> {
-  /** Also destroy the roots that have been removed since `changedSince` and have no block. */
+  /** Also destroy the Terragrunt units that have been removed since `changedSince` and have no block. */
   readonly destroysAll?: boolean | undefined;
 }
 
+/** Without `range`, no block has asked for it. */
 type Removal = Pick<RootRemoval, "from"> & Partial<Pick<RootRemoval, "range">>;
 
 /**
@@ -74,7 +84,8 @@ export async function includeRemoved(
       roots.has(name) ||
       latestName(name, past.renames) !== name ||
       (name !== removal.from && past.removals.some(({ from }) => from === name));
-    for (const root of found.roots.filter((each) => !hasOwnFate(each) && isAskedFor(each, options.roots))) {
+    const meant = found.roots.filter(({ unit }) => removal.range !== undefined || unit !== undefined);
+    for (const root of meant.filter((each) => !hasOwnFate(each) && isAskedFor(each, options.roots))) {
       const ready = await toDestroy(root, removal, found);
       if (ready !== undefined) roots.set(root.name, ready);
     }
@@ -120,7 +131,11 @@ async function removalsToCheck(
         throw error;
       });
     const hasBlock = (name: string): boolean => [...removals, ...renames].some(({ from }) => coversRoot(from, name));
-    wanted.push(...removed.flatMap((from) => (hasBlock(from) ? [] : { from })));
+    // The copy that a stack file has made stays in place.
+    const isOnlyExcluded = (name: string): boolean =>
+      !name.includes(".terragrunt-stack/") &&
+      unitFileNames.some((file) => existsSync(path.join(set.directory, name, file)));
+    wanted.push(...removed.flatMap((from) => (hasBlock(from) || isOnlyExcluded(from) ? [] : { from })));
   }
   const included = includedPatterns(patterns);
   const mayBeSelected = ({ from }: Removal): boolean =>
