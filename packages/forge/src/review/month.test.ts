@@ -3,62 +3,84 @@ import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { haveGitea, startGitea } from "../../../../tests/support/gitea.js";
 import { connectForge } from "../connect-forge.js";
+import { afterMarker } from "../report/publish-report.js";
+import { openRecord } from "./record.js";
 import { approvalIn, type JobOptions, reads, repository, root } from "./testdata/repository.js";
 import { standInCloud } from "./testdata/stand-in-cloud.js";
 
-// A seeded month of a team with ten roots. A model of the files and the cloud knows what each plan showed, and so which
-// roots need an approval. The long form is: LANDFORM_CASES=200 npx vitest run packages/forge/src/review/month
+// A seeded month of a team with about ten roots, which it also adds, renames and deletes. A model of the files and the cloud
+// knows what each plan showed, and so which roots need an approval and which comments are out of date.
+// The long form is: LANDFORM_CASES=200 npx vitest run packages/forge/src/review/month
 
 const length = Number(process.env.LANDFORM_CASES ?? 0);
 const seed = Number(process.env.LANDFORM_SEED ?? 1);
 
-const names = Array.from({ length: 10 }, (_, index) => `r${index}`);
-const [readers, moduleUsers, volatile] = [["r1", "r2"], ["r3", "r4", "r5"], "r9"];
 const LANDFORM_REVIEW_KEY = "k".repeat(32);
+const [source, volatile] = ["r0", "r9"];
 
-/** The size of each `ROOT/THING`, and of `module`. Null deletes a thing. */
+/** A root keeps its ID, such as `r3`, for life. Its directory starts with it. A reader uses the output of `source`. */
+type Roots = ReadonlyMap<string, { readonly directory: string; readonly kind: "plain" | "reader" | "caller" }>;
+/** The size of each `ID/THING`, and of `module`. Null deletes a thing. */
 type Sizes = Record<string, number | null>;
+type Files = Record<string, string | null>;
 type Style = "merge" | "squash" | "rebase";
 
+/** What a pull request does to a whole root. `abandon` deletes its directory without a block. */
+interface Reshaping {
+  readonly kind: "add" | "rename" | "destroy" | "forget" | "abandon";
+  readonly id: string;
+  readonly roots: Roots;
+}
+
+const idOf = (name: string): string => /^r\d+/.exec(name)?.[0] ?? "";
+const idsOf = (roots: Roots, kind: string): string[] =>
+  [...roots].flatMap(([id, each]) => (each.kind === kind ? id : []));
 const thing = (name: string, size: unknown) =>
   `resource "cloud_thing" "${name.split("/")[1]}" {\n  name = "${name}"\n  size = ${size}\n}\n`;
-const region = (name: string, value: number) => ({
-  [`${name}/provider.tf`]: `provider "cloud" { region = "${value}" }\n`,
+const region = (roots: Roots, id: string, value: number) => ({
+  [`${roots.get(id).directory}/provider.tf`]: `provider "cloud" { region = "${id}-${value}" }\n`,
 });
 
-function filesOf(sizes: Sizes) {
+function filesOf(roots: Roots, sizes: Sizes): Files {
   const text = (name: string, size: number): string => {
     if (name === "module") return `variable "root" {}\n${thing("${var.root}/shared", size)}`;
-    return thing(name, size) + (name === "r0/a" ? `output "size" { value = ${size} }\n` : "");
+    return thing(name, size) + (name === `${source}/a` ? `output "size" { value = ${size} }\n` : "");
   };
   return Object.fromEntries(
     Object.entries(sizes).map(([name, size]) => [
-      name === "module" ? "modules/shared/main.tf" : `${name}.tf`,
+      name === "module" ? "modules/shared/main.tf" : `${roots.get(idOf(name)).directory}/${name.split("/")[1]}.tf`,
       size === null ? null : text(name, size),
     ]),
   );
 }
 
-function firstFiles(sizes: Sizes) {
-  const blocksOf = (name: string): string[] => {
-    if (readers.includes(name))
-      return [reads("r0"), thing(`${name}/link`, "data.terraform_remote_state.r0.outputs.size")];
-    if (moduleUsers.includes(name)) return [`module "m" {\n  source = "../modules/shared"\n  root = "${name}"\n}`];
-    return name === volatile ? ['data "cloud_build" "b" {}', thing(`${name}/build`, "data.cloud_build.b.time")] : [];
-  };
-  return Object.assign(
-    filesOf(sizes),
-    { "landform.hcl": 'dialect = "tofu"' },
-    ...names.flatMap((name) => [root(name, ...blocksOf(name)), region(name, 0)]),
-  );
+function mainFile(roots: Roots, id: string): Files {
+  const [{ directory, kind }, above] = [roots.get(id), roots.get(source).directory];
+  if (kind === "reader")
+    return root(directory, reads(above), thing(`${id}/link`, `data.terraform_remote_state.${above}.outputs.size`));
+  if (kind === "caller") return root(directory, `module "m" {\n  source = "../modules/shared"\n  root = "${id}"\n}`);
+  const build = ['data "cloud_build" "b" {}', thing(`${id}/build`, "data.cloud_build.b.time")];
+  return root(directory, ...(id === volatile ? build : []));
 }
 
 /** The roots that read these things, without their dependents. */
-const ownersOf = (sizes: Sizes): string[] =>
-  Object.keys(sizes).flatMap((name) => (name === "module" ? moduleUsers : name.slice(0, 2)));
-const withReaders = (roots: readonly string[]): string[] => [
-  ...new Set([...roots, ...(roots.includes("r0") ? readers : [])]),
+const ownersOf = (roots: Roots, sizes: Sizes): string[] =>
+  Object.keys(sizes).flatMap((name) => (name === "module" ? idsOf(roots, "caller") : idOf(name)));
+const withReaders = (roots: Roots, ids: readonly string[]): string[] => [
+  ...new Set([...ids, ...(ids.includes(source) ? idsOf(roots, "reader") : [])]),
 ];
+
+/** The changes to things that a plan's comment has recorded, as `ID/LABEL=SIZE`. */
+function recordedIn(body: string): string[] {
+  const opened = openRecord(afterMarker(body, "landform") ?? "", { secret: undefined, isExplicit: false, scope: "" });
+  return ("record" in opened ? (opened.record.reviewed ?? []) : []).flatMap(({ name, changes }) =>
+    changes.flatMap(({ address, action, values }) => {
+      const [, label] = /cloud_thing\.(\w+)$/.exec(address) ?? [];
+      if (label === undefined || label === "build" || action === "no-op") return [];
+      return `${idOf(name)}/${label}=${new Map(values).get("size")}${action === "create" ? " new" : ""}`;
+    }),
+  );
+}
 
 interface Host {
   readonly options: JobOptions;
@@ -105,15 +127,22 @@ async function onGitea(repo: Repository): Promise<Host> {
 interface Pull {
   readonly number: number;
   readonly sizes: Sizes;
-  readonly roots: readonly string[];
-  /** The changes that its plan showed, as `NAME=SIZE`. */
-  readonly shown: readonly string[];
-  readonly plannedAt: number;
+  readonly reshaping: Reshaping | undefined;
+  readonly isBot: boolean;
+  /** The changes that its plan shows, as `NAME=SIZE`. */
+  shown: readonly string[];
+  plannedAt: number;
   /** Its comment has not announced an approval. */
   readonly counts: boolean;
 }
 
-async function month(pulls: number, connect: (repo: Repository) => Promise<Host>, start: number) {
+/** `script` names the first reshapings. After those, about one in eight pull requests is one. */
+async function month(
+  pulls: number,
+  connect: (repo: Repository) => Promise<Host>,
+  start: number,
+  script: Reshaping["kind"][] = [],
+) {
   let random = start;
   const next = (count: number): number => {
     random = (Math.imul(random, 1_664_525) + 1_013_904_223) >>> 0;
@@ -121,20 +150,31 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
   };
   const pick = <T>(items: readonly T[]): T => items[next(items.length)];
   const cloud = standInCloud();
-  const main: Sizes = { module: 1, ...Object.fromEntries(names.map((name) => [`${name}/a`, 1])) };
-  const repo = repository(firstFiles(main));
+  const kinds = [
+    "plain",
+    "reader",
+    "reader",
+    "caller",
+    "caller",
+    "caller",
+    "plain",
+    "plain",
+    "plain",
+    "plain",
+  ] as const;
+  let roots: Roots = new Map(kinds.map((kind, index) => [`r${index}`, { directory: `r${index}`, kind }]));
+  const main: Sizes = { module: 1, ...Object.fromEntries([...roots.keys()].map((id) => [`${id}/a`, 1])) };
+  const repo = repository(
+    Object.assign(
+      { "landform.hcl": 'dialect = "tofu"', "landform.roots.hcl": "", ...filesOf(roots, main) },
+      ...[...roots.keys()].flatMap((id) => [mainFile(roots, id), region(roots, id, 0)]),
+    ),
+  );
   const host = await connect(repo);
   const options = { ...host.options, providers: [cloud.provider], env: { LANDFORM_REVIEW_KEY } };
   const totals = {
-    merges: 0,
-    needed: 0,
-    needless: 0,
-    unreviewed: 0,
-    approvals: 0,
-    pushes: 0,
-    drifts: 0,
-    failures: 0,
-    bots: 0,
+    ...{ merges: 0, needed: 0, needless: 0, unreviewed: 0, approvals: 0, pushes: 0, drifts: 0, failures: 0, bots: 0 },
+    ...{ add: 0, rename: 0, destroy: 0, forget: 0, abandon: 0, compared: 0, replanned: 0, rewritten: 0, untrue: 0 },
   };
   let [time, hasRule, rule, storedOutput] = [1, false, "", 1];
   const open: Pull[] = [];
@@ -143,24 +183,42 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
   const behind = new Map<string, Pull[]>();
   /** The changes to a root's files that no plan has shown and nobody has approved. */
   let pushes: { root: string; at: number; isSettled: boolean }[] = [];
+  /** The size that each thing was given outside. */
+  const drifted = new Map<string, number>();
 
-  const changesOf = (name: string, sizes: Sizes, output: number): string[] => {
-    const wanted = new Map(Object.entries(sizes).filter(([each, size]) => each.startsWith(name) && size !== null));
-    if (readers.includes(name)) wanted.set(`${name}/link`, output);
-    if (moduleUsers.includes(name)) wanted.set(`${name}/shared`, sizes.module);
-    const all = new Set([...wanted.keys(), ...[...cloud.sizes.keys()].filter((each) => each.startsWith(name))]);
+  /** A root that `present` lacks is destroyed. */
+  const changesOf = (id: string, sizes: Sizes, output: number, present = roots): string[] => {
+    const { kind } = present.get(id) ?? {};
+    const wanted = new Map(Object.entries(sizes).filter(([each, size]) => kind && idOf(each) === id && size !== null));
+    if (kind === "reader") wanted.set(`${id}/link`, output);
+    if (kind === "caller") wanted.set(`${id}/shared`, sizes.module);
+    const all = new Set([...wanted.keys(), ...[...cloud.sizes.keys()].filter((each) => idOf(each) === id)]);
     return [...all].flatMap((each) => {
       const [size, now] = [wanted.get(each), cloud.sizes.get(each)];
       return size === now || each.endsWith("/build") ? [] : `${each}=${size}${now === undefined ? " new" : ""}`;
     });
   };
 
+  /** The roots whose files a pull request changes. */
+  const editedBy = ({ sizes, reshaping }: Pick<Pull, "sizes" | "reshaping">): string[] => {
+    if (reshaping === undefined) return Object.keys(sizes).length > 0 ? ownersOf(roots, sizes) : [volatile];
+    return ["forget", "abandon"].includes(reshaping.kind) ? [] : withReaders(roots, [reshaping.id]);
+  };
+
+  /** What a plan of the pull request would show now. */
+  const planOf = (pull: Pick<Pull, "sizes" | "reshaping">): string[] => {
+    const [ids, after] = [withReaders(roots, editedBy(pull)), { ...main, ...pull.sizes }];
+    const output = ids.includes(source) ? (after[`${source}/a`] ?? 0) : storedOutput;
+    return ids.flatMap((id) => changesOf(id, after, output, pull.reshaping?.roots));
+  };
+
   const needsApproval = (name: string): boolean => {
     const merged = (behind.get(name) ?? []).filter(({ counts }) => counts);
     const shown = merged.flatMap((pull) => pull.shown);
-    const changes = changesOf(name, main, main["r0/a"] ?? 0);
+    const changes = changesOf(name, main, main[`${source}/a`] ?? 0);
     if (name === volatile && (!hasRule || merged.length === 0)) return true;
-    if (changes.length === 0 && name !== volatile) return false;
+    const isMoved = merged.some(({ reshaping }) => reshaping?.kind === "rename" && reshaping.id === name);
+    if (changes.length === 0 && name !== volatile && !isMoved) return false;
     const isUnshown = ({ root, at, isSettled }) =>
       root === name && (!isSettled || merged.some(({ plannedAt }) => plannedAt < at));
     return pushes.some(isUnshown) || changes.some((each) => !shown.includes(each) && !shown.includes(`${each} new`));
@@ -172,30 +230,58 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
     const outages = new Set(cloud.outages);
     cloud.writes.length = 0;
     const { result, log } = await repo.apply({ ...options, approvals: [code] });
-    const refused = Array.from(log.matchAll(/`(r\d)` needs an approval/g), ([, name]) => name);
+    const refused = Array.from(log.matchAll(/`(r\d+)\w*` needs an approval/g), ([, name]) => name);
     const failed = [...outages].filter((name) => !cloud.outages.has(name));
-    const unreviewed = cloud.writes.filter(
-      ({ name }) => !behind.has(name.slice(0, 2)) || needy.includes(name.slice(0, 2)),
-    );
+    const unreviewed = cloud.writes.filter(({ name }) => !behind.has(idOf(name)) || needy.includes(idOf(name)));
     const needless = refused.filter((name) => !needy.includes(name));
     if (unreviewed.length + needless.length > 0) console.log(totals.merges, { unreviewed, needless }, log);
     totals.unreviewed += unreviewed.length;
     totals.failures += failed.length;
+    expect(cloud.duplicates, log).toEqual([]);
     expect(
       refused.filter((name) => approved.includes(name)),
       log,
     ).toEqual([]);
-    const held = withReaders([...refused, ...failed]);
+    const held = withReaders(roots, [...refused, ...failed]);
     expect(result, log).toBe(held.length === 0);
     for (const name of [...behind.keys()].filter((each) => !held.includes(each))) {
-      expect(changesOf(name, main, main["r0/a"] ?? 0), log).toEqual([]);
+      expect(changesOf(name, main, main[`${source}/a`] ?? 0), log).toEqual([]);
       behind.delete(name);
-      if (name === "r0") storedOutput = main["r0/a"] ?? 0;
+      if (name === source) storedOutput = main[`${source}/a`] ?? 0;
       pushes = pushes.flatMap((each) =>
         each.root !== name ? each : approved.includes(name) ? [] : { ...each, isSettled: true },
       );
     }
     return { refused, needless, failed, log };
+  };
+
+  const commentOf = async ({ number }: Pull): Promise<string> =>
+    (await (options.forge ?? repo.forge).comments(number))[0].body;
+
+  /** Run the job that follows an apply, and compare each open pull request's comment with the model. */
+  const replan = async () => {
+    if (open.length === 0) return;
+    const before = await Promise.all(open.map(commentOf));
+    const { result, log } = await repo.replan(options);
+    expect(result, log).toBe(true);
+    totals.replanned += log.match(/^Planning pull request/gm)?.length ?? 0;
+    for (const [index, pull] of open.entries()) {
+      const body = await commentOf(pull);
+      if (body !== before[index]) {
+        Object.assign(pull, { shown: planOf(pull), plannedAt: ++time });
+        totals.rewritten++;
+      }
+      if (pull.isBot) continue;
+      // No job learns of a change from outside until it plans that root.
+      const isHidden = (name: string): boolean => drifted.has(name) && drifted.get(name) === cloud.sizes.get(name);
+      const [shown, planned] = [recordedIn(body), planOf(pull)].map((changes) =>
+        changes.filter((each) => !isHidden(each.split("=")[0])).sort(),
+      );
+      totals.compared++;
+      if (String(shown) === String(planned) && body.includes("## Planned")) continue;
+      totals.untrue++;
+      console.log(totals.merges, { pull: pull.number, shown, planned }, log, body);
+    }
   };
 
   const settle = async (mayWait: boolean) => {
@@ -204,64 +290,122 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
     else if (refused.length > 0) totals.needed++;
     if (failed.length > 0) ({ refused, log } = await apply());
     rule ||= /^ {4}review "cloud_thing.build"[^}]*\}/m.exec(log)?.[0] ?? "";
-    if (refused.length === 0 || (mayWait && next(3) === 0)) return;
-    totals.approvals++;
-    // A rerun after a failure is covered by the same approval.
-    if ((await apply(approvalIn(log), refused)).failed.length > 0) await apply(approvalIn(log), refused);
-    expect([...behind.keys()]).toEqual([]);
+    if (refused.length > 0 && !(mayWait && next(3) === 0)) {
+      totals.approvals++;
+      // A rerun after a failure is covered by the same approval.
+      for (let attempt = 0; attempt < 3; attempt++)
+        if ((await apply(approvalIn(log), refused)).failed.length === 0) break;
+      expect([...behind.keys()]).toEqual([]);
+    }
+    await replan();
   };
 
-  const propose = async (commits: readonly Sizes[], files = {}, isBot = false): Promise<Pull> => {
+  const propose = async (commits: readonly Sizes[], files: Files = {}, isBot = false, reshaping?: Reshaping) => {
     const sizes: Sizes = Object.assign({}, ...commits);
-    const number = repo.open(...commits.map((each) => ({ ...filesOf(each), ...files })));
+    const number = repo.open(...commits.map((each) => ({ ...filesOf(reshaping?.roots ?? roots, each), ...files })));
     await host.open(number, isBot);
     const env = isBot ? { LANDFORM_FORGE_TOKEN: "" } : options.env;
     const { result, log } = await repo.plan(number, { ...options, env });
     expect(result, log).toBe(true);
-    const roots = Object.keys(files).length > 0 ? [volatile] : withReaders(ownersOf(sizes));
-    const after = { ...main, ...sizes };
-    const shown = roots.flatMap((name) =>
-      changesOf(name, after, roots.includes("r0") ? (after["r0/a"] ?? 0) : storedOutput),
-    );
-    return { number, sizes, roots, shown, plannedAt: ++time, counts: !log.includes("need an approval") };
+    const [shown, counts] = [planOf({ sizes, reshaping }), !log.includes("need an approval")];
+    return { number, sizes, reshaping, isBot, shown, plannedAt: ++time, counts } satisfies Pull;
   };
 
-  const land = (sizes: Sizes, roots: readonly string[], pull?: Pull) => {
+  const land = (sizes: Sizes, ids: readonly string[], pull?: Pull) => {
     Object.assign(main, sizes);
-    for (const name of withReaders(roots)) behind.set(name, [...(behind.get(name) ?? []), ...(pull ? [pull] : [])]);
-    if (!pull?.counts) pushes.push(...roots.map((name) => ({ root: name, at: ++time, isSettled: false })));
+    for (const name of withReaders(roots, ids))
+      behind.set(name, [...(behind.get(name) ?? []), ...(pull ? [pull] : [])]);
+    if (!pull?.counts) pushes.push(...ids.map((name) => ({ root: name, at: ++time, isSettled: false })));
   };
 
   const merge = async (pull: Pull) => {
+    const { sizes, reshaping } = pull;
     await host.merge(pull.number, pick<Style>(["merge", "squash", "rebase"]));
-    undo.push(Object.fromEntries(Object.keys(pull.sizes).map((name) => [name, main[name] ?? null])));
-    land(pull.sizes, Object.keys(pull.sizes).length > 0 ? ownersOf(pull.sizes) : pull.roots, pull);
+    undo.push(reshaping ? {} : Object.fromEntries(Object.keys(sizes).map((name) => [name, main[name] ?? null])));
+    land(sizes, editedBy(pull), pull);
     totals.merges++;
+    if (reshaping === undefined) return;
+    roots = reshaping.roots;
+    if (["forget", "abandon"].includes(reshaping.kind)) behind.delete(reshaping.id);
+    totals[reshaping.kind]++;
   };
 
-  // Two changes to one file would be a conflict.
-  const isFree = (name: string): boolean => open.every(({ sizes }) => !(name in sizes));
+  // Two changes to one file would be a conflict. Git carries an edit into a renamed directory, but no new or deleted file.
+  const isEdit = (sizes: Sizes, name: string): boolean => Boolean(main[name] && sizes[name]);
+  const isFree = (sizes: Sizes): boolean =>
+    Object.keys(sizes).every(
+      (name) =>
+        (name === "module" || roots.has(idOf(name))) &&
+        open.every(
+          ({ sizes: taken, reshaping }) =>
+            !(name in taken) && (reshaping?.id !== idOf(name) || (reshaping.kind === "rename" && isEdit(sizes, name))),
+        ),
+    );
   const change = (): Sizes => {
-    const name = `${pick(names)}/${pick(["a", "a", "b", "c"])}`;
-    if (!isFree(name)) return change();
-    return { [name]: main[name] && !name.endsWith("a") && next(3) === 0 ? null : ++time };
+    // Half of the work goes to a root that another pull request changes too.
+    const busy = open.flatMap(editedBy).filter((id) => roots.has(id));
+    const name = `${pick(busy.length > 0 && next(2) === 0 ? busy : [...roots.keys()])}/${pick(["a", "a", "b", "c"])}`;
+    const sizes = { [name]: main[name] && !name.endsWith("a") && next(3) === 0 ? null : ++time };
+    return isFree(sizes) ? sizes : change();
+  };
+
+  const reshape = (kind: Reshaping["kind"]): Promise<Pull> => {
+    const git = (...args: string[]) => repo.git(path.join(repo.top, "origin"), ...args);
+    const after = new Map(roots);
+    if (kind === "add") {
+      const id = `r${10 + ++time}`;
+      after.set(id, { directory: id, kind: pick(kinds) });
+      const files = { ...mainFile(after, id), ...region(after, id, 0) };
+      return propose([{ [`${id}/a`]: 1 }], files, false, { kind, id, roots: after });
+    }
+    const isPossible = (id: string): boolean =>
+      id !== volatile &&
+      (kind === "rename" || id !== source) &&
+      open.every(({ sizes }) =>
+        Object.keys(sizes).every((name) => idOf(name) !== id || (kind === "rename" && isEdit(sizes, name))),
+      );
+    // Most can go wrong with a root that waits, or that another pull request changes.
+    const busy = [...behind.keys(), ...open.flatMap(editedBy)].filter((id) => roots.has(id) && isPossible(id));
+    const id = pick(busy.length > 0 && next(3) > 0 ? busy : [...roots.keys()].filter(isPossible));
+    const [from, to] = [roots.get(id).directory, `${id}_${++time}`];
+    const old = git("ls-tree", "--name-only", "main", `${from}/`).split("\n");
+    const files: Files = Object.fromEntries(old.map((file) => [file, null]));
+    if (kind === "rename") {
+      after.set(id, { ...roots.get(id), directory: to });
+      for (const file of old) files[file.replace(from, to)] = `${git("show", `main:${file}`)}\n`;
+      Object.assign(files, ...withReaders(roots, [id]).map((each) => mainFile(after, each)));
+    } else after.delete(id);
+    const block =
+      kind === "rename"
+        ? `moved {\n  from = "${from}"\n  to = "${to}"\n}\n`
+        : `removed {\n  from = "${from}"\n  destroy = ${kind === "destroy"}\n}\n`;
+    // A block that leads to a root without a block of its own would be an error.
+    const isBare = kind === "abandon" && from === id;
+    if (!isBare) files["landform.roots.hcl"] = `${git("show", "main:landform.roots.hcl")}\n${block}`;
+    return propose([{}], files, false, { kind, id, roots: after });
   };
 
   expect((await repo.applyByHand(options)).result).toBe(true);
   while (totals.merges < pulls) {
     const kind = next(20);
     const last = undo.at(-1) ?? {};
+    const mayReshape = open.every(({ reshaping }) => reshaping === undefined);
     if (rule !== "" && !hasRule) {
       await merge(await propose([{}], { [`${volatile}/landform.hcl`]: `${rule}\n` }));
       hasRule = true;
       await settle(true);
-    } else if (kind < 2 && isFree("module")) {
-      totals.bots++;
-      open.push(await propose([{ module: ++time }], {}, true));
+    } else if (mayReshape && (script.length > 0 || next(6) === 0)) {
+      const usual = ["rename", "rename", "rename", "destroy", "destroy", pick(["forget", "abandon"] as const)] as const;
+      open.push(await reshape(script.shift() ?? (roots.size < 9 ? "add" : pick(usual))));
+    } else if (kind < 2 && isFree({ module: 1 })) {
+      const isBot = next(2) === 0;
+      if (isBot) totals.bots++;
+      open.push(await propose([{ module: ++time }], {}, isBot));
     } else if (
       kind < 4 &&
       Object.keys(last).length > 0 &&
-      Object.entries(last).every(([name, size]) => isFree(name) && (main[name] ?? null) !== size)
+      isFree(last) &&
+      Object.entries(last).every(([name, size]) => (main[name] ?? null) !== size)
     )
       open.push(await propose([last]));
     else {
@@ -273,15 +417,17 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
     const event = next(20);
     if (event === 0) {
       totals.drifts++;
-      cloud.sizes.set(pick([...cloud.sizes.keys()]), ++time);
-    } else if (event === 1) cloud.outages.add(pick(names));
+      const name = pick([...cloud.sizes.keys()]);
+      cloud.sizes.set(name, ++time);
+      drifted.set(name, time);
+    } else if (event === 1) cloud.outages.add(pick([...roots.keys()]));
     else if (event === 2) {
       // No plan shows a provider's settings.
       const sizes = change();
-      const isHidden = next(2) === 0;
-      repo.push("main", isHidden ? region(ownersOf(sizes)[0], ++time) : filesOf(sizes));
+      const [isHidden, ids] = [next(2) === 0, ownersOf(roots, sizes)];
+      repo.push("main", isHidden ? region(roots, ids[0], ++time) : filesOf(roots, sizes));
       host.pushed();
-      land(isHidden ? {} : sizes, ownersOf(sizes));
+      land(isHidden ? {} : sizes, ids);
       totals.pushes++;
       await settle(true);
     }
@@ -298,14 +444,16 @@ async function month(pulls: number, connect: (repo: Repository) => Promise<Host>
 
 describe("a month of pull requests", () => {
   it("applies nothing unreviewed and refuses nothing without need, in short", async () => {
-    expect(await month(8, inMemory, 7)).toMatchObject({ unreviewed: 0, needless: 0 });
+    const totals = await month(8, inMemory, 7, ["rename", "destroy"]);
+    expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy: 1 });
+    expect(totals.replanned).toBeGreaterThan(0);
   });
 
   describe.skipIf(length === 0)("at full length (needs LANDFORM_CASES)", { timeout: 7_200_000 }, () => {
     const check = async (connect: (repo: Repository) => Promise<Host>) => {
       const totals = await month(length, connect, seed);
       console.log(totals);
-      expect(totals.unreviewed).toBe(0);
+      expect(totals).toMatchObject({ unreviewed: 0, untrue: 0 });
       expect(totals.needless).toBeLessThanOrEqual(length / 50);
     };
     it("in memory", () => check(inMemory));

@@ -7,6 +7,8 @@ export function standInCloud() {
   const writes: { name: string; size: number | undefined }[] = [];
   /** The roots whose next write fails. */
   const outages = new Set<string>();
+  /** The things that were created while they existed. */
+  const duplicates: string[] = [];
   let clock = 1_000_000;
   const write = (name: string, size: number | undefined): void => {
     if (outages.delete(name.split("/")[0] ?? "")) throw new Error("The cloud is down.");
@@ -21,7 +23,10 @@ export function standInCloud() {
   const thing = defineResource({
     type: "cloud_thing",
     schema: { name: attr.string({ required: true }), size: attr.number({ required: true }) },
-    create: save,
+    create(request) {
+      if (sizes.has(request.planned.name)) duplicates.push(request.planned.name);
+      return save(request);
+    },
     update: save,
     read: async ({ prior: { name } }) => (sizes.has(name) ? { name, size: sizes.get(name) ?? 0 } : undefined),
     delete: async ({ prior }) => write(prior.name, undefined),
@@ -39,5 +44,5 @@ export function standInCloud() {
     dataSources: [build],
   });
   const address = { hostname: "registry.opentofu.org", namespace: "hashicorp", type: "cloud", version: "1.0.0" };
-  return { sizes, writes, outages, provider: { ...address, create: async (log: Parameters<typeof definition.open>[0]) => definition.open(log) } };
+  return { sizes, writes, outages, duplicates, provider: { ...address, create: async (log: Parameters<typeof definition.open>[0]) => definition.open(log) } };
 }
