@@ -6,12 +6,12 @@ import { type Approvals, type Authors, approvedPrefix, findApproval } from "./ap
 import { type Objection, tokensOf } from "./approval-codes.js";
 import type { BranchHistory } from "./branch-history.js";
 import { allValues, type Difference, differencesFrom, displayed, shortened, unknownText } from "./compare-changes.js";
-import { directoryOf } from "./find-affected.js";
 import { type AffectedPlan, changesOfRoot, type RootChanges } from "./plan-affected.js";
 import { readsFile } from "./reads-file.js";
 import type { ShownChange, ShownRoot } from "./record.js";
 import type { PullReview } from "./recorded-comment.js";
 import { allowsSelfApproval, ignoredAttributes, rulesFor } from "./review-rules.js";
+import { earlierPlaces, namesOf, placeOf } from "./root-names.js";
 import { isShownState } from "./root-state.js";
 import { shownByVersion1 } from "./version-1.js";
 
@@ -62,9 +62,10 @@ export async function judge(job: ApplyJob, root: RootPlan, evidence: Evidence): 
   const { name } = root;
   const planned = await changesOfRoot(job, root);
   const reviews = await history.reviewsWithin(backlog);
-  const counted = reviews.filter(({ record }) => record?.reviewed?.some((each) => each.name === name));
-  const shown = counted.flatMap((review) => shownBy(review, planned));
-  const directory = directoryOf(affected.rootNamed(name));
+  const names = namesOf(affected.set, name);
+  const counted = reviews.filter(({ record }) => record?.reviewed?.some((each) => names.includes(each.name)));
+  const shown = counted.flatMap((review) => shownBy(review, names, planned));
+  const directory = placeOf(job.checkout, affected.rootNamed(name));
   let differences = differencesFrom(shown, planned);
   const isIgnored = differences.length > 0 ? await ignoredAttributes(job.checkout, directory, history) : undefined;
   if (isIgnored) differences = differencesFrom(shown, planned, isIgnored);
@@ -88,9 +89,10 @@ export async function judge(job: ApplyJob, root: RootPlan, evidence: Evidence): 
   const tokens = tokensOf(job, subject, objections);
   const descriptions: string[] = [];
   for (let index = 0; index < backlog; index++)
-    descriptions.push(...(await rootStatuses(job, history, index, name)).map(({ description }) => description));
-  // A change that lifts the setting is still subject to it.
-  const mayApproveOwn = await allowsSelfApproval(job.checkout, directory, [history.idAt(backlog), job.checkout.head]);
+    descriptions.push(...(await rootStatuses(job, history, index, names)).map(({ description }) => description));
+  // A change that lifts the setting, or moves the root away from it, is still subject to it.
+  const places = [directory, ...earlierPlaces(job.checkout, affected.set, affected.rootNamed(name))];
+  const mayApproveOwn = await allowsSelfApproval(job.checkout, places, [history.idAt(backlog), job.checkout.head]);
   const authors = mayApproveOwn ? undefined : await authorsOf(job, evidence, name, counted, objections);
   const sources = { given: evidence.codes, descriptions, reviews };
   const { isApproved, approvers, unproven } = await findApproval(job, tokens, sources, authors);
@@ -110,8 +112,8 @@ export async function judge(job: ApplyJob, root: RootPlan, evidence: Evidence): 
   };
 }
 
-function shownBy({ record }: PullReview, planned: RootChanges): readonly ShownRoot[] {
-  const roots = record?.reviewed?.filter(({ name }) => name === planned.name) ?? [];
+function shownBy({ record }: PullReview, names: readonly string[], planned: RootChanges): readonly ShownRoot[] {
+  const roots = record?.reviewed?.filter(({ name }) => names.includes(name)) ?? [];
   const text = record?.shownText;
   return text === undefined ? roots : roots.map((root) => shownByVersion1(root, text, planned));
 }
@@ -119,16 +121,20 @@ function shownBy({ record }: PullReview, planned: RootChanges): readonly ShownRo
 /** Those of the latest `count` commits that change a file which one of the roots reads, by index, each with such a file. */
 async function commitsRead(job: ApplyJob, { history, affected }: Evidence, names: readonly string[], count: number) {
   const commits = history.commits.slice(0, count);
+  const roots = names.map(affected.rootNamed);
+  const left = roots.flatMap((root) => earlierPlaces(job.checkout, affected.set, root));
+  const wasRead = (file: string): boolean =>
+    !file.endsWith(".md") && left.some((place) => path.join(job.checkout.top, file).startsWith(place + path.sep));
   const reads = await readsFile(
     job.checkout,
-    names.map(affected.rootNamed),
+    roots,
     affected.first.roots,
     commits.flatMap(({ files }) => files),
   );
   return new Map(
     commits.flatMap(({ files }, index) =>
       files
-        .filter(reads)
+        .filter((file) => reads(file) || wasRead(file))
         .slice(0, 1)
         .map((file) => [index, file] as const),
     ),
@@ -164,7 +170,7 @@ async function unshownCommits(job: ApplyJob, evidence: Evidence, name: string, t
     const origin = await history.originOf(index);
     if (origin.some(({ problem }) => problem === undefined)) continue;
     for (; checked <= index; checked++) {
-      const statuses = await rootStatuses(job, history, checked, name);
+      const statuses = await rootStatuses(job, history, checked, namesOf(affected.set, name));
       if (statuses.some(({ description }) => description.startsWith(approvedPrefix))) return objections;
     }
     const [review] = origin;

@@ -128,7 +128,7 @@ async function pullsToTell(history: BranchHistory, backlog: Backlog | undefined)
   const pulls = new Map((await history.reviewsAt(0)).map(({ pull }) => [pull.number, new Set<string>()]));
   for (const name of backlog?.affected.names ?? [])
     for (const { pull, record } of await history.reviewsWithin(backlog?.lengthOf(name) ?? 0))
-      if (record?.states?.some(([root]) => root === name) !== false)
+      if (record?.states?.some(([root]) => backlog?.namesOf(name).includes(root)) !== false)
         pulls.set(pull.number, (pulls.get(pull.number) ?? new Set<string>()).add(name));
   return pulls;
 }

@@ -3,6 +3,7 @@ import type { Status, StatusState } from "../forge.js";
 import { type BranchHistory, firstParents, newerCommits, ownStatuses, reviewsOf } from "./branch-history.js";
 import { CiFailure } from "./ci-failure.js";
 import { type CiJob, statusName } from "./ci-job.js";
+import { namesOf } from "./root-names.js";
 
 // The statuses of a branch's commits say how far each root has been applied:
 //
@@ -40,9 +41,13 @@ export function setApplyStatus(job: ApplyJob, state: StatusState, description: s
   return job.forge.setStatus(job.checkout.head, { context, state, description, url: job.runUrl });
 }
 
-/** The statuses of a root on one commit, newest first. */
-export async function rootStatuses(job: ApplyJob, history: BranchHistory, index: number, root: string) {
-  return (await history.statusesAt(index)).filter(({ context }) => context === rootContext(job, job.branch, root));
+/** The statuses of a root on one commit, newest first. `names` are all that it has had. */
+export async function rootStatuses(job: ApplyJob, history: BranchHistory, index: number, names: readonly string[]) {
+  return (await history.statusesAt(index)).filter(isOfRoot(job, job.branch, names));
+}
+
+function isOfRoot(job: CiJob, branch: string, names: readonly string[]): (status: Status) => boolean {
+  return ({ context }) => names.some((name) => context === rootContext(job, branch, name));
 }
 
 export interface RootProgress {
@@ -71,7 +76,7 @@ export async function readProgress(
     if (await wasReset(job, history, index)) return { roots, resetTo: history.idAt(index) };
     const { started, finished } = await rootsOfJobs(job, job.branch, set, statuses);
     for (const [name, progress] of open) {
-      const [own] = await rootStatuses(job, history, index, name);
+      const [own] = await rootStatuses(job, history, index, namesOf(set, name));
       if (own ? own.state === "success" : finished.has(name)) {
         progress.since = index;
         open.delete(name);
@@ -147,7 +152,7 @@ export async function waitingRoots(job: CiJob, branch: string, base: string, set
     hasJobs ||= statuses.some(({ context }) => context.startsWith(statusName(job, "apply", branch)));
     const { finished } = await rootsOfJobs(job, branch, set, statuses);
     for (const name of open) {
-      const own = statuses.find(({ context }) => context === rootContext(job, branch, name));
+      const own = statuses.find(isOfRoot(job, branch, namesOf(set, name)));
       if (own?.state === "failure") waiting.add(name);
       if (own || finished.has(name)) open.delete(name);
     }

@@ -48,7 +48,10 @@ async function findOutdated(job: ApplyJob): Promise<readonly PullReview[] | unde
   const history = await BranchHistory.read(job, job.branch);
   const set = await openSet(job, job.run);
   const backlog = set && (await readBacklog({ ...job, say() {} }, history, set, job.run, { beforeApply: true }));
-  return backlog && outdatedPulls(job, set, [...backlog.affected.names, ...backlog.affected.removed]);
+  if (set === undefined || backlog === undefined) return undefined;
+  const { renames = [], removals = [] } = set.past ?? {};
+  const gone = [...backlog.affected.removed, ...[...renames, ...removals].map(({ from }) => from)];
+  return outdatedPulls(job, set, [...backlog.affected.names, ...gone]);
 }
 
 async function startPipeline({ forge, say }: CiJob, pull: PullRequest): Promise<void> {

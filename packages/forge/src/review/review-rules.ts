@@ -29,12 +29,17 @@ export async function ignoredAttributes(checkout: Checkout, directory: string, h
   };
 }
 
-/** False if, in one of the `commits`, the nearest `self_approval` in or above `directory` is. */
-export async function allowsSelfApproval(checkout: Checkout, directory: string, commits: readonly string[]) {
-  for (const commit of commits) {
-    const nearest = (await settingsFor(checkout, directory, commit)).find((each) => each.selfApproval !== undefined);
-    if (nearest?.selfApproval === false) return false;
-  }
+/** False if, in one of the `commits`, the nearest `self_approval` in or above one of the `directories` is. */
+export async function allowsSelfApproval(
+  checkout: Checkout,
+  directories: readonly string[],
+  commits: readonly string[],
+) {
+  for (const commit of commits)
+    for (const directory of directories) {
+      const nearest = (await settingsFor(checkout, directory, commit)).find((each) => each.selfApproval !== undefined);
+      if (nearest?.selfApproval === false) return false;
+    }
   return true;
 }
 

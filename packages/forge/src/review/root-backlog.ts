@@ -2,6 +2,7 @@ import { type RootSet, type RootsRun, selectNames } from "@landform/stacks";
 import { type ApplyJob, jobContext, type RootProgress, readProgress } from "./apply-statuses.js";
 import type { BranchHistory } from "./branch-history.js";
 import { type Affected, findAffected } from "./find-affected.js";
+import { namesOf } from "./root-names.js";
 
 /** What one job has to apply. */
 export interface Backlog {
@@ -16,6 +17,8 @@ export interface Backlog {
   readonly isApplied: boolean;
   /** How many of the latest commits a root has not been applied at. */
   readonly lengthOf: (name: string) => number;
+  /** The name of a root, and its earlier ones. */
+  readonly namesOf: (name: string) => readonly string[];
   /** Whether a root of another job is known to be behind the checkout. */
   readonly isBehind: (name: string) => Promise<boolean>;
 }
@@ -70,7 +73,16 @@ export async function readBacklog(
     const other = (await readProgress(job, history, set, [name])).roots.get(name);
     return other !== undefined && (other.isWaiting || hasChanged(name, other));
   };
-  return { affected: { ...found, names: behind }, progress, since, resetTo, isApplied, lengthOf, isBehind };
+  return {
+    affected: { ...found, names: behind },
+    progress,
+    since,
+    resetTo,
+    isApplied,
+    lengthOf,
+    namesOf: (name) => namesOf(set, name),
+    isBehind,
+  };
 }
 
 /** Without an earlier apply: how many of the latest commits have a plan or the status of a job. Older ones predate the pipeline. */
