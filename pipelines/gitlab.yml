@@ -10,6 +10,9 @@ spec:
     arguments:
       description: More arguments for each command, as shell words.
       default: ""
+    drift-arguments:
+      description: More arguments for the drift check, such as -pull-request.
+      default: ""
     production:
       description: The roots of production, as a value of -root. They get a manual job in the environment "production", after the others in "staging". By default one job applies all roots.
       default: ""
@@ -118,4 +121,4 @@ spec:
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci drift $[[ inputs.arguments ]]
+    - landform "-chdir=$LANDFORM_DIRECTORY" ci drift $[[ inputs.drift-arguments ]] $[[ inputs.arguments ]]

@@ -39,6 +39,10 @@ export interface PullRequest {
   readonly fromFork: boolean;
 }
 
+export interface NewPullRequest extends Pick<PullRequest, "title" | "headBranch" | "baseBranch"> {
+  readonly body: string;
+}
+
 export interface Comment {
   readonly id: number;
   readonly url: string;
@@ -103,6 +107,9 @@ export interface Forge {
   openPullRequests(): Promise<PullRequest[]>;
   /** The merged pull requests whose `mergeCommit` is `commit`. `isRecent`: wait a few seconds for a forge that lists them late. */
   mergedPullRequests(commit: string, options?: { readonly isRecent: boolean }): Promise<PullRequest[]>;
+  /** Between two branches of this repository. */
+  createPullRequest(pull: NewPullRequest): Promise<PullRequest>;
+  updatePullRequest(number: number, change: { readonly body?: string; readonly open?: false }): Promise<void>;
   /** Start a new pipeline for an open pull request. Only on GitLab. */
   startPipeline?(pull: number): Promise<void>;
 

@@ -224,6 +224,25 @@ for (const { name, isAvailable, start } of forges) {
       expect(await bot.mergedPullRequests(mergeCommit)).toEqual([merged]);
     });
 
+    it("opens, rewrites and closes a pull request", async () => {
+      const headCommit = await site.repository.commit("landform-drift.2", { kept: "1" }, { from: "main" });
+      const branches = { headBranch: "landform-drift.2", baseBranch: "main" };
+      const { number } = await bot.createPullRequest({ title: "Keep", body: "first", ...branches });
+      await bot.updatePullRequest(number, { body: "second" });
+      expect((await bot.openPullRequests()).at(-1)).toMatchObject({
+        number,
+        author: site.botName,
+        headCommit,
+        ...branches,
+      });
+      await bot.updatePullRequest(number, { open: false });
+      expect(await bot.pullRequest(number)).toMatchObject({ state: "closed" });
+      const stored =
+        site.repository.pulls?.at(-1) ??
+        (await site.users.owner.api("GET", `${site.repository.route}/pulls/${number}`));
+      expect(stored.body).toBe("second");
+    });
+
     it("says why a call failed, without the token", async () => {
       const stranger = await connect("bot", { token: "wrong-token" });
       const elsewhere = await connect("bot", { repository: "team/other" });

@@ -11,7 +11,7 @@ import { isOnPath } from "../../support/loopback-service.js";
 import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 const root = path.dirname(path.dirname(landform));
-const [workflow, gitlabPipeline] = codeBlocks("docs/guides/pull-requests.md", "yaml");
+const [workflow, gitlabPipeline, driftJob] = codeBlocks("docs/guides/pull-requests.md", "yaml");
 
 const git = (box: Sandbox, ...argv: string[]) =>
   execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.test", ...argv], {
@@ -59,7 +59,7 @@ describe("the action", () => {
 
   it.skipIf(!isOnPath("actionlint"))("fits the manual's workflow (needs actionlint)", () => {
     // actionlint checks the inputs and outputs only of a local action.
-    const local = workflow.replaceAll("OWNER/landform@v0.4.0", "./");
+    const local = `${workflow.trimEnd()}\n${driftJob.replace("jobs:\n", "")}`.replaceAll("OWNER/landform@v0.4.0", "./");
     const box = sandbox({ "action.yml": read("action.yml"), ".github/workflows/infra.yml": local });
     mkdirSync(path.join(box.directory, ".git"));
     expect(spawnSync("actionlint", { cwd: box.directory, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
@@ -235,7 +235,13 @@ describe("the GitLab template", () => {
     } = parse(body.replace("$[[ inputs.approve ]]", "0a1b2c3d"));
     const include = Object.keys(cases).map((name) => ({
       local: file,
-      inputs: { image: inputs.image, name, directory: "a b", arguments: `'-name=${name} x'` },
+      inputs: {
+        image: inputs.image,
+        name,
+        directory: "a b",
+        arguments: `'-name=${name} x'`,
+        "drift-arguments": "-pull-request",
+      },
     }));
     const jobs = Object.fromEntries(Object.entries(cases).map(([name, variables]) => [`.${name}`, { variables }]));
     const variables = { CI_DEFAULT_BRANCH: "main", CI_PIPELINE_SOURCE: "push", LANDFORM_FORGE_TOKEN: "own" };
@@ -260,7 +266,7 @@ describe("the GitLab template", () => {
       "<-chdir=.><ci><replan><-pipelines><own><arn:aws:iam::111111111111:role/plan>",
       "<-chdir=a b><ci><apply><-approve=1 2><-name=approval x><own>",
       "<-chdir=a b><ci><apply><-name=push x><own>",
-      "<-chdir=a b><ci><drift><-name=schedule x><own>",
+      "<-chdir=a b><ci><drift><-pull-request><-name=schedule x><own>",
       expect.stringMatching(/^<-chdir=a b><ci><plan><-html=\/.*\/plan.html><-name=request x><own>$/),
       "<-chdir=a b><ci><replan><-pipelines><-name=approval x><own>",
       "<-chdir=a b><ci><replan><-pipelines><-name=push x><own>",

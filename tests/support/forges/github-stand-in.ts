@@ -69,12 +69,12 @@ function graphOf(model: RepositoryModel, { login }: Account) {
 
 function routesOf(model: RepositoryModel, { url, json }: Call, { login }: Account, downloadOrigin: string) {
   const web = `${url.origin}/team/infra`;
-  const pull = ({ number, author, branch, head, merge, fromFork }: StoredPull) => ({
+  const pull = ({ number, author, branch, head, merge, fromFork, isClosed }: StoredPull) => ({
     number,
     html_url: `${web}/pull/${number}`,
     title: `Merge ${fromFork ? `${author}:` : ""}${branch}`,
     user: { login: author },
-    state: merge ? "closed" : "open",
+    state: merge || isClosed ? "closed" : "open",
     merged_at: merge ? time : null,
     merge_commit_sha: merge?.commit ?? "7".repeat(40),
     head: { ref: branch, sha: head, repo: { id: fromFork ? 2 : 1 } },
@@ -117,7 +117,12 @@ function routesOf(model: RepositoryModel, { url, json }: Call, { login }: Accoun
       200,
       { permission: found(Object.values(accounts).find((account) => account.login === username)).permission },
     ],
-    "GET /pulls": () => pageOf(model.pulls.filter(({ merge }) => !merge).map(pull), url),
+    "GET /pulls": () => pageOf(model.openPulls().map(pull), url),
+    "POST /pulls": () => [201, pull(model.addPull(json.head, login, json.body))],
+    "PATCH /pulls/{pull_number}": ({ pull_number }) => {
+      const stored = pullAt(pull_number);
+      return [200, pull(Object.assign(stored, { body: json.body ?? stored.body, isClosed: json.state === "closed" }))];
+    },
     "GET /pulls/{pull_number}": ({ pull_number }) => [200, pull(pullAt(pull_number))],
     "GET /commits/{commit_sha}/pulls": ({ commit_sha }) => pageOf(model.pullsOf(commit_sha).map(pull), url),
     "GET /compare/{basehead}": ({ basehead }) => {

@@ -30,7 +30,9 @@ const reference: Readonly<Record<string, readonly string[]>> = {
   [`GET ${project}`]: [],
   [`GET ${project}/members/all/{user}`]: [],
   [`GET ${project}/merge_requests`]: ["state", ...ordered],
+  [`POST ${project}/merge_requests`]: ["source_branch", "target_branch", "title", "description"],
   [`GET ${project}/merge_requests/{iid}`]: [],
+  [`PUT ${project}/merge_requests/{iid}`]: ["description", "state_event"],
   [`GET ${project}/merge_requests/{iid}/pipelines`]: paged,
   [`POST ${project}/merge_requests/{iid}/pipelines`]: [],
   [`GET ${project}/merge_requests/{iid}/notes`]: ordered,
@@ -124,12 +126,12 @@ function add<Item>(items: Item[], item: Item): Item {
 
 function routesOf(model: RepositoryModel, pipelines: Pipeline[], { url }: Call, { username }: Account) {
   const web = `${url.origin}/gitlab/${repository}/-`;
-  const request = ({ number, author, branch, head, merge, fromFork }: StoredPull) => ({
+  const request = ({ number, author, branch, head, merge, fromFork, isClosed }: StoredPull) => ({
     iid: number,
     web_url: `${web}/merge_requests/${number}`,
     title: `Merge ${fromFork ? `${author}:` : ""}${branch}`,
     author: { username: author },
-    state: merge ? "merged" : "opened",
+    state: merge ? "merged" : isClosed ? "closed" : "opened",
     sha: head,
     source_branch: branch,
     target_branch: "main",
@@ -182,7 +184,15 @@ function routesOf(model: RepositoryModel, pipelines: Pipeline[], { url }: Call, 
       200,
       { state: "active", access_level: found(Object.values(accounts).find(({ id }) => id === Number(user))).level },
     ],
-    "GET /merge_requests": ({ sort }) => inOrder(model.pulls.filter(({ merge }) => !merge).map(request), sort),
+    "GET /merge_requests": ({ sort }) => inOrder(model.openPulls().map(request), sort),
+    "POST /merge_requests": ({ source_branch: branch, description }) => [
+      201,
+      request(model.addPull(branch, username, description)),
+    ],
+    "PUT /merge_requests/{iid}": ({ iid, description, state_event: event }) => {
+      const stored = pullAt(iid);
+      return [200, request(Object.assign(stored, { body: description ?? stored.body, isClosed: event === "close" }))];
+    },
     "GET /merge_requests/{iid}": ({ iid }) => [200, request(pullAt(iid))],
     "GET /merge_requests/{iid}/pipelines": ({ iid }) => {
       const { branch } = pullAt(iid);

@@ -16,6 +16,8 @@ export interface StoredPull {
   readonly author: string;
   readonly fromFork: boolean;
   head: string;
+  body?: string;
+  isClosed?: boolean;
   merge?: { readonly style: MergeStyle; readonly commit: string };
 }
 
@@ -78,6 +80,15 @@ export class RepositoryModel {
     this.pulls.push({ number, branch, head, author: forkOwner ?? "owner", fromFork: forkOwner !== undefined });
     return number;
   }
+
+  /** What a client's request to open a pull request into `main` does. */
+  addPull(branch: string, author: string, body: string): StoredPull {
+    const pull = { number: this.nextId(), branch, head: this.branches.get(branch), author, fromFork: false, body };
+    this.pulls.push(pull);
+    return pull;
+  }
+
+  openPulls = () => this.pulls.filter(({ merge, isClosed }) => !merge && !isClosed);
 
   async merge(number: number, { style = "merge" as MergeStyle, deleteBranch = false } = {}) {
     const pull = this.pulls.find((known) => known.number === number);

@@ -95,13 +95,19 @@ export const ciDrift = ciCommand({
       flag: "-detailed-exitcode",
       text: "Exit with 0 if nothing has drifted, 2 if something has or a check block fails, and 1 on error.",
     },
+    {
+      flag: "-pull-request",
+      text: "Also keep one pull request open with the edits of the drift command, until the drift is gone or a person pushes to it.",
+    },
     branchOption,
+    { ...policyOption, text: "As in ci plan, for the plan of that pull request." },
   ],
-  flags: { "detailed-exitcode": flag.bool() },
-  takes: ["branch"],
+  flags: { "detailed-exitcode": flag.bool(), "pull-request": flag.bool() },
+  takes: ["branch", "policy"],
   runs: "plan",
   async run(request, flags) {
-    return { none: 0, drifted: flags["detailed-exitcode"] ? 2 : 0, failed: 1 }[await reportDrift(request)];
+    const result = await reportDrift({ ...request, opensPullRequest: flags["pull-request"] });
+    return { none: 0, drifted: flags["detailed-exitcode"] ? 2 : 0, failed: 1 }[result];
   },
 });
 

@@ -1,4 +1,4 @@
-import type { Comment, Forge, Issue } from "../forge.js";
+import type { Comment, Forge, Issue, PullRequest } from "../forge.js";
 import { ForgeError } from "../forge-error.js";
 import { isSameBody, unlessMissing } from "./answers.js";
 import type { Connection } from "./connection.js";
@@ -32,6 +32,16 @@ export function forgeOf(client: ForgeClient): Forge {
       return knownAccount;
     },
     mayWrite: async (account) => account !== "" && client.mayWrite(account),
+    createPullRequest: (pull) =>
+      createOnce<PullRequest>(connection, {
+        create: () => client.createPullRequest(pull),
+        findEqual: async () =>
+          (await client.openPullRequests()).filter(
+            (other) => !other.fromFork && other.headBranch === pull.headBranch && other.baseBranch === pull.baseBranch,
+          ),
+        idOf: ({ number }) => number,
+        discard: ({ number }) => client.updatePullRequest(number, { open: false }),
+      }),
     async createComment(pull, body) {
       const account = await forge.account();
       return createOnce<Comment>(connection, {

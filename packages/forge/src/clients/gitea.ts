@@ -26,6 +26,11 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
       const json = await unlessMissing(api.get(`commits/${segment(commit)}/pull`));
       return json === undefined ? [] : [await withMergedHead(api, decodePull(json))];
     },
+    createPullRequest: async ({ title, body, headBranch: head, baseBranch: base }) =>
+      decodePull(await api.send("POST", "pulls", { title, body, head, base })),
+    async updatePullRequest(number, { body, open }) {
+      await api.send("PATCH", `pulls/${number}`, { body, state: open === false ? "closed" : undefined });
+    },
 
     changedFiles: (from, to) => changedFiles(api, from, to),
     branchHead: async (branch) => decode(branchSchema, await api.get(`branches/${segment(branch)}`)).commit.id,

@@ -10,7 +10,7 @@ type Route = Extract<keyof Endpoints, `${string} /repos/{owner}/{repo}${string}`
 type Arguments<R extends Route> = Omit<Endpoints[R]["parameters"], "owner" | "repo">;
 
 const rightsAdvice =
-  'The token needs "contents: read", and "write" for pull-requests, statuses and issues; for webhooks, also that permission. In Actions, set these in the workflow\'s "permissions". The job of a fork can only read.';
+  'The token needs "contents: read", and "write" for pull-requests, statuses and issues; for webhooks, also that permission. In Actions, set these in the workflow\'s "permissions". To open a pull request, the repository must also allow Actions to create them. The job of a fork can only read.';
 
 /** The API is on a host of its own for github.com and its regional sites, and below `/api` on Enterprise Server. */
 export function gitHubApiUrls(url: string): { readonly rest: string; readonly graph: string } {

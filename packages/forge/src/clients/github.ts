@@ -35,6 +35,12 @@ export function createGitHubClient(settings: ForgeSettings, options: ForgeOption
         await api.connection.backOff(attempt);
       }
     },
+    createPullRequest: async ({ title, body, headBranch: head, baseBranch: base }) =>
+      decodePull(await api.send(`POST ${repo}/pulls`, { title, body, head, base })),
+    async updatePullRequest(pull_number, { body, open }) {
+      const change = { ...(body !== undefined && { body }), ...(open === false && { state: "closed" as const }) };
+      await api.send(`PATCH ${repo}/pulls/{pull_number}`, { pull_number, ...change });
+    },
 
     // Pages divide the commits. The first has the files of the whole comparison.
     changedFiles: async (from, to) =>

@@ -39,6 +39,14 @@ export function createGitLabClient(settings: ForgeSettings, options: ForgeOption
       decode(listSchema, await api.commits.allMergeRequests(project, commit))
         .map(decodePull)
         .filter(({ mergeCommit }) => mergeCommit === commit),
+    createPullRequest: async ({ title, body: description, headBranch, baseBranch }) =>
+      decodePull(await api.mergeRequests.create(project, headBranch, baseBranch, title, { description })),
+    async updatePullRequest(number, { body, open }) {
+      await api.mergeRequests.edit(project, number, {
+        ...(body !== undefined && { description: body }),
+        ...(open === false && { stateEvent: "close" }),
+      });
+    },
     async startPipeline(pull) {
       await api.mergeRequests.createPipeline(project, pull);
     },

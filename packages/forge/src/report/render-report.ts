@@ -87,7 +87,7 @@ function diagnosticText({ severity, summary, detail }: Diagnostic): string {
 const cutNote = "\n\nThe rest of this part is left out for length.";
 
 /** Lines are kept whole, because a code span that is cut open would turn its text into markup. */
-function linesThatFit(text: string, room: number): string {
+export function linesThatFit(text: string, room: number): string {
   if (Buffer.byteLength(text) <= room) return text;
   let left = room - cutNote.length;
   const kept = text.split("\n").filter((line) => {

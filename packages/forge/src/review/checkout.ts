@@ -13,6 +13,8 @@ const workingFiles = /(?:^|\/)(?:\.terraform\.lock\.hcl|[^/]*\.tfstate[^/]*)$/;
 /** A merge changes only the commits that the index names. This leaves out the submodules that are not checked out. */
 const updateSubmodules = ["submodule", "--quiet", "update", "--checkout", "--recursive"];
 
+const identity = ["-c", "user.name=landform", "-c", "user.email=landform@localhost"];
+
 export interface LoggedCommit {
   readonly id: string;
   readonly parents: readonly string[];
@@ -43,8 +45,8 @@ export class Checkout {
   }
 
   /** Also in a shallow clone, which hides them from `git log`. */
-  async parents(): Promise<readonly string[]> {
-    const [header = ""] = outputOf(await this.#git(["cat-file", "commit", this.head]), "read HEAD").split("\n\n");
+  async parents(commit = this.head): Promise<readonly string[]> {
+    const [header = ""] = outputOf(await this.#git(["cat-file", "commit", commit]), "read a commit").split("\n\n");
     return Array.from(header.matchAll(/^parent (\w+)$/gm), ([, id = ""]) => id);
   }
 
@@ -219,7 +221,6 @@ export class Checkout {
   /** Run `work` while the working tree holds the merge of HEAD and `base`. Nothing is committed. */
   async whileMerged<T>(base: string, work: () => Promise<T>): Promise<T> {
     if ((await this.#mergeBase(base)) === base) return work();
-    const identity = ["-c", "user.name=landform", "-c", "user.email=landform@localhost"];
     const merged = await this.#git([...identity, "merge", "--no-commit", "--no-ff", "--end-of-options", base]);
     try {
       if (merged.exitCode === 0) {
@@ -278,6 +279,58 @@ export class Checkout {
     return top;
   }
 
+  /** The mode of each regular file that the working tree has as HEAD does, by its path from the top. */
+  async committedFiles(): Promise<ReadonlyMap<string, string>> {
+    const listed = outputOf(await this.#git(["ls-tree", "-r", "-z", this.head]), "read a commit");
+    const entries = listed.matchAll(/(?:^|\0)(100\d+) [^\t]+\t([^\0]+)/g);
+    const modes = new Map(Array.from(entries, ([, mode = "", name = ""]) => [name, mode]));
+    for (const name of await this.modifiedFiles()) modes.delete(name);
+    return modes;
+  }
+
+  /** A new commit on top of HEAD with other contents for some of `committedFiles`. The checkout stays as it is. */
+  async commitFiles(files: ReadonlyMap<string, Uint8Array>, message: (tree: string) => string): Promise<string> {
+    const modes = await this.committedFiles();
+    return withTemporaryDirectory(async (directory) => {
+      const env = mergeEnvironments(this.#env, { GIT_INDEX_FILE: path.join(directory, "index") });
+      const run = async (args: readonly string[], input?: Uint8Array): Promise<string> =>
+        outputOf(await git(this.top, args, env, input), "make a commit").trim();
+      await run(["read-tree", "--no-sparse-checkout", this.head]);
+      for (const [name, content] of files) {
+        const blob = await run(["hash-object", "-w", "--stdin", `--path=${name}`], content);
+        await run(["update-index", "--cacheinfo", `${modes.get(name)},${blob},${name}`]);
+      }
+      const tree = await run(["write-tree"]);
+      return run([...identity, "commit-tree", "-p", this.head, "-m", message(tree), tree]);
+    });
+  }
+
+  /** Move a branch on the forge to `commit`, or delete it, if it is still at `expected` or still absent. */
+  async push(branch: string, commit: string | undefined, expected: string | undefined): Promise<void> {
+    const [{ remote, env }, reference] = [this.#remote(), `refs/heads/${branch}`];
+    const options = ["--quiet", "--no-recurse-submodules", `--force-with-lease=${reference}:${expected ?? ""}`];
+    const pushed = await this.#git(
+      ["push", ...options, "--end-of-options", remote, `${commit ?? ""}:${reference}`],
+      env,
+    );
+    if (pushed.exitCode === 0) return;
+    const detail = `${pushed.stderr.trim()}\n\nThe token must be allowed to push to ${branch}. In GitHub Actions, give the job "contents: write".`;
+    throw new CiFailure("Git failed to push", detail);
+  }
+
+  async describe(commit: string): Promise<{ readonly tree: string; readonly message: string }> {
+    await this.fetch(commit);
+    const text = outputOf(await this.#git(["cat-file", "commit", commit]), "read a commit");
+    return { tree: /^tree (\w+)/.exec(text)?.[1] ?? "", message: text.slice(text.indexOf("\n\n") + 2) };
+  }
+
+  /** The files that a commit changes, each with its content before and after. It is only good for comparing. */
+  async editsOf(commit: string): Promise<string> {
+    const [parent = commit] = await this.parents(commit);
+    await this.fetch(parent);
+    return outputOf(await this.#git(["diff-tree", "-r", "--end-of-options", parent, commit]), "compare files");
+  }
+
   /** Whether `commit` has something at this absolute path, or a link or submodule on the way to it. */
   async has(commit: string, file: string): Promise<boolean> {
     if (file === this.top) return true;
@@ -324,6 +377,12 @@ export class Checkout {
   async #fetch(options: readonly string[], commits: readonly string[]): Promise<void> {
     const command = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...options, "--end-of-options"];
     if ((await this.#git([...command, "origin", ...commits])).exitCode === 0) return;
+    const { remote, env } = this.#remote();
+    outputOf(await this.#git([...command, remote, ...commits], env), `fetch ${commits.join(" and ")}`);
+  }
+
+  /** The repository's address on the forge, and the variables with which Git sends the token there. */
+  #remote(): { readonly remote: string; readonly env: Environment } {
     const { url, repository, token, isGitLabJobToken } = this.#settings;
     const remote = `${url}/${repository}.git`;
     const login = Buffer.from(`${isGitLabJobToken ? "gitlab-ci-token" : "x-access-token"}:${token}`).toString("base64");
@@ -339,7 +398,7 @@ export class Checkout {
       [`GIT_CONFIG_VALUE_${first + index}`, value],
     ]);
     const env = { ...Object.fromEntries(variables), GIT_CONFIG_COUNT: String(first + settings.length) };
-    outputOf(await this.#git([...command, remote, ...commits], env), `fetch ${commits.join(" and ")}`);
+    return { remote, env };
   }
 
   #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
@@ -360,8 +419,13 @@ function isRepository(directory: string): boolean {
   return existsSync(path.join(directory, ".git"));
 }
 
-async function git(directory: string, args: readonly string[], env: Environment): Promise<FinishedProgram> {
-  const result = await runGit(args, { directory, env });
+async function git(
+  directory: string,
+  args: readonly string[],
+  env: Environment,
+  input?: Uint8Array,
+): Promise<FinishedProgram> {
+  const result = await runGit(args, { directory, env, input });
   if (result.kind === "finished") return result;
   throw new CiFailure("Git could not be started", "The ci commands need git on the PATH.");
 }

@@ -10,6 +10,7 @@ import {
   type RootsPlan,
   type RootsRun,
   reviewedRoots,
+  type SelectedRoots,
   selectRoots,
 } from "@landform/stacks";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
@@ -44,6 +45,7 @@ export type Purpose = "plan" | "apply" | "drift";
 
 export interface AffectedPlan extends Pick<Affected, "dependsOnJob"> {
   readonly set: RootSet;
+  readonly linked: SelectedRoots;
   readonly first: RootsPlan;
   /** The changed configuration files that no root reads. */
   readonly unread: readonly string[];
@@ -122,7 +124,7 @@ export async function planFound(
     for (const each of reached) for (const other of nearest(each)) reached.add(other);
     return [...reached].slice(1);
   };
-  return { set, first, unread, excluded, rootNamed, above, replan, dependsOnJob: affected.dependsOnJob };
+  return { set, linked, first, unread, excluded, rootNamed, above, replan, dependsOnJob: affected.dependsOnJob };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {
@@ -140,7 +142,7 @@ export async function changesOfRoot(job: CiJob, root: RootPlan): Promise<RootCha
 }
 
 /** They are not in the environment, but a file or a -var option can bring them in. */
-function credentialsOf({ key, settings }: CiJob): readonly string[] {
+export function credentialsOf({ key, settings }: CiJob): readonly string[] {
   return [settings.token, key.secret ?? settings.token];
 }
 

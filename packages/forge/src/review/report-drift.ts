@@ -1,10 +1,14 @@
 import { noPolicies } from "@landform/project";
 import { hasChanges, isUnplanned, type RootsPlan } from "@landform/stacks";
+import { link } from "../report/link.js";
 import { afterMarker, markerOf } from "../report/publish-report.js";
 import { renderReport } from "../report/render-report.js";
 import { supersedingCommit } from "./apply-statuses.js";
+import { diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { differencesFrom } from "./compare-changes.js";
+import { findDriftEdits } from "./drift-edits.js";
+import { keepDriftPull, planDriftPull } from "./drift-pull.js";
 import { checkSameStates, statesLine, statesOf } from "./drift-states.js";
 import { directoryOf } from "./find-affected.js";
 import {
@@ -21,9 +25,14 @@ import { excludedNote } from "./scope-notes.js";
 /** `drifted`: also if only a `check` block fails. `failed`: some root could not be checked. */
 export type DriftResult = "none" | "drifted" | "failed";
 
+export interface DriftRequest extends CiRequest {
+  /** Also keep a pull request with the edits that keep what was changed outside. */
+  readonly opensPullRequest?: boolean;
+}
+
 /** Plan every root, and keep one issue open while any has changes, fails a `check` block or cannot be planned. */
-export async function reportDrift(request: CiRequest): Promise<DriftResult> {
-  return (await runJob(request, checkDrift)) ?? "failed";
+export async function reportDrift({ opensPullRequest = false, ...request }: DriftRequest): Promise<DriftResult> {
+  return (await runJob(request, (job) => checkDrift(job, opensPullRequest))) ?? "failed";
 }
 
 const ofChanges = ["An apply would make the changes below. This issue is closed when there are none."];
@@ -61,7 +70,7 @@ function outcomeOf({ roots }: RootsPlan, ignored: readonly string[]): keyof type
   return checks.some(({ status }) => status === "fail" || status === "error") ? "check" : "none";
 }
 
-async function checkDrift(job: CiJob): Promise<DriftResult> {
+async function checkDrift(job: CiJob, opensPullRequest: boolean): Promise<DriftResult> {
   const { forge, checkout, context } = job;
   const branch = job.branch ?? job.defaultBranch;
   const isOutdated = async (): Promise<boolean> => {
@@ -75,6 +84,7 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   const affected = await planAffected(job, undefined, "drift", noPolicies, run);
   const plan = affected?.first;
   if (plan) await job.showPlan(plan);
+  const edits = opensPullRequest && affected ? await findDriftEdits(job, affected, run) : undefined;
   if (run.signal.aborted || (await isOutdated())) return "failed";
   const ignored = affected ? await ignoredRoots(job, affected) : [];
   const entries = (plan ? await entriesOf(job, plan) : []).map((entry) =>
@@ -84,20 +94,26 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   const { result, title: heading, paragraphs } = outcomes[hasFailed ? "failed" : outcomeOf(plan, ignored)];
   const marked = statusName(job, "drift", branch);
   const states = plan ? await statesOf(job, plan) : new Map<string, string>();
+  const issues = (await forge.ownIssues()).filter((issue) => afterMarker(issue.body, marked) !== undefined);
+  for (const issue of issues) checkSameStates(issue, states);
+  // The issue is written even if the pull request cannot be.
+  const reportError = (error: unknown): undefined => void run.report(undefined, [diagnosticOf(error)]);
+  const pull = edits && (await keepDriftPull(job, branch, edits, !hasFailed).catch(reportError));
+  const pullNote = pull
+    ? [`${link(`Pull request ${pull.number}`, pull.url)} has edits that keep changes from outside.`]
+    : [];
   const head = markerOf(marked) + statesLine(states);
   const { body, description } = renderReport(
     {
       commit: checkout.head,
       url: job.runUrl,
       verdict: { state: result === "none" ? "success" : "failure", title: heading },
-      paragraphs: [...paragraphs, ...excludedNote(affected?.excluded ?? [])],
+      paragraphs: [...paragraphs, ...pullNote, ...excludedNote(affected?.excluded ?? [])],
       ...withErrors(entries, run),
     },
     forge.commentLimit - head.length,
   );
   const text = head + body;
-  const issues = (await forge.ownIssues()).filter((issue) => afterMarker(issue.body, marked) !== undefined);
-  for (const issue of issues) checkSameStates(issue, states);
   const [kept, ...closed] = result === "none" ? [undefined, ...issues] : issues;
   for (const { number } of closed.flatMap((issue) => issue ?? []))
     await forge.updateIssue(number, { body: text, open: false });
@@ -105,5 +121,6 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   const title = `Drift (${context}${branch === job.defaultBranch ? "" : `@${branch}`})`;
   const issue = kept ?? (result === "none" ? undefined : await forge.createIssue(title, text));
   job.say(issue ? `${description} ${issue.url}` : description);
-  return result;
+  if (pull) await planDriftPull(job, pull);
+  return run.errors.size > 0 ? "failed" : result;
 }

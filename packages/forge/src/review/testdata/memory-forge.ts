@@ -2,6 +2,7 @@ import type { Comment, Forge, Issue, PullRequest, Status } from "../../forge.js"
 import { ForgeError } from "../../forge-error.js";
 
 interface History {
+  readonly has: (branch: string) => boolean;
   readonly tip: (branch: string) => string;
   readonly parents: (commit: string) => string[];
 }
@@ -14,7 +15,7 @@ export function memoryForge(history: History) {
     /** Whether it reports who edited a comment, as GitHub does. */
     knowsEditors: true,
     mayComment: true,
-    pulls: [] as PullRequest[],
+    pulls: [] as (PullRequest & { body?: string })[],
     comments: [] as (Comment & { pull: number; editor?: string })[],
     statuses: [] as (Status & { commit: string })[],
     issues: [] as Issue[],
@@ -46,7 +47,16 @@ export function memoryForge(history: History) {
     pullRequest: async (number) => pullRequest(number),
     openPullRequests: async () => state.pulls.flatMap((pull) => (pull.state === "open" ? pullRequest(pull.number) : [])),
     mergedPullRequests: async (commit) => state.pulls.filter(({ mergeCommit }) => mergeCommit === commit),
-    branchHead: async (branch) => history.tip(branch),
+    async createPullRequest(pull) {
+      const number = state.pulls.length + 1;
+      const own = { number, url: `https://forge.test/pull/${number}`, author: state.account, headCommit: "" };
+      state.pulls.push({ ...pull, ...own, state: "open", fromFork: false });
+      return pullRequest(number);
+    },
+    async updatePullRequest(number, { body, open }) {
+      state.pulls[number - 1] = { ...pullRequest(number), ...(body && { body }), ...(open === false && { state: "closed" }) };
+    },
+    branchHead: async (branch) => found(history.has(branch) ? history.tip(branch) : undefined),
     defaultBranch: async () => "main",
     async commit(id) {
       if (!parents.has(id)) parents.set(id, history.parents(id));

@@ -10,13 +10,13 @@ import { markerOf } from "../../report/publish-report.js";
 import { type ApplyMergedRequest, applyMerged } from "../apply-merged.js";
 import { planPull } from "../plan-pull.js";
 import { type ReplanRequest, replanPulls } from "../replan-pulls.js";
-import { reportDrift } from "../report-drift.js";
+import { type DriftRequest, reportDrift } from "../report-drift.js";
 import { memoryForge } from "./memory-forge.js";
 
 /** Contents by path. Null deletes a file, and `STATES` stands for a directory that outlives the jobs. */
 type Files = Readonly<Record<string, string | null>>;
 
-export type JobOptions = Partial<ApplyMergedRequest & ReplanRequest> & {
+export type JobOptions = Partial<ApplyMergedRequest & ReplanRequest & DriftRequest> & {
   /** The revision to check out. */
   readonly at?: string;
   /** Run in a clone of depth 1, which has the same path each time. */
@@ -48,12 +48,13 @@ export function repository(files: Files) {
   const origin = path.join(top, "origin");
   const baseEnv = { PATH: process.env.PATH, HOME: top, GIT_CONFIG_NOSYSTEM: "1" };
   const settings = "[user]\nname = Test\nemail = test@example.test\n[gc]\nauto = 0\n[protocol \"file\"]\nallow = always\n[maintenance]\nauto = false\n";
-  writeFileSync(path.join(top, ".gitconfig"), settings);
+  writeFileSync(path.join(top, ".gitconfig"), `${settings}[url "file://${origin}"]\ninsteadOf = https://forge.test/team/infra.git\n`);
   const gitIn = (cwd: string, ...args: string[]) =>
     execFileSync("git", args, { cwd, env: baseEnv, encoding: "utf8", stdio: "pipe" }).trim();
   const git = (...args: string[]) => gitIn(origin, ...args);
   const tip = (branch: string) => readFileSync(path.join(origin, ".git/refs/heads", branch), "utf8").trim();
-  const hosted = memoryForge({ tip, parents: (id) => git("rev-list", "--parents", "-n1", id).split(" ").slice(1) });
+  const has = (branch: string) => existsSync(path.join(origin, ".git/refs/heads", branch));
+  const hosted = memoryForge({ has, tip, parents: (id) => git("rev-list", "--parents", "-n1", id).split(" ").slice(1) });
   const { forge, state } = hosted;
   const write = (changes: Files) => {
     for (const [name, text] of Object.entries(changes)) {

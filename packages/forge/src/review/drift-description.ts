@@ -1,0 +1,39 @@
+import { formatCount } from "@landform/diagnostics";
+import type { DriftChange } from "@landform/edits/drift";
+import { markdownCode as code, markdownProse as prose } from "@landform/plan-view/review";
+import { linesThatFit } from "../report/render-report.js";
+
+const mostListed = 50;
+const longestSummary = 200;
+
+/** The description of the pull request that keeps drift, in at most `limit` bytes. */
+export function driftDescription(changes: readonly DriftChange[], limit: number): string {
+  const section = (title: string, own: readonly DriftChange[]): readonly string[] => {
+    const rest = own.length > mostListed ? [`- and ${formatCount(own.length - mostListed)} more`] : [];
+    return own.length === 0 ? [] : [`### ${title}`, [...own.slice(0, mostListed).flatMap(linesOf), ...rest].join("\n")];
+  };
+  const paragraphs = [
+    "These values were changed outside of the code, and the next apply would undo them. Merge this pull request to keep them.",
+    "It follows the drift, and is closed when that is gone. Once you push to it, it is left to you.",
+    ...section(
+      "Kept",
+      changes.filter(({ left }) => left === undefined),
+    ),
+    ...section(
+      "Not kept",
+      changes.filter(({ left }) => left !== undefined),
+    ),
+  ];
+  return linesThatFit(paragraphs.join("\n\n"), limit);
+}
+
+function linesOf({ root, address, attribute, summary, place, left }: DriftChange): readonly string[] {
+  const short = summary.length > longestSummary ? `${[...summary].slice(0, longestSummary).join("")}…` : summary;
+  const value = code(attribute === undefined ? short : `${attribute}: ${short}`);
+  const where = place ? ` (${code(`${place.file}:${place.line}`)})` : "";
+  return [
+    `- ${code(address)}${root === undefined ? "" : ` in ${code(root)}`}: ${value}${where}`,
+    ...(left ? [`  - ${prose(left.detail)}`] : []),
+    ...(left?.ignore ? [`  - To ignore it, add ${code(left.ignore.rule)} to ${code(left.ignore.file)}.`] : []),
+  ];
+}

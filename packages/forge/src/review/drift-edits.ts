@@ -1,0 +1,66 @@
+import { realpath } from "node:fs/promises";
+import path from "node:path";
+import type { DriftChange } from "@landform/edits/drift";
+import { hasChanges, isUnplanned } from "@landform/stacks";
+import type { CiJob } from "./ci-job.js";
+import { type AffectedPlan, credentialsOf, type RecordingRun } from "./plan-affected.js";
+
+/** The edits that keep what was changed outside, as far as a commit can hold them. */
+export interface DriftEdits {
+  /** With paths from the top of the repository. Those without `left` are kept by `files`. */
+  readonly changes: readonly DriftChange[];
+  /** The new content of each file, by its path from the top of the repository. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+}
+
+/** Find the edits for the roots that have changes. Errors go to `run`. Undefined after an interrupt. */
+export async function findDriftEdits(
+  job: CiJob,
+  { set, linked, first }: AffectedPlan,
+  run: RecordingRun,
+): Promise<DriftEdits | undefined> {
+  const { checkout, env } = job;
+  const selected = first.roots.filter((root) => hasChanges(root) && !isUnplanned(root)).map(({ name }) => name);
+  if (selected.length === 0) return { changes: [], files: new Map() };
+  const { keepRootsDrift } = await import("@landform/edits/drift");
+  // The first plan has shown the warnings.
+  const report: RecordingRun["report"] = (root, found, sources) =>
+    run.report(
+      root,
+      found.filter(({ severity }) => severity === "error"),
+      sources,
+    );
+  const kept = await keepRootsDrift(
+    set,
+    { ...linked, selected },
+    { ...run, report, secrets: credentialsOf(job) },
+    { env },
+  );
+  if (kept === undefined) return undefined;
+
+  const nameOf = (file: string): string => path.relative(checkout.top, file).replaceAll(path.sep, "/");
+  const committed = await checkout.committedFiles();
+  const [files, uncommitted] = [new Map<string, Uint8Array>(), new Set<string>()];
+  for (const { path: file } of kept.files) {
+    const [name, content] = [nameOf(await realpath(file).catch(() => file)), kept.draft.files.get(file)];
+    if (content !== undefined && committed.has(name)) files.set(name, content);
+    else uncommitted.add(file);
+  }
+  const changes = kept.changes.map((change): DriftChange => {
+    const { place } = change;
+    const left = change.left ?? (place && uncommitted.has(place.file) ? notCommitted : undefined);
+    const ignore = left?.ignore && { ...left.ignore, file: nameOf(left.ignore.file) };
+    return {
+      ...change,
+      ...(place && { place: { ...place, file: nameOf(place.file) } }),
+      ...(left && { left: { ...left, ...(ignore && { ignore }) } }),
+    };
+  });
+  return { changes, files };
+}
+
+/** What a pipeline has written into a file, such as a password, must not reach a commit. */
+const notCommitted: NonNullable<DriftChange["left"]> = {
+  reason: "generated",
+  detail: "The job has this file in another form than the repository, or it is in a submodule.",
+};
