@@ -52,7 +52,9 @@ export function withoutCommitLine(body: string): string {
 function totalsOf({ entries, diagnostics = [] }: Report): string {
   const plans = entries.flatMap(({ plan }) => plan ?? []);
   if (plans.length === 0) return "";
-  const lacking = entries.filter(({ plan, outcome }) => plan === undefined && outcome !== "planned").length;
+  const lacking = entries.filter(
+    ({ plan, outcome }) => plan === undefined && outcome !== "planned" && outcome !== "applied",
+  ).length;
   const parts = lacking > 0 ? [`No plan for ${formatCount(lacking)} of ${formatCount(entries.length)}.`] : [];
   if (plans.some(hasChanges)) {
     const { others, ...counts } = tallyOf(plans);

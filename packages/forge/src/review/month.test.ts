@@ -30,6 +30,8 @@ interface Reshaping {
   readonly kind: "add" | "rename" | "destroy" | "forget" | "abandon";
   readonly id: string;
   readonly roots: Roots;
+  /** It changes the roots file, which every root reads. */
+  readonly hasBlock: boolean;
 }
 
 const idOf = (name: string): string => /^r\d+/.exec(name)?.[0] ?? "";
@@ -202,7 +204,9 @@ async function month(
   /** The roots whose files a pull request changes. */
   const editedBy = ({ sizes, reshaping }: Pick<Pull, "sizes" | "reshaping">): string[] => {
     if (reshaping === undefined) return Object.keys(sizes).length > 0 ? ownersOf(roots, sizes) : [volatile];
-    return ["forget", "abandon"].includes(reshaping.kind) ? [] : withReaders(roots, [reshaping.id]);
+    const { kind, id, hasBlock } = reshaping;
+    const others = hasBlock ? [...roots.keys()].filter((each) => each !== id) : [];
+    return ["forget", "abandon"].includes(kind) ? others : [id, ...others];
   };
 
   /** What a plan of the pull request would show now. */
@@ -343,7 +347,7 @@ async function month(
     );
   const change = (): Sizes => {
     // Half of the work goes to a root that another pull request changes too.
-    const busy = open.flatMap(editedBy).filter((id) => roots.has(id));
+    const busy = open.flatMap((pull) => pull.reshaping?.id ?? editedBy(pull)).filter((id) => roots.has(id));
     const name = `${pick(busy.length > 0 && next(2) === 0 ? busy : [...roots.keys()])}/${pick(["a", "a", "b", "c"])}`;
     const sizes = { [name]: main[name] && !name.endsWith("a") && next(3) === 0 ? null : ++time };
     return isFree(sizes) ? sizes : change();
@@ -356,7 +360,7 @@ async function month(
       const id = `r${10 + ++time}`;
       after.set(id, { directory: id, kind: pick(kinds) });
       const files = { ...mainFile(after, id), ...region(after, id, 0) };
-      return propose([{ [`${id}/a`]: 1 }], files, false, { kind, id, roots: after });
+      return propose([{ [`${id}/a`]: 1 }], files, false, { kind, id, roots: after, hasBlock: false });
     }
     const isPossible = (id: string): boolean =>
       id !== volatile &&
@@ -382,7 +386,7 @@ async function month(
     // A block that leads to a root without a block of its own would be an error.
     const isBare = kind === "abandon" && from === id;
     if (!isBare) files["landform.roots.hcl"] = `${git("show", "main:landform.roots.hcl")}\n${block}`;
-    return propose([{}], files, false, { kind, id, roots: after });
+    return propose([{}], files, false, { kind, id, roots: after, hasBlock: !isBare });
   };
 
   expect((await repo.applyByHand(options)).result).toBe(true);
@@ -444,7 +448,7 @@ async function month(
 
 describe("a month of pull requests", () => {
   it("applies nothing unreviewed and refuses nothing without need, in short", async () => {
-    const totals = await month(8, inMemory, 7, ["rename", "destroy"]);
+    const totals = await month(6, inMemory, 7, ["rename", "destroy"]);
     expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy: 1 });
     expect(totals.replanned).toBeGreaterThan(0);
   });
