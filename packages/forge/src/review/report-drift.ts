@@ -97,7 +97,9 @@ async function checkDrift(job: CiJob, opensPullRequest: boolean): Promise<DriftR
   const issues = (await forge.ownIssues()).filter((issue) => afterMarker(issue.body, marked) !== undefined);
   for (const issue of issues) checkSameStates(issue, states);
   // The issue is written even if the pull request cannot be.
-  const reportError = (error: unknown): undefined => void run.report(undefined, [diagnosticOf(error)]);
+  const reportError = (error: unknown): undefined => {
+    run.report(undefined, [diagnosticOf(error)]);
+  };
   const pull = edits && (await keepDriftPull(job, branch, edits, !hasFailed).catch(reportError));
   const pullNote = pull
     ? [`${link(`Pull request ${pull.number}`, pull.url)} has edits that keep changes from outside.`]
