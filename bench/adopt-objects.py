@@ -43,7 +43,7 @@ def network(p):
     gateway = note("internet_gateway", ec2.create_internet_gateway(TagSpecifications=tagged("internet-gateway", p))["InternetGateway"]["InternetGatewayId"])
     ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=vpc)
     address = note("eip", ec2.allocate_address(Domain="vpc", TagSpecifications=tagged("elastic-ip", f"{p}-nat"))["AllocationId"])
-    nat = note("nat_gateway", ec2.create_nat_gateway(SubnetId=subnets[0], AllocationId=address, TagSpecifications=tagged("natgateway", p))["NatGateway"]["NatGatewayId"])
+    nat = note("nat_gateway", ec2.create_nat_gateway(SubnetId=subnets[0], AllocationId=address, ConnectivityType="public", TagSpecifications=tagged("natgateway", p))["NatGateway"]["NatGatewayId"])
     for name, via, own in [("public", {"GatewayId": gateway}, subnets[:2]), ("private", {"NatGatewayId": nat}, subnets[2:4])]:
         table = note("route_table", ec2.create_route_table(VpcId=vpc, TagSpecifications=tagged("route-table", f"{p}-{name}"))["RouteTable"]["RouteTableId"])
         ec2.create_route(RouteTableId=table, DestinationCidrBlock="0.0.0.0/0", **via)
@@ -80,7 +80,7 @@ def servers(p, vpc, subnets, groups):
 
 
 def storage(p):
-    key = kms.create_key(Description=f"Data of {p}")["KeyMetadata"]
+    key = kms.create_key(Description=f"Data of {p}", KeyUsage="ENCRYPT_DECRYPT")["KeyMetadata"]
     note("kms_key", key["KeyId"])
     kms.create_alias(AliasName=note("kms_alias", f"alias/{p}-data"), TargetKeyId=key["KeyId"])
     for name in ["assets", "uploads", "backups"]:
@@ -97,9 +97,9 @@ def storage(p):
     for name, capacity in [("orders", {"BillingMode": "PAY_PER_REQUEST"}), ("carts", {"ProvisionedThroughput": {"ReadCapacityUnits": 5, "WriteCapacityUnits": 2}})]:
         table = dynamodb.create_table(TableName=note("dynamodb_table", f"{p}-{name}"), KeySchema=[{"AttributeName": "id", "KeyType": "HASH"}], AttributeDefinitions=[{"AttributeName": "id", "AttributeType": "S"}], **capacity)
         tables.append(table["TableDescription"]["TableArn"])
-    for name in ["web", "worker"]:
+    for name in ["web", "worker", "search"]:
         ecr.create_repository(repositoryName=note("ecr_repository", f"{p}/{name}"), imageTagMutability="IMMUTABLE")
-    for name, kind, value in [("database-password", "SecureString", f"SECRET-{p}-4711"), ("theme", "String", "dark"), ("hosts", "StringList", "a,b")]:
+    for name, kind, value in [("database-password", "SecureString", f"SECRET-{p}-4711"), ("theme", "String", "dark"), ("currency", "String", "EUR"), ("hosts", "StringList", "a,b")]:
         ssm.put_parameter(Name=note("ssm_parameter", f"/{p}/{name}"), Type=kind, Value=value)
     secret = note("secretsmanager_secret", secrets.create_secret(Name=f"{p}/payments", Description="The payment service", KmsKeyId=key["Arn"])["ARN"])
     version = secrets.put_secret_value(SecretId=secret, SecretString=json.dumps({"user": "shop", "password": f"SECRET-{p}-0815"}))["VersionId"]
@@ -123,7 +123,7 @@ def access(p, tables, secret):
         note("iam_role_policy_attachment", f"{p}-{role}/{arn}")
     iam.put_role_policy(RoleName=f"{p}-mailer", PolicyName="send", PolicyDocument=policy({"Action": "ses:SendEmail", "Resource": "*"}))
     note("iam_role_policy", f"{p}-mailer:send")
-    for name in ["deploy", "backup"]:
+    for name in ["deploy", "backup", "support", "audit"]:
         iam.create_user(UserName=note("iam_user", f"{p}-{name}"), Tags=[{"Key": "team", "Value": "shop"}])
     iam.attach_user_policy(UserName=f"{p}-backup", PolicyArn=policies[0])
     note("iam_user_policy_attachment", f"{p}-backup/{policies[0]}")
@@ -134,7 +134,7 @@ def services(p, roles):
     code = io.BytesIO()
     with zipfile.ZipFile(code, "w") as archive:
         archive.writestr("index.py", "def handler(event, context): pass\n")
-    topics = [note("sns_topic", sns.create_topic(Name=f"{p}-{name}")["TopicArn"]) for name in ["alerts", "orders"]]
+    topics = [note("sns_topic", sns.create_topic(Name=f"{p}-{name}")["TopicArn"]) for name in ["alerts", "orders", "refunds"]]
     settings = {"TOPIC": topics[1], "STAGE": "production", "DB_PASSWORD": f"SECRET-{p}-4711", "MAIL_API_KEY": f"SECRET-{p}-2342"}
     function = functions.create_function(FunctionName=note("lambda_function", f"{p}-mailer"), Runtime="python3.12", Role=roles["mailer"], Handler="index.handler", Code={"ZipFile": code.getvalue()}, Timeout=30, Environment={"Variables": settings})["FunctionArn"]
     note("sns_topic_subscription", sns.subscribe(TopicArn=topics[1], Protocol="lambda", Endpoint=function)["SubscriptionArn"])
@@ -144,7 +144,7 @@ def services(p, roles):
         note("cloudwatch_event_target", f"{p}-{name}/mailer")
     functions.add_permission(FunctionName=f"{p}-mailer", StatementId="hourly", Action="lambda:InvokeFunction", Principal="events.amazonaws.com", SourceArn=rule)
     note("lambda_permission", f"{p}-mailer/hourly")
-    for name, days in [("web", 30), ("worker", 7), ("audit", 365)]:
+    for name, days in [("web", 30), ("worker", 7), ("audit", 365), ("mailer", 14), ("search", 3)]:
         logs.create_log_group(logGroupName=note("cloudwatch_log_group", f"/{p}/{name}"))
         logs.put_retention_policy(logGroupName=f"/{p}/{name}", retentionInDays=days)
     logs.put_metric_filter(logGroupName=f"/{p}/web", filterName="errors", filterPattern="ERROR", metricTransformations=[{"metricName": "Errors", "metricNamespace": p, "metricValue": "1"}])
@@ -152,7 +152,7 @@ def services(p, roles):
     container = {"name": "web", "image": "nginx:1.27", "memory": 256, "essential": True, "environment": [{"name": "SESSION_SECRET", "value": f"SECRET-{p}-1337"}]}
     note("ecs_task_definition", ecs.register_task_definition(family=f"{p}-web", taskRoleArn=roles["task"], containerDefinitions=[container])["taskDefinition"]["taskDefinitionArn"])
     zone = note("route53_zone", dns.create_hosted_zone(Name=f"{p}.example", CallerReference=p, HostedZoneConfig={"Comment": "The shop"})["HostedZone"]["Id"].split("/")[-1])
-    for name, kind, value in [("www", "A", "192.0.2.10"), ("mail", "MX", f"10 mx.{p}.example"), ("docs", "CNAME", f"www.{p}.example")]:
+    for name, kind, value in [("www", "A", "192.0.2.10"), ("mail", "MX", f"10 mx.{p}.example"), ("docs", "CNAME", f"www.{p}.example"), ("api", "A", "192.0.2.11"), ("status", "A", "192.0.2.12")]:
         record = {"Name": f"{name}.{p}.example", "Type": kind, "TTL": 300, "ResourceRecords": [{"Value": value}]}
         dns.change_resource_record_sets(HostedZoneId=zone, ChangeBatch={"Changes": [{"Action": "CREATE", "ResourceRecordSet": record}]})
         note("route53_record", f"{zone}_{name}.{p}.example_{kind}")

@@ -2,6 +2,7 @@
 
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";
+export type { AdoptedObject, Adoption } from "@landform/edits/adopt";
 export type { DriftChange, LeftDrift, LeftReason } from "@landform/edits/drift";
 export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releases";
 export type { PlanDocument } from "@landform/json-output";
@@ -16,6 +17,7 @@ export type {
   Variables,
 } from "@landform/project";
 export type { LockInfo, StateStore } from "@landform/state";
+export type { AdoptSettings } from "./api/adopt.js";
 export { type DeclarationOptions, type Declarations, declarationsOf } from "./api/declarations.js";
 export type { DriftOutcome, DriftSettings } from "./api/drift.js";
 export { LandformError } from "./api/error.js";

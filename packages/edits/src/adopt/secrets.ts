@@ -8,7 +8,7 @@ import type { FoundObject } from "./objects/find-objects.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
 import type { AdoptingRoot } from "./session.js";
 
-/** Shorter strings occur by chance. They are secret where a schema or a name says so, but their copies are not followed. */
+/** Stores of parameters mark all their values, so short texts and plain words are followed only if a name says that they are secret. */
 const shortestFollowed = 6;
 
 /**
@@ -38,22 +38,26 @@ export class Secrets {
     ]);
     this.#marked = new Set(marked);
     const named = objects.flatMap(({ data }) => namedSecrets(data));
-    const followed = [...marked.flatMap(secretParts), ...named].filter(
-      (text) => text.length >= shortestFollowed && !isPlainWord(text) && !this.#public.has(text),
-    );
+    const isFollowed = (text: string): boolean => text.length >= shortestFollowed && !isPlainWord(text);
+    const followed = [
+      ...marked.flatMap(secretParts).filter(isFollowed),
+      ...named.filter(({ length }) => length >= 4),
+    ].filter((text) => !this.#public.has(text));
     this.#masker = createSecretMasker(followed);
   }
 
   /** Whether `text` is a secret or has one. `name` is the attribute or key under which it stands. */
   isSecret(text: string, name = ""): boolean {
     if (text === "" || this.#public.has(text)) return false;
-    const hasNamedPart = assignsSecret(text) || namedSecrets(text, name).length > 0;
-    return hasNamedPart || hasSecretFormat(text) || this.#masker.hasSecret(text);
+    const looksSecret = (each: string): boolean =>
+      assignsSecret(each) || namedSecrets(each, name).length > 0 || hasSecretFormat(each);
+    const decoded = /^[\w+/]{16,}={0,2}$/.test(text) ? Buffer.from(text, "base64").toString() : "";
+    return looksSecret(text) || (decoded !== "" && looksSecret(decoded)) || this.#masker.hasSecret(text);
   }
 
   /** Whether `text` is a secret as a whole, because of its name. */
   isNamedSecret(text: string, name = ""): boolean {
-    return text !== "" && !this.#public.has(text) && hasSecretName(name, text);
+    return text !== "" && hasSecretName(name, text);
   }
 
   /** Whether `text` equals a sensitive value, however short, and is not the name of something else. */
@@ -79,7 +83,7 @@ export function nameOfMember(parent: Data, key: string): string {
 
 /** `dbPassword` counts as `db_password`. A switch or the ARN of a secret is no secret. */
 function hasSecretName(name: string, text: string): boolean {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.: ]/g, "_");
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ ]/g, "_");
   const isSecretWord = isSecretName(words) || /(?:^|[_-])(?:secret|pass|pwd|credentials?)$/i.test(words);
   const isIdempotencyToken = /(?:creation|client|idempotency|request)_token$/i.test(words);
   return isSecretWord && !isIdempotencyToken && !/^(?:true|false|arn:\S+)$/i.test(text);

@@ -135,6 +135,7 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
   [["variableFiles"], { ...strings, accepts: (value) => Array.isArray(value) && value.every(isVariableSource) }],
   [["outputFormat"], oneOf("text", "json")],
   [["filter", "backendConfig", "pluginDirectories", "secrets", "secretVariables", "secretOutputs", "roots"], strings],
+  [["names", "tags", "providerConfigs"], strings],
   [["policies"], array],
   [["variables", "env", "providers"], { expected: "an object with a property for each name", accepts: isRecord }],
   [

@@ -1,7 +1,9 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Adoption } from "@landform/edits/adopt";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
+import { type AdoptSettings, adopt, adoptKeys } from "./adopt.js";
 import { type DriftOutcome, type DriftSettings, driftKeys, projectDrift } from "./drift.js";
 import {
   type ApplySettings,
@@ -141,6 +143,15 @@ export class LandformProject {
         }),
       );
     });
+  }
+
+  /**
+   * Find the objects of some resource types that no state of the repository manages, as `landform adopt` does. Each of `types`
+   * is a type, a pattern or `TYPE=ID`. With `write`, their code is written to new files. No object and no state is changed.
+   */
+  adopt(types: readonly string[], options: AdoptSettings = {}): Promise<Adoption> {
+    const keys = [...callKeys, "variables", "variableFiles", "parallelism", ...adoptKeys];
+    return this.#runner.queue(options, keys, (call) => adopt(this.#runner, call, types, options));
   }
 
   /** The root module's outputs in the stored state. */

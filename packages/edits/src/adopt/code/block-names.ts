@@ -2,6 +2,7 @@ import { textAt } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { givenNamesOf } from "../objects/object-names.js";
 import type { Secrets } from "../secrets.js";
+import { looksAssigned } from "./argument-names.js";
 import type { Parents } from "./overlaps.js";
 
 /** Hands out names that are not taken, by adding a number. */
@@ -46,9 +47,13 @@ export function blockName(object: FoundObject, parents: Parents<FoundObject>, se
       .map(snakeCase)
       .find(Boolean);
   const ownName = (each: FoundObject): string | undefined => usable([...givenNamesOf(each.data), ...typedNames(each)]);
-  const linked = new Set(parents.of(object).flatMap(([parent]) => ownName(parent) ?? []));
-  const others = [textAt(object.data, "description") ?? "", object.name.replace(/^arn:.*[:/]/, "")];
-  const name = ownName(object) ?? usable([[...linked].slice(0, 2).join("_"), ...others]) ?? "this";
+  const linkedNames = (each: FoundObject, depth: number): readonly string[] =>
+    parents.of(each).flatMap(({ parent }) => ownName(parent) ?? (depth > 0 ? linkedNames(parent, depth - 1) : []));
+  // Names of one system often start alike.
+  const linked = new Set([...new Set(linkedNames(object, 1))].slice(0, 2).flatMap((each) => each.split("_")));
+  const [listed, description] = [object.name.replace(/^arn:.*[:/]/, ""), textAt(object.data, "description") ?? ""];
+  const others = looksAssigned(listed) ? [description, listed] : [listed, description];
+  const name = ownName(object) ?? usable([[...linked].join("_"), ...others]) ?? "this";
   return /^\d/.test(name) ? `${object.type.split("_").at(-1)}_${name}` : name;
 }
 

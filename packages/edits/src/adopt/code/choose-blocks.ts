@@ -1,18 +1,18 @@
 import { formatConfigResource, formatMoveEndpoint } from "@landform/addrs";
-import { addToGroup } from "@landform/diagnostics";
 import type { SkippedObject } from "../adoption.js";
-import { plain, stringsIn } from "../data.js";
+import { plain, stringsIn, textAt } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
-import { formatManaged, type ManagedObject, type ManagedObjects } from "../objects/managed-objects.js";
-import { firstError } from "../objects/read-object.js";
+import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
+import { firstError, type ReadObject } from "../objects/read-object.js";
 import type { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
 import { blockName, UniqueNames } from "./block-names.js";
 import { type Body, bodyOf, itemsIn } from "./items.js";
-import { schemaOf } from "./managed-targets.js";
-import { declares, mirroredMembers, type Overlap, overlapsOf, Parents, type Party } from "./overlaps.js";
+import { Parents } from "./overlaps.js";
 import { type Pruned, prune } from "./prune.js";
+import { Relations } from "./relations.js";
 import type { Adoptee } from "./render-files.js";
+import { readRespelled } from "./respell.js";
 import { Trials } from "./trials.js";
 
 export interface CodeInput {
@@ -23,67 +23,78 @@ export interface CodeInput {
   readonly secrets: Secrets;
 }
 
-type Side = Party &
-  (
-    | { readonly found: FoundObject; readonly managed?: never }
-    | { readonly found?: never; readonly managed: ManagedObject }
-  );
+export interface ChosenBlocks {
+  readonly adoptees: readonly Adoptee[];
+  readonly skipped: readonly SkippedObject[];
+}
 
-/** Decide what the block of each object says, and what it is called. */
-export async function chooseBlocks(
-  input: CodeInput,
-): Promise<{ adoptees: readonly Adoptee[]; skipped: readonly SkippedObject[] }> {
-  const { session, secrets } = input;
+interface PrunedObject extends Pruned {
+  readonly object: FoundObject;
+  readonly read: ReadObject;
+  readonly body: Body;
+}
+
+/** Decide which objects get a block, what each block says, and what it is called. */
+export async function chooseBlocks({ session, objects, managed, secrets }: CodeInput): Promise<ChosenBlocks> {
   const reasons = new Map<FoundObject, string>();
-  for (const object of input.objects) if (hasSecretSource(object, secrets)) reasons.set(object, "its ID is a secret");
-  const { overlaps, avoided } = await relations({
-    ...input,
-    objects: input.objects.filter((each) => !reasons.has(each)),
-  });
-  for (const { parent, member, child } of overlaps) {
-    const config = parent.managed?.config;
-    if (child.found && parent.managed && config && declares(config, member))
-      reasons.set(child.found, `${formatManaged(parent.managed)} manages it through its ${member}`);
-  }
-  const candidates = input.objects.flatMap((object) =>
-    object.read && !reasons.has(object) ? { object, read: object.read } : [],
+  for (const object of objects) if (hasSecretSource(object, secrets)) reasons.set(object, "its ID is a secret");
+  const isLeft = (object: FoundObject): boolean => !reasons.has(object);
+  const relations = new Relations(objects.filter(isLeft), managed.all);
+  for (const [object, reason] of relations.covered()) reasons.set(object, reason);
+  const candidates = objects.filter(isLeft).flatMap((object) => (object.read ? { object, read: object.read } : []));
+  const pruned = await session.each("prune", candidates, ({ object, read }) =>
+    pruneObject(object, read, relations.avoidedBy(object), session),
   );
-  const pruned = await session.each("prune", candidates, async ({ object, read }) => {
+  for (const each of pruned) {
+    const reason = objection(each, managed);
+    if (reason !== undefined) reasons.set(each.object, reason);
+  }
+  const usable = new Map(pruned.filter(({ object }) => isLeft(object)).map((each) => [each.object, each]));
+  const isWritten = (object: FoundObject, member: string): boolean => {
+    const result = usable.get(object);
+    return result?.body.items.some((item) => item.name === member && !result.choices.omitted.has(item)) === true;
+  };
+  for (const [object, reason] of relations.coveredBy(isWritten)) reasons.set(object, reason);
+  const [names, parents] = [new UniqueNames(takenAddresses(session)), new Parents(objects)];
+  const named = (each: PrunedObject): Adoptee => {
+    const { type, search } = each.object;
+    const given = search.block?.target.resource.name;
+    const address = given ? `${type}.${given}` : names.take(`${type}.${blockName(each.object, parents, secrets)}`);
+    const name = address.slice(type.length + 1);
+    return { ...each, type, name, address, provider: search.providerArgument, ignored: ignoredMembers(each) };
+  };
+  return {
+    adoptees: pruned.filter(({ object }) => isLeft(object)).map(named),
+    skipped: Array.from(reasons, ([{ type, name }, reason]) => ({ type, name, reason })),
+  };
+}
+
+async function pruneObject(
+  object: FoundObject,
+  first: ReadObject,
+  avoided: ReadonlySet<string>,
+  { project: { dialect } }: AdoptSession,
+): Promise<PrunedObject> {
+  const pruneRead = async (read: ReadObject): Promise<PrunedObject> => {
     const body = bodyOf(object.schema, read.value);
-    const trials = new Trials(object, read, body, session.project.dialect);
-    return { object, read, body, ...(await prune(body, trials, new Set(avoided.get(object)))) };
-  });
-  for (const { object, verdict } of pruned) {
-    const problem = firstError(verdict.errors);
-    if (problem !== undefined) reasons.set(object, `the provider accepts no block for it: ${problem}`);
-  }
-  const results = new Map(pruned.map((each) => [each.object, each]));
-  for (const { parent, member, child, isNamed } of overlaps) {
-    const result = parent.found && !reasons.has(parent.found) ? results.get(parent.found) : undefined;
-    const isWritten = result?.body.items.some((item) => item.name === member && !result.choices.omitted.has(item));
-    if (result === undefined || !isWritten || !isNamed) continue;
-    if (child.found) reasons.set(child.found, `${parent.type} ${result.object.name} manages it through its ${member}`);
-    else reasons.set(result.object, `its ${member} is managed by ${formatManaged(child.managed)}`);
-  }
-  const names = new UniqueNames(takenAddresses(session));
-  const parents = new Parents(input.objects);
-  const adoptees = pruned
-    .filter(({ object }) => !reasons.has(object))
-    .map((each): Adoptee => {
-      const { type, search } = each.object;
-      const given = search.block?.target.resource.name;
-      const address = given ? `${type}.${given}` : names.take(`${type}.${blockName(each.object, parents, secrets)}`);
-      const name = address.slice(type.length + 1);
-      return {
-        ...each,
-        type,
-        name,
-        address,
-        provider: search.providerArgument,
-        ignored: ignoredMembers(each.body, each),
-      };
-    });
-  return { adoptees, skipped: Array.from(reasons, ([{ type, name }, reason]) => ({ type, name, reason })) };
+    const identifying = new Set([textAt(object.data, "id"), ...stringsIn(read.identity && plain(read.identity))]);
+    const trials = new Trials(object, read, body, dialect);
+    return { object, read, body, ...(await prune(body, trials, { avoided, identifying })) };
+  };
+  const pruned = await pruneRead(first);
+  const { respelling } = pruned.verdict;
+  const again =
+    respelling && !object.search.block ? await readRespelled(object, first, respelling, dialect) : undefined;
+  return again ? pruneRead(again) : pruned;
+}
+
+function objection({ object, read, verdict }: PrunedObject, managed: ManagedObjects): string | undefined {
+  const problem = firstError(verdict.errors);
+  if (problem !== undefined) return `the provider accepts no block for it: ${problem}`;
+  if (verdict.replacing.length > 0) return `the plan would replace it, because of ${verdict.replacing.join(", ")}`;
+  // A list may know less of an object than its import does.
+  const manager = managed.find({ type: object.type, identity: read.identity, value: read.value });
+  return manager && `it is ${formatManaged(manager)} already`;
 }
 
 /** An `import` block that the user has written is not written again. */
@@ -91,27 +102,6 @@ function hasSecretSource({ read, search }: FoundObject, secrets: Secrets): boole
   if (read === undefined || search.block !== undefined) return false;
   const texts = "id" in read.source ? [read.source.id] : stringsIn(plain(read.source.identity));
   return texts.some((text) => secrets.isSecret(text) || secrets.isSensitiveValue(text));
-}
-
-/** Which objects describe the same thing, and for each adopted object the members that it should leave to others. */
-async function relations({ session, objects, managed }: CodeInput) {
-  const sides: Side[] = objects.map((found) => ({ type: found.type, data: found.data, schema: found.schema, found }));
-  for (const each of managed.all)
-    sides.push({ type: each.type, data: each.data, schema: await schemaOf(session, each), managed: each });
-  const [all, adopted] = [new Parents(sides), new Parents(sides.filter(({ found }) => found))];
-  const overlaps: Overlap<Side>[] = [];
-  const avoided = new Map<FoundObject, string[]>();
-  for (const child of sides) {
-    const parents = child.found ? all : adopted;
-    for (const overlap of overlapsOf(child, parents)) {
-      overlaps.push(overlap);
-      if (overlap.parent.found) addToGroup(avoided, overlap.parent.found, overlap.member);
-    }
-    for (const [parent, link] of adopted.of(child))
-      for (const member of mirroredMembers(parent, child, link))
-        if (parent.found) addToGroup(avoided, parent.found, member);
-  }
-  return { overlaps, avoided };
 }
 
 /** An address in the state, or one that is moved or removed, would pair the new block with another object. */
@@ -128,10 +118,7 @@ function takenAddresses({ project, state }: AdoptSession): readonly string[] {
 }
 
 /** A value that the provider does not return differs from any that a block gives, so only ignoring it keeps the object. */
-function ignoredMembers(body: Body, { choices, verdict }: Pruned): readonly string[] {
-  const placeholders = itemsIn(body, choices.omitted).filter(
-    (item) => choices.placeholders.has(item) && !item.writeOnly,
-  );
-  const unread = body.items.filter(({ name, value }) => value.kind === "null" && verdict.replacing.includes(name));
-  return [...new Set([...placeholders, ...unread].flatMap(({ names }) => names[0] ?? []))].sort();
+function ignoredMembers({ body, choices }: PrunedObject): readonly string[] {
+  const unread = itemsIn(body, choices.omitted).filter((item) => choices.placeholders.has(item) && !item.writeOnly);
+  return [...new Set(unread.flatMap(({ names }) => names[0] ?? []))].sort();
 }

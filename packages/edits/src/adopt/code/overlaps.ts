@@ -3,43 +3,47 @@ import { addToGroup, DiagnosticList, isRecord } from "@landform/diagnostics";
 import { partialContentOf } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { type Data, identifierNames, parseDocument, stringsIn, textAt } from "../data.js";
+import { fitOf, looksAssigned, singular, stemOf } from "./argument-names.js";
 
 /** An adopted or a managed object. */
 export interface Party {
   readonly type: string;
   readonly data: Data;
-  /** Undefined for a type of another root's provider. */
+  /** Undefined if none of the running providers has the type. */
   readonly schema?: BlockSchema | undefined;
 }
 
-/** A member of `parent` describes what `child` is a resource for, as the inline rules of a security group do. */
-export interface Overlap<Each> {
+/** An argument of one object names another. */
+export interface ParentLink<Each> {
   readonly parent: Each;
-  readonly member: string;
-  readonly child: Each;
-  /** The child's type is named after the member. Without that, only their values agree. */
-  readonly isNamed: boolean;
+  readonly argument: string;
+  readonly text: string;
 }
 
-/** Finds the objects that an object names in its own attributes. */
+/** Finds the objects that an object names in its own arguments. */
 export class Parents<Each extends Party> {
-  readonly #byName = new Map<string, Each[]>();
+  readonly #byText = new Map<string, Each[]>();
 
   constructor(objects: readonly Each[]) {
-    for (const object of objects) for (const name of namesOf(object)) addToGroup(this.#byName, name, object);
+    for (const object of objects) {
+      const texts = [...identifierNames, "name"].flatMap((name) => textAt(object.data, name) ?? []);
+      for (const text of new Set(texts)) addToGroup(this.#byText, text, object);
+    }
   }
 
-  /** With the text that names each. */
-  of(child: Each): readonly (readonly [Each, string])[] {
-    return [...new Set(settingsOf(child).flatMap(([, value]) => (typeof value === "string" ? value : [])))].flatMap(
-      (text) =>
-        (this.#byName.get(text) ?? []).flatMap((each) => (each.type === child.type ? [] : [[each, text] as const])),
+  /** Those of required arguments come first. */
+  of(child: Each): readonly ParentLink<Each>[] {
+    const links = settingsOf(child).flatMap(([argument, text]) =>
+      typeof text === "string" ? (this.#byText.get(text) ?? []).map((parent) => ({ parent, argument, text })) : [],
     );
+    const isMeant = ({ parent, argument, text }: ParentLink<Each>): boolean => {
+      const isChosen = settingsOf(parent).some(([, value]) => value === text);
+      const isAssigned = !isChosen && looksAssigned(text);
+      return parent.type !== child.type && (isAssigned || fitOf(stemOf(argument), child.type, parent.type) > 0);
+    };
+    const rank = ({ argument }: ParentLink<Each>): number => Number(!isRequired(child, argument));
+    return links.filter(isMeant).sort((a, b) => rank(a) - rank(b));
   }
-}
-
-function namesOf({ data }: Party): ReadonlySet<string> {
-  return new Set([...identifierNames, "name"].flatMap((name) => textAt(data, name) ?? []));
 }
 
 /** Attributes that many objects share without being related. */
@@ -51,37 +55,57 @@ function settingsOf({ data, schema }: Party): readonly (readonly [string, unknow
 
 function isSettable(schema: BlockSchema | undefined, name: string): boolean {
   const attribute = schema?.attributes.get(name);
+  if (identifierNames.includes(name)) return attribute?.required === true;
   return attribute === undefined || attribute.required === true || attribute.optional === true;
 }
 
-/** The members of the objects that `child` names, in which the child's own settings stand again. */
+function isRequired({ schema }: Party, name: string): boolean {
+  return schema?.attributes.get(name)?.required === true;
+}
+
+/** A member of `parent` describes what `child` is a resource for, as the inline rules of a security group do. */
+export interface Overlap<Each> {
+  readonly parent: Each;
+  readonly member: string;
+  readonly child: Each;
+  /** The names of types and members, or an ID, confirm it. Without that, only some values agree. */
+  readonly isSure: boolean;
+}
+
+/** The members of the objects that `child` belongs to, in which the child's own settings stand again. */
 export function overlapsOf<Each extends Party>(child: Each, parents: Parents<Each>): readonly Overlap<Each>[] {
-  return parents.of(child).flatMap(([parent, link]) => {
+  // A rule belongs to the group that it requires, and not to the one that it may name as a source.
+  const hasRequired = settingsOf(child).some(([name]) => isRequired(child, name));
+  const owners = parents.of(child).filter(({ argument }) => !hasRequired || isRequired(child, argument));
+  return owners.flatMap(({ parent, text }) => {
     const own = new Set(settingsOf(child).flatMap(([, value]) => leavesOf(value)));
-    own.delete(link);
+    own.delete(text);
+    const added = addedWords(child.type, parent.type);
     return settingsOf(parent).flatMap(([member, value]) => {
-      const isNamed = isNamedAfter(child.type, member, parent.type);
-      const elements = Array.isArray(value)
-        ? value
-        : parseDocument(typeof value === "string" ? value : undefined)
-          ? [value]
-          : [];
+      const words = member.split("_").map(singular);
+      const isSure = words.some((word) => added.includes(word));
       const describesChild = (element: unknown): boolean => {
         const shared = new Set(leavesOf(element).filter((leaf) => own.has(leaf))).size;
-        return isNamed ? shared >= 1 : isRecord(element) && shared >= 2 && 2 * shared >= own.size;
+        return isSure ? shared >= 1 : isRecord(element) && shared >= 2 && 2 * shared >= own.size;
       };
-      return elements.some(describesChild) ? { parent, member, child, isNamed } : [];
+      // A state lacks what was added by hand since its last refresh, so for `ingress` or `route` the name is enough.
+      const isListOfChildren = Array.isArray(value) && words.every((word) => added.includes(word));
+      return isListOfChildren || partsOf(value).some(describesChild) ? { parent, member, child, isSure } : [];
     });
   });
 }
 
-/** The words that the child's type adds to the parent's include a word of the member. `rules` counts as `rule`. */
-function isNamedAfter(childType: string, member: string, parentType: string): boolean {
-  const singular = (text: string): readonly string[] =>
-    text.split("_").map((word) => word.replace(/ies$/, "y").replace(/s$/, ""));
-  const [child, parent] = [singular(childType), singular(parentType)];
+/** The elements of a list, or a JSON document as a whole. */
+function partsOf(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  return typeof value === "string" && parseDocument(value) !== undefined ? [value] : [];
+}
+
+/** The words that the child's type adds to the parent's, or else its last one. */
+function addedWords(childType: string, parentType: string): readonly string[] {
+  const [child = [], parent = []] = [childType, parentType].map((type) => type.split("_").map(singular));
   const added = child.filter((word) => !parent.includes(word));
-  return singular(member).some((word) => (added.length > 0 ? added : child.slice(-1)).includes(word));
+  return added.length > 0 ? added : child.slice(-1);
 }
 
 /** Strings, and numbers other than 0. Equal JSON documents give equal leaves, however they are laid out. */
@@ -93,18 +117,52 @@ function leavesOf(data: unknown): readonly string[] {
   return [document === undefined ? data : stringsIn(document).toSorted().join("\n")];
 }
 
+/** The ID of an object that the provider has made for another one. */
+export interface Part {
+  readonly member: string;
+  readonly id: string;
+  /** Every such object has it, whatever its block says: a root volume, or the default group of a network. */
+  readonly isBuiltIn: boolean;
+  /** The name of the attribute that has the ID. */
+  readonly attribute: string;
+}
+
+/** The IDs that only the provider sets: in nested blocks, and in attributes whose name starts with `default_`. */
+export function partsMadeFor({ data, schema }: Party): readonly Part[] {
+  const assignedIn = (block: BlockSchema, object: unknown) =>
+    [...block.attributes.keys()].flatMap((attribute) => {
+      const id = isRecord(object) && attribute.endsWith("_id") ? textAt(object, attribute) : undefined;
+      return id === undefined || isSettable(block, attribute) ? [] : { attribute, id };
+    });
+  const defaults = (schema ? assignedIn(schema, data) : []).filter(({ attribute }) => attribute.startsWith("default_"));
+  return [
+    ...defaults.map((each) => ({ ...each, member: each.attribute, isBuiltIn: true })),
+    ...[...(schema?.blockTypes ?? [])].flatMap(([member, { block, maxItems }]) =>
+      [data[member]]
+        .flat()
+        .flatMap((element) => assignedIn(block, element))
+        .map((each) => ({ ...each, member, isBuiltIn: maxItems === 1 })),
+    ),
+  ];
+}
+
 /**
- * The arguments of `parent` that only mirror `child`: the provider filled them in when the child was attached, as a gateway
+ * The arguments of the parent that only mirror `child`: the provider filled them in when the child was attached, as a gateway
  * gives an address its network interface. Writing them would be wrong for a new object, or make a cycle.
  */
-export function mirroredMembers(parent: Party, child: Party, link: string): readonly string[] {
-  const attributeOf = ({ schema }: Party, name: string) => schema?.attributes.get(name);
-  const isChosen = settingsOf(child).some(([name, value]) => value === link && !attributeOf(child, name)?.computed);
-  if (!isChosen || link === textAt(parent.data, "name")) return [];
-  const assigned = Object.keys(child.data).filter((name) => name === "id" || !isSettable(child.schema, name));
-  const texts = new Set(assigned.map((name) => textAt(child.data, name)));
+export function mirroredMembers(child: Party, { parent, argument }: ParentLink<Party>): readonly string[] {
+  const isComputed = ({ schema }: Party, name: string): boolean => schema?.attributes.get(name)?.computed === true;
+  if (isComputed(child, argument)) return [];
+  const isOfChild = (name: string, text: string): boolean => {
+    const attribute = `${stemOf(name)}_id`;
+    // Under the same name, it is the child that repeats the parent.
+    const isMadeForChild = attribute !== name && !isSettable(child.schema, attribute) && child.data[attribute] === text;
+    return looksAssigned(text) && (isMadeForChild || (child.data.id === text && child.data.name !== text));
+  };
   return settingsOf(parent).flatMap(([name, value]) =>
-    attributeOf(parent, name)?.computed && typeof value === "string" && value !== link && texts.has(value) ? name : [],
+    isComputed(parent, name) && typeof value === "string" && value !== parent.data.id && isOfChild(name, value)
+      ? name
+      : [],
   );
 }
 

@@ -9,7 +9,7 @@ import {
 } from "@landform/cty";
 import { groupBy } from "@landform/diagnostics";
 import { keepProved } from "../../proof/keep-proved.js";
-import { plain } from "../data.js";
+import { identifierNames, plain } from "../data.js";
 import { type Body, type Choices, type Item, itemsIn } from "./items.js";
 import { compareVerdicts, type Trials, type Verdict } from "./trials.js";
 
@@ -19,11 +19,18 @@ export interface Pruned {
   readonly verdict: Verdict;
 }
 
+export interface PruneHints {
+  /** The members to leave out if the plan allows it. */
+  readonly avoided: ReadonlySet<string>;
+  /** The object's ID and the parts of its identity. A block without such a value would describe another object. */
+  readonly identifying: ReadonlySet<unknown>;
+}
+
 /**
  * Choose what a block says. It starts with the values that are not empty, and changes one thing at a time as the provider's
- * answers demand. `avoided` are the members to leave out if the plan allows it.
+ * answers demand.
  */
-export async function prune(body: Body, trials: Trials, avoided: ReadonlySet<string>): Promise<Pruned> {
+export async function prune(body: Body, trials: Trials, { avoided, identifying }: PruneHints): Promise<Pruned> {
   const all = itemsIn(body);
   const isAvoided = ({ names }: Item): boolean => names.length === 1 && avoided.has(names[0] ?? "");
   const choices: Choices = {
@@ -34,7 +41,9 @@ export async function prune(body: Body, trials: Trials, avoided: ReadonlySet<str
     encoded: new Map(),
   };
   const search = new Search(body, trials, { choices, verdict: await trials.judge(choices) });
-  await search.removeErrors();
+  await search.removeErrors(
+    (item) => !item.required && !(item.kind === "argument" && identifying.has(plain(item.value) ?? "")),
+  );
   if (search.best.verdict.errors.length > 0) return search.best;
   await search.removeChanges();
   await search.removeDefaults();
@@ -44,7 +53,8 @@ export async function prune(body: Body, trials: Trials, avoided: ReadonlySet<str
 
 /** If the provider chooses a value where none is given, `false` and 0 are settings too. */
 function startsOmitted(item: Item): boolean {
-  if (item.sensitive || item.deprecated) return true;
+  const isOwnIdentifier = item.computed && item.names.length === 1 && identifierNames.includes(item.name);
+  if (item.sensitive || item.deprecated || isOwnIdentifier) return true;
   const data = plain(item.value);
   const isSetting = item.kind === "argument" && item.computed === true && (data === false || data === 0);
   const isMap = item.kind === "argument" && typeof data === "object" && data !== null;
@@ -67,7 +77,7 @@ class Search {
   }
 
   /** Errors name the arguments that conflict, are invalid or are missing. Of the changes to those, the best one is made. */
-  async removeErrors(): Promise<void> {
+  async removeErrors(mayOmit: (item: Item) => boolean): Promise<void> {
     while (this.best.verdict.errors.length > 0) {
       const before = this.best;
       const { errors } = before.verdict;
@@ -78,10 +88,10 @@ class Search {
         ]),
       );
       const named = this.#visible().filter(({ name }) => words.has(name));
-      for (const choices of repairs(before.choices, named)) await this.#tryBetter(choices);
+      for (const choices of repairs(before.choices, named, mayOmit)) await this.#tryBetter(choices);
       if (this.best !== before) continue;
       // A value may be wrong in several blocks at once, or the error may not name it.
-      const others = this.#body.items.filter((item) => !before.choices.omitted.has(item) && !item.required);
+      const others = this.#body.items.filter((item) => !before.choices.omitted.has(item) && mayOmit(item));
       for (const each of others) await this.#tryBetter(omitting(before.choices, [each]));
       if (this.best === before) return;
     }
@@ -112,10 +122,18 @@ class Search {
     const written = this.#written().filter((item) => item.kind === "argument" && !item.required);
     const created = await this.#trials.created(this.best.choices);
     const defaults: Item[] = [];
-    for (const item of written) {
-      const without = created && (await this.#trials.created(omitting(this.best.choices, [...defaults, item])));
-      if (created ? without && rawEquals(without, created) : !item.computed) defaults.push(item);
-    }
+    // Of two arguments that fill in one another, one must stay.
+    const unneeded: Item[] = [];
+    const isDefault = async (item: Item): Promise<boolean> => {
+      if (created === undefined) return item.computed !== true;
+      // Providers of the old SDK take 0 for a missing number.
+      if (created.legacyTypeSystem && item.computed && plain(item.value) === 0) return true;
+      const without = await this.#trials.created(omitting(this.best.choices, [...unneeded, item]));
+      const isSame = without !== undefined && rawEquals(without.plannedState, created.plannedState);
+      if (isSame) unneeded.push(item);
+      return isSame;
+    };
+    for (const item of written) if (await isDefault(item)) defaults.push(item);
     await this.#omitWherePossible(defaults);
     const { omitted, placeholders } = this.best.choices;
     const isHollow = (item: Item): boolean =>
@@ -177,13 +195,16 @@ class Search {
  * The changes to one argument, in all blocks that have it. The first wins if the provider likes several equally: writing a
  * value that was left out, then dropping the side of a conflict that says less or has the longer name, and last a placeholder.
  */
-function repairs(choices: Choices, items: readonly Item[]): readonly Choices[] {
+function repairs(choices: Choices, items: readonly Item[], mayOmit: (item: Item) => boolean): readonly Choices[] {
   const { omitted, placeholders } = choices;
   const open = items.filter((item) => !placeholders.has(item));
   const isEmpty = (item: Item): boolean =>
     item.kind === "argument" && !plain(item.value) && item.value.type.kind === "string";
-  const present = open.filter((item) => !omitted.has(item) && !item.required);
-  const unread = open.filter((item) => item.kind === "argument" && (item.value.kind === "null" || isEmpty(item)));
+  const present = open.filter((item) => !omitted.has(item) && mayOmit(item));
+  const unread = open.filter(
+    (item) =>
+      item.kind === "argument" && (item.value.kind === "null" || (isEmpty(item) && (item.required || item.sensitive))),
+  );
   const variants = (some: readonly Item[]): readonly (readonly Item[])[] => {
     const byName = [...groupBy(some, ({ names }) => names.join(".")).values()];
     return [...byName, ...byName.flatMap((group) => (group.length > 1 ? group.map((item) => [item]) : []))];

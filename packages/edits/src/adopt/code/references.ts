@@ -1,6 +1,7 @@
 import { addToGroup, isRecord } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
 import { type Data, identifierNames, textAt } from "../data.js";
+import { fitOf, looksAssigned, singular, stemOf } from "./argument-names.js";
 
 /** An object that new code can refer to. */
 export interface Target {
@@ -123,23 +124,6 @@ function* heldBy(target: Target): Iterable<readonly [string, Holder]> {
   }
 }
 
-/** Not a word, a small number or a date. */
-function looksAssigned(text: string): boolean {
-  if (/\s|^\d{4}-\d\d-\d\d/.test(text)) return false;
-  return text.length >= 8 ? /[\d:./]/.test(text) : text.length >= 4 && /\d/.test(text) && /[a-z]/i.test(text);
-}
-
-function singular(name: string): string {
-  return name.replace(/ies$/, "y").replace(/(?<!s)s$/, "");
-}
-
-/** `subnet_ids` and `target_bucket` give `subnet` and `bucket`. */
-function stemOf(name: string): string {
-  return singular(name)
-    .replace(/(?:^|_)(?:id|arn|name|ref)$/, "")
-    .replace(/^(?:target|source|destination)_(?!group)/, "");
-}
-
 /** `main_route_table_id` is a variant of `route_table_id`. An attribute of the same name is only another reference. */
 function isVariantOf(attribute: string, argument: string): boolean {
   const [own, wanted] = [stemOf(attribute), stemOf(argument)];
@@ -150,16 +134,11 @@ function isVariantOf(attribute: string, argument: string): boolean {
 function bestNamed(holders: readonly Holder[], { from, names }: Use): readonly Holder[] {
   // A block that is named after a type has a plain `name` or `id`.
   const stem = stemOf(names.at(-1) ?? "") || stemOf(names.at(-2) ?? "");
-  const [, ownService] = from.type.split("_");
   const scored = holders.map((holder) => {
-    const [, service, ...rest] = holder.target.type.replace(/_v\d+$/, "").split("_");
-    const noun = [service, ...rest].join("_");
-    const isSuffix = stem !== "" && `_${noun}`.endsWith(`_${stem}`);
-    const isClear = service === ownService || stem === rest.join("_") || stem.includes("_");
-    const isOwnArgument = holder.attribute.endsWith("_name") && holder.attribute === names.at(-1);
-    const fits = `_${stem}`.endsWith(`_${noun}`) || (isSuffix && isClear) || isOwnArgument;
-    const isSibling = holder.target.type === from.type && holder.attribute === names.join(".");
-    return { holder, score: fits && !isSibling ? 1 + Number(isSuffix) + Number(service === ownService) : 0 };
+    const { target, attribute } = holder;
+    const isOwnArgument = attribute.endsWith("_name") && attribute === names.at(-1) && target.type !== from.type;
+    const isSibling = target.type === from.type && attribute === names.join(".");
+    return { holder, score: isSibling ? 0 : fitOf(stem, from.type, target.type) || Number(isOwnArgument) };
   });
   const best = scored.reduce((most, { score }) => Math.max(most, score), 1);
   return scored.flatMap(({ holder, score }) => (score === best ? holder : []));

@@ -52,7 +52,8 @@ function rankOf({ name, required }: Item): number {
   return name === "name" ? 0 : name === "tags" ? 3 : required ? 1 : 2;
 }
 
-const widestList = 80;
+/** Of a list, or an object with one member, on one line. */
+const widestInline = 80;
 
 /** Where an identifier can end within an ARN, a URL or a path. */
 const identifierRuns = /[\w@+=.-]+(?:[:/]+[\w@+=.-]+)*/g;
@@ -135,7 +136,9 @@ class BodyWriter {
       const written = isSecretKey ? `(${this.#secret(stringValue(key), [...place.names, "key"])})` : keyText(key);
       return `${written} = ${this.#value(member, isSecretKey ? { ...inner, names: place.names } : inner)}\n`;
     });
-    return braces(entries.join(""));
+    const [only, ...others] = entries.map((entry) => entry.trimEnd());
+    const isShort = only !== undefined && others.length === 0 && only.length <= widestInline && !only.includes("\n");
+    return isShort ? `{ ${only} }` : braces(entries.join(""));
   }
 
   #string(value: Value, place: Place): string {
@@ -153,7 +156,9 @@ class BodyWriter {
   }
 
   #secret(value: Value, names: readonly string[]): string {
-    return `var.${this.#context.variable(names, value.type, value, true)}`;
+    const { variable, secrets } = this.#context;
+    const shown = names.filter((name) => !secrets.isSecret(name));
+    return `var.${variable(shown, value.type, value, true)}`;
   }
 
   /** A template for `text` in which identifiers are interpolated, as in `"${aws_s3_bucket.logs.arn}/*"`. */
@@ -186,7 +191,7 @@ function list(elements: readonly string[]): string {
   // A heredoc must end its line.
   const texts = elements.map((each) => (each.endsWith("\nEOT") ? `${each}\n` : each));
   const line = texts.join(", ");
-  if (texts.length === 1 || (line.length <= widestList && !line.includes("\n"))) return `[${line}]`;
+  if (texts.length === 1 || (line.length <= widestInline && !line.includes("\n"))) return `[${line}]`;
   return `[\n${texts.map((each) => `${each},\n`).join("")}]`;
 }
 

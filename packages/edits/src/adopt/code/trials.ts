@@ -4,6 +4,7 @@ import { type Dialect, hasFeature } from "@landform/dialect";
 import { withoutKeptAnswers } from "@landform/project/watch";
 import type { PlanResourceResponse, Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type BlockSchema, proposedNew } from "@landform/schema";
+import { dataOf, textAt } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import type { ReadObject } from "../objects/read-object.js";
 import { type Body, type Choices, configOf, type Item } from "./items.js";
@@ -17,6 +18,8 @@ export interface Verdict {
   readonly changes: ReadonlyMap<string, number>;
   /** Those of `changes` that would replace the object. */
   readonly replacing: readonly string[];
+  /** A text that would replace the object, as the object has it and as the provider plans it. */
+  readonly respelling?: readonly [string, string] | undefined;
 }
 
 /** Negative if `a` is better. */
@@ -57,19 +60,18 @@ export class Trials {
     const planned = await this.#plan(prior, ignoring);
     const errors = errorsIn(planned);
     const changes = errors.length > 0 ? new Map<string, number>() : differences(prior, planned.plannedState);
-    const replacing = planned.requiresReplace.flatMap(([first]) => (first ? String(plainKey(first)) : []));
-    return {
-      errors,
-      isInvalid: false,
-      changes,
-      replacing: [...new Set(replacing)].filter((name) => changes.has(name)),
-    };
+    const causes = new Set(planned.requiresReplace.flatMap(([first]) => (first ? String(plainKey(first)) : [])));
+    const replacing = [...causes].filter((name) => changes.has(name));
+    const [before, after] = [prior, planned.plannedState].map(
+      (each) => replacing[0] && textAt(dataOf(each), replacing[0]),
+    );
+    return { errors, isInvalid: false, changes, replacing, respelling: before && after ? [before, after] : undefined };
   }
 
   /** What the provider plans for a new object with this block. Undefined if it refuses. */
-  async created(choices: Choices): Promise<Value | undefined> {
+  async created(choices: Choices): Promise<PlanResourceResponse | undefined> {
     const planned = await this.#plan(nullValue(this.#object.value.type), configOf(this.#body, choices, unknownOf));
-    return errorsIn(planned).length > 0 ? undefined : planned.plannedState;
+    return errorsIn(planned).length > 0 ? undefined : planned;
   }
 
   #plan(priorState: Value, config: Value): Promise<PlanResourceResponse> {

@@ -83,8 +83,10 @@ function isSameObject(stored: ManagedObject, identity: Data | undefined, data: D
   return hasIdentity ? differing.every((name) => name === "id") : identifiers.length > 0 && differing.length === 0;
 }
 
+/** A DNS name is the same with a final dot. */
 function partOf(data: Data, name: string): string {
-  return JSON.stringify(data[name] === "" ? null : (data[name] ?? null));
+  const part = data[name];
+  return JSON.stringify((typeof part === "string" ? part.replace(/\.$/, "") || null : part) ?? null);
 }
 
 /** Providers keep old names of types, and variants of them. These have the same identifiers and mostly the same attributes. */

@@ -62,8 +62,8 @@ function failureOf(diagnostics: readonly Diagnostic[]): Unread | undefined {
   return reason === undefined ? undefined : { kind: "failed", reason };
 }
 
-/** The first error, as one text. */
+/** The first error, on one line. */
 export function firstError(diagnostics: readonly Diagnostic[]): string | undefined {
   const error = diagnostics.find(({ severity }) => severity === "error");
-  return error && [error.summary, error.detail].filter(Boolean).join(": ");
+  return error && [error.summary, error.detail].filter(Boolean).join(": ").replace(/\s+/g, " ").trim();
 }

@@ -84,7 +84,7 @@ async function readWorkspaces(project: Project, root: string, except: string | u
 }
 
 function unreadWarning(unread: ReadStates["unread"]): Diagnostic {
-  const lines = unread.map(([name, reason]) => `${name}: ${reason.split("\n")[0]}`);
+  const lines = unread.map(([name, reason]) => `${name}: ${reason}`);
   const detail = `Objects that these states manage are taken for unmanaged. Make the states readable, or check the result against them.\n\n${abridge(lines, 10).join("\n")}`;
   return { severity: "warning", summary: "Some states were not read", detail };
 }

@@ -1,0 +1,32 @@
+// What the name of an argument says about the type of object that it names.
+
+export function singular(name: string): string {
+  return name.replace(/ies$/, "y").replace(/(?<!s)s$/, "");
+}
+
+/** `subnet_ids` and `target_bucket` give `subnet` and `bucket`. A bare `name` or `id` gives nothing. */
+export function stemOf(name: string): string {
+  return singular(name)
+    .replace(/(?:^|_)(?:id|arn|name|ref)$/, "")
+    .replace(/^(?:target|source|destination)_(?!group)/, "");
+}
+
+/**
+ * How well an argument with this stem, in a resource of `userType`, is named after `type`. 0 if it is not. A word that ends
+ * many types, such as `group`, counts only within one service or if the type has no other.
+ */
+export function fitOf(stem: string, userType: string, type: string): number {
+  const [, ownService] = userType.split("_");
+  const [, service, ...rest] = type.replace(/_v\d+$/, "").split("_");
+  const noun = [service, ...rest].join("_");
+  const isSuffix = stem !== "" && `_${noun}`.endsWith(`_${stem}`);
+  const isClear = service === ownService || stem === rest.join("_") || stem.includes("_");
+  const fits = `_${stem}`.endsWith(`_${noun}`) || (isSuffix && isClear);
+  return fits ? 1 + Number(isSuffix) + Number(service === ownService) : 0;
+}
+
+/** Whether a provider has probably made up a text: it is not a word, a small number or a date. */
+export function looksAssigned(text: string): boolean {
+  if (/\s|^\d{4}-\d\d-\d\d/.test(text)) return false;
+  return text.length >= 8 ? /[\d:./]/.test(text) : text.length >= 4 && /\d/.test(text) && /[a-z]/i.test(text);
+}

@@ -1,0 +1,89 @@
+import { addToGroup } from "@landform/diagnostics";
+import type { BlockSchema } from "@landform/schema";
+import { textAt } from "../data.js";
+import type { FoundObject } from "../objects/find-objects.js";
+import { formatManaged, type ManagedObject } from "../objects/managed-objects.js";
+import { stemOf } from "./argument-names.js";
+import { declares, mirroredMembers, type Overlap, overlapsOf, Parents, type Party, partsMadeFor } from "./overlaps.js";
+
+type Side = Party &
+  (
+    | { readonly found: FoundObject; readonly managed?: never }
+    | { readonly found?: never; readonly managed: ManagedObject }
+  );
+
+/**
+ * Keeps one thing from being managed twice. Of a resource and a member of its parent that describe the same, the resource is
+ * preferred, unless the parent is managed with that member or its plan cannot do without it.
+ */
+export class Relations {
+  readonly #overlaps: Overlap<Side>[] = [];
+  readonly #avoided = new Map<FoundObject, string[]>();
+  readonly #parts = new Map<FoundObject, string>();
+
+  constructor(objects: readonly FoundObject[], managed: readonly ManagedObject[]) {
+    const providers = [...new Set(objects.map(({ provider }) => provider.schemas))];
+    const schemaOf = (type: string): BlockSchema | undefined =>
+      providers.find(({ resourceTypes }) => resourceTypes.has(type))?.resourceTypes.get(type)?.block;
+    const own = objects.map((found): Side => ({ type: found.type, data: found.data, schema: found.schema, found }));
+    const sides = [...own, ...managed.map((each): Side => ({ ...each, schema: schemaOf(each.type), managed: each }))];
+    const [all, adopted] = [new Parents(sides), new Parents(own)];
+    for (const child of sides) {
+      for (const overlap of overlapsOf(child, child.found ? all : adopted)) {
+        this.#overlaps.push(overlap);
+        this.#avoid(overlap.parent, overlap.member);
+      }
+      for (const link of adopted.of(child))
+        for (const member of mirroredMembers(child, link)) this.#avoid(link.parent, member);
+    }
+    this.#findParts(own, sides);
+  }
+
+  /** The members that an object's block should leave out if its plan allows that. */
+  avoidedBy(object: FoundObject): ReadonlySet<string> {
+    return new Set(this.#avoided.get(object));
+  }
+
+  /** The objects that get no block whatever the other new blocks say, with the reasons. */
+  covered(): ReadonlyMap<FoundObject, string> {
+    const reasons = new Map(this.#parts);
+    for (const { parent, member, child } of this.#overlaps)
+      if (child.found && parent.managed?.config && declares(parent.managed.config, member))
+        reasons.set(child.found, `${nameOf(parent)} manages it through its ${member}`);
+    return reasons;
+  }
+
+  /** The further objects that get no block, once it is known which members the new blocks have. */
+  coveredBy(isWritten: (object: FoundObject, member: string) => boolean): ReadonlyMap<FoundObject, string> {
+    const reasons = new Map<FoundObject, string>();
+    for (const { parent, member, child, isSure } of this.#overlaps) {
+      if (!isSure || parent.found === undefined || !isWritten(parent.found, member)) continue;
+      if (child.found) reasons.set(child.found, `${nameOf(parent)} manages it through its ${member}`);
+      else reasons.set(parent.found, `its ${member} is managed by ${nameOf(child)}`);
+    }
+    return reasons;
+  }
+
+  #avoid({ found }: Side, member: string): void {
+    if (found) addToGroup(this.#avoided, found, member);
+  }
+
+  /** An object that the user has named by its ID is never taken for a part. */
+  #findParts(own: readonly Side[], sides: readonly Side[]): void {
+    const byId = new Map<string | undefined, Side[]>();
+    for (const side of own)
+      if (side.found?.search.source === undefined) addToGroup(byId, textAt(side.data, "id"), side);
+    for (const parent of sides) {
+      for (const { id, member, attribute, isBuiltIn } of partsMadeFor(parent)) {
+        const noun = stemOf(attribute).replace(/^default_/, "");
+        const child = byId.get(id)?.find((each) => each !== parent && each.type.endsWith(`_${noun}`));
+        if (child?.found && isBuiltIn) this.#parts.set(child.found, `it comes with ${nameOf(parent)} as its ${member}`);
+        else if (child) this.#overlaps.push({ parent, member, child, isSure: true });
+      }
+    }
+  }
+}
+
+function nameOf({ found, managed }: Side): string {
+  return found ? `${found.type} ${found.name}` : formatManaged(managed);
+}

@@ -1,0 +1,476 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { useOwnFolders } from "../../../../tests/own-folder.js";
+import { open } from "../index.js";
+
+useOwnFolders();
+
+const id = attr.string({ computed: true, useStateForUnknown: true });
+const chosenByCloud = { optional: true, computed: true, useStateForUnknown: true };
+const tags = attr.map(types.string, { optional: true });
+
+const schemas = {
+  network: {
+    id,
+    name: attr.string({ required: true }),
+    cidr: attr.string({ ...chosenByCloud, onChange: "replace" }),
+    zone: attr.string(chosenByCloud),
+    zone_id: attr.string(chosenByCloud),
+    tier: attr.string({ optional: true, computed: true, default: "standard" }),
+    dns: attr.bool({ optional: true, computed: true, default: true }),
+    default_firewall_id: id,
+    tags,
+  },
+  firewall: {
+    id,
+    name: attr.string({ required: true }),
+    peer_id: attr.string({ optional: true }),
+    rule: attr.list(types.object({ port: types.number }), chosenByCloud),
+  },
+  firewall_rule: {
+    id,
+    firewall_id: attr.string({ required: true }),
+    source_firewall_id: attr.string({ optional: true }),
+    port: attr.number({ required: true }),
+  },
+  server: {
+    id,
+    name: attr.string({ required: true }),
+    network_id: attr.string({ optional: true }),
+    role: attr.string({ optional: true }),
+    policy: attr.string({ optional: true }),
+    script: attr.string({ optional: true }),
+    password: attr.string({ optional: true, sensitive: true }),
+    key: attr.string({ ...chosenByCloud, sensitive: true }),
+    env: tags,
+    disk: block.list({ size: attr.number({ required: true }), label: attr.string({ optional: true }) }),
+  },
+  role: { id, name: attr.string({ required: true }) },
+  /** Its import ID is "ROLE/RIGHT", which is not its `id`. */
+  grant: { id, role: attr.string({ required: true }), right: attr.string({ required: true }) },
+  /** It cannot be listed, and its archive cannot be read. */
+  job: { id, archive: attr.string({ required: true, onChange: "replace" }) },
+  /** Every plan replaces it. */
+  lease: { id, kind: attr.string({ optional: true, computed: true, default: "short", onChange: "replace" }) },
+};
+
+/** A provider for `objects`, which has a list of partial states for each type. It cannot change them. */
+function cloud(objects) {
+  const resources = Object.entries(schemas).map(([kind, schema]) => {
+    const all = () => (objects[kind] ?? []).map((each) => ({ ...("disk" in schema && { disk: [] }), ...each }));
+    const isGrant = kind === "grant";
+    const hasId = (each, text) => text === (isGrant ? `${each.role}/${each.right}` : each.id);
+    const find = ({ config }) =>
+      all()
+        .filter((each) => kind !== "firewall_rule" || each.firewall_id === config.firewall_id)
+        .map((state) => ({ displayName: state.name ?? state.id, state }));
+    return defineResource({
+      type: `cloud_${kind}`,
+      schema,
+      identity: { attributes: isGrant ? { role: "required", right: "required" } : { id: "required" } },
+      validate({ config, error }) {
+        if (config.zone && config.zone_id) error("Conflicting arguments", "zone conflicts with zone_id.", "zone");
+      },
+      create: () => expect.unreachable(),
+      update: "stateOnly",
+      import: ({ id: text, identity }) =>
+        all().find((each) =>
+          identity ? Object.keys(identity).every((key) => identity[key] === each[key]) : hasId(each, text),
+        ),
+      ...(kind !== "job" && {
+        list: { ...(kind === "firewall_rule" && { schema: { firewall_id: attr.string({ required: true }) } }), find },
+      }),
+    });
+  });
+  return defineProvider({ name: "cloud", version: "1.0.0", resources });
+}
+
+const settings = `terraform {\n  required_providers {\n    cloud = { source = "example/cloud" }\n  }\n}\n`;
+
+async function rootWith(objects, { files = {}, directory = ".", dialect = "terraform" } = {}) {
+  mkdirSync(".git", { recursive: true });
+  for (const [name, text] of Object.entries({ "main.tf": settings, ...files })) {
+    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    writeFileSync(path.join(directory, name), text);
+  }
+  const providers = { "example/cloud": cloud(objects) };
+  const project = await open({ directory, dialect, providers, env: { TF_CLI_CONFIG_FILE: undefined } });
+  onTestFinished(() => project.close());
+  return project;
+}
+
+const read = (file) => readFileSync(file, "utf8");
+const namesOf = ({ objects }) => objects.map(({ name }) => name);
+const reasonsOf = ({ skipped }) => skipped.map(({ name, reason }) => `${name}: ${reason}`);
+const network = (name, more = {}) => ({ id: `net-${name}1`, name, tier: "standard", dns: true, ...more });
+const imported = (address, text, body) => {
+  const [type, name] = address.split(".");
+  return `import {\nto = ${address}\nid = "${text}"\n}\nresource "${type}" "${name}" {\n${body}\n}\n`;
+};
+
+describe("finding objects", () => {
+  const networks = [network("a", { tags: { team: "web" } }), network("b", { tags: { team: "data" } }), network("c")];
+
+  it.each([
+    { options: {}, want: ["a", "b", "c"] },
+    { options: { names: ["a", "net-c*"] }, want: ["a", "c"] },
+    { options: { tags: ["team"] }, want: ["a", "b"] },
+    { options: { tags: ["team=d*"] }, want: ["b"] },
+    { options: { names: ["a"], tags: ["team=data"] }, want: [] },
+  ])("with $options", async ({ options, want }) => {
+    const project = await rootWith({ network: networks });
+    expect(namesOf(await project.adopt(["cloud_net*"], options))).toEqual(want);
+    expect(readdirSync(".").filter((name) => name.endsWith(".tf"))).toEqual(["main.tf"]);
+  });
+
+  it.each(["terraform", "terraform-1.15"])(
+    "leaves out what any root, workspace or import block has in %s",
+    async (dialect) => {
+      const objects = { network: [...networks, network("d")] };
+      const files = { "net.tf": imported("cloud_network.x", "net-a1", 'name = "a"\ntags = { team = "web" }') };
+      await (await rootWith(objects, { directory: "one", files, dialect })).apply();
+      const other = await rootWith(objects, {
+        directory: "two",
+        dialect,
+        files: { "net.tf": imported("cloud_network.x", "net-c1", 'name = "c"') },
+      });
+      await other.workspaces.select("prod", { create: true });
+      await other.apply();
+      await other.workspaces.select("default");
+      const pending = { "net.tf": imported("cloud_network.x", "net-d1", 'name = "d"') };
+      const found = await (await rootWith(objects, { directory: "three", files: pending, dialect })).adopt([
+        "cloud_network",
+      ]);
+      expect([namesOf(found), found.managed]).toEqual([["b"], 3]);
+    },
+  );
+
+  it("warns of a state that it cannot read", async () => {
+    await rootWith({}, { directory: "other", files: { "b.tf": 'terraform {\nbackend "local" {}\n}\n' } });
+    writeFileSync("other/terraform.tfstate", "{ broken");
+    const warnings = [];
+    const onEvent = ({ diagnostic }) => warnings.push(diagnostic?.summary);
+    await (await rootWith({ network: networks }, { directory: "own" })).adopt(["cloud_network"], { onEvent });
+    expect(warnings).toEqual(["Some states were not read"]);
+  });
+
+  it("names the types that cannot be listed", async () => {
+    const { unlisted } = await (await rootWith({})).adopt(["cloud_*"]);
+    expect(unlisted).toEqual([{ type: "cloud_job", needs: [] }]);
+  });
+
+  it.each([
+    { asked: ["cloud_netwrk"], want: 'Did you mean "cloud_network"?' },
+    { asked: ["cloud_job=none"], want: "cloud_job=none cannot be imported" },
+    { asked: ["cloud_job="], want: "has no ID" },
+    { asked: "cloud_job", want: "must be an array" },
+    { asked: ["cloud_role"], options: { providerConfigs: ["cloud.west"] }, want: "is not in the root module" },
+  ])("refuses $asked $options", async ({ asked, options, want }) => {
+    await expect((await rootWith({})).adopt(asked, { write: true, ...options })).rejects.toThrow(want);
+  });
+});
+
+describe("writing code", () => {
+  it("writes the arguments that matter, with references, and changes no state", async () => {
+    const project = await rootWith({
+      network: [network("Main", { cidr: "10.0.0.0/16", zone: "north", zone_id: "z1", dns: false })],
+      role: [{ id: "web", name: "web" }],
+      server: [
+        {
+          id: "srv-1",
+          name: "web",
+          network_id: "net-Main1",
+          role: "web",
+          policy: '{"Allow":["net-Main1/*"]}',
+          script: "#!/bin/sh\necho ${HOME}\n",
+          env: { NAME: "web", NETWORK: "net-Main1" },
+          disk: [{ size: 8, label: null }],
+        },
+      ],
+    });
+    const { objects, written } = await project.adopt(["cloud_*"], { write: true });
+    expect(read("adopted.tf")).toMatchInlineSnapshot(`
+      "resource "cloud_network" "main" {
+        name = "Main"
+        cidr = "10.0.0.0/16"
+        dns  = false
+        zone = "north"
+      }
+
+      resource "cloud_role" "web" {
+        name = "web"
+      }
+
+      resource "cloud_server" "web" {
+        name = "web"
+        env = {
+          NAME    = "web"
+          NETWORK = cloud_network.main.id
+        }
+        network_id = cloud_network.main.id
+        policy = jsonencode({
+          Allow = ["\${cloud_network.main.id}/*"]
+        })
+        role   = cloud_role.web.name
+        script = <<EOT
+      #!/bin/sh
+      echo $\${HOME}
+      EOT
+
+        disk {
+          size = 8
+        }
+      }
+      "
+    `);
+    expect(objects.map(({ changes }) => changes)).toEqual([[], [], []]);
+    expect(written.plan).toEqual({ import: 3, add: 0, change: 0, destroy: 0 });
+    expect(readdirSync(".")).not.toContain("terraform.tfstate");
+    expect(await project.adopt(["cloud_*"], { write: true })).toMatchObject({ objects: [], managed: 3 });
+  });
+
+  it("never writes or returns a secret", async () => {
+    const project = await rootWith({
+      server: [
+        { id: "srv-1", name: "a", password: "hush-4711", key: "hush-0815" },
+        {
+          id: "srv-2",
+          name: "b",
+          env: { COPY: "x hush-0815 y", API_TOKEN: "hush", URL: "db://u:hush-2@db", OPEN: "1" },
+        },
+        {
+          id: "srv-3",
+          name: "c",
+          policy: '{"env":[{"name":"dbPassword","value":"hush-3"}]}',
+          script: "export PASSWORD=hush-4\n",
+        },
+        { id: "srv-4", name: "d", env: { DATA: btoa("it is hush-4711") }, policy: '{ "password": "hush-5" }' },
+        { id: "hush-6789", name: "e", password: "hush-6789" },
+      ],
+    });
+    const adoption = await project.adopt(["cloud_server"], { write: true });
+    const code = read("adopted.tf");
+    expect(JSON.stringify(adoption) + code + read("adopted_imports.tf")).not.toMatch(/hush|aXQgaXM/);
+    expect(reasonsOf(adoption)).toEqual(["e: its ID is a secret"]);
+    expect(adoption.written.variables.filter(({ sensitive }) => !sensitive)).toEqual([]);
+    expect(code.slice(code.indexOf("resource"))).toMatchInlineSnapshot(`
+      "resource "cloud_server" "a" {
+        name     = "a"
+        password = var.a_password
+      }
+
+      resource "cloud_server" "b" {
+        name = "b"
+        env = {
+          API_TOKEN = var.b_api_token
+          COPY      = var.b_copy
+          OPEN      = "1"
+          URL       = var.b_url
+        }
+      }
+
+      resource "cloud_server" "c" {
+        name = "c"
+        policy = jsonencode({
+          env = [{
+            name  = "dbPassword"
+            value = var.c_db_password
+          }]
+        })
+        script = var.c_script
+      }
+
+      resource "cloud_server" "d" {
+        name = "d"
+        env = {
+          DATA = var.d_data
+        }
+        policy = var.d_policy
+      }
+      "
+    `);
+  });
+
+  it("breaks cycles, and keeps equal names apart", async () => {
+    const firewall = [
+      { id: "fw-1", name: "same", peer_id: "fw-2" },
+      { id: "fw-2", name: "same", peer_id: "fw-1" },
+    ];
+    const files = {
+      "moved.tf": "moved {\nfrom = cloud_firewall.same_2\nto = cloud_firewall.gone\n}\n",
+      "adopted.tf": "",
+    };
+    await (await rootWith({ firewall }, { files })).adopt(["cloud_firewall"], { write: true });
+    expect(read("adopted_2.tf") + read("adopted_2_imports.tf")).toMatchInlineSnapshot(`
+      "resource "cloud_firewall" "same" {
+        name    = "same"
+        peer_id = cloud_firewall.same_3.id
+      }
+
+      resource "cloud_firewall" "same_3" {
+        name    = "same"
+        peer_id = "fw-1"
+      }
+      import {
+        to = cloud_firewall.same
+        id = "fw-1"
+      }
+
+      import {
+        to = cloud_firewall.same_3
+        id = "fw-2"
+      }
+      "
+    `);
+  });
+
+  it("refers to managed objects, also through the outputs of a module", async () => {
+    const objects = {
+      network: [network("a"), network("b")],
+      server: ["a", "b"].map((name) => ({ id: `srv-${name}1`, name, network_id: `net-${name}1` })),
+    };
+    const files = {
+      "net.tf": `${imported("cloud_network.own", "net-a1", 'name = "a"')}module "net" { source = "./net" }\nimport {\nto = module.net.cloud_network.this\nid = "net-b1"\n}\n`,
+      "net/main.tf": `${settings}resource "cloud_network" "this" { name = "b" }\noutput "ids" { value = [cloud_network.this.id] }\n`,
+    };
+    const project = await rootWith(objects, { files });
+    await project.apply();
+    await project.adopt(["cloud_server"], { write: true });
+    expect(read("adopted.tf").match(/network_id.*/g)).toEqual([
+      "network_id = cloud_network.own.id",
+      "network_id = module.net.ids[0]",
+    ]);
+  });
+
+  it.each([
+    { dialect: "terraform-1.5", want: ['id = "a/b"', 'id = "b/a"'] },
+    { dialect: "terraform-1.15", want: ['right = "b"', 'right = "a"'] },
+  ])("pairs each block with its own object in $dialect", async ({ dialect, want }) => {
+    // The `id` of the first grant imports the second.
+    const grant = [
+      { id: "b/a", role: "a", right: "b" },
+      { id: "z", role: "b", right: "a" },
+    ];
+    const { objects } = await (await rootWith({ grant }, { dialect })).adopt(["cloud_grant"], { write: true });
+    expect(read("adopted_imports.tf").match(/(id|right) = .*/g)).toEqual(want);
+    expect(objects.map(({ changes }) => changes)).toEqual([[], []]);
+  });
+
+  it("gives commands to a release without import blocks", async () => {
+    const project = await rootWith({ network: [network("a")] }, { dialect: "terraform-1.3" });
+    const { written } = await project.adopt(["cloud_network"], { write: true });
+    expect(written).toMatchObject({
+      files: ["adopted.tf"],
+      importCommands: [{ address: "cloud_network.a", id: "net-a1" }],
+    });
+  });
+
+  it("takes IDs and import blocks, and asks for what cannot be read", async () => {
+    const files = { "jobs.tf": 'locals { job = "job-2" }\nimport {\nto = cloud_job.mine\nid = local.job\n}\n' };
+    const project = await rootWith({ job: [{ id: "job-1" }, { id: "job-2" }] }, { files });
+    const { written } = await project.adopt(["cloud_job", "cloud_job=job-1", "cloud_job=job-2"], { write: true });
+    expect(written.plan).toEqual({ import: 2, add: 0, change: 0, destroy: 0 });
+    expect(read("adopted.tf") + read("adopted_imports.tf")).toMatchInlineSnapshot(`
+      "variable "job_1_archive" {
+        description = "The archive of cloud_job.job_1, which the provider cannot read"
+        type        = string
+      }
+
+      variable "mine_archive" {
+        description = "The archive of cloud_job.mine, which the provider cannot read"
+        type        = string
+      }
+
+      resource "cloud_job" "job_1" {
+        archive = var.job_1_archive
+
+        lifecycle {
+          ignore_changes = [archive]
+        }
+      }
+
+      resource "cloud_job" "mine" {
+        archive = var.mine_archive
+
+        lifecycle {
+          ignore_changes = [archive]
+        }
+      }
+      import {
+        to = cloud_job.job_1
+        id = "job-1"
+      }
+      "
+    `);
+  });
+
+  it("uses another provider configuration", async () => {
+    const files = { "providers.tf": 'provider "cloud" { alias = "west" }\n' };
+    const project = await rootWith({ network: [network("a")] }, { files });
+    await expect(project.adopt(["cloud_network"])).rejects.toThrow("-provider=cloud.west");
+    await project.adopt(["cloud_network"], { write: true, providerConfigs: ["cloud.west"] });
+    expect(read("adopted.tf")).toContain("provider = cloud.west");
+  });
+
+  it("leaves out an object that the plan would replace", async () => {
+    const adoption = await (await rootWith({ lease: [{ id: "lease-1" }] })).adopt(["cloud_lease"], { write: true });
+    expect(reasonsOf(adoption)).toEqual(["lease-1: the plan would replace it, because of kind"]);
+    expect(readdirSync(".")).not.toContain("adopted.tf");
+  });
+
+  it("writes nothing if the rest of the configuration cannot be planned", async () => {
+    const project = await rootWith(
+      { network: [network("a")] },
+      { files: { "bad.tf": 'output "o" { value = 1 + "x" }\n' } },
+    );
+    await expect(project.adopt(["cloud_network"], { write: true })).rejects.toThrow("Invalid operand");
+    expect(readdirSync(".")).not.toContain("adopted.tf");
+  });
+});
+
+describe("one thing is managed once", () => {
+  const objects = {
+    firewall: [{ id: "fw-1", name: "web", rule: [{ port: 443 }] }],
+    firewall_rule: [{ id: "rule-1", firewall_id: "fw-1", port: 443 }],
+  };
+
+  it.each([
+    { asked: "cloud_firewall", want: ["port = 443"] },
+    { asked: "cloud_firewall*", want: ["firewall_id = cloud_firewall.web.id", "port        = 443"] },
+  ])("$asked", async ({ asked, want }) => {
+    await (await rootWith(objects)).adopt([asked], { write: true });
+    expect(read("adopted.tf").match(/(port|firewall_id) .*/g)).toEqual(want);
+  });
+
+  it.each([
+    { body: "rule = [{ port = 443 }]", want: ["rule-1: cloud_firewall.web manages it through its rule"] },
+    { body: "", want: [] },
+  ])("with a managed parent that says $body", async ({ body, want }) => {
+    const project = await rootWith(objects, {
+      files: { "web.tf": imported("cloud_firewall.web", "fw-1", `name = "web"\n${body}`) },
+    });
+    await project.apply();
+    expect(reasonsOf(await project.adopt(["cloud_firewall*"], { write: true }))).toEqual(want);
+  });
+
+  it("keeps the rules of a firewall that another one's rule names as its source", async () => {
+    const firewall = [...objects.firewall, { id: "fw-2", name: "source", rule: [{ port: 443 }] }];
+    const firewall_rule = [{ ...objects.firewall_rule[0], source_firewall_id: "fw-2" }];
+    await (await rootWith({ firewall, firewall_rule })).adopt(["cloud_firewall*"], { write: true });
+    expect(read("adopted.tf").match(/^resource.*|rule \{/gm)).toEqual([
+      'resource "cloud_firewall" "source" {',
+      "rule {",
+      'resource "cloud_firewall" "web" {',
+      'resource "cloud_firewall_rule" "web_source" {',
+    ]);
+  });
+
+  it("leaves out what comes with another object, and refers to it there", async () => {
+    const project = await rootWith({ ...objects, network: [network("a", { default_firewall_id: "fw-1" })] });
+    const adoption = await project.adopt(["cloud_*"], { write: true });
+    expect(reasonsOf(adoption)).toEqual(["web: it comes with cloud_network a as its default_firewall_id"]);
+    expect(read("adopted.tf")).toContain("firewall_id = cloud_network.a.default_firewall_id");
+  });
+});
