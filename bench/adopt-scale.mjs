@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { open } from "../dist/lib/index.js";
-import { attr, defineProvider, defineResource, types } from "../dist/lib/provider.js";
+import { attr, defineProvider, defineResource, types } from "../dist/lib/provider-sdk.js";
 
 const [size = "500", role] = process.argv.slice(2);
 

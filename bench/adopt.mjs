@@ -183,6 +183,9 @@ async function rebuild(directory, blocks, changes) {
   writeFileSync(path.join(directory, "adopted.tf"), variables + [...blocks.values()].join(""));
   await emptyMoto();
   const applied = run(directory, terraform, ["apply", "-auto-approve", "-no-color"], { mayFail: true });
+  // A parent shows the rules and policies that were added after it only once it is read again.
+  const created = run(directory, terraform, ["state", "list"]).stdout.trim().split("\n");
+  run(directory, terraform, ["refresh", ...created.map((address) => `-target=${address}`)]);
   const after = JSON.parse(run(directory, terraform, ["show", "-json"]).stdout).values.root_module.resources;
   const [{ resource_schemas: schemas }] = Object.values(
     JSON.parse(run(directory, terraform, ["providers", "schema", "-json"]).stdout).provider_schemas,

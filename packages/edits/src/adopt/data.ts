@@ -46,6 +46,12 @@ export function textAt(data: Data, name: string): string | undefined {
   return typeof member === "number" ? String(member) : typeof member === "string" && member !== "" ? member : undefined;
 }
 
+/** An attribute of an identity, in a form to compare. An empty string is no value, and a DNS name is the same with a final dot. */
+export function partOf(data: Data, name: string): string {
+  const part = data[name];
+  return JSON.stringify((typeof part === "string" ? part.replace(/\.$/, "") || null : part) ?? null);
+}
+
 /** All strings in `data` that are not empty. */
 export function stringsIn(data: unknown): readonly string[] {
   if (typeof data === "string") return data === "" ? [] : [data];

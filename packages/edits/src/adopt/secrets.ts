@@ -66,7 +66,7 @@ export class Secrets {
   }
 
   mask(text: string): string {
-    return this.#masker.maskMessage(text);
+    return this.isSensitiveValue(text) ? "(sensitive value)" : this.#masker.maskMessage(text);
   }
 
   maskDiagnostic(diagnostic: Diagnostic): Diagnostic {

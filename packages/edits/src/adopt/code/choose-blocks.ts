@@ -12,7 +12,6 @@ import { Parents } from "./overlaps.js";
 import { type Pruned, prune } from "./prune.js";
 import { Relations } from "./relations.js";
 import type { Adoptee } from "./render-files.js";
-import { readRespelled } from "./respell.js";
 import { Trials } from "./trials.js";
 
 export interface CodeInput {
@@ -71,21 +70,14 @@ export async function chooseBlocks({ session, objects, managed, secrets }: CodeI
 
 async function pruneObject(
   object: FoundObject,
-  first: ReadObject,
+  read: ReadObject,
   avoided: ReadonlySet<string>,
   { project: { dialect } }: AdoptSession,
 ): Promise<PrunedObject> {
-  const pruneRead = async (read: ReadObject): Promise<PrunedObject> => {
-    const body = bodyOf(object.schema, read.value);
-    const identifying = new Set([textAt(object.data, "id"), ...stringsIn(read.identity && plain(read.identity))]);
-    const trials = new Trials(object, read, body, dialect);
-    return { object, read, body, ...(await prune(body, trials, { avoided, identifying })) };
-  };
-  const pruned = await pruneRead(first);
-  const { respelling } = pruned.verdict;
-  const again =
-    respelling && !object.search.block ? await readRespelled(object, first, respelling, dialect) : undefined;
-  return again ? pruneRead(again) : pruned;
+  const body = bodyOf(object.schema, read.value);
+  const identifying = new Set([textAt(object.data, "id"), ...stringsIn(read.identity && plain(read.identity))]);
+  const trials = new Trials(object, read, body, dialect);
+  return { object, read, body, ...(await prune(body, trials, { avoided, identifying })) };
 }
 
 function objection({ object, read, verdict }: PrunedObject, managed: ManagedObjects): string | undefined {

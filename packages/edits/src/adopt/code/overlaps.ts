@@ -22,27 +22,37 @@ export interface ParentLink<Each> {
 
 /** Finds the objects that an object names in its own arguments. */
 export class Parents<Each extends Party> {
-  readonly #byText = new Map<string, Each[]>();
+  /** By text and then by type, since many objects of one type may have the same name. */
+  readonly #byName = new Map<string, Map<string, Each[]>>();
+  /** By an identifier that the provider has made up. */
+  readonly #byId = new Map<string, Each[]>();
 
   constructor(objects: readonly Each[]) {
     for (const object of objects) {
-      const texts = [...identifierNames, "name"].flatMap((name) => textAt(object.data, name) ?? []);
-      for (const text of new Set(texts)) addToGroup(this.#byText, text, object);
+      const chosen = new Set(settingsOf(object).map(([, value]) => value));
+      for (const text of new Set([...identifierNames, "name"].flatMap((name) => textAt(object.data, name) ?? []))) {
+        if (!chosen.has(text) && looksAssigned(text)) addToGroup(this.#byId, text, object);
+        else {
+          const byType = this.#byName.get(text) ?? new Map<string, Each[]>();
+          addToGroup(byType, object.type, object);
+          this.#byName.set(text, byType);
+        }
+      }
     }
   }
 
-  /** Those of required arguments come first. */
+  /** Those of required arguments come first. A name counts only in an argument that is named after the parent's type. */
   of(child: Each): readonly ParentLink<Each>[] {
-    const links = settingsOf(child).flatMap(([argument, text]) =>
-      typeof text === "string" ? (this.#byText.get(text) ?? []).map((parent) => ({ parent, argument, text })) : [],
-    );
-    const isMeant = ({ parent, argument, text }: ParentLink<Each>): boolean => {
-      const isChosen = settingsOf(parent).some(([, value]) => value === text);
-      const isAssigned = !isChosen && looksAssigned(text);
-      return parent.type !== child.type && (isAssigned || fitOf(stemOf(argument), child.type, parent.type) > 0);
-    };
+    const links = settingsOf(child).flatMap(([argument, text]) => {
+      if (typeof text !== "string") return [];
+      const named = [...(this.#byName.get(text) ?? [])].flatMap(([type, group]) =>
+        type !== child.type && fitOf(stemOf(argument), child.type, type) > 0 ? group : [],
+      );
+      const identified = this.#byId.get(text)?.filter(({ type }) => type !== child.type) ?? [];
+      return [...identified, ...named].map((parent) => ({ parent, argument, text }));
+    });
     const rank = ({ argument }: ParentLink<Each>): number => Number(!isRequired(child, argument));
-    return links.filter(isMeant).sort((a, b) => rank(a) - rank(b));
+    return links.sort((a, b) => rank(a) - rank(b));
   }
 }
 

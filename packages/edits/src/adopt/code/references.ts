@@ -45,7 +45,14 @@ export class References {
   readonly #holders = new Map<string, Holder[]>();
 
   constructor(targets: readonly Target[]) {
-    for (const target of targets) for (const [text, holder] of heldBy(target)) addToGroup(this.#holders, text, holder);
+    for (const target of targets) {
+      for (const [text, holder] of heldBy(target)) {
+        const isAlike = (other: Holder): boolean =>
+          other.target.type === target.type && other.attribute === holder.attribute && other.kind === holder.kind;
+        // Two of a kind already make the text ambiguous, and thousands would make each lookup slow.
+        if ((this.#holders.get(text) ?? []).filter(isAlike).length < 2) addToGroup(this.#holders, text, holder);
+      }
+    }
   }
 
   /** For a whole string. */

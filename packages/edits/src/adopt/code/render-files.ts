@@ -2,7 +2,6 @@ import { type Type, typeString, unknownValue, type Value } from "@landform/cty";
 import type { InputValues } from "@landform/engine";
 import { formatSource, quoteText } from "@landform/hcl";
 import type { WrittenCode } from "../adoption.js";
-import { dataOf } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { importBlock } from "../objects/import-block.js";
 import type { ReadObject } from "../objects/read-object.js";
@@ -84,8 +83,8 @@ export function renderFiles(
   return { resources, imports: imports.join("\n"), ends, variables: variables.declared, values: variables.values };
 }
 
-function targetOf({ object: { type, schema }, read, address }: Adoptee): Target {
-  return { type, data: dataOf(read.value), schema, expressionFor: (attribute) => `${address}.${attribute}` };
+function targetOf({ object: { type, data, schema }, address }: Adoptee): Target {
+  return { type, data, schema, expressionFor: (attribute) => `${address}.${attribute}` };
 }
 
 /** An object can least do without its required arguments. Nested rules and documents are the usual source of cycles. */

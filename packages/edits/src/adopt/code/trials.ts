@@ -4,7 +4,6 @@ import { type Dialect, hasFeature } from "@landform/dialect";
 import { withoutKeptAnswers } from "@landform/project/watch";
 import type { PlanResourceResponse, Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type BlockSchema, proposedNew } from "@landform/schema";
-import { dataOf, textAt } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import type { ReadObject } from "../objects/read-object.js";
 import { type Body, type Choices, configOf, type Item } from "./items.js";
@@ -18,8 +17,6 @@ export interface Verdict {
   readonly changes: ReadonlyMap<string, number>;
   /** Those of `changes` that would replace the object. */
   readonly replacing: readonly string[];
-  /** A text that would replace the object, as the object has it and as the provider plans it. */
-  readonly respelling?: readonly [string, string] | undefined;
 }
 
 /** Negative if `a` is better. */
@@ -61,11 +58,7 @@ export class Trials {
     const errors = errorsIn(planned);
     const changes = errors.length > 0 ? new Map<string, number>() : differences(prior, planned.plannedState);
     const causes = new Set(planned.requiresReplace.flatMap(([first]) => (first ? String(plainKey(first)) : [])));
-    const replacing = [...causes].filter((name) => changes.has(name));
-    const [before, after] = [prior, planned.plannedState].map(
-      (each) => replacing[0] && textAt(dataOf(each), replacing[0]),
-    );
-    return { errors, isInvalid: false, changes, replacing, respelling: before && after ? [before, after] : undefined };
+    return { errors, isInvalid: false, changes, replacing: [...causes].filter((name) => changes.has(name)) };
   }
 
   /** What the provider plans for a new object with this block. Undefined if it refuses. */

@@ -130,6 +130,8 @@ async function runSearch(
     const { value: listed, diagnostics } = await lists.list(type);
     const problem = firstError(diagnostics);
     if (problem !== undefined) diags.add(listingFailed(search, problem));
+    for (const { severity, summary, detail } of diagnostics)
+      if (severity === "warning") diags.add({ severity, summary, detail });
     return listed.map(({ displayName, ...each }) => ({
       ...each,
       search,

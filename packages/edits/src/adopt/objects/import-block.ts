@@ -2,7 +2,7 @@ import { asMap, objectValue, stringValue, type Value } from "@landform/cty";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
 import { formatSource, formatValue } from "@landform/hcl";
-import { type Data, dataOf, identifierNames, textAt } from "../data.js";
+import { type Data, dataOf, identifierNames, partOf, textAt } from "../data.js";
 import { type ImportSource, type ReadObject, readObject, type Unread } from "./read-object.js";
 
 /** `to` is the address of an instance. `provider` is needed only for a resource that has that argument. */
@@ -25,8 +25,8 @@ const separators = ["/", ",", ":", "_", "|"];
 /** A search for the ID of one object ends after this many imports. */
 const mostAttempts = 250;
 
-/** After this many searches without a result, the other objects of the type try only the usual IDs. */
-const mostFailedSearches = 2;
+/** After this many imports in searches without a result, the other objects of the type try only the known recipes. */
+const mostFailures = 1000;
 
 /**
  * Finds how the dialect's tool can import an object that is known by its identity. Every release accepts an ID, so that is
@@ -73,9 +73,9 @@ export class ImportSources {
       return isSameObject(readable, identity, parts) ? readable : { kind: "failed", reason: anotherObject };
     const search = learned.search.then(async () => {
       const known = await attempt(learned.recipes);
-      if (known !== undefined || learned.failures >= mostFailedSearches) return known;
+      if (known !== undefined || learned.failures >= mostFailures) return known;
       const found = await attempt(this.#recipesFor(type, parts));
-      if (found === undefined) learned.failures++;
+      if (found === undefined) learned.failures += tried.size;
       else learned.recipes.push(found[1]);
       return found;
     });
@@ -128,8 +128,8 @@ function givenParts(identity: Value): readonly (readonly [string, unknown])[] {
 }
 
 function isSameObject(read: ReadObject, identity: Value, parts: Data): boolean {
-  if (read.identity !== undefined)
-    return JSON.stringify(givenParts(read.identity)) === JSON.stringify(givenParts(identity));
+  const [found, wanted] = [read.identity && dataOf(read.identity), dataOf(identity)];
+  if (found !== undefined) return Object.keys(wanted).every((name) => partOf(found, name) === partOf(wanted, name));
   const data = dataOf(read.value);
   const names = [...identifierNames, ...Object.keys(dataOf(identity))].filter((name) => textAt(data, name));
   return names.length > 0 && names.every((name) => textAt(data, name) === textAt(parts, name));

@@ -4,7 +4,7 @@ import { type Path, plainKey, type Value, withoutMarksDeep, withoutMarksDeepWith
 import { addToGroup, isRecord } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
-import { type Data, dataOf, identifierNames, parseDocument, stringsIn, textAt } from "../data.js";
+import { type Data, dataOf, identifierNames, parseDocument, partOf, stringsIn, textAt } from "../data.js";
 
 /** An object that a state has, or that an `import` block is about to add to one. */
 export interface ManagedObject {
@@ -81,12 +81,6 @@ function isSameObject(stored: ManagedObject, identity: Data | undefined, data: D
   const hasIdentity = parts.length > 0 && parts.length >= Object.keys(identity ?? {}).length - 1;
   // Some types make up an `id` when they create an object, and another when they import it.
   return hasIdentity ? differing.every((name) => name === "id") : identifiers.length > 0 && differing.length === 0;
-}
-
-/** A DNS name is the same with a final dot. */
-function partOf(data: Data, name: string): string {
-  const part = data[name];
-  return JSON.stringify((typeof part === "string" ? part.replace(/\.$/, "") || null : part) ?? null);
 }
 
 /** Providers keep old names of types, and variants of them. These have the same identifiers and mostly the same attributes. */
