@@ -24,14 +24,21 @@ const objects = [
   ["vault_mount=shop", "sys/mounts/shop", { type: "kv", description: "The shop", options: { version: "1" } }],
   ["vault_mount=transit", "sys/mounts/transit", { type: "transit", config: { max_lease_ttl: 7200 } }],
   ["vault_policy=readers", "sys/policies/acl/readers", { policy }],
-  ["vault_auth_backend=machines", "sys/auth/machines", { type: "approle", description: "Machines" }],
+  [
+    "vault_auth_backend=machines",
+    "sys/auth/machines",
+    { type: "approle", description: "Machines", config: { default_lease_ttl: "1h", max_lease_ttl: "2h" } },
+  ],
   [
     "vault_approle_auth_backend_role=auth/machines/role/web",
     "auth/machines/role/web",
-    { token_policies: ["readers"], token_ttl: 600, secret_id_num_uses: 3 },
+    { token_policies: ["readers"], token_ttl: 600, secret_id_num_uses: 3, role_id: "web-role" },
   ],
   ["vault_kv_secret=shop/database", "shop/database", { password: "hush-4711" }],
 ];
+
+/** The provider sends an unset list as one empty string, and an unset map as null. */
+const isEmpty = (value) => ["null", "{}", '[""]'].includes(JSON.stringify(value));
 
 async function vaultServer() {
   const { env, close } = await startVault();
@@ -49,7 +56,7 @@ async function vaultServer() {
     Promise.all(
       objects.map(async ([, route]) => {
         const { accessor: _, uuid: __, ...chosen } = await ask(route);
-        return chosen;
+        return JSON.parse(JSON.stringify(chosen, (_key, value) => (isEmpty(value) ? undefined : value)));
       }),
     );
   return { env, ask, settings };
@@ -73,7 +80,7 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
         "vault_approle_auth_backend_role.web  auth/machines/role/web
         vault_auth_backend.machines          machines
         vault_kv_secret.shop_database        shop/database
-        vault_mount.the_shop                 shop
+        vault_mount.shop                     shop
         vault_mount.transit                  transit
         vault_policy.readers                 readers
 
@@ -96,7 +103,7 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
         resource "vault_approle_auth_backend_role" "web" {
           role_name          = "web"
           backend            = vault_auth_backend.machines.path
-          role_id            = "0cd58f55-9152-3557-39a2-a50f4276f5f7"
+          role_id            = "web-role"
           secret_id_num_uses = 3
           token_policies     = [vault_policy.readers.name]
           token_ttl          = 600
@@ -108,8 +115,8 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
           path        = "machines"
 
           tune {
-            default_lease_ttl = "768h"
-            max_lease_ttl     = "768h"
+            default_lease_ttl = "1h"
+            max_lease_ttl     = "2h"
             token_type        = "default-service"
           }
         }
@@ -119,15 +126,13 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
           path      = "shop/database"
         }
 
-        resource "vault_mount" "the_shop" {
+        resource "vault_mount" "shop" {
           path           = "shop"
           type           = "kv"
           description    = "The shop"
           force_no_cache = false
-          options = {
-            version = "1"
-          }
-          seal_wrap = false
+          options        = { version = "1" }
+          seal_wrap      = false
         }
 
         resource "vault_mount" "transit" {

@@ -2,7 +2,7 @@
 
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";
-export type { AdoptedObject, Adoption } from "@landform/edits/adopt";
+export type { AdoptedObject, Adoption, Match, OpenCreations } from "@landform/edits/adopt";
 export type { DriftChange, LeftDrift, LeftReason } from "@landform/edits/drift";
 export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releases";
 export type { PlanDocument } from "@landform/json-output";

@@ -210,11 +210,9 @@ describe("writing code", () => {
           NETWORK = cloud_network.main.id
         }
         network_id = cloud_network.main.id
-        policy = jsonencode({
-          Allow = ["\${cloud_network.main.id}/*"]
-        })
-        role   = cloud_role.web.name
-        script = <<EOT
+        policy     = jsonencode({ Allow = ["\${cloud_network.main.id}/*"] })
+        role       = cloud_role.web.name
+        script     = <<EOT
       #!/bin/sh
       echo $\${HOME}
       EOT
@@ -283,10 +281,8 @@ describe("writing code", () => {
       }
 
       resource "cloud_server" "d" {
-        name = "d"
-        env = {
-          DATA = var.d_data
-        }
+        name   = "d"
+        env    = { DATA = var.d_data }
         policy = var.d_policy
       }
       "
