@@ -45,6 +45,7 @@ export {
   mirrorMethods,
 } from "./providers/installation-method.js";
 export {
+  formatLockFile,
   type LockFile,
   lockFileName,
   parseLockFile,

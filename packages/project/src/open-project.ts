@@ -51,11 +51,12 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const env = options.env === process.env ? options.env : mergeEnvironments(options.env ?? {}, {});
   const onProgramEnvironment = (changes: Environment): void =>
     void (env === options.env || Object.assign(env, changes));
-  const dataDirectory = dataDirectoryOf(directory, env);
+  const { modules, locks: givenLocks, providersDirectory } = options.installed ?? {};
+  const dataDirectory = { ...dataDirectoryOf(directory, env), ...(providersDirectory && { providers: providersDirectory }) };
   const [listing, manifest, lockFile] = await Promise.all([
     listRoot(options),
-    readModuleManifest(dataDirectory.modulesManifest, directory),
-    readLockFile(`${directory}/${lockFileName}`),
+    modules ? { value: modules, diagnostics: [] } : readModuleManifest(dataDirectory.modulesManifest, directory),
+    givenLocks ? { value: givenLocks, diagnostics: [] } : readLockFile(`${directory}/${lockFileName}`),
   ]);
   const { installer } = options;
   const resolveInstalled: ResolveModule =

@@ -5,7 +5,7 @@ import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { FindEncryption } from "@landform/encryption";
 import type { AskProviderArgument } from "@landform/engine";
-import type { CliConfig, EmbeddedProvider, LockFile, ModuleInstaller } from "@landform/installer";
+import type { CliConfig, EmbeddedProvider, LockFile, ModuleInstaller, ModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import type { InlineProgram } from "@landform/program";
 import type { PluginLog } from "@landform/provider-protocol";
@@ -40,6 +40,8 @@ export interface ProjectOptions {
   readonly queryFiles?: boolean;
   /** Installs modules during loading, instead of using those that `init` installed. */
   readonly installer?: ModuleInstaller;
+  /** Replaces the parts of what `init` has selected and installed, to try other releases. */
+  readonly installed?: InstalledAside;
   /** The file system to read the configuration from. Defaults to the local disk. Its local modules need no `init`. */
   readonly files?: ConfigFiles;
   /** Reads the local disk for a caller that observes it. Unlike `files`, it changes nothing else. */
@@ -93,6 +95,13 @@ export interface ProjectOptions {
   readonly log?: Log;
   /** Receives the logs of provider plugins. */
   readonly pluginLog?: PluginLog;
+}
+
+export interface InstalledAside {
+  readonly modules?: ModuleManifest;
+  readonly locks?: LockFile;
+  /** Replaces `.terraform/providers`. */
+  readonly providersDirectory?: string;
 }
 
 export interface PlannedLocks {

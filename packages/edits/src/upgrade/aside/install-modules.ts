@@ -1,0 +1,50 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { formatModuleSource } from "@landform/addrs";
+import type { ModuleCall } from "@landform/config";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type ModuleInstaller, type ModuleManifest, type ModuleRecord } from "@landform/installer";
+import { type ModuleInstallOptions, openModuleInstaller, openProject, type Project, type ProjectOptions } from "@landform/project";
+
+export interface InstalledModules {
+  /** Partial if it has `loadErrors`. */
+  readonly project: Project;
+  readonly records: ModuleManifest;
+  /** Why packages could not be fetched. No edit of the configuration would help. */
+  readonly fetchErrors: readonly Diagnostic[];
+  /** The calls whose package was fetched, but lacks the directory after `//`. */
+  readonly missingDirectories: readonly MissingDirectory[];
+}
+
+export interface MissingDirectory {
+  readonly path: readonly string[];
+  readonly call: ModuleCall;
+  readonly directory: string;
+}
+
+/** Load a project as `init` does. Modules that are not installed as their calls say go into the absolute `folder`. */
+export async function installModules(
+  options: ProjectOptions,
+  { folder, downloads, signal }: Pick<ModuleInstallOptions, "downloads" | "signal"> & { readonly folder: string },
+): Promise<InstalledModules> {
+  const { installed: _, ...root } = options;
+  const installer = await openModuleInstaller({ ...root, folder, downloads, signal, mayFetch: true });
+  const fetchErrors: Diagnostic[] = [];
+  const missingDirectories: MissingDirectory[] = [];
+  const resolveModule: ModuleInstaller["resolveModule"] = async (request, diags) => {
+    const own = new DiagnosticList();
+    const resolved = await installer.resolveModule(request, own);
+    own.addTo(diags);
+    const source = request.call.sourceAddress;
+    if (resolved !== undefined || source === undefined || source.kind === "local") return resolved;
+    const isFetched = ({ key, source: recorded }: ModuleRecord): boolean =>
+      key === request.path.join(".") && recorded === formatModuleSource(source);
+    const record = installer.records.find(isFetched);
+    if (record && !existsSync(record.directory)) missingDirectories.push({ ...request, directory: path.resolve(record.directory) });
+    else fetchErrors.push(...own.items);
+    return undefined;
+  };
+  const { value: project } = await openProject({ ...options, resolveModule });
+  const records = new Map(installer.records.map((record) => [record.key, record]));
+  return { project, records, fetchErrors, missingDirectories };
+}

@@ -1,0 +1,186 @@
+import { mkdtemp, realpath } from "node:fs/promises";
+import path from "node:path";
+import type { Value } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import { type DataDirectory, dataDirectoryOf, type LockFile, lockFileName, parseLockFile, type SharedDownloads } from "@landform/installer";
+import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
+import { PlanWatch, type UnsavedFiles, WatchedDisk, type WatchedPlan } from "@landform/project/watch";
+import { decodeText, mergeEnvironments, withSlashes } from "@landform/system";
+import { inputText } from "@landform/terragrunt";
+import { Aside } from "./aside.js";
+import { type InstalledModules, installModules } from "./install-modules.js";
+import { installProviders, type Selection } from "./install-providers.js";
+import type { ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+
+export interface SideOptions {
+  readonly root: UpgradeRoot;
+  /** A directory that the caller removes. */
+  readonly temporary: string;
+  /** Shares packages between the sides. */
+  readonly downloads: SharedDownloads;
+  readonly parallelism?: number | undefined;
+  /** The value of `path.cwd`. */
+  readonly originalDirectory?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** What failed before there was a side. */
+export interface Unopened {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly sources: SourceLookup | undefined;
+}
+
+/**
+ * A root before or after an upgrade. The modules and providers that `init` has not installed for it are in a temporary
+ * directory. Call `open`, `installProviders`, `plan` as often as needed, and `close`.
+ */
+export class Side {
+  readonly root: ReadyRoot;
+  readonly aside: Aside;
+  /** What `init` has written. */
+  readonly usual: DataDirectory;
+  readonly modules: InstalledModules;
+  readonly #options: SideOptions;
+  readonly #otherSources: SourceLookup | undefined;
+  #project: ProjectOptions;
+  /** The project runs in the aside. */
+  #isMirrored: boolean;
+  #watch: PlanWatch | undefined;
+  #inputs: ReadonlyMap<string, Value> = new Map();
+  #last: WatchedPlan | undefined;
+  #isFinished = false;
+
+  private constructor(root: ReadyRoot, aside: Aside, modules: InstalledModules, options: SideOptions, sources?: SourceLookup) {
+    this.root = root;
+    this.aside = aside;
+    this.usual = dataDirectoryOf(root.usualDirectory, root.options.env ?? {});
+    this.modules = modules;
+    this.#options = options;
+    this.#otherSources = sources;
+    this.#project = root.options;
+    this.#isMirrored = aside.has(root.options.directory);
+  }
+
+  /** Load the root as it would be with `files`, and install its modules. */
+  static async open(files: UnsavedFiles, options: SideOptions): Promise<Side | Unopened> {
+    const aside = new Aside(await realpath(await mkdtemp(path.join(options.temporary, "side-"))));
+    const diags = new DiagnosticList();
+    const { value: root, sources } = await options.root.open(files, aside, diags);
+    if (root === undefined) return { diagnostics: diags.items, sources };
+    const { directory, env = {} } = root.options;
+    const lockText = files.get(path.join(options.root.directory, lockFileName));
+    const locks = lockText && parseLockFile(decodeText(lockText), lockFileName).value;
+    const project: ProjectOptions = {
+      ...root.options,
+      workspace: await currentWorkspace(env, directory),
+      readOnlyBackend: true,
+      disk: new WatchedDisk(undefined, asRead(files, root, aside, aside.has(directory))).files,
+      installed: { providersDirectory: aside.providers, ...(locks && { locks }) },
+    };
+    const folder = aside.pathOf(path.dirname(dataDirectoryOf(root.usualDirectory, env).modulesManifest));
+    return new Side(root, aside, await installModules(project, { ...options, folder }), options, sources);
+  }
+
+  get project(): Project {
+    return this.modules.project;
+  }
+
+  /** The texts of the files, by the names in ranges. */
+  get sources(): SourceLookup {
+    const [own, others] = [this.#last?.sources ?? this.project.lookup, this.#otherSources];
+    const lookupOf = (file: string): SourceLookup => (others?.source(file) ? others : own);
+    return {
+      source: (file) => lookupOf(file).source(file),
+      blockContext: (file, byte) => lookupOf(file).blockContext?.(file, byte),
+      hasSecret: (file, first, last) => lookupOf(file).hasSecret?.(file, first, last) === true,
+    };
+  }
+
+  /** The name of a file for the reader: where the user has it, or where `init` would put it. */
+  shownName(file: string): string {
+    const position = { line: 1, column: 1, byte: 0 };
+    const whole = path.resolve(this.#project.directory ?? ".", file);
+    const origin = this.root.originOf({ filename: whole, start: position, end: position });
+    if (origin && !origin.isGenerated) return withSlashes(path.relative(this.#options.root.directory, origin.range.filename));
+    const name = withSlashes(path.relative(this.root.usualDirectory, this.aside.realOf(whole)));
+    return this.root.unit ? `(source)/${name}` : name;
+  }
+
+  /** Returns the locks, or undefined after errors. */
+  async installProviders(selections: readonly Selection[], diags: DiagnosticList): Promise<LockFile | undefined> {
+    const { aside, usual, root, project } = this;
+    const { signal, originalDirectory: launchDirectory = root.usualDirectory } = this.#options;
+    const locks = await installProviders(project, { selections, usual, launchDirectory, signal }, diags);
+    if (locks === undefined) return undefined;
+    const isMirrored = this.#isMirrored || this.#showsItsPath();
+    if (isMirrored && !this.#isMirrored) await aside.mirror([root.usualDirectory, path.dirname(usual.modulesManifest)]);
+    this.#isMirrored = isMirrored;
+    const place = isMirrored ? aside.pathOf : (file: string) => file;
+    const records = [...this.modules.records].map(([key, each]) => [key, { ...each, directory: place(each.directory) }] as const);
+    const installed = { modules: new Map(records), locks, providersDirectory: aside.providers };
+    this.#project = { ...root.options, directory: place(root.options.directory), installed };
+    return locks;
+  }
+
+  /** `inputs` are added to those of a unit. Undefined if the run is interrupted. */
+  async plan(files: UnsavedFiles, inputs: ReadonlyMap<string, Value> = new Map()): Promise<WatchedPlan | undefined> {
+    const { signal } = this.#options;
+    if (signal?.aborted) return undefined;
+    this.#inputs = inputs;
+    this.#watch ??= this.#createWatch();
+    signal?.addEventListener("abort", this.stopProviders);
+    this.#last = await this.#watch.plan(asRead(files, this.root, this.aside, this.#isMirrored));
+    signal?.removeEventListener("abort", this.stopProviders);
+    return this.#last;
+  }
+
+  readonly stopProviders = async (): Promise<void> => {
+    const watch = this.#watch;
+    this.#watch = undefined;
+    await watch?.close();
+  };
+
+  /** Returns the errors of a unit's hooks. */
+  async close(): Promise<readonly Diagnostic[]> {
+    await this.stopProviders();
+    const wasFinished = this.#isFinished;
+    this.#isFinished = true;
+    return wasFinished ? [] : ((await this.root.finish?.(this.#last?.diagnostics ?? [])) ?? []);
+  }
+
+  /**
+   * Whether a module in the aside may put its own path into an argument. The plan then runs in the aside, where `path.module`
+   * has the value that it will have after `init`.
+   */
+  #showsItsPath(): boolean {
+    const mentionsPath = ([file, text]: readonly [string, Uint8Array]): boolean =>
+      this.aside.has(file) && Buffer.from(text.buffer, text.byteOffset, text.length).includes("path.module");
+    return [...this.project.sources].some(mentionsPath);
+  }
+
+  #createWatch(): PlanWatch {
+    const { complete, request, secrets = [], usualDirectory, unit } = this.root;
+    const { parallelism, originalDirectory = usualDirectory } = this.#options;
+    const options: RequestOptions = { ...request, ...(parallelism !== undefined && { parallelism }) };
+    return new PlanWatch({
+      project: async () => ({ project: withInputs(this.#project, this.#inputs), diagnostics: [], complete, secrets }),
+      options,
+      prepare: async (project) => ({ project, originalDirectory: unit ? usualDirectory : originalDirectory }),
+    });
+  }
+}
+
+/** The user's files under the names that the project reads them by. */
+function asRead(files: UnsavedFiles, { copyOf }: ReadyRoot, aside: Aside, isMirrored: boolean): UnsavedFiles {
+  return new Map([...files].map(([file, content]) => [isMirrored ? aside.pathOf(copyOf(file)) : file, content]));
+}
+
+/** As Terragrunt passes them: a null in a variable file, and anything else in the environment. */
+function withInputs(options: ProjectOptions, inputs: ReadonlyMap<string, Value>): ProjectOptions {
+  if (inputs.size === 0) return options;
+  const texts = [...inputs].map(([name, value]) => [name, inputText(value)] as const);
+  const env = Object.fromEntries(texts.map(([name, text]) => [`TF_VAR_${name}`, text]));
+  const nulls = texts.flatMap(([name, text]) => (text === undefined ? `${name} = null\n` : []));
+  const file = { kind: "file", path: "inputs.tfvars", content: Buffer.from(nulls.join("")) } as const;
+  return { ...options, env: mergeEnvironments(options.env ?? {}, env), variables: [file, ...(options.variables ?? [])] };
+}

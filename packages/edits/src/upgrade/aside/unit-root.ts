@@ -1,0 +1,63 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import type { SourceRange } from "@landform/diagnostics";
+import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import type { VariableOption } from "@landform/project";
+import { openUnitAside, type RunnerOptions, type UnitAside } from "@landform/stacks/aside";
+import { isWithin } from "@landform/system";
+import type { Aside } from "./aside.js";
+import type { Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+
+/** A file of the unit replaces the source's file of that name, and sources often have a `moved.tf`. */
+const movedFileName = "unit-moved.tf";
+
+/** The Terragrunt unit with the configuration `file`. `variables` override its own. */
+export function unitRoot(file: string, options: RunnerOptions, variables: readonly VariableOption[]): UpgradeRoot {
+  const open: UpgradeRoot["open"] = async (unsaved, aside, diags) => {
+    const { value, sources } = await openUnitAside(file, { ...options, unsaved, pathAside: aside.pathOf }, diags);
+    if (value === undefined) return { value, sources };
+    const { workingDirectory, copyDirectory } = value.unit.source;
+    const modules = path.dirname(dataDirectoryOf(workingDirectory, value.options.env ?? {}).modulesManifest);
+    await aside.link([modules]);
+    await aside.mirror([path.dirname(copyDirectory)]);
+    return { value: readyUnit(value, aside, variables), sources };
+  };
+  return { directory: path.dirname(file), env: options.env, open };
+}
+
+function readyUnit(ready: UnitAside, aside: Aside, variables: readonly VariableOption[]): ReadyRoot {
+  const { unit, settings, options, request } = ready;
+  const { workingDirectory, copyDirectory, package: source } = unit.source;
+  const lockFile = path.join(unit.directory, lockFileName);
+  return {
+    ...ready,
+    options: { ...options, variables: [...(options.variables ?? []), ...variables] },
+    // The verdict is about all objects, as they are now.
+    request: { ...(request.parallelism !== undefined && { parallelism: request.parallelism }) },
+    usualDirectory: workingDirectory,
+    hasOtherSource: ready.hasOtherRelease,
+    lockFile: settings.copiesLockFile || existsSync(lockFile) ? lockFile : undefined,
+    movedFile: () => path.join(unit.directory, movedFileName),
+    originOf: (range) => originInUnit(range, aside.realOf(range.filename), ready),
+    copyOf(file) {
+      if (isWithin(file, unit.directory)) return path.join(workingDirectory, path.relative(unit.directory, file));
+      const isOfSource = source.kind === "local" && isWithin(file, source.directory);
+      return isOfSource ? path.join(copyDirectory, path.relative(source.directory, file)) : file;
+    },
+  };
+}
+
+function originInUnit({ start, end }: SourceRange, file: string, { unit, settings }: UnitAside): Origin | undefined {
+  const { workingDirectory, copyDirectory, package: source } = unit.source;
+  const written = (filename: string): Origin => ({ range: { filename, start, end }, isGenerated: false });
+  if (!isWithin(file, copyDirectory)) return written(file);
+  const name = path.relative(workingDirectory, file);
+  const generated = settings.generated.findLast((each) => path.normalize(each.path) === name && !each.ifDisabled);
+  if (generated !== undefined && generated.ifExists !== "skip") return { range: generated.range, isGenerated: true };
+  const copied = [
+    ...(isWithin(file, workingDirectory) ? [path.join(unit.directory, name)] : []),
+    ...(source.kind === "local" ? [path.join(source.directory, path.relative(copyDirectory, file))] : []),
+  ].find((each) => existsSync(each));
+  if (copied !== undefined) return written(copied);
+  return generated && { range: generated.range, isGenerated: true };
+}

@@ -1,0 +1,90 @@
+import path from "node:path";
+import type { Diagnostic, DiagnosticList, SourceLookup, SourceRange } from "@landform/diagnostics";
+import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
+import type { UnsavedFiles } from "@landform/project/watch";
+import { withOtherStates } from "@landform/stacks/other-states";
+import { isWithin, mergeEnvironments } from "@landform/system";
+import type { Unit } from "@landform/terragrunt";
+import type { Aside } from "./aside.js";
+
+/** What is upgraded: a root module, or a Terragrunt unit. */
+export interface UpgradeRoot {
+  /** Where the command is typed. Absolute. */
+  readonly directory: string;
+  /** For `git`, and for finding the other readers of a file. */
+  readonly env: NonNullable<ProjectOptions["env"]>;
+  /** Get the root ready as it would be with `files`. Nothing outside of `aside` is written. */
+  readonly open: (files: UnsavedFiles, aside: Aside, diags: DiagnosticList) => Promise<OpenedRoot>;
+}
+
+export interface OpenedRoot {
+  /** Undefined after errors. */
+  readonly value: ReadyRoot | undefined;
+  /** The files that are no part of the project. */
+  readonly sources?: SourceLookup;
+}
+
+export interface ReadyRoot {
+  readonly options: ProjectOptions & { readonly directory: string };
+  /** Where a plan usually runs, and where `init` has installed its packages. */
+  readonly usualDirectory: string;
+  /** The lock file to write. Undefined if the root keeps none. */
+  readonly lockFile: string | undefined;
+  /** The file that gets `moved` blocks. */
+  readonly movedFile: (project: Project) => string;
+  /** Where the user has written a range of the project. Undefined for a range in a downloaded file. */
+  readonly originOf: (range: SourceRange) => Origin | undefined;
+  /** The name under which the project reads a file of the user's. */
+  readonly copyOf: (file: string) => string;
+  readonly complete: (project: Project) => Project;
+  readonly request?: RequestOptions;
+  readonly secrets?: readonly string[];
+  readonly unit?: Unit;
+  /** The usual directory has another release of the unit's source. */
+  readonly hasOtherSource?: boolean;
+  readonly finish?: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
+}
+
+export interface Origin {
+  /** Its file name is absolute. */
+  readonly range: SourceRange;
+  /** The range is that of the `generate` block which has the text. */
+  readonly isGenerated: boolean;
+}
+
+/** A root module. Its backend must have been initialized. Without `workspace`, the selected one is used. */
+export function moduleRoot(given: ProjectOptions, secrets: readonly string[] = []): UpgradeRoot {
+  const directory = path.resolve(given.directory ?? ".");
+  const { env = {} } = given;
+  const downloads = dataDirectoryOf(directory, env).path;
+  const open: UpgradeRoot["open"] = async (_, aside) => ({
+    value: {
+      options: {
+        ...given,
+        directory,
+        env: mergeEnvironments(env, { TF_WORKSPACE: await otherWorkspace(given, directory) }),
+      },
+      usualDirectory: directory,
+      lockFile: path.join(directory, lockFileName),
+      movedFile: ({ sources }) => {
+        const isHidden = [...sources.keys()].some((name) => aside.realOf(name) === path.join(directory, "moved.tofu"));
+        return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
+      },
+      originOf({ filename, start, end }) {
+        const file = aside.realOf(filename);
+        return isWithin(file, downloads) ? undefined : { range: { filename: file, start, end }, isGenerated: false };
+      },
+      copyOf: (file) => file,
+      complete: (project) => (project.otherStates ? project : withOtherStates(project, [])),
+      secrets,
+    },
+  });
+  return { directory, env, open };
+}
+
+/** The value of `TF_WORKSPACE` that selects the caller's workspace. */
+async function otherWorkspace({ env = {}, workspace }: ProjectOptions, directory: string): Promise<string | undefined> {
+  const isSelected = workspace === undefined || workspace === (await currentWorkspace(env, directory));
+  return isSelected ? env.TF_WORKSPACE : workspace;
+}

@@ -1,0 +1,127 @@
+import { copyFileSync, existsSync, mkdirSync } from "node:fs";
+import path from "node:path";
+import { type Diagnostic, type DiagnosticList, limits, type SourceLookup } from "@landform/diagnostics";
+import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import { initBackend, openProject, type Project, type RequestOptions } from "@landform/project";
+import type { UnsavedFiles } from "@landform/project/watch";
+import { unitOptions } from "@landform/repository";
+import { mergeEnvironments, readBounded } from "@landform/system";
+import type { Unit, UnitSettings } from "@landform/terragrunt";
+import { rootError } from "../root.js";
+import { withOtherStates } from "../secrets/other-states.js";
+import { adoptStates, isStateFile } from "../units/local-states.js";
+import { filesBelow } from "../units/unit-files.js";
+import { failureText, hasHooks, runAfterHooks, runBeforeHooks } from "../units/unit-hooks.js";
+import { UnitOutputs } from "../units/unit-outputs.js";
+import { fetchedPackage } from "../units/unit-packages.js";
+import {
+  checkBackend,
+  type PreparedUnit,
+  type RunnerOptions,
+  UnitRunner,
+  withCurrentWorkspace,
+} from "../units/unit-runner.js";
+import { secretLinks, secretsInSettings } from "../units/unit-secrets.js";
+
+/** A unit that is ready to plan in a temporary working copy, but for its modules and providers. */
+export interface UnitAside {
+  /** Its source names the usual working copy. */
+  readonly unit: Unit;
+  readonly settings: UnitSettings;
+  /** Their directory is the temporary copy. */
+  readonly options: PreparedUnit["options"];
+  readonly request: RequestOptions;
+  readonly secrets: readonly string[];
+  /** The usual working copy was made from another release of the source. */
+  readonly hasOtherRelease: boolean;
+  readonly complete: (project: Project) => Project;
+  /** Run the hooks that follow a plan with these diagnostics. */
+  readonly finish: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
+}
+
+export interface AsideOptions extends RunnerOptions {
+  /** Read in place of the unit's configuration files. */
+  readonly unsaved: UnsavedFiles;
+  /** The place in a temporary directory that stands for a path. */
+  readonly pathAside: (file: string) => string;
+}
+
+/** Get a unit ready as `plan` does, and run its before hooks. Its usual working copy and its lock file stay as they are. */
+export async function openUnitAside(
+  file: string,
+  given: AsideOptions,
+  diags: DiagnosticList,
+): Promise<{ readonly value: UnitAside | undefined; readonly sources: SourceLookup }> {
+  const { unsaved, pathAside } = given;
+  const readFile = (name: string) => unsaved.get(name) ?? readBounded(name, limits.sourceFileBytes);
+  const options = { ...given, ownFile: file, readFile };
+  const runner = new UnitRunner(options);
+  const stop = () => ({ value: undefined, sources: runner.sources() });
+  const unit = await new UnitOutputs(runner).resolve(file, { allowsMocks: true }, diags);
+  if (unit?.settings === undefined || diags.hasErrors) return stop();
+  const { source, settings } = unit;
+  const copy = { copyDirectory: pathAside(source.copyDirectory), workingDirectory: pathAside(source.workingDirectory) };
+  const prepared = await runner.prepare({ ...unit, source: { ...source, ...copy } }, settings, "plan", diags);
+  if (prepared === undefined) return stop();
+  copyWorkingFiles(unit, prepared, pathAside);
+  diags.addAll(await setUpBackend(unit, prepared, diags));
+  if (!diags.hasErrors) diags.addAll(await runBeforeHooks(prepared, "plan"));
+  const { variables, request } = unitOptions(prepared.unit, settings, "plan", diags);
+  if (diags.hasErrors) return stop();
+  const value: UnitAside = {
+    unit,
+    settings,
+    options: await withCurrentWorkspace({ ...prepared.options, variables }),
+    request,
+    secrets: secretsInSettings(unit),
+    hasOtherRelease: source.package.kind !== "local" && fetchedPackage(source) === undefined,
+    complete: (project) => withOtherStates(project, secretLinks(unit)),
+    finish: (found) => runAfterHooks(prepared, "plan", failureText(found)),
+  };
+  return { value, sources: runner.sources() };
+}
+
+/** Give the temporary copy what only the usual one has: local states, the selected workspace, and perhaps the lock file. */
+function copyWorkingFiles({ source }: Unit, { states, env }: PreparedUnit, pathAside: AsideOptions["pathAside"]): void {
+  const { workingDirectory } = source;
+  const isVisible = (name: string): boolean => !path.basename(name).startsWith(".");
+  const names = existsSync(workingDirectory) ? filesBelow(workingDirectory, "", isVisible, []) : [];
+  const own = [
+    ...names.map((name) => path.join(workingDirectory, name)).filter(isStateFile),
+    path.join(workingDirectory, lockFileName),
+    dataDirectoryOf(workingDirectory, env).workspaceName,
+  ];
+  for (const [target, from] of [...own.map((file) => [pathAside(file), file] as const), ...states]) {
+    if (existsSync(target) || !existsSync(from)) continue;
+    mkdirSync(path.dirname(target), { recursive: true });
+    copyFileSync(from, target);
+  }
+}
+
+async function setUpBackend(unit: Unit, prepared: PreparedUnit, diags: DiagnosticList): Promise<readonly Diagnostic[]> {
+  const { settings, options, env } = prepared;
+  const usual = dataDirectoryOf(unit.source.workingDirectory, env);
+  const hasInitHooks = hasHooks(settings, "before", "init") || hasHooks(settings, "after", "init");
+  if (hasInitHooks && !existsSync(usual.path))
+    return [rootError("Unit is not initialized", "The unit has hooks for init, which may choose its state. Run init first.")];
+  const current = await withCurrentWorkspace({ ...options, env: mergeEnvironments(env, {}) });
+  const { value: project } = await openProject({ ...current, readOnlyBackend: true });
+  // The caller reports those, when it loads the configuration.
+  if (project.rootErrors.length > 0) return [];
+  const problems = checkBackend(prepared, project, true);
+  if (problems.length > 0) return problems;
+  // An absolute TF_DATA_DIR is the same for both copies, so only `init` may write to it.
+  if (project.dataDirectory.path === usual.path) return [];
+  const { backendConfig } = unitOptions(prepared.unit, settings, "init", diags);
+  const { diagnostics } = await initBackend(project, {
+    configOptions: [...(settings.backend?.overrides ?? []), ...backendConfig],
+    reconfigure: false,
+    migrate: false,
+    lock: { timeoutMs: 0 },
+    ask: async () => ({ undecided: "an upgrade is only tried" }),
+    onChange() {},
+  });
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  // With states of its own, `adoptStates` would copy them. Without any, it finds one that an earlier source has left.
+  return errors.length > 0 || prepared.states.size > 0 ? errors : adoptStates(unit, new Map(), project);
+}
