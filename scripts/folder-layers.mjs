@@ -68,7 +68,7 @@ export const folderLayers = {
       ["roots-options.ts"],
       ["units"],
       ["changes", "open-roots.ts"],
-      ["moves", "select"],
+      ["aside", "moves", "select"],
       ["run", "on-demand.ts"],
       ["watch"],
       ["index.ts"],

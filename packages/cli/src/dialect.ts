@@ -52,6 +52,8 @@ const opensState = /^(apply|console|destroy|graph|import|output|plan|query|refre
 function stateAccess([name = "", ...args]: readonly string[], directory: string): StateReach | undefined {
   if (args.some((argument) => /^--?(help|h|all|(backend|cloud)=false)$/.test(argument))) return undefined;
   if (name === "workspace") return args[0] === "new" || args[0] === "select" ? {} : undefined;
+  // Without a name or a revision, `upgrade` only lists releases.
+  if (name === "upgrade") return args.some((argument) => /^(?:[^-=][^=]*(?:=v?\d.*)?$|--?since\b)/.test(argument)) ? {} : undefined;
   const values = flagValues(args);
   if (name !== "init") {
     // A saved plan brings its release with it, and is shown without a backend.

@@ -1,32 +1,66 @@
+import { parallelismFlag } from "@landform/project";
 import { listUpgradesHere } from "../all-roots/list-upgrades.js";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import { parallelismProblems } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command } from "../command.js";
 import { report } from "../views/report.js";
-import { tooManyArguments, usageError } from "../views/usage-error.js";
+import { usageError } from "../views/usage-error.js";
 
-const flags = { json: flag.bool(), var: flag.list(), "var-file": flag.list() };
+const flags = {
+  write: flag.bool(),
+  since: flag.optionalString(),
+  json: flag.bool(),
+  var: flag.list(),
+  "var-file": flag.list(),
+  input: flag.bool(true),
+  ...parallelismFlag,
+};
 
 export const upgrade: Command = {
   usage: {
-    synopsis: "upgrade [options]",
-    summary: "Find newer releases of modules and providers",
+    synopsis: "upgrade [options] [NAME[=VERSION]...]",
+    summary: "Find and try newer releases of modules and providers",
     description: [
-      "Lists the modules and providers that have newer releases: the present one, the newest that the constraints allow, the newest of all, and the constraints that hold it back. The list needs no init, state or cloud credentials.",
+      "Without a name, lists the modules and providers that have newer releases: the present one, the newest that the constraints allow, the newest of all, and the constraints that hold it back. The list needs no init, state or cloud credentials.",
+      'With names, tries the upgrade aside and reports what it changes in the plan. NAME is a module call such as module.vpc, a provider such as aws, or "source" in a Terragrunt unit. VERSION defaults to the newest release. The state is only read, and without -write no file is changed.',
+      "The exit code is the verdict: 0 if the plan is empty, 2 for updates only, 3 if an object is replaced or destroyed, 4 if edits are needed first, and 1 after errors.",
     ],
     options: [
+      {
+        flag: "-write",
+        text: "Make the edits: the versions, the lock files, moved blocks, and the arguments that keep objects from being replaced or destroyed.",
+      },
+      {
+        flag: "-since=REVISION",
+        text: "Compare with the files of a Git revision, for a branch that has the new versions already. It needs no names.",
+      },
       { flag: "-json", text: "Print a JSON document." },
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
+      { flag: "-parallelism=10", text: "The number of concurrent provider calls." },
     ],
   },
-  async run(context, argv) {
+  async run(given, argv) {
     const ordered: OrderedFlag[] = [];
     const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
-    if (parsed.error !== undefined) return usageError(context, upgrade.usage, parsed.error);
-    if (parsed.args.length > 0) return tooManyArguments(context, upgrade.usage);
+    const { args: names } = parsed;
+    const { write, since, json, parallelism } = parsed.flags;
+    const misuse = parsed.error ?? misuseOf(names, parsed.flags);
+    if (misuse !== undefined) return usageError(given, upgrade.usage, misuse);
     const { options: variables, diagnostics } = variableOptions(ordered);
-    if (report(context, diagnostics)) return 1;
-    return listUpgradesHere({ ...context, variables }, parsed.flags.json);
+    if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
+    const context = { ...given, variables };
+    if (names.length === 0 && since === undefined) return listUpgradesHere(context, json);
+    const { tryUpgradeHere } = await import("../operations/try-upgrade.js");
+    return tryUpgradeHere(context, { names, since, write, parallelism }, json);
   },
 };
+
+function misuseOf(names: readonly string[], { write, since }: { readonly write: boolean; readonly since: string | undefined }): string | undefined {
+  const option = names.find((name) => name.startsWith("-"));
+  if (option !== undefined) return `Options go before the names, and ${option} follows one.`;
+  if (since === "") return "The option -since needs a Git revision, such as origin/main.";
+  const lacksNames = write && names.length === 0 && since === undefined;
+  return lacksNames ? "The option -write needs the names of what to upgrade, such as module.vpc or aws." : undefined;
+}

@@ -30,6 +30,8 @@ export interface Unopened {
   readonly sources: SourceLookup | undefined;
 }
 
+type Parts = Pick<Side, "root" | "aside" | "modules" | "files"> & Pick<Unopened, "sources">;
+
 /**
  * A root before or after an upgrade. The modules and providers that `init` has not installed for it are in a temporary
  * directory. Call `open`, `installProviders`, `plan` as often as needed, and `close`.
@@ -37,6 +39,8 @@ export interface Unopened {
 export class Side {
   readonly root: ReadyRoot;
   readonly aside: Aside;
+  /** What it reads in place of the files on disk. */
+  readonly files: UnsavedFiles;
   /** What `init` has written. */
   readonly usual: DataDirectory;
   readonly modules: InstalledModules;
@@ -50,7 +54,8 @@ export class Side {
   #last: WatchedPlan | undefined;
   #isFinished = false;
 
-  private constructor(root: ReadyRoot, aside: Aside, modules: InstalledModules, options: SideOptions, sources?: SourceLookup) {
+  private constructor({ root, aside, modules, files, sources }: Parts, options: SideOptions) {
+    this.files = files;
     this.root = root;
     this.aside = aside;
     this.usual = dataDirectoryOf(root.usualDirectory, root.options.env ?? {});
@@ -78,7 +83,8 @@ export class Side {
       installed: { providersDirectory: aside.providers, ...(locks && { locks }) },
     };
     const folder = aside.pathOf(path.dirname(dataDirectoryOf(root.usualDirectory, env).modulesManifest));
-    return new Side(root, aside, await installModules(project, { ...options, folder }), options, sources);
+    const modules = await installModules(project, { ...options, folder });
+    return new Side({ root, aside, modules, files, sources }, options);
   }
 
   get project(): Project {

@@ -1,0 +1,81 @@
+import { formatProvider } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
+import { abridge, type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { didYouMean } from "@landform/hcl";
+import type { Side } from "../aside/side.js";
+import { type Dependency, dependenciesOf, type Releases, type Unlisted, sourceDependency } from "../releases/index.js";
+
+/** A module, a unit's source or a provider that the user has named. */
+export interface Wanted {
+  readonly dependency: Dependency;
+  /** Undefined for the newest release. */
+  readonly version: string | undefined;
+}
+
+/** A unit's source, the modules and the providers. A constraint has `download` if the user cannot edit it. */
+export function dependenciesOfSide(side: Side): readonly Dependency[] {
+  const { project, root } = side;
+  const source = root.unit && sourceDependency(root.unit.source, project.dialect);
+  const placeOf = (range: Dependency["constraints"][number]["range"]) => ({
+    download: root.originOf(range) ? undefined : "source",
+    file: range.filename,
+    line: range.start.line,
+  });
+  return [...(source ? [source] : []), ...dependenciesOf(project, { placeOf })];
+}
+
+/** Resolve arguments of the form `NAME[=VERSION]`. */
+export function namedDependencies(names: readonly string[], side: Side, diags: DiagnosticSink): readonly Wanted[] {
+  const all = dependenciesOfSide(side);
+  const wanted = new Map<Dependency, Wanted>();
+  for (const argument of names) {
+    const [, name = argument, version] = /^([^=]*)=(.*)$/s.exec(argument) ?? [];
+    const fits = all.filter((each) => namesOf(each, side.project.root).includes(name));
+    const [dependency, other] = fits;
+    if (dependency === undefined) diags.add(unknownName(name, all, side.project.root));
+    else if (other !== undefined)
+      diags.add(invalidName(`${quoted(name)} can mean ${fits.map((each) => each.name).join(" or ")}. Give the full name.`));
+    else if (dependency.isIndirect)
+      diags.add(invalidName(`${name} is called by a downloaded module, which decides its version. Upgrade that one.`));
+    else if (version === "") diags.add(invalidName(`${quoted(argument)} has no version after "=".`));
+    else if (wanted.has(dependency) && wanted.get(dependency)?.version !== version)
+      diags.add(invalidName(`${dependency.name} is named twice, with different versions.`));
+    else wanted.set(dependency, { dependency, version });
+  }
+  return [...wanted.values()];
+}
+
+function namesOf({ name, origin }: Dependency, { module }: ModuleNode): readonly string[] {
+  if (origin.kind !== "provider") return [name];
+  const { namespace, type } = origin.provider;
+  const address = formatProvider(origin.provider);
+  const local = [...module.providerLocalNames].flatMap(([own, each]) => (formatProvider(each) === address ? own : []));
+  return [name, address, `${namespace}/${type}`, type, ...local];
+}
+
+function unknownName(name: string, all: readonly Dependency[], root: ModuleNode): Diagnostic {
+  const names = all.filter(({ isIndirect }) => !isIndirect).map((each) => each.name);
+  if (name.startsWith("module.") && root.module.moduleCalls.has(name.slice("module.".length)))
+    return invalidName(`${name} has no releases. That takes a registry, or a Git source with a "ref".`);
+  const suggestion = names.includes(`module.${name}`) ? ` Did you mean "module.${name}"?` : didYouMean(name, names);
+  const known = names.length === 0 ? "" : ` There are ${abridge(names, 8).join(", ")}.`;
+  return invalidName(`No module or provider with releases is called ${quoted(name)}.${suggestion || known}`);
+}
+
+function invalidName(detail: string): Diagnostic {
+  return { severity: "error", summary: "Invalid upgrade", detail };
+}
+
+/** The releases, or undefined after an error. */
+export function listedOrReport({ name }: Dependency, found: Releases | Unlisted, diags: DiagnosticSink): Releases | undefined {
+  if (!("reason" in found)) return found;
+  const detail = `${found.place} did not list the releases of ${name}: ${found.reason.trim().replace(/\.$/, "")}.`;
+  diags.add({ severity: "error", summary: "Failed to list releases", detail });
+  return undefined;
+}
+
+export function noSuchRelease({ dependency, version }: Wanted, { all }: Releases): Diagnostic {
+  const newest = all.findLast((each) => each.version.prerelease === "");
+  const hint = newest === undefined ? "" : ` The newest is ${newest.name}.`;
+  return { severity: "error", summary: "No such release", detail: `${dependency.name} has no release ${quoted(version ?? "")}.${hint}` };
+}

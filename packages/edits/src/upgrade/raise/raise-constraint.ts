@@ -1,0 +1,52 @@
+import { compareVersions, formatVersion, parseConstraints, satisfies, type Version } from "@landform/addrs";
+
+const condition = /^(\s*)(<=|>=|!=|~>|<|>|=|)(\s*v?)(\d\S*)(\s*)$/;
+
+/**
+ * Rewrite a constraint so that it allows `target`, with the operators and the precision that it has. With `leaving`, the
+ * result also rules out that older version, which `init` would otherwise keep.
+ */
+export function raiseConstraint(text: string, target: Version, leaving?: Version): string {
+  const isOutgrown = !allows(text, target);
+  const conditions = text.split(",").flatMap((part) => {
+    const [, before = "", operator = "", gap = "", , after = ""] = condition.exec(part) ?? [];
+    const bound = parseConstraints(part)?.[0]?.version;
+    if (bound === undefined || (operator === "!=" && !allows(part, target))) return [];
+    const isLowerBound = operator === "~>" || operator.startsWith(">");
+    const moves = !allows(part, target) || (isLowerBound && (isOutgrown || leaving !== undefined));
+    if (!moves) return part;
+    const [raisedOperator, version] = raisedCondition(operator, bound, target, leaving);
+    return before + raisedOperator + gap + version + after;
+  });
+  const raised = conditions.join(",").trim();
+  if (target.prerelease !== "" || !allows(raised, target)) return formatVersion(target);
+  return leaving && allows(raised, leaving) ? `${raised}, >= ${formatVersion(target)}` : raised;
+}
+
+export function allows(text: string, version: Version): boolean {
+  const constraints = parseConstraints(text);
+  return constraints !== undefined && satisfies(version, constraints);
+}
+
+function raisedCondition(operator: string, bound: Version, target: Version, leaving: Version | undefined): [string, string] {
+  if (operator === "<") return [operator, nextBound(bound, target)];
+  if (operator !== "~>" && !operator.startsWith(">")) return [operator, formatVersion(target)];
+  const digits = target.segments.slice(0, bound.written);
+  // `~> 5.0` becomes `~> 6.0`, and not `~> 6.5`.
+  const round = digits.with(-1, 0);
+  const endsInZero = bound.written > 1 && bound.segments[bound.written - 1] === 0;
+  const isAbove = (segments: readonly number[]): boolean =>
+    compareVersions({ ...target, segments }, leaving ?? bound) > 0;
+  if (operator === "~>") return [operator, (endsInZero && isAbove(round) ? round : digits).join(".")];
+  const major = digits.map((digit, at) => (at === 0 ? digit : 0));
+  const isMajor = bound.segments.slice(1).every((digit) => digit === 0);
+  const lowest = [...(isMajor ? [major] : []), digits].find(isAbove) ?? target.segments;
+  return [">=", lowest.join(".")];
+}
+
+/** The first version after `target` that is as round as `bound`. */
+function nextBound(bound: Version, target: Version): string {
+  const place = Math.max(0, bound.segments.findLastIndex((digit) => digit !== 0));
+  const digitAt = (at: number): number => (at > place ? 0 : (target.segments[at] ?? 0) + (at === place ? 1 : 0));
+  return Array.from({ length: bound.written }, (_, at) => digitAt(at)).join(".");
+}

@@ -1,0 +1,133 @@
+import { formatProvider } from "@landform/addrs";
+import { DiagnosticList, quoted } from "@landform/diagnostics";
+import { formatLockFile, type LockFile } from "@landform/installer";
+import { Draft } from "../../files/draft.js";
+import type { Selection } from "../aside/install-providers.js";
+import type { Side } from "../aside/side.js";
+import type { Sides } from "../aside/sides.js";
+import { ReleaseFinder } from "../releases/index.js";
+import { dependenciesOfSide, listedOrReport, namedDependencies, type Wanted } from "./named-dependencies.js";
+import { raiseModule } from "./raise-module.js";
+import { raiseProviders } from "./raise-providers.js";
+import { joinRaised, type Raised } from "./raised.js";
+
+/** The files with the new versions. */
+export interface RaisedVersions extends Omit<Raised, "edits"> {
+  /** The root as its files are now. */
+  readonly current: Side;
+  /** The root with `draft`. It is `current` if that needs no edit. With `locks`, it is ready to plan. */
+  readonly after: Side;
+  readonly draft: Draft;
+  /** The full names of what the user has named. */
+  readonly names: readonly string[];
+  /** Undefined if repairs come first. */
+  readonly locks: LockFile | undefined;
+  /** The providers that get another release than the lock file has. */
+  readonly selections: readonly Selection[];
+  /** The files had an older version of something that was named. */
+  readonly isRaised: boolean;
+}
+
+/** Raise the named modules, then the named providers and those that the new modules need. Undefined after errors. */
+export async function raiseVersions(args: readonly string[], sides: Sides): Promise<RaisedVersions | undefined> {
+  const { diags, options } = sides;
+  const current = await sides.open(new Map());
+  if (current === undefined) return undefined;
+  sides.report(current.project.rootErrors, current);
+  const wanted = diags.hasErrors ? [] : namedDependencies(args, current, diags);
+  if (diags.hasErrors) return undefined;
+  const launchDirectory = options.originalDirectory ?? options.root.directory;
+  const finder = new ReleaseFinder({ signal: options.signal, launchDirectory });
+  const unedited = Draft.empty();
+  const modules = await raiseModules(wanted, { side: current, draft: unedited, finder }, diags);
+  const withModules = await withEdits({ side: current, draft: unedited }, modules, sides);
+  if (withModules === undefined) return undefined;
+  if (modules.repairs.length === 0) checkRaised(modules, current, withModules.side, diags);
+
+  const isLoaded = modules.repairs.length === 0 && withModules.side.project.loadErrors.length === 0;
+  const providers = isLoaded ? await raiseProviders(wanted, { ...withModules, finder }, diags) : undefined;
+  const raised = joinRaised([modules, ...(providers ? [providers] : [])]);
+  const isReady = providers !== undefined && raised.repairs.length === 0;
+  const isOther = ({ provider, version }: Selection): boolean =>
+    current.project.lockFile.get(formatProvider(provider))?.version !== version;
+  const selections = isReady ? providers.selections.filter(isOther) : [];
+  // The current side keeps its providers, for the plan from before.
+  const needsOwnSide = withModules.side === current && selections.length > 0;
+  const edited = isReady ? await withEdits(withModules, providers, sides, needsOwnSide) : withModules;
+  if (edited === undefined || diags.hasErrors) return undefined;
+
+  const { side: after, draft } = edited;
+  const installing = new DiagnosticList();
+  const locks = isReady ? await after.installProviders(selections, installing) : undefined;
+  sides.report(installing.items, after);
+  if (diags.hasErrors) return undefined;
+  const isNamed = ({ provider }: Selection): boolean =>
+    wanted.some(({ dependency: { origin } }) => origin.kind === "provider" && formatProvider(origin.provider) === formatProvider(provider));
+  return {
+    current,
+    after,
+    draft: locks ? withLockFile(draft, locks, selections, after) : draft,
+    names: wanted.map(({ dependency }) => dependency.name),
+    listed: isReady ? raised.listed : modules.listed,
+    repairs: raised.repairs,
+    locks,
+    selections,
+    isRaised: modules.edits.length > 0 || selections.some(isNamed),
+  };
+}
+
+interface Edited {
+  readonly side: Side;
+  /** The files that it has read. */
+  readonly draft: Draft;
+}
+
+async function raiseModules(
+  wanted: readonly Wanted[],
+  { side, draft, finder }: Edited & { readonly finder: ReleaseFinder },
+  diags: DiagnosticList,
+): Promise<Raised> {
+  const modules = wanted.filter(({ dependency }) => dependency.kind !== "provider");
+  const answers = await Promise.all(modules.map(({ dependency }) => finder.releasesOf(dependency, side.project)));
+  return joinRaised(
+    modules.flatMap((each, index) => {
+      const answer = answers[index];
+      // One registry that is down is one error.
+      const releases = answer && !diags.hasErrors ? listedOrReport(each.dependency, answer, diags) : undefined;
+      return releases ? raiseModule(each, releases, side, draft, diags) : [];
+    }),
+  );
+}
+
+/** Undefined after errors, also of earlier steps. */
+async function withEdits(earlier: Edited, { edits }: Raised, sides: Sides, needsOwnSide = false): Promise<Edited | undefined> {
+  if (sides.diags.hasErrors) return undefined;
+  const draft = earlier.draft.edit(edits);
+  if (draft === undefined) {
+    const detail = "Two of the names share the place where their version is written, but get different ones.";
+    sides.diags.add({ severity: "error", summary: "Invalid upgrade", detail });
+    return undefined;
+  }
+  const side = edits.length === 0 && !needsOwnSide ? earlier.side : await sides.open(draft.files);
+  if (side !== undefined) sides.report(side.modules.fetchErrors, side);
+  return side === undefined || sides.diags.hasErrors ? undefined : { side, draft };
+}
+
+/** A version that is computed may come from another place than the one that has its text. */
+function checkRaised({ listed }: Raised, current: Side, after: Side, diags: DiagnosticList): void {
+  const [before, now] = [current, after].map(dependenciesOfSide);
+  for (const { name, to } of listed) {
+    const [old, raised] = [before, now].map((all) => all?.find((each) => each.name === name)?.constraints[0]?.text);
+    if (raised === undefined || old !== raised) continue;
+    const detail = `The version of ${name} is computed. Change it to ${quoted(to)} where it is set, and run the command again.`;
+    diags.add({ severity: "error", summary: "Version cannot be edited", detail });
+  }
+}
+
+/** The file stays as it is, or absent, unless a provider is added or gets another release. */
+function withLockFile(draft: Draft, locks: LockFile, selections: readonly Selection[], { root, project }: Side): Draft {
+  const { lockFile: file } = root;
+  if (file === undefined) return draft;
+  const hasNew = draft.original(file) !== undefined && [...locks.keys()].some((name) => !project.lockFile.has(name));
+  return selections.length > 0 || hasNew ? draft.replace(file, formatLockFile(locks, project.dialect.name)) : draft;
+}

@@ -1,0 +1,110 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatValue } from "@landform/hcl";
+import { type Action, differingLeaves, hasEffect, isMove, leavesOf, type ResourceInstanceChange } from "@landform/plan";
+import type { CauseStep } from "@landform/plan-view/review";
+import { hideKeys, loadReviewViews } from "@landform/project";
+import type { Side } from "../aside/side.js";
+import { hasNewDefault, ownerOf } from "../keep/candidates.js";
+import { decidingVariables } from "../keep/deciding-variables.js";
+import type { Trial } from "../keep/trials.js";
+import type { Baseline } from "../plan-difference.js";
+import type { ChangedDefault, Upgrade, UpgradeChange } from "../upgrade.js";
+import type { UpgradedModule } from "../upgraded-modules.js";
+
+const actionNames: Readonly<Record<Exclude<Action, "no-op">, UpgradeChange["action"]>> = {
+  create: "create",
+  read: "read",
+  update: "update",
+  delete: "destroy",
+  forget: "forget",
+  "delete-then-create": "replace",
+  "create-then-delete": "replace",
+  "create-then-forget": "replace",
+  "forget-then-create": "replace",
+};
+
+/** Divide a plan into what the upgrade changes, with causes, and what was pending before. */
+export async function describeChanges(
+  { project, plan }: Pick<Trial, "project" | "plan">,
+  baseline: Baseline,
+  side: Side,
+): Promise<Pick<Upgrade, "changes" | "pendingChanges">> {
+  const { reviewedPlan } = await loadReviewViews();
+  const { details } = await reviewedPlan({ project, plan }, { view: "summary", secrets: side.root.secrets ?? [] });
+  const documents = details?.document.resource_changes ?? [];
+  const placed = (steps: readonly CauseStep[] = []): readonly CauseStep[] => steps.map((step) => withShownNames(step, side));
+  const changes: UpgradeChange[] = [];
+  const pendingChanges: UpgradeChange[] = [];
+  for (const [index, change] of plan.changes.filter(hasEffect).entries()) {
+    const document = documents[index];
+    const described = {
+      address: hideKeys(formatAbsResourceInstance(change.address), project),
+      action: actionOf(change),
+      ...(isMove(change) && { movedFrom: hideKeys(formatAbsResourceInstance(change.previousAddress), project) }),
+    };
+    if (baseline.has(change)) pendingChanges.push({ ...described, causes: [] });
+    else changes.push({ ...described, causes: placed(document && details?.causesOf(document)) });
+  }
+  for (const output of plan.outputChanges) {
+    if (output.action === "no-op") continue;
+    const described = { address: `output.${output.name}`, action: actionNames[output.action] };
+    if (baseline.hasOutput(output)) pendingChanges.push({ ...described, causes: [] });
+    else changes.push({ ...described, causes: placed(details?.outputCausesOf(output.name, [])) });
+  }
+  for (const { address } of details?.document.action_invocations ?? []) changes.push({ address, action: "invoke", causes: [] });
+  return { changes, pendingChanges };
+}
+
+function actionOf({ change: { action, importing } }: ResourceInstanceChange): UpgradeChange["action"] {
+  if (action !== "no-op") return actionNames[action];
+  return importing === undefined ? "move" : "import";
+}
+
+function withShownNames(step: CauseStep, side: Side): CauseStep {
+  const [, file, line] = /^(.*)(:\d+)$/.exec(step.location ?? "") ?? [];
+  return {
+    ...step,
+    ...(file !== undefined && { location: `${side.shownName(file)}${line}` }),
+    ...(step.steps && { steps: step.steps.map((each) => withShownNames(each, side)) }),
+  };
+}
+
+/** The defaults of the upgraded modules that have changed, and that the upgrade's changes depend on. */
+export function changedDefaults(
+  { project, plan }: Pick<Trial, "project" | "plan">,
+  baseline: Baseline,
+  modules: readonly UpgradedModule[],
+): readonly ChangedDefault[] {
+  const changes = plan.changes.filter((each) => each.change.action !== "no-op" && !baseline.has(each));
+  const asked = new Set<string>();
+  const found = new Map<string, ChangedDefault>();
+  for (const change of changes)
+    for (const attribute of changedAttributes(change)) {
+      const { module: instance, resource } = change.address;
+      const question = JSON.stringify([instance.map(({ name }) => name), resource, attribute]);
+      if (asked.has(question)) continue;
+      asked.add(question);
+      for (const unset of decidingVariables(project.root, change, attribute)) {
+        const module = ownerOf(unset, { modules, plan });
+        const changed = module && changedDefault(module, unset.name);
+        if (changed) found.set(`${changed.module} ${changed.variable}`, changed);
+      }
+    }
+  return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, changed]) => changed);
+}
+
+/** Undefined stands for the existence of the object. */
+function changedAttributes({ change: { before, after } }: ResourceInstanceChange): readonly (string | undefined)[] {
+  if (before.kind === "null" || after.kind === "null") return [undefined];
+  const planned = leavesOf(after);
+  const paths = [...differingLeaves(planned, leavesOf(before)).map(({ path }) => path), ...planned.unknown];
+  return [...new Set(paths.map((path) => path.slice(0, path.indexOf("\0"))))];
+}
+
+function changedDefault({ name: module, node, old }: UpgradedModule, name: string): ChangedDefault | undefined {
+  const [variable, earlier] = [node.module.variables.get(name), old?.variables.get(name)];
+  if (old === undefined || variable?.default === undefined || variable.sensitive || earlier?.sensitive) return undefined;
+  const isIdleNewcomer = earlier === undefined && leavesOf(variable.default).known.size === 0;
+  if (isIdleNewcomer || !hasNewDefault(variable, earlier)) return undefined;
+  return { module, variable: name, from: earlier?.default && formatValue(earlier.default), to: formatValue(variable.default) };
+}

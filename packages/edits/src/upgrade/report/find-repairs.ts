@@ -1,0 +1,125 @@
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { formatModule } from "@landform/addrs";
+import { argumentOf, contentOf, isCallSetting, keysOf, occurrencesInConfiguration, sourceFile } from "@landform/analysis";
+import { parseFile } from "@landform/config";
+import { type Diagnostic, quoted, shownDetail, type SourceRange } from "@landform/diagnostics";
+import type { Draft } from "../../files/draft.js";
+import type { MissingDirectory } from "../aside/install-modules.js";
+import type { Side } from "../aside/side.js";
+import { nodesOf } from "../module-tree.js";
+import type { Repair } from "../upgrade.js";
+import type { UpgradedModule } from "../upgraded-modules.js";
+import { likelyName, type Named } from "./likely-name.js";
+
+// The file names of these repairs are those of ranges.
+
+/** What the user's files use of the upgraded modules, but their new releases lack. `draft` has the files that `side` has read. */
+export function interfaceRepairs(modules: readonly UpgradedModule[], side: Side, draft: Draft): readonly Repair[] {
+  return [
+    ...side.modules.missingDirectories.map(goneDirectory),
+    ...modules.flatMap((module) => (module.path.length === 0 ? goneInputs(module, side, draft) : goneArguments(module))),
+    ...goneOutputs(modules, side),
+  ];
+}
+
+export function errorRepairs(diagnostics: readonly Diagnostic[], { sources }: Side): readonly Repair[] {
+  return diagnostics
+    .filter(({ severity }) => severity === "error")
+    .map((error) => {
+      const detail = shownDetail(error, sources);
+      return { kind: "error", text: detail ? `${error.summary}: ${detail}` : error.summary, ...placeOf(error.subject) };
+    });
+}
+
+function placeOf(range: SourceRange | undefined): Pick<Repair, "file" | "line"> {
+  return range ? { file: range.filename, line: range.start.line } : {};
+}
+
+function gone(kind: Repair["kind"], owner: string, old: Named, candidates: readonly Named[]): Repair {
+  const likely = likelyName(old, candidates);
+  const hint = likely === undefined ? "" : ` It is likely ${quoted(likely)} now.`;
+  return { kind, name: old.name, text: `${owner} has no ${kind} ${quoted(old.name)}.${hint}`, ...(likely && { likelyName: likely }) };
+}
+
+type Written = { readonly name: string; readonly nameRange: SourceRange };
+
+function goneVariables({ name: owner, node, old }: UpgradedModule, written: readonly Written[]): readonly Repair[] {
+  const { variables } = node.module;
+  const isUsed = (name: string): boolean => written.some((each) => each.name === name);
+  const candidates = [...variables.values()].filter(({ name }) => !isUsed(name) && !old?.variables.has(name));
+  return written
+    .filter(({ name }) => !variables.has(name))
+    .map(({ name, nameRange }) => ({
+      ...gone("argument", owner, old?.variables.get(name) ?? { name }, candidates),
+      ...placeOf(nameRange),
+    }));
+}
+
+function goneArguments(module: UpgradedModule): readonly Repair[] {
+  const { call, module: declared } = module.node;
+  if (call === undefined) return [];
+  const written = contentOf(call.body).attributes.filter(({ name }) => !isCallSetting(name));
+  const isMissing = (name: string): boolean => !written.some((each) => each.name === name);
+  const required = [...declared.variables.values()].filter((each) => each.default === undefined && isMissing(each.name));
+  return [
+    ...goneVariables(module, written),
+    ...required.map(({ name }): Repair => ({
+      kind: "required",
+      name,
+      text: `${module.name} needs the argument ${quoted(name)}.`,
+      ...placeOf(call.range),
+    })),
+  ];
+}
+
+/**
+ * Terragrunt ignores an input without a variable, so the new default would silently take its place. The inputs of other
+ * included files are meant for many modules, and do not count.
+ */
+function goneInputs(module: UpgradedModule, { root: { unit } }: Side, draft: Draft): readonly Repair[] {
+  const files = new Set([unit?.file, unit?.source.range?.filename].flatMap((file) => file ?? []));
+  const written: Written[] = [];
+  for (const file of files) {
+    const inputs = argumentOf(parseFile(draft.source(file) ?? new Uint8Array(), file).value, "inputs");
+    const objects = inputs?.kind === "call" ? inputs.args : [inputs];
+    written.push(...objects.flatMap(keysOf));
+  }
+  return goneVariables(module, written.filter(({ name }) => module.old?.variables.has(name)));
+}
+
+function goneOutputs(modules: readonly UpgradedModule[], { project }: Side): readonly Repair[] {
+  const byDirectory = new Map(modules.filter(({ path }) => path.length > 0).map((each) => [each.node.module.directory, each]));
+  const callers = nodesOf(project.root).filter(({ children }) =>
+    [...children.values()].some(({ module }) => byDirectory.has(module.directory)),
+  );
+  return callers.flatMap((caller) =>
+    [...project.sources]
+      .filter(([file]) => path.dirname(file) === path.normalize(caller.module.directory) && /\.(?:tf|tofu)(?:\.json)?$/.test(file))
+      .flatMap(([file, text]) =>
+        occurrencesInConfiguration(sourceFile(file, text), caller).flatMap(({ scope, address, role, start }) => {
+          const [module, name] = [byDirectory.get(scope), address.slice("output.".length)];
+          if (!module || role !== "reference" || !address.startsWith("output.")) return [];
+          const { outputs } = module.node.module;
+          // A name that neither release has is left alone: it can only be inside `try`.
+          if (outputs.has(name) || module.old?.outputs.has(name) === false) return [];
+          const candidates = [...outputs.values()].filter((each) => !module.old?.outputs.has(each.name));
+          const line = text.subarray(0, start).filter((byte) => byte === 0x0a).length + 1;
+          return { ...gone("output", module.name, module.old?.outputs.get(name) ?? { name }, candidates), file, line };
+        }),
+      ),
+  );
+}
+
+function goneDirectory({ path: callPath, call, directory }: MissingDirectory): Repair {
+  const siblings = foldersIn(path.dirname(directory)).map((name) => ({ name }));
+  return { ...gone("directory", formatModule(callPath), { name: path.basename(directory) }, siblings), ...placeOf(call.sourceRange) };
+}
+
+function foldersIn(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+  } catch {
+    return [];
+  }
+}

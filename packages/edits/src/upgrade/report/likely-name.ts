@@ -1,0 +1,38 @@
+export interface Named {
+  readonly name: string;
+  readonly description?: string | undefined;
+}
+
+/** Below this, two names have too little in common for a hint. */
+const leastLikeness = 0.35;
+
+/** The one of `candidates` that `gone` has most likely become, judged by the words of names and descriptions. */
+export function likelyName(gone: Named, candidates: readonly Named[]): string | undefined {
+  const [best, second] = candidates
+    .map((candidate) => ({ name: candidate.name, likeness: likenessOf(gone, candidate) }))
+    .sort((a, b) => b.likeness - a.likeness);
+  const standsOut = best !== undefined && best.likeness >= leastLikeness && best.likeness > (second?.likeness ?? 0);
+  return standsOut ? best.name : undefined;
+}
+
+function likenessOf(gone: Named, candidate: Named): number {
+  const [old, other] = [wordsOf(gone.name), wordsOf(candidate.name)];
+  // Names often gain or lose a prefix, as from `iam_role_arn` to `arn`.
+  const isSuffix = gone.name.endsWith(`_${candidate.name}`) || candidate.name.endsWith(`_${gone.name}`);
+  const ofNames = overlap(old, other) + (isSuffix ? 0.25 : 0);
+  if (!gone.description || !candidate.description) return ofNames;
+  return (ofNames + 2 * overlap(wordsOf(gone.description), wordsOf(candidate.description))) / 2;
+}
+
+const fillers: ReadonlySet<string> = new Set(["a", "an", "the", "of", "to", "for", "be", "is", "in", "whether"]);
+
+/** In the singular, more or less. */
+function wordsOf(text: string): ReadonlySet<string> {
+  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  return new Set(words.filter((word) => !fillers.has(word)).map((word) => word.replace(/ies$/, "y").replace(/s$/, "")));
+}
+
+function overlap(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
+  const shared = [...one].filter((word) => other.has(word)).length;
+  return shared === 0 ? 0 : shared / (one.size + other.size - shared);
+}

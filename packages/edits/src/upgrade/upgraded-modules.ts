@@ -1,0 +1,61 @@
+import { existsSync } from "node:fs";
+import { formatModuleSource, type Module as ModulePath } from "@landform/addrs";
+import { loadConfig, type Module, type ModuleNode, nodeConfigFiles } from "@landform/config";
+import { readModuleManifest } from "@landform/installer";
+import type { Side } from "./aside/side.js";
+import { nodeAt } from "./module-tree.js";
+import { dependenciesOfSide } from "./raise/named-dependencies.js";
+import type { Dependency } from "./releases/index.js";
+
+/** A module call or a unit's source that the upgrade is about. */
+export interface UpgradedModule {
+  /** `module.vpc` or `source`. */
+  readonly name: string;
+  /** Empty for a unit's source. */
+  readonly path: ModulePath;
+  readonly node: ModuleNode;
+  /** Undefined if the earlier release is not known. */
+  readonly old: Module | undefined;
+  /** The version of `old`, if it is only known from what is installed. */
+  readonly installedVersion?: string | undefined;
+}
+
+/**
+ * The modules of `after` that are named, or differ from those of `before`. If the files had their versions already, the
+ * earlier release is the one that is still installed.
+ */
+export async function upgradedModules(names: readonly string[], before: Side | undefined, after: Side): Promise<readonly UpgradedModule[]> {
+  const earlier = new Map(before ? dependenciesOfSide(before).map((each) => [each.name, each]) : []);
+  const upgraded: UpgradedModule[] = [];
+  for (const dependency of dependenciesOfSide(after)) {
+    const { kind, name, path, present, address, isIndirect } = dependency;
+    const node = nodeAt(after.project.root, path);
+    if (kind === "provider" || isIndirect || node === undefined) continue;
+    const was = earlier.get(name);
+    const differs = was !== undefined && (was.present !== present || was.address !== address);
+    const old = differs && before ? nodeAt(before.project.root, path)?.module : undefined;
+    if (old !== undefined) upgraded.push({ name, path, node, old });
+    else if (differs || names.includes(name)) upgraded.push({ name, path, node, ...(await installedRelease(dependency, node, after)) });
+  }
+  return upgraded;
+}
+
+async function installedRelease(
+  { kind, path }: Dependency,
+  { call, version }: ModuleNode,
+  side: Side,
+): Promise<Pick<UpgradedModule, "old" | "installedVersion">> {
+  const { root, usual } = side;
+  if (kind === "source") return { old: root.hasOtherSource ? await moduleIn(root.usualDirectory, side) : undefined };
+  const record = (await readModuleManifest(usual.modulesManifest, root.usualDirectory)).value.get(path.join("."));
+  const source = call?.sourceAddress && formatModuleSource(call.sourceAddress);
+  if (record === undefined || (record.source === source && record.version === version)) return { old: undefined };
+  const installedVersion = record.version ?? /[?&]ref=([^&]+)/.exec(record.source)?.[1];
+  return { old: await moduleIn(record.directory, side), installedVersion };
+}
+
+async function moduleIn(directory: string, { project: { dialect } }: Side): Promise<Module | undefined> {
+  if (!existsSync(directory)) return undefined;
+  const { value } = await loadConfig(directory, { dialect, files: nodeConfigFiles, resolveModule: () => undefined });
+  return value.sources.size === 0 ? undefined : value.root.module;
+}
