@@ -52,8 +52,7 @@ const opensState = /^(apply|console|destroy|graph|import|output|plan|query|refre
 function stateAccess([name = "", ...args]: readonly string[], directory: string): StateReach | undefined {
   if (args.some((argument) => /^--?(help|h|all|(backend|cloud)=false)$/.test(argument))) return undefined;
   if (name === "workspace") return args[0] === "new" || args[0] === "select" ? {} : undefined;
-  // Without a name or a revision, `upgrade` only lists releases.
-  if (name === "upgrade") return args.some((argument) => /^(?:[^-=][^=]*(?:=v?\d.*)?$|--?since\b)/.test(argument)) ? {} : undefined;
+  if (name === "upgrade") return triesUpgrade(args) ? {} : undefined;
   const values = flagValues(args);
   if (name !== "init") {
     // A saved plan brings its release with it, and is shown without a backend.
@@ -76,4 +75,10 @@ function flagValues(args: readonly string[]): readonly (readonly [string, string
     const [, flag, value = args[index + 1]] = /^--?(backend-config|var|var-file)(?:=(.*))?$/s.exec(argument) ?? [];
     return flag === undefined || value === undefined ? [] : [[flag, value] as const];
   });
+}
+
+/** Without a name or a revision, `upgrade` only lists releases. */
+function triesUpgrade(args: readonly string[]): boolean {
+  const endsInName = /^[^-]/.test(args.at(-1) ?? "") && !/^--?(?:var|var-file)$/.test(args.at(-2) ?? "");
+  return endsInName || args.some((argument) => /^--?since\b/.test(argument));
 }

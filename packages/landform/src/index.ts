@@ -5,6 +5,7 @@ export type { Diagnostic, Log } from "@landform/diagnostics";
 export type { AdoptedObject, Adoption, Match, OpenCreations } from "@landform/edits/adopt";
 export type { DriftChange, LeftDrift, LeftReason } from "@landform/edits/drift";
 export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releases";
+export type { Upgrade, UpgradeVerdict } from "@landform/edits/upgrade";
 export type { PlanDocument } from "@landform/json-output";
 export type { MarkdownOptions } from "@landform/plan-view/review";
 export type {
@@ -51,6 +52,7 @@ export type { LandformProject, PlanSource, TargetedSettings } from "./api/projec
 export type { LandformRootsPlan, PlannedRoot } from "./api/roots-plan.js";
 export type { TestRunOutcome, TestSettings } from "./api/run-tests.js";
 export type { ProjectState, StateResource } from "./api/state.js";
+export type { UpgradeSettings } from "./api/upgrade.js";
 export type { ProjectWorkspaces } from "./api/workspaces.js";
 
 // Internal names that earlier releases exported.

@@ -51,8 +51,11 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const env = options.env === process.env ? options.env : mergeEnvironments(options.env ?? {}, {});
   const onProgramEnvironment = (changes: Environment): void =>
     void (env === options.env || Object.assign(env, changes));
-  const { modules, locks: givenLocks, providersDirectory } = options.installed ?? {};
-  const dataDirectory = { ...dataDirectoryOf(directory, env), ...(providersDirectory && { providers: providersDirectory }) };
+  const { modules, locks: givenLocks, providersDirectory } = options.aside ?? {};
+  const dataDirectory = {
+    ...dataDirectoryOf(directory, env),
+    ...(providersDirectory && { providers: providersDirectory }),
+  };
   const [listing, manifest, lockFile] = await Promise.all([
     listRoot(options),
     modules ? { value: modules, diagnostics: [] } : readModuleManifest(dataDirectory.modulesManifest, directory),

@@ -41,7 +41,7 @@ export interface ProjectOptions {
   /** Installs modules during loading, instead of using those that `init` installed. */
   readonly installer?: ModuleInstaller;
   /** Replaces the parts of what `init` has selected and installed, to try other releases. */
-  readonly installed?: InstalledAside;
+  readonly aside?: InstalledAside;
   /** The file system to read the configuration from. Defaults to the local disk. Its local modules need no `init`. */
   readonly files?: ConfigFiles;
   /** Reads the local disk for a caller that observes it. Unlike `files`, it changes nothing else. */

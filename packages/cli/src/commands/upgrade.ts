@@ -57,7 +57,10 @@ export const upgrade: Command = {
   },
 };
 
-function misuseOf(names: readonly string[], { write, since }: { readonly write: boolean; readonly since: string | undefined }): string | undefined {
+function misuseOf(
+  names: readonly string[],
+  { write, since }: { readonly write: boolean; readonly since: string | undefined },
+): string | undefined {
   const option = names.find((name) => name.startsWith("-"));
   if (option !== undefined) return `Options go before the names, and ${option} follows one.`;
   if (since === "") return "The option -since needs a Git revision, such as origin/main.";

@@ -1,5 +1,12 @@
 import { commandOf } from "@landform/dialect";
-import { moduleRoot, tryUpgrade, type UpgradeOptions, type UpgradeRoot, type UpgradeVerdict, unitRoot } from "@landform/edits/upgrade";
+import {
+  moduleRoot,
+  tryUpgrade,
+  type UpgradeOptions,
+  type UpgradeRoot,
+  type UpgradeVerdict,
+  unitRoot,
+} from "@landform/edits/upgrade";
 import { formatDocument } from "@landform/json-output";
 import type { CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";

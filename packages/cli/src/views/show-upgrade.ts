@@ -13,7 +13,9 @@ export function upgradeText(upgrade: Upgrade, init: string, style: TextStyle): s
     section(isWritten ? "These edits were made:" : "With -write, these edits are made:", editLines(upgrade)),
     section("Repair these by hand, and run the command again:", upgrade.repairs.flatMap(repairLines)),
     section(
-      upgrade.isCompared ? "The upgrade changes:" : "There is no plan from before the upgrade (see -since), so this is the whole plan:",
+      upgrade.isCompared
+        ? "The upgrade changes:"
+        : "There is no plan from before the upgrade (see -since), so this is the whole plan:",
       changeLines(upgrade.changes),
     ),
     section(
@@ -50,7 +52,10 @@ function editLines({ versionEdits, keptArguments, movedBlocks, files }: Upgrade)
   const others = files.filter((file) => !listed.has(file));
   const movedFile = others.find((file) => /moved\.(?:tf|tofu)$/.test(file)) ?? "moved.tf";
   return [
-    ...versionEdits.map(({ file, line, name, from, to }) => `${file}:${line}  ${name}: ${from === undefined ? "" : `"${from}" -> `}"${to}"`),
+    ...versionEdits.map(
+      ({ file, line, name, from, to }) =>
+        `${file}:${line}  ${name}: ${from === undefined ? "" : `"${from}" -> `}"${to}"`,
+    ),
     ...keptArguments.flatMap(argumentLines),
     ...movedBlocks.map(({ from, to }) => `${movedFile}  moved ${from} -> ${to}`),
     ...others.filter((file) => file !== movedFile).map((file) => `${file}  the new releases are locked`),

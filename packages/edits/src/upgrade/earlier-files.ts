@@ -19,7 +19,9 @@ export async function earlierFiles(
 ): Promise<UnsavedFiles | undefined> {
   try {
     const changes = await gitChanges(directory, revision.includes("..") ? revision : `${revision}...`, env);
-    const files = changes.files.filter((file) => isConfigurationFile(path.basename(file)) || /\.(?:hcl|tfvars)(?:\.json)?$/.test(file));
+    const files = changes.files.filter(
+      (file) => isConfigurationFile(path.basename(file)) || /\.(?:hcl|tfvars)(?:\.json)?$/.test(file),
+    );
     const patterns = files.map((file) => `:(top,literal)${path.relative(changes.top, file).replaceAll(path.sep, "/")}`);
     if (files.length === 0) return new Map();
     const copy = await changes.checkOut(patterns, await mkdtemp(path.join(temporary, "earlier-")));

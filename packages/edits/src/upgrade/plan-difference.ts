@@ -1,5 +1,5 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { withoutMarksDeep, rawEquals } from "@landform/cty";
+import { rawEquals, withoutMarksDeep } from "@landform/cty";
 import {
   type Action,
   differingLeaves,
@@ -51,12 +51,16 @@ export class Baseline {
 
   hasOutput({ name, action, after }: OutputChange): boolean {
     const earlier = this.#outputs.get(name);
-    return earlier?.action === action && rawEquals(withoutMarksDeep(earlier.after).value, withoutMarksDeep(after).value);
+    return (
+      earlier?.action === action && rawEquals(withoutMarksDeep(earlier.after).value, withoutMarksDeep(after).value)
+    );
   }
 
   /** The objects that `plan` destroys or replaces only with the upgrade. One that a module forgets is left to it. */
   newLosses({ changes }: Plan): readonly ResourceInstanceChange[] {
-    return changes.filter((each) => isLoss(each.change.action) && each.change.action !== "forget" && !this.#losses.has(objectName(each)));
+    return changes.filter(
+      (each) => isLoss(each.change.action) && each.change.action !== "forget" && !this.#losses.has(objectName(each)),
+    );
   }
 }
 
@@ -66,7 +70,8 @@ export class Baseline {
  */
 function summaryOf({ address, change: { action, before, after } }: ResourceInstanceChange): string {
   const planned = leavesOf(after);
-  const values = after.kind === "null" ? [] : differingLeaves(planned, leavesOf(before)).map(({ path, text }) => path + text);
+  const values =
+    after.kind === "null" ? [] : differingLeaves(planned, leavesOf(before)).map(({ path, text }) => path + text);
   const unknown = action === "update" ? planned.unknown : [];
   return JSON.stringify([formatAbsResourceInstance(address), action, values.sort(), unknown.toSorted()]);
 }

@@ -38,8 +38,25 @@ export async function planUpgrade(upgrade: UpgradeToPlan, sides: Sides): Promise
   // Only the search for edits plans again. Otherwise one set of providers runs at a time.
   if (verdict !== "at_risk") await side.stopProviders();
   const baseline = verdict === "no_change" ? new Baseline(before && plan) : await baselineOf(before);
-  const first = { draft, candidates: [], moved: [], undecided: [], project, plan, diagnostics, losses: baseline.newLosses(plan) };
-  const kept = await keepObjects(first, { ...upgrade, side, project, plan, baseline, isCompared: baseline.isKnown, signal });
+  const first = {
+    draft,
+    candidates: [],
+    moved: [],
+    undecided: [],
+    project,
+    plan,
+    diagnostics,
+    losses: baseline.newLosses(plan),
+  };
+  const kept = await keepObjects(first, {
+    ...upgrade,
+    side,
+    project,
+    plan,
+    baseline,
+    isCompared: baseline.isKnown,
+    signal,
+  });
   if (signal?.aborted) return void sides.diags.add(operationCanceled);
   sides.report(kept.trial.diagnostics, side);
   return { kind: "planned", baseline, ...kept };

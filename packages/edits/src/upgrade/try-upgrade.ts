@@ -1,6 +1,6 @@
 import path from "node:path";
 import { formatMoveEndpoint } from "@landform/addrs";
-import { type Diagnostic, type SourceLookup } from "@landform/diagnostics";
+import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import { SharedDownloads, withTemporaryDirectory } from "@landform/installer";
 import { hideKeys, operationCanceled } from "@landform/project";
 import { withSlashes } from "@landform/system";
@@ -55,7 +55,10 @@ export function tryUpgrade(root: UpgradeRoot, options: UpgradeOptions): Promise<
   });
 }
 
-async function tryAside({ names, since, write }: UpgradeOptions, sides: Sides): Promise<{ upgrade: Upgrade; draft: Draft } | undefined> {
+async function tryAside(
+  { names, since, write }: UpgradeOptions,
+  sides: Sides,
+): Promise<{ upgrade: Upgrade; draft: Draft } | undefined> {
   const { root, temporary } = sides.options;
   const earlier = since === undefined ? undefined : await earlierFiles(since, root, temporary, sides.diags);
   const raised = sides.diags.hasErrors ? undefined : await raiseVersions(names, sides);
@@ -67,16 +70,24 @@ async function tryAside({ names, since, write }: UpgradeOptions, sides: Sides): 
   const repairs = repairsBeforePlan(raised, modules);
   const hasNewProvider = releases.some(({ kind }) => kind === "provider");
   const planned: PlannedUpgrade | undefined =
-    repairs.length > 0 ? { kind: "unplanned", repairs } : await planUpgrade({ ...raised, before, modules, hasNewProvider }, sides);
+    repairs.length > 0
+      ? { kind: "unplanned", repairs }
+      : await planUpgrade({ ...raised, before, modules, hasNewProvider }, sides);
   if (planned === undefined) return undefined;
 
   const { draft } = planned.kind === "planned" ? planned.trial : raised;
   const relative = (file: string): string => withSlashes(path.relative(root.directory, file));
   const files = draft.changes().map((change) => change.path);
-  const outcome = planned.kind === "planned" ? await plannedOutcome(planned, modules, after, relative) : unplannedOutcome(planned.repairs, after);
+  const outcome =
+    planned.kind === "planned"
+      ? await plannedOutcome(planned, modules, after, relative)
+      : unplannedOutcome(planned.repairs, after);
   // Files that have the new versions can be merged as they are, and then would not get the plan that has these edits.
-  const isInFiles = since !== undefined || !raised.isRaised || modules.some((each) => each.installedVersion !== undefined);
-  const hasEdits = [raised.listed, selections, outcome.keptArguments, outcome.movedBlocks].some(({ length }) => length > 0);
+  const isInFiles =
+    since !== undefined || !raised.isRaised || modules.some((each) => each.installedVersion !== undefined);
+  const hasEdits = [raised.listed, selections, outcome.keptArguments, outcome.movedBlocks].some(
+    ({ length }) => length > 0,
+  );
   const upgrade: Upgrade = {
     ...outcome,
     verdict: isInFiles && hasEdits && !write ? "needs_edits" : outcome.verdict,
@@ -90,7 +101,10 @@ async function tryAside({ names, since, write }: UpgradeOptions, sides: Sides): 
 }
 
 /** The loader's errors follow from the others, if there are any. */
-function repairsBeforePlan({ after, draft, repairs }: RaisedVersions, modules: readonly UpgradedModule[]): readonly Repair[] {
+function repairsBeforePlan(
+  { after, draft, repairs }: RaisedVersions,
+  modules: readonly UpgradedModule[],
+): readonly Repair[] {
   const found = [...repairs, ...interfaceRepairs(modules, after, draft)];
   return found.length > 0 ? found : errorRepairs(after.project.loadErrors, after);
 }
@@ -100,8 +114,16 @@ type Outcome = Omit<Upgrade, "releases" | "versionEdits" | "files" | "otherReade
 function unplannedOutcome(repairs: readonly Repair[], side: Side): Outcome {
   const placed = repairs.map((each) => (each.file === undefined ? each : { ...each, file: side.shownName(each.file) }));
   const different = [...new Map(placed.map((each) => [JSON.stringify(each), each])).values()];
-  const byPlace = (a: Repair, b: Repair): number => (a.file ?? "").localeCompare(b.file ?? "", "en") || (a.line ?? 0) - (b.line ?? 0);
-  const nothing = { keptArguments: [], movedBlocks: [], undecidedMoves: [], changes: [], pendingChanges: [], changedDefaults: [] };
+  const byPlace = (a: Repair, b: Repair): number =>
+    (a.file ?? "").localeCompare(b.file ?? "", "en") || (a.line ?? 0) - (b.line ?? 0);
+  const nothing = {
+    keptArguments: [],
+    movedBlocks: [],
+    undecidedMoves: [],
+    changes: [],
+    pendingChanges: [],
+    changedDefaults: [],
+  };
   return { ...nothing, verdict: "needs_edits", repairs: different.sort(byPlace), isCompared: false };
 }
 

@@ -24,7 +24,11 @@ export interface UpgradedModule {
  * The modules of `after` that are named, or differ from those of `before`. If the files had their versions already, the
  * earlier release is the one that is still installed.
  */
-export async function upgradedModules(names: readonly string[], before: Side | undefined, after: Side): Promise<readonly UpgradedModule[]> {
+export async function upgradedModules(
+  names: readonly string[],
+  before: Side | undefined,
+  after: Side,
+): Promise<readonly UpgradedModule[]> {
   const earlier = new Map(before ? dependenciesOfSide(before).map((each) => [each.name, each]) : []);
   const upgraded: UpgradedModule[] = [];
   for (const dependency of dependenciesOfSide(after)) {
@@ -35,7 +39,8 @@ export async function upgradedModules(names: readonly string[], before: Side | u
     const differs = was !== undefined && (was.present !== present || was.address !== address);
     const old = differs && before ? nodeAt(before.project.root, path)?.module : undefined;
     if (old !== undefined) upgraded.push({ name, path, node, old });
-    else if (differs || names.includes(name)) upgraded.push({ name, path, node, ...(await installedRelease(dependency, node, after)) });
+    else if (differs || names.includes(name))
+      upgraded.push({ name, path, node, ...(await installedRelease(dependency, node, after)) });
   }
   return upgraded;
 }

@@ -120,7 +120,7 @@ const typeRules: Readonly<Record<OptionDeclaration["type"], Rule>> = {
 const table: readonly (readonly [names: readonly string[], Rule])[] = [
   ...optionDeclarations.map(({ name, type }) => [[name], typeRules[type]] as const),
   [["force", "create", "write", "upgrade", "readOnlyLockFile", "withDependencies", "withDependents"], boolean],
-  [["workspace", "testDirectory", "changedSince"], string],
+  [["workspace", "testDirectory", "changedSince", "since"], string],
   [
     ["rootParallelism"],
     { expected: "a number, at least 1", accepts: (value) => typeof value === "number" && value >= 1 },

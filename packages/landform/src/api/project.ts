@@ -2,6 +2,7 @@ import { parseAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { Adoption } from "@landform/edits/adopt";
 import type { AvailableUpgrade } from "@landform/edits/releases";
+import type { Upgrade } from "@landform/edits/upgrade";
 import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
 import { type AdoptSettings, adopt, adoptKeys } from "./adopt.js";
 import { type DriftOutcome, type DriftSettings, driftKeys, projectDrift } from "./drift.js";
@@ -28,6 +29,7 @@ import {
 import { runTests, type TestRunOutcome, type TestSettings } from "./run-tests.js";
 import type { Runner } from "./runner.js";
 import { ProjectState, parsed, readState } from "./state.js";
+import { type UpgradeSettings, upgradeProject } from "./upgrade.js";
 import { ProjectWorkspaces } from "./workspaces.js";
 
 /** A plan, the path of a saved plan relative to the working directory, or the content of a saved plan. */
@@ -152,6 +154,15 @@ export class LandformProject {
   adopt(types: readonly string[], options: AdoptSettings = {}): Promise<Adoption> {
     const keys = [...callKeys, "variables", "variableFiles", "parallelism", ...adoptKeys];
     return this.#runner.queue(options, keys, (call) => adopt(this.#runner, call, types, options));
+  }
+
+  /**
+   * Try newer releases of modules and providers, as `landform upgrade NAME...` does. Each name is that of a module call or a
+   * provider, with `=VERSION` unless the newest release is meant. The state is only read.
+   */
+  upgrade(names: readonly string[], options: UpgradeSettings = {}): Promise<Upgrade> {
+    const keys = [...evaluateKeys.filter((key) => key !== "limits"), "write", "since"];
+    return this.#runner.queue(options, keys, (call) => upgradeProject(this.#runner, call, names, options));
   }
 
   /** The root module's outputs in the stored state. */

@@ -103,7 +103,9 @@ async function setUpBackend(unit: Unit, prepared: PreparedUnit, diags: Diagnosti
   const usual = dataDirectoryOf(unit.source.workingDirectory, env);
   const hasInitHooks = hasHooks(settings, "before", "init") || hasHooks(settings, "after", "init");
   if (hasInitHooks && !existsSync(usual.path))
-    return [rootError("Unit is not initialized", "The unit has hooks for init, which may choose its state. Run init first.")];
+    return [
+      rootError("Unit is not initialized", "The unit has hooks for init, which may choose its state. Run init first."),
+    ];
   const current = await withCurrentWorkspace({ ...options, env: mergeEnvironments(env, {}) });
   const { value: project } = await openProject({ ...current, readOnlyBackend: true });
   // The caller reports those, when it loads the configuration.

@@ -1,10 +1,16 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { formatModuleSource } from "@landform/addrs";
-import type { ModuleCall } from "@landform/config";
+import type { ModuleCall, ResolveModule } from "@landform/config";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import { type ModuleInstaller, type ModuleManifest, type ModuleRecord } from "@landform/installer";
-import { type ModuleInstallOptions, openModuleInstaller, openProject, type Project, type ProjectOptions } from "@landform/project";
+import type { ModuleManifest, ModuleRecord } from "@landform/installer";
+import {
+  type ModuleInstallOptions,
+  openModuleInstaller,
+  openProject,
+  type Project,
+  type ProjectOptions,
+} from "@landform/project";
 
 export interface InstalledModules {
   /** Partial if it has `loadErrors`. */
@@ -27,11 +33,10 @@ export async function installModules(
   options: ProjectOptions,
   { folder, downloads, signal }: Pick<ModuleInstallOptions, "downloads" | "signal"> & { readonly folder: string },
 ): Promise<InstalledModules> {
-  const { installed: _, ...root } = options;
-  const installer = await openModuleInstaller({ ...root, folder, downloads, signal, mayFetch: true });
+  const installer = await openModuleInstaller({ ...options, folder, downloads, signal, mayFetch: true });
   const fetchErrors: Diagnostic[] = [];
   const missingDirectories: MissingDirectory[] = [];
-  const resolveModule: ModuleInstaller["resolveModule"] = async (request, diags) => {
+  const resolveModule: ResolveModule = async (request, diags) => {
     const own = new DiagnosticList();
     const resolved = await installer.resolveModule(request, own);
     own.addTo(diags);
@@ -40,7 +45,8 @@ export async function installModules(
     const isFetched = ({ key, source: recorded }: ModuleRecord): boolean =>
       key === request.path.join(".") && recorded === formatModuleSource(source);
     const record = installer.records.find(isFetched);
-    if (record && !existsSync(record.directory)) missingDirectories.push({ ...request, directory: path.resolve(record.directory) });
+    if (record && !existsSync(record.directory))
+      missingDirectories.push({ ...request, directory: path.resolve(record.directory) });
     else fetchErrors.push(...own.items);
     return undefined;
   };

@@ -2,7 +2,14 @@ import { mkdtemp, realpath } from "node:fs/promises";
 import path from "node:path";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
-import { type DataDirectory, dataDirectoryOf, type LockFile, lockFileName, parseLockFile, type SharedDownloads } from "@landform/installer";
+import {
+  type DataDirectory,
+  dataDirectoryOf,
+  type LockFile,
+  lockFileName,
+  parseLockFile,
+  type SharedDownloads,
+} from "@landform/installer";
 import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
 import { PlanWatch, type UnsavedFiles, WatchedDisk, type WatchedPlan } from "@landform/project/watch";
 import { decodeText, mergeEnvironments, withSlashes } from "@landform/system";
@@ -80,7 +87,7 @@ export class Side {
       workspace: await currentWorkspace(env, directory),
       readOnlyBackend: true,
       disk: new WatchedDisk(undefined, asRead(files, root, aside, aside.has(directory))).files,
-      installed: { providersDirectory: aside.providers, ...(locks && { locks }) },
+      aside: { providersDirectory: aside.providers, ...(locks && { locks }) },
     };
     const folder = aside.pathOf(path.dirname(dataDirectoryOf(root.usualDirectory, env).modulesManifest));
     const modules = await installModules(project, { ...options, folder });
@@ -107,7 +114,8 @@ export class Side {
     const position = { line: 1, column: 1, byte: 0 };
     const whole = path.resolve(this.#project.directory ?? ".", file);
     const origin = this.root.originOf({ filename: whole, start: position, end: position });
-    if (origin && !origin.isGenerated) return withSlashes(path.relative(this.#options.root.directory, origin.range.filename));
+    if (origin && !origin.isGenerated)
+      return withSlashes(path.relative(this.#options.root.directory, origin.range.filename));
     const name = withSlashes(path.relative(this.root.usualDirectory, this.aside.realOf(whole)));
     return this.root.unit ? `(source)/${name}` : name;
   }
@@ -122,9 +130,11 @@ export class Side {
     if (isMirrored && !this.#isMirrored) await aside.mirror([root.usualDirectory, path.dirname(usual.modulesManifest)]);
     this.#isMirrored = isMirrored;
     const place = isMirrored ? aside.pathOf : (file: string) => file;
-    const records = [...this.modules.records].map(([key, each]) => [key, { ...each, directory: place(each.directory) }] as const);
+    const records = [...this.modules.records].map(
+      ([key, each]) => [key, { ...each, directory: place(each.directory) }] as const,
+    );
     const installed = { modules: new Map(records), locks, providersDirectory: aside.providers };
-    this.#project = { ...root.options, directory: place(root.options.directory), installed };
+    this.#project = { ...root.options, directory: place(root.options.directory), aside: installed };
     return locks;
   }
 
@@ -188,5 +198,9 @@ function withInputs(options: ProjectOptions, inputs: ReadonlyMap<string, Value>)
   const env = Object.fromEntries(texts.map(([name, text]) => [`TF_VAR_${name}`, text]));
   const nulls = texts.flatMap(([name, text]) => (text === undefined ? `${name} = null\n` : []));
   const file = { kind: "file", path: "inputs.tfvars", content: Buffer.from(nulls.join("")) } as const;
-  return { ...options, env: mergeEnvironments(options.env ?? {}, env), variables: [file, ...(options.variables ?? [])] };
+  return {
+    ...options,
+    env: mergeEnvironments(options.env ?? {}, env),
+    variables: [file, ...(options.variables ?? [])],
+  };
 }

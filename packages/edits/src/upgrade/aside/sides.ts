@@ -1,6 +1,6 @@
+import path from "node:path";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import type { UnsavedFiles } from "@landform/project/watch";
-import path from "node:path";
 import { withSlashes } from "@landform/system";
 import { Side, type SideOptions } from "./side.js";
 
@@ -33,7 +33,10 @@ export class Sides {
     return undefined;
   }
 
-  report(diagnostics: readonly Diagnostic[], side: Pick<Side, "shownName"> & { readonly sources: SourceLookup | undefined }): void {
+  report(
+    diagnostics: readonly Diagnostic[],
+    side: Pick<Side, "shownName"> & { readonly sources: SourceLookup | undefined },
+  ): void {
     const shown = ({ filename: file, start, end }: SourceRange): SourceRange => {
       const filename = side.shownName(file);
       this.#files.set(filename, { file, sources: side.sources });

@@ -6,7 +6,11 @@ import type { Draft } from "../../files/draft.js";
 import type { Candidate } from "./candidates.js";
 
 /** The ranges of `candidates` refer to `draft`. Undefined if a place cannot be edited. */
-export function addArguments(draft: Draft, candidates: readonly Candidate[], unitFile: string | undefined): Draft | undefined {
+export function addArguments(
+  draft: Draft,
+  candidates: readonly Candidate[],
+  unitFile: string | undefined,
+): Draft | undefined {
   const edits: TextEdit[] = [];
   for (const own of groupBy(candidates, ({ header }) => header && `${header.filename} ${header.start.byte}`).values()) {
     const header = own[0]?.header;
@@ -34,13 +38,20 @@ function intoBlock(block: Block, lines: readonly string[]): TextEdit {
   return { ...edit, text: `${before}\n${indented(lines, indentation)}${after}` };
 }
 
-function intoInputs(filename: string, source: Uint8Array, inputs: Expression | undefined, lines: readonly string[]): readonly TextEdit[] {
+function intoInputs(
+  filename: string,
+  source: Uint8Array,
+  inputs: Expression | undefined,
+  lines: readonly string[],
+): readonly TextEdit[] {
   const insert = (at: number, text: string): TextEdit => ({ filename, start: at, end: at, text });
   const object = `{\n${indented(lines, "  ")}\n}`;
-  if (inputs === undefined) return [insert(source.length, `${source.at(-1) === 0x0a ? "" : "\n"}\ninputs = ${object}\n`)];
+  if (inputs === undefined)
+    return [insert(source.length, `${source.at(-1) === 0x0a ? "" : "\n"}\ninputs = ${object}\n`)];
   const { start, end } = inputs.range;
   const lineStart = source.lastIndexOf(0x0a, end.byte - 1) + 1;
-  const closesAlone = inputs.kind === "object" && Buffer.from(source.subarray(lineStart, end.byte)).toString().trim() === "}";
+  const closesAlone =
+    inputs.kind === "object" && Buffer.from(source.subarray(lineStart, end.byte)).toString().trim() === "}";
   if (closesAlone) return [insert(lineStart, `\n${indented(lines, "  ")}\n`)];
   return [insert(start.byte, "merge("), insert(end.byte, `, ${object})`)];
 }

@@ -46,14 +46,22 @@ export interface CandidateSource {
 }
 
 /** The arguments that may prevent `losses`, the likeliest first. */
-export function candidatesFor(losses: readonly ResourceInstanceChange[], source: CandidateSource): readonly Candidate[] {
+export function candidatesFor(
+  losses: readonly ResourceInstanceChange[],
+  source: CandidateSource,
+): readonly Candidate[] {
   const all = losses.flatMap((loss) => {
     if (loss.change.action === "delete")
-      return decidingVariables(source.project.root, loss).flatMap((variable) => ofVariable(variable, undefined, source));
+      return decidingVariables(source.project.root, loss).flatMap((variable) =>
+        ofVariable(variable, undefined, source),
+      );
     return loss.requiredReplace.flatMap((forcing) => {
       const stored = storedAt(loss, forcing);
       const variables = decidingVariables(source.project.root, loss, attributeOf(forcing));
-      return [...variables.flatMap((variable) => ofVariable(variable, stored, source)), ...ofResource(loss, forcing, source)];
+      return [
+        ...variables.flatMap((variable) => ofVariable(variable, stored, source)),
+        ...ofResource(loss, forcing, source),
+      ];
     });
   });
   const different = [...new Map(all.toReversed().map((each) => [keyOf(each), each])).values()].reverse();
@@ -109,7 +117,10 @@ function ofVariable(unset: UnsetVariable, stored: Value | undefined, source: Can
 /** For a provider's changed default: the stored value of an argument that the user's own block leaves out. */
 function ofResource(loss: ResourceInstanceChange, forcing: Path, source: CandidateSource): readonly Candidate[] {
   const { module, resource } = loss.address;
-  const node = nodeAt(source.project.root, module.map(({ name }) => name));
+  const node = nodeAt(
+    source.project.root,
+    module.map(({ name }) => name),
+  );
   const config = node && resourceIn(node, `${resource.type}.${resource.name}`);
   const [name, value] = [attributeOf(forcing), storedAt(loss, forcing.slice(0, 1))];
   const header = config && editable(config.range, source.side);

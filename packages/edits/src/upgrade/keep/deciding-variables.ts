@@ -22,17 +22,25 @@ interface Use {
  * The unset variables that may decide an attribute of an object, nearest first. Without `attribute`, those that may decide
  * whether it exists. Unlike `why`, this follows the branches that are not taken, since a kept value is often in one of them.
  */
-export function decidingVariables(root: ModuleNode, { address }: ResourceInstanceChange, attribute?: string): readonly UnsetVariable[] {
+export function decidingVariables(
+  root: ModuleNode,
+  { address }: ResourceInstanceChange,
+  attribute?: string,
+): readonly UnsetVariable[] {
   const path = address.module.map(({ name }) => name);
   const node = nodeAt(root, path);
   const { mode, type, name } = address.resource;
   const block = node && resourceIn(node, mode === "data" ? `data.${type}.${name}` : `${type}.${name}`);
-  const own = node && block ? (attribute === undefined ? repetitionOf(node, block) : attributeUses(node, block, attribute)) : [];
-  const outer = attribute !== undefined ? [] : path.flatMap((_, depth) => {
-    const caller = nodeAt(root, path.slice(0, depth));
-    const call = caller?.module.moduleCalls.get(path[depth] ?? "");
-    return caller && call ? repetitionOf(caller, call) : [];
-  });
+  const own =
+    node && block ? (attribute === undefined ? repetitionOf(node, block) : attributeUses(node, block, attribute)) : [];
+  const outer =
+    attribute !== undefined
+      ? []
+      : path.flatMap((_, depth) => {
+          const caller = nodeAt(root, path.slice(0, depth));
+          const call = caller?.module.moduleCalls.get(path[depth] ?? "");
+          return caller && call ? repetitionOf(caller, call) : [];
+        });
   return follow(root, [...own, ...outer]);
 }
 
@@ -71,7 +79,9 @@ function usesBehind(root: ModuleNode, { node, block }: Use, traversal: Traversal
       return block ? repetitionOf(node, block) : [];
     case "module": {
       const child = node.children.get(first);
-      const outputs = [...(child?.module.outputs.values() ?? [])].filter(({ name }) => second === "" || name === second);
+      const outputs = [...(child?.module.outputs.values() ?? [])].filter(
+        ({ name }) => second === "" || name === second,
+      );
       return child ? outputs.map(({ expression }) => ({ node: child, expression })) : [];
     }
     case "data": {
@@ -101,7 +111,10 @@ function repetitionOf(node: ModuleNode, block: ResourceConfig | ModuleCall): rea
 
 function attributeUses(node: ModuleNode, block: ResourceConfig, name: string): readonly Use[] {
   const nested = contentOf(block.body).blocks.filter((each) => nestedType(each) === name);
-  return [{ node, block, expression: argumentOf(block.body, name) }, ...nested.flatMap(({ body }) => usesIn(node, block, body))];
+  return [
+    { node, block, expression: argumentOf(block.body, name) },
+    ...nested.flatMap(({ body }) => usesIn(node, block, body)),
+  ];
 }
 
 function usesIn(node: ModuleNode, block: ResourceConfig, body: Body): readonly Use[] {

@@ -29,7 +29,8 @@ export async function keepObjects(first: Trial, setting: Setting): Promise<KeptO
 async function improve(start: Trial, setting: Setting): Promise<Trial> {
   let best = start;
   const open = (): readonly Candidate[] => {
-    const isSet = ({ block, name }: Candidate): boolean => best.candidates.some((each) => each.block === block && each.name === name);
+    const isSet = ({ block, name }: Candidate): boolean =>
+      best.candidates.some((each) => each.block === block && each.name === name);
     return candidatesFor(best.losses, setting).filter((each) => !isSet(each));
   };
   const attempt = async (added: readonly Candidate[]): Promise<void> => {
@@ -52,7 +53,10 @@ async function withoutNeedless(found: Trial, setting: Setting): Promise<KeptObje
   let trial = found;
   const keeps = new Map<Candidate, readonly string[]>();
   for (const candidate of found.candidates.toReversed()) {
-    const without = await tryArguments(trial.candidates.filter((each) => each !== candidate), setting);
+    const without = await tryArguments(
+      trial.candidates.filter((each) => each !== candidate),
+      setting,
+    );
     if (without !== undefined && !losesOthers(without, trial)) trial = without;
     else {
       const lost = new Set(trial.losses.map(objectName));

@@ -35,7 +35,10 @@ export interface TrialSetting {
 }
 
 /** Plan with these arguments, and with the `moved` blocks that then fit. Undefined if the plan fails. */
-export async function tryArguments(candidates: readonly Candidate[], setting: TrialSetting): Promise<Trial | undefined> {
+export async function tryArguments(
+  candidates: readonly Candidate[],
+  setting: TrialSetting,
+): Promise<Trial | undefined> {
   const draft = addArguments(setting.draft, candidates, setting.side.root.unit?.file);
   const trial = draft && (await planTrial({ draft, candidates, moved: [], undecided: [] }, setting));
   return trial && withMoves(trial, setting);
@@ -54,7 +57,9 @@ async function planTrial(
 export async function withMoves(trial: Trial, setting: TrialSetting): Promise<Trial> {
   const found = mayHaveMoves(trial) ? await searchMoves(trial, setting) : undefined;
   if (found === undefined) return trial;
-  const [moved, undecided] = [found.blocks, found.undecided].map((blocks) => blocks.filter(isOfUpgrade(trial, setting)));
+  const [moved, undecided] = [found.blocks, found.undecided].map((blocks) =>
+    blocks.filter(isOfUpgrade(trial, setting)),
+  );
   const unmoved = { ...trial, undecided: undecided ?? [] };
   if (!moved?.length) return unmoved;
   const draft = trial.draft.append(setting.side.root.movedFile(trial.project), movedBlocksText(moved));
@@ -63,7 +68,9 @@ export async function withMoves(trial: Trial, setting: TrialSetting): Promise<Tr
 }
 
 function mayHaveMoves({ plan, losses }: Trial): boolean {
-  const types = new Set(plan.changes.flatMap(({ address, change }) => (change.action === "create" ? address.resource.type : [])));
+  const types = new Set(
+    plan.changes.flatMap(({ address, change }) => (change.action === "create" ? address.resource.type : [])),
+  );
   return losses.some(({ address }) => types.has(address.resource.type));
 }
 
@@ -81,11 +88,14 @@ async function searchMoves({ project, plan }: Trial, { signal }: TrialSetting): 
 
 /** A renaming of the user's own is left to `moves`. */
 function isOfUpgrade({ losses }: Trial, { modules }: TrialSetting): (block: MovedBlocks[number]) => boolean {
-  const isInside = (address: string, outer: string): boolean => address === outer || /^[.[]/.test(address.startsWith(outer) ? address.slice(outer.length) : "");
+  const isInside = (address: string, outer: string): boolean =>
+    address === outer || /^[.[]/.test(address.startsWith(outer) ? address.slice(outer.length) : "");
   const inModules = losses.filter(({ address }) =>
     modules.some(({ path }) => path.every((name, depth) => address.module[depth]?.name === name)),
   );
-  const addresses = inModules.flatMap(({ address, previousAddress }) => [address, previousAddress].map(formatAbsResourceInstance));
+  const addresses = inModules.flatMap(({ address, previousAddress }) =>
+    [address, previousAddress].map(formatAbsResourceInstance),
+  );
   return ({ from }) => addresses.some((address) => isInside(address, formatMoveEndpoint(from)));
 }
 
@@ -105,5 +115,9 @@ export function losesOthers(trial: Trial, than: Trial): boolean {
 /** An object may need several arguments, so fewer reasons for its replacement are progress too. */
 function distanceOf({ losses }: Trial): readonly number[] {
   const destroyed = losses.filter(({ change }) => change.action === "delete");
-  return [losses.length, destroyed.length, losses.reduce((sum, { requiredReplace }) => sum + requiredReplace.length, 0)];
+  return [
+    losses.length,
+    destroyed.length,
+    losses.reduce((sum, { requiredReplace }) => sum + requiredReplace.length, 0),
+  ];
 }

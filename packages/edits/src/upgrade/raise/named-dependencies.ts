@@ -3,7 +3,7 @@ import type { ModuleNode } from "@landform/config";
 import { abridge, type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import type { Side } from "../aside/side.js";
-import { type Dependency, dependenciesOf, type Releases, type Unlisted, sourceDependency } from "../releases/index.js";
+import { type Dependency, dependenciesOf, type Releases, sourceDependency, type Unlisted } from "../releases/index.js";
 
 /** A module, a unit's source or a provider that the user has named. */
 export interface Wanted {
@@ -34,7 +34,9 @@ export function namedDependencies(names: readonly string[], side: Side, diags: D
     const [dependency, other] = fits;
     if (dependency === undefined) diags.add(unknownName(name, all, side.project.root));
     else if (other !== undefined)
-      diags.add(invalidName(`${quoted(name)} can mean ${fits.map((each) => each.name).join(" or ")}. Give the full name.`));
+      diags.add(
+        invalidName(`${quoted(name)} can mean ${fits.map((each) => each.name).join(" or ")}. Give the full name.`),
+      );
     else if (dependency.isIndirect)
       diags.add(invalidName(`${name} is called by a downloaded module, which decides its version. Upgrade that one.`));
     else if (version === "") diags.add(invalidName(`${quoted(argument)} has no version after "=".`));
@@ -67,7 +69,11 @@ function invalidName(detail: string): Diagnostic {
 }
 
 /** The releases, or undefined after an error. */
-export function listedOrReport({ name }: Dependency, found: Releases | Unlisted, diags: DiagnosticSink): Releases | undefined {
+export function listedOrReport(
+  { name }: Dependency,
+  found: Releases | Unlisted,
+  diags: DiagnosticSink,
+): Releases | undefined {
   if (!("reason" in found)) return found;
   const detail = `${found.place} did not list the releases of ${name}: ${found.reason.trim().replace(/\.$/, "")}.`;
   diags.add({ severity: "error", summary: "Failed to list releases", detail });
@@ -77,5 +83,9 @@ export function listedOrReport({ name }: Dependency, found: Releases | Unlisted,
 export function noSuchRelease({ dependency, version }: Wanted, { all }: Releases): Diagnostic {
   const newest = all.findLast((each) => each.version.prerelease === "");
   const hint = newest === undefined ? "" : ` The newest is ${newest.name}.`;
-  return { severity: "error", summary: "No such release", detail: `${dependency.name} has no release ${quoted(version ?? "")}.${hint}` };
+  return {
+    severity: "error",
+    summary: "No such release",
+    detail: `${dependency.name} has no release ${quoted(version ?? "")}.${hint}`,
+  };
 }

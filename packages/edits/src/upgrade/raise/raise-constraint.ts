@@ -28,7 +28,12 @@ export function allows(text: string, version: Version): boolean {
   return constraints !== undefined && satisfies(version, constraints);
 }
 
-function raisedCondition(operator: string, bound: Version, target: Version, leaving: Version | undefined): [string, string] {
+function raisedCondition(
+  operator: string,
+  bound: Version,
+  target: Version,
+  leaving: Version | undefined,
+): [string, string] {
   if (operator === "<") return [operator, nextBound(bound, target)];
   if (operator !== "~>" && !operator.startsWith(">")) return [operator, formatVersion(target)];
   const digits = target.segments.slice(0, bound.written);
@@ -46,7 +51,10 @@ function raisedCondition(operator: string, bound: Version, target: Version, leav
 
 /** The first version after `target` that is as round as `bound`. */
 function nextBound(bound: Version, target: Version): string {
-  const place = Math.max(0, bound.segments.findLastIndex((digit) => digit !== 0));
+  const place = Math.max(
+    0,
+    bound.segments.findLastIndex((digit) => digit !== 0),
+  );
   const digitAt = (at: number): number => (at > place ? 0 : (target.segments[at] ?? 0) + (at === place ? 1 : 0));
   return Array.from({ length: bound.written }, (_, at) => digitAt(at)).join(".");
 }

@@ -16,7 +16,13 @@ const commitId = /^[0-9a-f]{7,64}$/i;
 const plainRef = /^\w[\w./+@-]*$/;
 
 /** The edits that give a module call or a unit's source the wanted release. `draft` has the files that `side` has read. */
-export function raiseModule(wanted: Wanted, releases: Releases, side: Side, draft: Draft, diags: DiagnosticSink): Raised {
+export function raiseModule(
+  wanted: Wanted,
+  releases: Releases,
+  side: Side,
+  draft: Draft,
+  diags: DiagnosticSink,
+): Raised {
   const { dependency, version } = wanted;
   const target = version === undefined ? standingOf(dependency, releases).newest : releaseNamed(version, releases);
   if (dependency.origin.kind === "git") {
@@ -44,12 +50,19 @@ function constraintFor(text: string, { version }: Release, { all, present }: Rel
 }
 
 /** Undefined if the `ref` stays, and after errors. */
-function refFor(wanted: Wanted, target: Release | undefined, releases: Releases, diags: DiagnosticSink): string | undefined {
+function refFor(
+  wanted: Wanted,
+  target: Release | undefined,
+  releases: Releases,
+  diags: DiagnosticSink,
+): string | undefined {
   const { name, present = "" } = wanted.dependency;
   if (target !== undefined) {
     if (isSameRelease(target, releases.present)) return undefined;
     const isCommit = commitId.test(present) && releases.present?.commit?.startsWith(present.toLowerCase()) === true;
-    return isCommit ? target.commit?.slice(0, present.length) : (/^(?:refs\/)?tags\//.exec(present)?.[0] ?? "") + target.name;
+    return isCommit
+      ? target.commit?.slice(0, present.length)
+      : (/^(?:refs\/)?tags\//.exec(present)?.[0] ?? "") + target.name;
   }
   const { version } = wanted;
   if (version === undefined) {

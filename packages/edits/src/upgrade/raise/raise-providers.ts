@@ -3,7 +3,14 @@ import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
 import type { Selection } from "../aside/install-providers.js";
 import type { Side } from "../aside/side.js";
-import { type Constraint, type Dependency, obstaclesTo, type Release, type ReleaseFinder, type Releases } from "../releases/index.js";
+import {
+  type Constraint,
+  type Dependency,
+  obstaclesTo,
+  type Release,
+  type ReleaseFinder,
+  type Releases,
+} from "../releases/index.js";
 import { isSameRelease, releaseNamed } from "./choose-release.js";
 import { dependenciesOfSide, listedOrReport, noSuchRelease, type Wanted } from "./named-dependencies.js";
 import { raiseConstraint } from "./raise-constraint.js";
@@ -22,7 +29,11 @@ interface Raising {
 }
 
 /** Choose releases for the providers that are `named`, and for those whose locked one the new modules do not accept. */
-export async function raiseProviders(named: readonly Wanted[], raising: Raising, diags: DiagnosticSink): Promise<RaisedProviders> {
+export async function raiseProviders(
+  named: readonly Wanted[],
+  raising: Raising,
+  diags: DiagnosticSink,
+): Promise<RaisedProviders> {
   const { side, finder } = raising;
   const parts: Raised[] = [];
   const selections: Selection[] = [];
@@ -33,7 +44,9 @@ export async function raiseProviders(named: readonly Wanted[], raising: Raising,
     const releases = listedOrReport(dependency, await finder.releasesOf(dependency, side.project), diags);
     // A provider that is part of this program has none, if the mirror lacks it.
     if (releases === undefined || (releases.all.length === 0 && wanted?.version === undefined)) continue;
-    const choice = wanted ? chooseNamed({ ...wanted, dependency }, releases, diags) : chooseNeeded(dependency, releases);
+    const choice = wanted
+      ? chooseNamed({ ...wanted, dependency }, releases, diags)
+      : chooseNeeded(dependency, releases);
     if (choice === undefined) continue;
     const obstacles = obstaclesTo(choice, dependency, undefined);
     const fixed = obstacles.filter(isDownloaded);
@@ -97,7 +110,12 @@ function heldBack({ name }: Dependency, release: Release, { text, download, rang
   return byHand(range, `${download} requires ${name} ${quoted(text)}, which rules out ${release.name}. ${advice}`);
 }
 
-function raiseOwn({ name }: Dependency, { version }: Release, { text, range }: Constraint, { side, draft }: Raising): Raised {
+function raiseOwn(
+  { name }: Dependency,
+  { version }: Release,
+  { text, range }: Constraint,
+  { side, draft }: Raising,
+): Raised {
   const written = side.root.originOf(range)?.range;
   if (written === undefined) return nothingRaised;
   const to = raiseConstraint(text, version);

@@ -62,7 +62,10 @@ export async function raiseVersions(args: readonly string[], sides: Sides): Prom
   sides.report(installing.items, after);
   if (diags.hasErrors) return undefined;
   const isNamed = ({ provider }: Selection): boolean =>
-    wanted.some(({ dependency: { origin } }) => origin.kind === "provider" && formatProvider(origin.provider) === formatProvider(provider));
+    wanted.some(
+      ({ dependency: { origin } }) =>
+        origin.kind === "provider" && formatProvider(origin.provider) === formatProvider(provider),
+    );
   return {
     current,
     after,
@@ -100,7 +103,12 @@ async function raiseModules(
 }
 
 /** Undefined after errors, also of earlier steps. */
-async function withEdits(earlier: Edited, { edits }: Raised, sides: Sides, needsOwnSide = false): Promise<Edited | undefined> {
+async function withEdits(
+  earlier: Edited,
+  { edits }: Raised,
+  sides: Sides,
+  needsOwnSide = false,
+): Promise<Edited | undefined> {
   if (sides.diags.hasErrors) return undefined;
   const draft = earlier.draft.edit(edits);
   if (draft === undefined) {

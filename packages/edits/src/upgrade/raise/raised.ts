@@ -1,7 +1,7 @@
 import { contentOf } from "@landform/analysis";
 import { parseFile } from "@landform/config";
-import { blockRange } from "@landform/hcl";
 import { escapeRegExp, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import { blockRange } from "@landform/hcl";
 import type { Draft } from "../../files/draft.js";
 import type { Repair, VersionEdit } from "../upgrade.js";
 
@@ -18,8 +18,14 @@ export function joinRaised(parts: readonly Raised[]): Raised {
     ...new Map(items.map((item) => [JSON.stringify(keyOf(item)), item])).values(),
   ];
   return {
-    edits: once(parts.flatMap(({ edits }) => edits), (edit) => edit),
-    listed: once(parts.flatMap(({ listed }) => listed), ({ file, line, to }) => [file, line, to]),
+    edits: once(
+      parts.flatMap(({ edits }) => edits),
+      (edit) => edit,
+    ),
+    listed: once(
+      parts.flatMap(({ listed }) => listed),
+      ({ file, line, to }) => [file, line, to],
+    ),
     repairs: parts.flatMap(({ repairs }) => repairs),
   };
 }
@@ -47,7 +53,8 @@ export function replaceVersion(draft: Draft, range: SourceRange, replacement: Re
   const inAddress = `(?<=[?&]${prefix})${version}(?=["&]|//)`;
   const pattern = new RegExp(prefix === undefined ? asString : `${inAddress}|${asString}`, "g");
   const found = Array.from(text.matchAll(pattern), ({ index }) => index);
-  const within = ({ start, end }: SourceRange): readonly number[] => found.filter((at) => at >= start.byte && at < end.byte);
+  const within = ({ start, end }: SourceRange): readonly number[] =>
+    found.filter((at) => at >= start.byte && at < end.byte);
   const { blocks } = contentOf(parseFile(source, filename).value);
   const headed = blocks.find(({ headerRange }) => headerRange.start.byte === range.start.byte);
   const direct = within(headed ? blockRange(headed) : range);

@@ -32,7 +32,8 @@ export async function describeChanges(
   const { reviewedPlan } = await loadReviewViews();
   const { details } = await reviewedPlan({ project, plan }, { view: "summary", secrets: side.root.secrets ?? [] });
   const documents = details?.document.resource_changes ?? [];
-  const placed = (steps: readonly CauseStep[] = []): readonly CauseStep[] => steps.map((step) => withShownNames(step, side));
+  const placed = (steps: readonly CauseStep[] = []): readonly CauseStep[] =>
+    steps.map((step) => withShownNames(step, side));
   const changes: UpgradeChange[] = [];
   const pendingChanges: UpgradeChange[] = [];
   for (const [index, change] of plan.changes.filter(hasEffect).entries()) {
@@ -51,7 +52,8 @@ export async function describeChanges(
     if (baseline.hasOutput(output)) pendingChanges.push({ ...described, causes: [] });
     else changes.push({ ...described, causes: placed(details?.outputCausesOf(output.name, [])) });
   }
-  for (const { address } of details?.document.action_invocations ?? []) changes.push({ address, action: "invoke", causes: [] });
+  for (const { address } of details?.document.action_invocations ?? [])
+    changes.push({ address, action: "invoke", causes: [] });
   return { changes, pendingChanges };
 }
 
@@ -103,8 +105,14 @@ function changedAttributes({ change: { before, after } }: ResourceInstanceChange
 
 function changedDefault({ name: module, node, old }: UpgradedModule, name: string): ChangedDefault | undefined {
   const [variable, earlier] = [node.module.variables.get(name), old?.variables.get(name)];
-  if (old === undefined || variable?.default === undefined || variable.sensitive || earlier?.sensitive) return undefined;
+  if (old === undefined || variable?.default === undefined || variable.sensitive || earlier?.sensitive)
+    return undefined;
   const isIdleNewcomer = earlier === undefined && leavesOf(variable.default).known.size === 0;
   if (isIdleNewcomer || !hasNewDefault(variable, earlier)) return undefined;
-  return { module, variable: name, from: earlier?.default && formatValue(earlier.default), to: formatValue(variable.default) };
+  return {
+    module,
+    variable: name,
+    from: earlier?.default && formatValue(earlier.default),
+    to: formatValue(variable.default),
+  };
 }

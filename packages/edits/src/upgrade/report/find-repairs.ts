@@ -1,9 +1,16 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { formatModule } from "@landform/addrs";
-import { argumentOf, contentOf, isCallSetting, keysOf, occurrencesInConfiguration, sourceFile } from "@landform/analysis";
+import {
+  argumentOf,
+  contentOf,
+  isCallSetting,
+  keysOf,
+  occurrencesInConfiguration,
+  sourceFile,
+} from "@landform/analysis";
 import { parseFile } from "@landform/config";
-import { type Diagnostic, quoted, shownDetail, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, quoted, type SourceRange, shownDetail } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
 import type { MissingDirectory } from "../aside/install-modules.js";
 import type { Side } from "../aside/side.js";
@@ -18,7 +25,9 @@ import { likelyName, type Named } from "./likely-name.js";
 export function interfaceRepairs(modules: readonly UpgradedModule[], side: Side, draft: Draft): readonly Repair[] {
   return [
     ...side.modules.missingDirectories.map(goneDirectory),
-    ...modules.flatMap((module) => (module.path.length === 0 ? goneInputs(module, side, draft) : goneArguments(module))),
+    ...modules.flatMap((module) =>
+      module.path.length === 0 ? goneInputs(module, side, draft) : goneArguments(module),
+    ),
     ...goneOutputs(modules, side),
   ];
 }
@@ -39,7 +48,12 @@ function placeOf(range: SourceRange | undefined): Pick<Repair, "file" | "line"> 
 function gone(kind: Repair["kind"], owner: string, old: Named, candidates: readonly Named[]): Repair {
   const likely = likelyName(old, candidates);
   const hint = likely === undefined ? "" : ` It is likely ${quoted(likely)} now.`;
-  return { kind, name: old.name, text: `${owner} has no ${kind} ${quoted(old.name)}.${hint}`, ...(likely && { likelyName: likely }) };
+  return {
+    kind,
+    name: old.name,
+    text: `${owner} has no ${kind} ${quoted(old.name)}.${hint}`,
+    ...(likely && { likelyName: likely }),
+  };
 }
 
 type Written = { readonly name: string; readonly nameRange: SourceRange };
@@ -61,15 +75,19 @@ function goneArguments(module: UpgradedModule): readonly Repair[] {
   if (call === undefined) return [];
   const written = contentOf(call.body).attributes.filter(({ name }) => !isCallSetting(name));
   const isMissing = (name: string): boolean => !written.some((each) => each.name === name);
-  const required = [...declared.variables.values()].filter((each) => each.default === undefined && isMissing(each.name));
+  const required = [...declared.variables.values()].filter(
+    (each) => each.default === undefined && isMissing(each.name),
+  );
   return [
     ...goneVariables(module, written),
-    ...required.map(({ name }): Repair => ({
-      kind: "required",
-      name,
-      text: `${module.name} needs the argument ${quoted(name)}.`,
-      ...placeOf(call.range),
-    })),
+    ...required.map(
+      ({ name }): Repair => ({
+        kind: "required",
+        name,
+        text: `${module.name} needs the argument ${quoted(name)}.`,
+        ...placeOf(call.range),
+      }),
+    ),
   ];
 }
 
@@ -85,17 +103,25 @@ function goneInputs(module: UpgradedModule, { root: { unit } }: Side, draft: Dra
     const objects = inputs?.kind === "call" ? inputs.args : [inputs];
     written.push(...objects.flatMap(keysOf));
   }
-  return goneVariables(module, written.filter(({ name }) => module.old?.variables.has(name)));
+  return goneVariables(
+    module,
+    written.filter(({ name }) => module.old?.variables.has(name)),
+  );
 }
 
 function goneOutputs(modules: readonly UpgradedModule[], { project }: Side): readonly Repair[] {
-  const byDirectory = new Map(modules.filter(({ path }) => path.length > 0).map((each) => [each.node.module.directory, each]));
+  const byDirectory = new Map(
+    modules.filter(({ path }) => path.length > 0).map((each) => [each.node.module.directory, each]),
+  );
   const callers = nodesOf(project.root).filter(({ children }) =>
     [...children.values()].some(({ module }) => byDirectory.has(module.directory)),
   );
   return callers.flatMap((caller) =>
     [...project.sources]
-      .filter(([file]) => path.dirname(file) === path.normalize(caller.module.directory) && /\.(?:tf|tofu)(?:\.json)?$/.test(file))
+      .filter(
+        ([file]) =>
+          path.dirname(file) === path.normalize(caller.module.directory) && /\.(?:tf|tofu)(?:\.json)?$/.test(file),
+      )
       .flatMap(([file, text]) =>
         occurrencesInConfiguration(sourceFile(file, text), caller).flatMap(({ scope, address, role, start }) => {
           const [module, name] = [byDirectory.get(scope), address.slice("output.".length)];
@@ -113,7 +139,10 @@ function goneOutputs(modules: readonly UpgradedModule[], { project }: Side): rea
 
 function goneDirectory({ path: callPath, call, directory }: MissingDirectory): Repair {
   const siblings = foldersIn(path.dirname(directory)).map((name) => ({ name }));
-  return { ...gone("directory", formatModule(callPath), { name: path.basename(directory) }, siblings), ...placeOf(call.sourceRange) };
+  return {
+    ...gone("directory", formatModule(callPath), { name: path.basename(directory) }, siblings),
+    ...placeOf(call.sourceRange),
+  };
 }
 
 function foldersIn(directory: string): readonly string[] {

@@ -15,7 +15,9 @@ export function listReleases(
   const earlier = new Map(dependenciesOfSide(before).map((each) => [each.name, each]));
   return dependenciesOfSide(after).flatMap((dependency) => {
     const { kind, name, origin, isIndirect } = dependency;
-    const to = (origin.kind === "provider" && locks?.get(formatProvider(origin.provider))?.version) || versionOf(dependency, after);
+    const to =
+      (origin.kind === "provider" && locks?.get(formatProvider(origin.provider))?.version) ||
+      versionOf(dependency, after);
     const was = earlier.get(name);
     const from = modules.find((each) => each.name === name)?.installedVersion ?? (was && versionOf(was, before));
     // A provider that had no lock has not changed by getting one.

@@ -4,7 +4,10 @@ import { openRepository, repositoryTop } from "@landform/repository";
 import type { UpgradeRoot } from "../aside/upgrade-root.js";
 
 /** The environments that read one of `files`, unless the root is the only one. */
-export async function otherReaders(files: readonly string[], { directory, env }: UpgradeRoot): Promise<readonly string[]> {
+export async function otherReaders(
+  files: readonly string[],
+  { directory, env }: UpgradeRoot,
+): Promise<readonly string[]> {
   const configuration = files.filter((file) => path.basename(file) !== lockFileName);
   if (configuration.length === 0) return [];
   const repository = openRepository({ directory: repositoryTop(directory), env });
