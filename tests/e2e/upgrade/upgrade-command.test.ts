@@ -100,6 +100,19 @@ describe("landform upgrade NAME", () => {
     });
   });
 
+  it("updates the module lock file, and plans the locked code if a tag has moved", async () => {
+    const { box, env, json, repository } = await applied(
+      { "1.0.0": object("it"), "2.0.0": object("it"), "3.0.0": object("it") },
+      { "main.tf": call("1.0.0") + call("2.0.0").replace('"app"', '"other"') },
+    );
+    await box.run(["modules", "lock"], { env });
+    expect(await json("-write", "module.app")).toMatchObject({ code: 0, files: [".landform.lock.hcl", "main.tf"] });
+    expect(box.read(".landform.lock.hcl")).toMatch(/version *= "3.0.0"/);
+    repository.release("v3.0.0", { "main.tf": object("another") });
+    const warning = expect.stringContaining("Module tag has moved");
+    expect(await json("module.other")).toMatchObject({ code: 0, stderr: warning });
+  });
+
   it("compares a branch that has the new version with its base, and calls it harmless only with the edits", async () => {
     const { box, json, run, git } = await applied(
       { "1.0.0": module('"a"', true), "2.0.0": module('"b"', true), "3.0.0": "" },

@@ -25,7 +25,7 @@ async function verdictOfPlan(project) {
   return isAtRisk ? "at_risk" : plan.hasChanges ? "updates" : "no_change";
 }
 
-describe("a module's new release", () => {
+describe("a module's new release", { tags: ["long"] }, () => {
   it.each([
     {
       name: "changes nothing",

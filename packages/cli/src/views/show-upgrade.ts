@@ -4,6 +4,7 @@ import type { CauseStep } from "@landform/plan-view/review";
 import { stepLines } from "./explanation.js";
 
 const mostNames = 5;
+const longestLine = 160;
 
 /** The report of `upgrade NAME`. `init` is the command that installs the new releases. */
 export function upgradeText(upgrade: Upgrade, init: string, style: TextStyle): string {
@@ -65,7 +66,7 @@ function editLines({ versionEdits, keptArguments, movedBlocks, files }: Upgrade)
 function argumentLines({ file, line, block, name, value, keeps }: KeptArgument): readonly string[] {
   const place = block === "inputs" ? file : `${file}:${line}`;
   const kept = keeps.length === 0 ? [] : [`    keeps ${abridge(keeps, mostNames).join(", ")}`];
-  return [oneLine(`${place}  ${block}: ${name} = ${value}`).replace(" ", "  "), ...kept];
+  return [`${place}  ${oneLine(`${block}: ${name} = ${value}`)}`, ...kept];
 }
 
 function repairLines({ file, line, text }: Upgrade["repairs"][number]): readonly string[] {
@@ -74,7 +75,8 @@ function repairLines({ file, line, text }: Upgrade["repairs"][number]): readonly
 }
 
 function oneLine(text: string): string {
-  return text.replace(/\s+/g, " ");
+  const line = text.replace(/\s+/g, " ");
+  return line.length > longestLine ? `${line.slice(0, longestLine)}...` : line;
 }
 
 const lossWords = { replace: "is replaced", destroy: "is destroyed", forget: "is no longer managed" };
@@ -98,12 +100,31 @@ function headingOf({ address, action }: UpgradeChange): string {
 
 /** The losses come first. Changes that have the same causes share them. */
 function changeLines(changes: readonly UpgradeChange[]): readonly string[] {
-  const sorted = changes.toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)));
-  const shown = new Set<string>();
-  return [...groupBy(sorted, ({ action, causes }) => JSON.stringify([action, causes])).values()].flatMap((alike) => [
-    ...alike.map(headingOf),
-    ...stepLines(alike[0]?.causes, 4, shown),
-  ]);
+  const described = changes
+    .toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)))
+    .map((change) => ({ change, causes: stepLines(briefCauses(change), 4) }));
+  const groups = groupBy(described, ({ change, causes }) => JSON.stringify([change.action, causes]));
+  return [...groups.values()].flatMap((alike) => [...alike.map(({ change }) => headingOf(change)), ...(alike[0]?.causes ?? [])]);
+}
+
+const mostSettings = 3;
+
+/**
+ * Each cause with its line and the settings behind it, but not the way between them, which `-json` has. Of a loss, only what
+ * decides it.
+ */
+function briefCauses({ causes }: UpgradeChange): readonly CauseStep[] {
+  const decisive = causes.filter(({ isDecisive }) => isDecisive);
+  return (decisive.length > 0 ? decisive : causes).map(({ steps = [], ...cause }) => {
+    const lines = steps.filter(({ location }) => location !== undefined);
+    const settings = new Map(settingsIn(steps).map((each) => [each.location ?? each.text, each]));
+    const shown = [...lines, ...[...settings.values()].slice(0, mostSettings)];
+    return { ...cause, ...(shown.length > 0 && { steps: shown }) };
+  });
+}
+
+function settingsIn(steps: readonly CauseStep[] = []): readonly CauseStep[] {
+  return steps.flatMap((step) => (step.isSetting ? step : settingsIn(step.steps)));
 }
 
 /** Every object at risk is named. */

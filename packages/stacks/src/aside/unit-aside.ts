@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { type Diagnostic, type DiagnosticList, limits, type SourceLookup } from "@landform/diagnostics";
-import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { initBackend, openProject, type Project, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { unitOptions } from "@landform/repository";
@@ -32,6 +32,8 @@ export interface UnitAside {
   readonly options: PreparedUnit["options"];
   readonly request: RequestOptions;
   readonly secrets: readonly string[];
+  /** Set if the unit has a module lock file. */
+  readonly sourceLock: ModuleLock | undefined;
   /** The usual working copy was made from another release of the source. */
   readonly hasOtherRelease: boolean;
   readonly complete: (project: Project) => Project;
@@ -54,7 +56,11 @@ export async function openUnitAside(
 ): Promise<{ readonly value: UnitAside | undefined; readonly sources: SourceLookup }> {
   const { unsaved, pathAside } = given;
   const readFile = (name: string) => unsaved.get(name) ?? readBounded(name, limits.sourceFileBytes);
-  const options = { ...given, ownFile: file, readFile };
+  let sourceLock: ModuleLock | undefined;
+  const onSourceLock = (lock: ModuleLock | undefined): void => {
+    sourceLock = lock;
+  };
+  const options = { ...given, ownFile: file, readFile, onSourceLock };
   const runner = new UnitRunner(options);
   const stop = () => ({ value: undefined, sources: runner.sources() });
   const unit = await new UnitOutputs(runner).resolve(file, { allowsMocks: true }, diags);
@@ -73,6 +79,7 @@ export async function openUnitAside(
     settings,
     options: await withCurrentWorkspace({ ...prepared.options, variables }),
     request,
+    sourceLock,
     secrets: secretsInSettings(unit),
     hasOtherRelease: source.package.kind !== "local" && fetchedPackage(source) === undefined,
     complete: (project) => withOtherStates(project, secretLinks(unit)),

@@ -14,7 +14,7 @@ import {
 } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { formatValue, sourceLookup } from "@landform/hcl";
-import { type CliConfig, type SharedDownloads, unitSourceKey } from "@landform/installer";
+import { type CliConfig, type ModuleLock, type SharedDownloads, unitSourceKey } from "@landform/installer";
 import {
   chooseDialect,
   currentWorkspace,
@@ -63,6 +63,8 @@ export interface RunnerOptions extends UnitCommand {
   /** The configuration file of the unit that a command in one unit runs in. */
   readonly ownFile?: string;
   readonly downloads?: SharedDownloads;
+  /** Receives the source's entry of the module lock file, which is then not written. */
+  readonly onSourceLock?: (lock: ModuleLock | undefined) => void;
   readonly project: (dialect: Dialect) => Pick<ProjectOptions, "providers" | "log" | "pluginLog" | "onNotice">;
 }
 
@@ -334,7 +336,9 @@ export class UnitRunner {
     const module = path.join(origin.packageDirectory, source.subdirectory);
     if (!existsSync(module))
       return fail(`There is no directory ${origin.address ? source.subdirectory : module}. Correct the source.`);
-    diags.addAll((await locker?.save((key) => key !== unitSourceKey)) ?? []);
+    const { onSourceLock } = this.options;
+    if (onSourceLock) onSourceLock(locker?.locks.get(unitSourceKey));
+    else diags.addAll((await locker?.save((key) => key !== unitSourceKey)) ?? []);
     try {
       const files = unitFiles(unit, settings, { ...origin, keepsInputs }, diags);
       if (diags.hasErrors) return undefined;

@@ -3,7 +3,7 @@ import path from "node:path";
 import { formatModuleSource } from "@landform/addrs";
 import type { ModuleCall, ResolveModule } from "@landform/config";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import type { ModuleManifest, ModuleRecord } from "@landform/installer";
+import type { ModuleLocks, ModuleManifest, ModuleRecord } from "@landform/installer";
 import {
   type ModuleInstallOptions,
   openModuleInstaller,
@@ -16,8 +16,10 @@ export interface InstalledModules {
   /** Partial if it has `loadErrors`. */
   readonly project: Project;
   readonly records: ModuleManifest;
-  /** Why packages could not be fetched. No edit of the configuration would help. */
-  readonly fetchErrors: readonly Diagnostic[];
+  /** Undefined without a module lock file. */
+  readonly locks: ModuleLocks | undefined;
+  /** The errors and warnings of downloads, which no repair of the configuration would end. */
+  readonly fetchProblems: readonly Diagnostic[];
   /** The calls whose package was fetched, but lacks the directory after `//`. */
   readonly missingDirectories: readonly MissingDirectory[];
 }
@@ -33,24 +35,31 @@ export async function installModules(
   options: ProjectOptions,
   { folder, downloads, signal }: Pick<ModuleInstallOptions, "downloads" | "signal"> & { readonly folder: string },
 ): Promise<InstalledModules> {
-  const installer = await openModuleInstaller({ ...options, folder, downloads, signal, mayFetch: true });
-  const fetchErrors: Diagnostic[] = [];
+  const installer = await openModuleInstaller({
+    ...options,
+    ...(options.disk && { files: options.disk }),
+    folder,
+    downloads,
+    signal,
+    mayFetch: true,
+  });
+  const fetchProblems: Diagnostic[] = [];
   const missingDirectories: MissingDirectory[] = [];
   const resolveModule: ResolveModule = async (request, diags) => {
     const own = new DiagnosticList();
     const resolved = await installer.resolveModule(request, own);
     own.addTo(diags);
     const source = request.call.sourceAddress;
-    if (resolved !== undefined || source === undefined || source.kind === "local") return resolved;
+    if (source === undefined || source.kind === "local") return resolved;
     const isFetched = ({ key, source: recorded }: ModuleRecord): boolean =>
       key === request.path.join(".") && recorded === formatModuleSource(source);
-    const record = installer.records.find(isFetched);
+    const record = resolved ? undefined : installer.records.find(isFetched);
     if (record && !existsSync(record.directory))
       missingDirectories.push({ ...request, directory: path.resolve(record.directory) });
-    else fetchErrors.push(...own.items);
-    return undefined;
+    else fetchProblems.push(...own.items);
+    return resolved;
   };
   const { value: project } = await openProject({ ...options, resolveModule });
   const records = new Map(installer.records.map((record) => [record.key, record]));
-  return { project, records, fetchErrors, missingDirectories };
+  return { project, records, locks: installer.locks, fetchProblems, missingDirectories };
 }

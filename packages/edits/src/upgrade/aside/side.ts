@@ -186,9 +186,10 @@ export class Side {
   }
 }
 
-/** The user's files under the names that the project reads them by. */
+/** The user's files, also under the names that the project reads them by. */
 function asRead(files: UnsavedFiles, { copyOf }: ReadyRoot, aside: Aside, isMirrored: boolean): UnsavedFiles {
-  return new Map([...files].map(([file, content]) => [isMirrored ? aside.pathOf(copyOf(file)) : file, content]));
+  if (!isMirrored) return files;
+  return new Map([...files, ...[...files].map(([file, content]) => [aside.pathOf(copyOf(file)), content] as const)]);
 }
 
 /** As Terragrunt passes them: a null in a variable file, and anything else in the environment. */

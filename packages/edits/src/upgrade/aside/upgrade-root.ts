@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Diagnostic, DiagnosticList, SourceLookup, SourceRange } from "@landform/diagnostics";
-import { dataDirectoryOf, lockFileName } from "@landform/installer";
+import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { withOtherStates } from "@landform/stacks/other-states";
@@ -41,6 +41,7 @@ export interface ReadyRoot {
   readonly request?: RequestOptions;
   readonly secrets?: readonly string[];
   readonly unit?: Unit;
+  readonly sourceLock?: ModuleLock | undefined;
   /** The usual directory has another release of the unit's source. */
   readonly hasOtherSource?: boolean;
   readonly finish?: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;

@@ -5,6 +5,7 @@ import type { VariableConfig } from "@landform/config";
 import {
   applyPath,
   asBool,
+  attributeStep,
   boolValue,
   containsMarked,
   convert,
@@ -15,7 +16,7 @@ import {
 } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import { formatValue } from "@landform/hcl";
-import type { ResourceInstanceChange } from "@landform/plan";
+import { differingLeaves, leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { Project, ProjectPlan } from "@landform/project";
 import type { Side } from "../aside/side.js";
 import { nodeAt } from "../module-tree.js";
@@ -45,34 +46,39 @@ export interface CandidateSource {
   readonly hasNewProvider: boolean;
 }
 
-/** The arguments that may prevent `losses`, the likeliest first. */
-export function candidatesFor(
-  losses: readonly ResourceInstanceChange[],
-  source: CandidateSource,
-): readonly Candidate[] {
-  const all = losses.flatMap((loss) => {
-    if (loss.change.action === "delete")
-      return decidingVariables(source.project.root, loss).flatMap((variable) =>
-        ofVariable(variable, undefined, source),
-      );
-    return loss.requiredReplace.flatMap((forcing) => {
-      const stored = storedAt(loss, forcing);
-      const variables = decidingVariables(source.project.root, loss, attributeOf(forcing));
-      return [
-        ...variables.flatMap((variable) => ofVariable(variable, stored, source)),
-        ...ofResource(loss, forcing, source),
-      ];
-    });
-  });
-  const different = [...new Map(all.toReversed().map((each) => [keyOf(each), each])).values()].reverse();
-  return different.toSorted((a, b) => Number(b.isOldDefault) - Number(a.isOldDefault));
+/** The arguments that may prevent a loss, the likeliest first. `created` are the new objects of its plan. */
+export function candidatesFor(loss: ResourceInstanceChange, created: readonly ResourceInstanceChange[], source: CandidateSource): readonly Candidate[] {
+  const { root } = source.project;
+  const restoring = (change: ResourceInstanceChange, at: Path): readonly Candidate[] =>
+    decidingVariables(root, change, attributeOf(at)).flatMap((variable) => ofVariable(variable, storedAt(loss, at), source));
+  if (loss.change.action !== "delete")
+    return loss.requiredReplace.flatMap((at) => [...restoring(loss, at), ...ofResource(loss, at, source)]);
+  // A renamed object can only move once its successor has the same values.
+  const ofSuccessors = successorsOf(loss, created).flatMap((successor) =>
+    differingAttributes(successor, loss).flatMap((name) => restoring(successor, [attributeStep(name)])),
+  );
+  return [...decidingVariables(root, loss).flatMap((variable) => ofVariable(variable, undefined, source)), ...ofSuccessors];
+}
+
+/** One new object of the same type from each block of the same module call. */
+function successorsOf({ address }: ResourceInstanceChange, created: readonly ResourceInstanceChange[]): readonly ResourceInstanceChange[] {
+  const alike = created.filter(
+    ({ address: { module, resource } }) => resource.type === address.resource.type && module[0]?.name === address.module[0]?.name,
+  );
+  const blockOf = ({ address: { module, resource } }: ResourceInstanceChange): string => [...module.map(({ name }) => name), resource.name].join();
+  return [...new Map(alike.map((each) => [blockOf(each), each])).values()];
+}
+
+function differingAttributes({ change: { after } }: ResourceInstanceChange, { change: { before } }: ResourceInstanceChange): readonly string[] {
+  const paths = differingLeaves(leavesOf(after), leavesOf(before)).map((leaf) => leaf.path);
+  return [...new Set(paths.map((each) => each.slice(0, each.indexOf("\0"))))];
 }
 
 export function keyOf({ block, name, text }: Candidate): string {
   return `${block} ${name} ${text}`;
 }
 
-export function attributeOf([first]: Path): string {
+function attributeOf([first]: Path): string {
   return first?.kind === "attribute" ? first.name : "";
 }
 
@@ -98,7 +104,7 @@ function ofVariable(unset: UnsetVariable, stored: Value | undefined, source: Can
   const variable = node?.module.variables.get(unset.name);
   if (module === undefined || variable?.default === undefined || variable.sensitive) return [];
   const old = module.old?.variables.get(variable.name);
-  // The user may have removed the argument on purpose.
+  // The module may use an unchanged variable in another way, but the user may also have removed the argument on purpose.
   if (!source.isCompared && !hasNewDefault(variable, old)) return [];
   const header = node?.call && editable(node.call.range, source.side);
   if (node?.call !== undefined && header === undefined) return [];

@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance, formatMoveEndpoint } from "@landform/addrs";
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, groupBy, hasErrors } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
-import type { ResourceInstanceChange } from "@landform/plan";
+import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import { findProjectMoves, movedBlocksText, type Project, type ProjectPlan, StateSession } from "@landform/project";
 import type { Draft } from "../../files/draft.js";
 import type { Side } from "../aside/side.js";
@@ -34,44 +34,63 @@ export interface TrialSetting {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Plan with these arguments, and with the `moved` blocks that then fit. Undefined if the plan fails. */
+/**
+ * Plan with these arguments in place of those of `base`, and with the `moved` blocks that then fit. Undefined if the plan
+ * fails.
+ */
 export async function tryArguments(
   candidates: readonly Candidate[],
+  base: Trial,
   setting: TrialSetting,
 ): Promise<Trial | undefined> {
-  const draft = addArguments(setting.draft, candidates, setting.side.root.unit?.file);
-  const trial = draft && (await planTrial({ draft, candidates, moved: [], undecided: [] }, setting));
-  return trial && withMoves(trial, setting);
+  const { moved, undecided } = base;
+  const trial = await planTrial({ candidates, moved, undecided }, setting);
+  // A search takes several plans, and finds nothing new among the same objects.
+  return trial && (movableIn(trial) === movableIn(base) ? trial : withMoves(trial, setting));
 }
 
-async function planTrial(
-  edits: Pick<Trial, "draft" | "candidates" | "moved" | "undecided">,
-  { side, baseline }: TrialSetting,
+/** Undefined if the plan fails. */
+export async function planTrial(
+  edits: Pick<Trial, "candidates" | "moved" | "undecided">,
+  setting: TrialSetting,
 ): Promise<Trial | undefined> {
-  const inputs = new Map(edits.candidates.flatMap(({ header, name, value }) => (header ? [] : [[name, value]])));
-  const { project, plan, diagnostics = [] } = (await side.plan(edits.draft.files, inputs)) ?? {};
-  return project && plan && { ...edits, project, plan, diagnostics, losses: baseline.newLosses(plan) };
+  const { side, baseline } = setting;
+  const { candidates, moved } = edits;
+  const edited = addArguments(setting.draft, candidates, side.root.unit?.file);
+  const draft = moved.length === 0 ? edited : edited?.append(side.root.movedFile(side.project), movedBlocksText(moved));
+  if (draft === undefined) return undefined;
+  side.project.log.debug?.(
+    `upgrade: planning with ${moved.length} moves and ${candidates.map(({ block, name }) => `${block} ${name}`).join(", ")}`,
+  );
+  const inputs = new Map(candidates.flatMap(({ header, name, value }) => (header ? [] : [[name, value]])));
+  const { project, plan, diagnostics = [] } = (await side.plan(draft.files, inputs)) ?? {};
+  return project && plan && { ...edits, draft, project, plan, diagnostics, losses: baseline.newLosses(plan) };
 }
 
-/** `trial` must be the last one that was planned. It is returned as it is unless moves keep objects. */
+/** `trial` must be the last one that was planned. It is returned as it is unless further moves keep objects. */
 export async function withMoves(trial: Trial, setting: TrialSetting): Promise<Trial> {
-  const found = mayHaveMoves(trial) ? await searchMoves(trial, setting) : undefined;
-  if (found === undefined) return trial;
-  const [moved, undecided] = [found.blocks, found.undecided].map((blocks) =>
-    blocks.filter(isOfUpgrade(trial, setting)),
-  );
-  const unmoved = { ...trial, undecided: undecided ?? [] };
-  if (!moved?.length) return unmoved;
-  const draft = trial.draft.append(setting.side.root.movedFile(trial.project), movedBlocksText(moved));
-  const next = await planTrial({ ...unmoved, draft, moved }, setting);
+  const found = movableIn(trial) === "" ? undefined : await searchMoves(trial, setting);
+  const ofUpgrade = (blocks: MovedBlocks = []): MovedBlocks => blocks.filter(isOfUpgrade(trial, setting));
+  const [added, undecided] = [ofUpgrade(found?.blocks), ofUpgrade(found?.undecided)];
+  const unmoved = { ...trial, undecided };
+  if (added.length === 0) return unmoved;
+  const next = await planTrial({ candidates: trial.candidates, moved: [...trial.moved, ...added], undecided }, setting);
   return next && isBetter(next, trial) ? next : unmoved;
 }
 
-function mayHaveMoves({ plan, losses }: Trial): boolean {
-  const types = new Set(
-    plan.changes.flatMap(({ address, change }) => (change.action === "create" ? address.resource.type : [])),
+/** A text for the new objects that a lost one could move to, and for those. Empty if there are none. */
+function movableIn({ plan, losses }: Trial): string {
+  const typeOf = ({ address }: ResourceInstanceChange): string => address.resource.type;
+  const created = groupBy(
+    plan.changes.filter(({ change }) => change.action === "create"),
+    typeOf,
   );
-  return losses.some(({ address }) => types.has(address.resource.type));
+  const describe = ({ address, change }: ResourceInstanceChange): string =>
+    [formatAbsResourceInstance(address), ...leavesOf(change.after).known.keys()].join();
+  const pairs = [...groupBy(losses, typeOf)].flatMap(([type, lost]) =>
+    created.has(type) ? [...lost, ...(created.get(type) ?? [])] : [],
+  );
+  return pairs.map(describe).sort().join("\n");
 }
 
 async function searchMoves({ project, plan }: Trial, { signal }: TrialSetting): Promise<FoundMoves | undefined> {
@@ -101,10 +120,7 @@ function isOfUpgrade({ losses }: Trial, { modules }: TrialSetting): (block: Move
 
 /** Whether `trial` loses no other object than `than` does, and is nearer to losing none. */
 export function isBetter(trial: Trial, than: Trial): boolean {
-  if (losesOthers(trial, than)) return false;
-  const [distance, other] = [distanceOf(trial), distanceOf(than)];
-  const at = distance.findIndex((each, index) => each !== other[index]);
-  return (distance[at] ?? 0) < (other[at] ?? 0);
+  return !losesOthers(trial, than) && isNearer(trial.losses, than.losses);
 }
 
 export function losesOthers(trial: Trial, than: Trial): boolean {
@@ -112,8 +128,14 @@ export function losesOthers(trial: Trial, than: Trial): boolean {
   return trial.losses.some((loss) => !known.has(objectName(loss)));
 }
 
+export function isNearer(losses: Trial["losses"], than: Trial["losses"]): boolean {
+  const [distance, other] = [distanceOf(losses), distanceOf(than)];
+  const at = distance.findIndex((each, index) => each !== other[index]);
+  return (distance[at] ?? 0) < (other[at] ?? 0);
+}
+
 /** An object may need several arguments, so fewer reasons for its replacement are progress too. */
-function distanceOf({ losses }: Trial): readonly number[] {
+function distanceOf(losses: Trial["losses"]): readonly number[] {
   const destroyed = losses.filter(({ change }) => change.action === "delete");
   return [
     losses.length,

@@ -52,7 +52,8 @@ export async function raiseProviders(
     const fixed = obstacles.filter(isDownloaded);
     if (fixed.length > 0) parts.push(...fixed.map((each) => heldBack(dependency, choice, each)));
     else parts.push(...obstacles.map((each) => raiseOwn(dependency, choice, each, raising)));
-    selections.push({ provider: origin.provider, version: choice.name });
+    // Without a lock or a conflict, `init` has the choice.
+    if (wanted || dependency.present !== undefined || obstacles.length > 0) selections.push({ provider: origin.provider, version: choice.name });
   }
   return { ...joinRaised(parts), selections };
 }

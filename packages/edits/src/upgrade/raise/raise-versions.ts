@@ -1,11 +1,11 @@
 import { formatProvider } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
-import { formatLockFile, type LockFile } from "@landform/installer";
+import { formatLockFile, type LockFile, unitSourceKey } from "@landform/installer";
 import { Draft } from "../../files/draft.js";
 import type { Selection } from "../aside/install-providers.js";
 import type { Side } from "../aside/side.js";
 import type { Sides } from "../aside/sides.js";
-import { ReleaseFinder } from "../releases/index.js";
+import { ReleaseFinder, withModuleLocks } from "../releases/index.js";
 import { dependenciesOfSide, listedOrReport, namedDependencies, type Wanted } from "./named-dependencies.js";
 import { raiseModule } from "./raise-module.js";
 import { raiseProviders } from "./raise-providers.js";
@@ -56,7 +56,8 @@ export async function raiseVersions(args: readonly string[], sides: Sides): Prom
   const edited = isReady ? await withEdits(withModules, providers, sides, needsOwnSide) : withModules;
   if (edited === undefined || diags.hasErrors) return undefined;
 
-  const { side: after, draft } = edited;
+  const { side: after } = edited;
+  const draft = withChangedModuleLocks(edited);
   const installing = new DiagnosticList();
   const locks = isReady ? await after.installProviders(selections, installing) : undefined;
   sides.report(installing.items, after);
@@ -117,7 +118,7 @@ async function withEdits(
     return undefined;
   }
   const side = edits.length === 0 && !needsOwnSide ? earlier.side : await sides.open(draft.files);
-  if (side !== undefined) sides.report(side.modules.fetchErrors, side);
+  if (side !== undefined) sides.report(side.modules.fetchProblems, side);
   return side === undefined || sides.diags.hasErrors ? undefined : { side, draft };
 }
 
@@ -130,6 +131,13 @@ function checkRaised({ listed }: Raised, current: Side, after: Side, diags: Diag
     const detail = `The version of ${name} is computed. Change it to ${quoted(to)} where it is set, and run the command again.`;
     diags.add({ severity: "error", summary: "Version cannot be edited", detail });
   }
+}
+
+/** Without a module lock file, or with one that has these releases already, the draft stays as it is. */
+function withChangedModuleLocks({ side: { modules, root, project }, draft }: Edited): Draft {
+  const source = root.sourceLock ? [[unitSourceKey, root.sourceLock] as const] : [];
+  const locks = modules.locks && new Map([...modules.locks, ...source]);
+  return withModuleLocks(draft, project.lockDirectory ?? root.usualDirectory, locks);
 }
 
 /** The file stays as it is, or absent, unless a provider is added or gets another release. */

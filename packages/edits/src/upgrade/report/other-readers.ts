@@ -1,5 +1,5 @@
 import path from "node:path";
-import { lockFileName } from "@landform/installer";
+import { lockFileName, moduleLocksName } from "@landform/installer";
 import { openRepository, repositoryTop } from "@landform/repository";
 import type { UpgradeRoot } from "../aside/upgrade-root.js";
 
@@ -8,7 +8,7 @@ export async function otherReaders(
   files: readonly string[],
   { directory, env }: UpgradeRoot,
 ): Promise<readonly string[]> {
-  const configuration = files.filter((file) => path.basename(file) !== lockFileName);
+  const configuration = files.filter((file) => ![lockFileName, moduleLocksName].includes(path.basename(file)));
   if (configuration.length === 0) return [];
   const repository = openRepository({ directory: repositoryTop(directory), env });
   const readers = new Set((await Promise.all(configuration.map((file) => repository.readersOf(file)))).flat());
