@@ -28,7 +28,10 @@ function memoryOf(pid) {
 
 async function measure(cwd, script) {
   const started = performance.now();
-  const child = spawn("bash", ["-c", `{ ${script}; } >/dev/null; echo $?; times`], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn("bash", ["-c", `{ ${script}; } >/dev/null; echo $?; times`], {
+    cwd,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   let memory = 0;
   const timer = setInterval(() => {
     memory = Math.max(memory, memoryOf(child.pid));
@@ -45,15 +48,20 @@ async function measure(cwd, script) {
 function generatedRoot() {
   const [repository, root] = ["module", "root"].map((name) => path.join(scratch, name));
   for (const directory of [repository, root]) mkdirSync(directory);
-  const git = (...args) => execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...args], { cwd: repository });
+  const git = (...args) =>
+    execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...args], { cwd: repository });
   git("init", "-q");
   for (const [release, input] of ["a", "a", "b"].entries()) {
     const block = `resource "terraform_data" "it" {\n  count = ${subject}\n  input = "${input}\${count.index}"\n}\n`;
     writeFileSync(path.join(repository, "main.tf"), `# Release ${release + 1}\n${block}`);
     for (const args of ["add -A", "commit -q -m release", `tag v${release + 1}.0.0`]) git(...args.split(" "));
   }
-  writeFileSync(path.join(root, "main.tf"), `module "app" {\n  source = "git::${pathToFileURL(repository).href}?ref=v1.0.0"\n}\n`);
-  for (const args of [["init"], ["apply", "-auto-approve"]]) execFileSync(landform, ["-dialect=tofu", ...args], { cwd: root, stdio: "ignore" });
+  writeFileSync(
+    path.join(root, "main.tf"),
+    `module "app" {\n  source = "git::${pathToFileURL(repository).href}?ref=v1.0.0"\n}\n`,
+  );
+  for (const args of [["init"], ["apply", "-auto-approve"]])
+    execFileSync(landform, ["-dialect=tofu", ...args], { cwd: root, stdio: "ignore" });
   return root;
 }
 
@@ -76,7 +84,9 @@ async function compare(root, upgraded) {
   for (const key of ["seconds", "cpu", "memory"]) {
     const [own, tofu, plan] = Object.keys(results).map((name) => median(name, key));
     const beside = (other) => `${other.toFixed(1)} (${(own / other).toFixed(2)}x)`;
-    console.log(`  ${key.padEnd(8)} upgrade ${own.toFixed(1)}, tofu init and plan ${beside(tofu)}, landform plan ${beside(plan)}`);
+    console.log(
+      `  ${key.padEnd(8)} upgrade ${own.toFixed(1)}, tofu init and plan ${beside(tofu)}, landform plan ${beside(plan)}`,
+    );
   }
 }
 

@@ -104,7 +104,10 @@ function changeLines(changes: readonly UpgradeChange[]): readonly string[] {
     .toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)))
     .map((change) => ({ change, causes: stepLines(briefCauses(change), 4) }));
   const groups = groupBy(described, ({ change, causes }) => JSON.stringify([change.action, causes]));
-  return [...groups.values()].flatMap((alike) => [...alike.map(({ change }) => headingOf(change)), ...(alike[0]?.causes ?? [])]);
+  return [...groups.values()].flatMap((alike) => [
+    ...alike.map(({ change }) => headingOf(change)),
+    ...(alike[0]?.causes ?? []),
+  ]);
 }
 
 const mostSettings = 3;

@@ -47,29 +47,46 @@ export interface CandidateSource {
 }
 
 /** The arguments that may prevent a loss, the likeliest first. `created` are the new objects of its plan. */
-export function candidatesFor(loss: ResourceInstanceChange, created: readonly ResourceInstanceChange[], source: CandidateSource): readonly Candidate[] {
+export function candidatesFor(
+  loss: ResourceInstanceChange,
+  created: readonly ResourceInstanceChange[],
+  source: CandidateSource,
+): readonly Candidate[] {
   const { root } = source.project;
   const restoring = (change: ResourceInstanceChange, at: Path): readonly Candidate[] =>
-    decidingVariables(root, change, attributeOf(at)).flatMap((variable) => ofVariable(variable, storedAt(loss, at), source));
+    decidingVariables(root, change, attributeOf(at)).flatMap((variable) =>
+      ofVariable(variable, storedAt(loss, at), source),
+    );
   if (loss.change.action !== "delete")
     return loss.requiredReplace.flatMap((at) => [...restoring(loss, at), ...ofResource(loss, at, source)]);
   // A renamed object can only move once its successor has the same values.
   const ofSuccessors = successorsOf(loss, created).flatMap((successor) =>
     differingAttributes(successor, loss).flatMap((name) => restoring(successor, [attributeStep(name)])),
   );
-  return [...decidingVariables(root, loss).flatMap((variable) => ofVariable(variable, undefined, source)), ...ofSuccessors];
+  return [
+    ...decidingVariables(root, loss).flatMap((variable) => ofVariable(variable, undefined, source)),
+    ...ofSuccessors,
+  ];
 }
 
 /** One new object of the same type from each block of the same module call. */
-function successorsOf({ address }: ResourceInstanceChange, created: readonly ResourceInstanceChange[]): readonly ResourceInstanceChange[] {
+function successorsOf(
+  { address }: ResourceInstanceChange,
+  created: readonly ResourceInstanceChange[],
+): readonly ResourceInstanceChange[] {
   const alike = created.filter(
-    ({ address: { module, resource } }) => resource.type === address.resource.type && module[0]?.name === address.module[0]?.name,
+    ({ address: { module, resource } }) =>
+      resource.type === address.resource.type && module[0]?.name === address.module[0]?.name,
   );
-  const blockOf = ({ address: { module, resource } }: ResourceInstanceChange): string => [...module.map(({ name }) => name), resource.name].join();
+  const blockOf = ({ address: { module, resource } }: ResourceInstanceChange): string =>
+    [...module.map(({ name }) => name), resource.name].join();
   return [...new Map(alike.map((each) => [blockOf(each), each])).values()];
 }
 
-function differingAttributes({ change: { after } }: ResourceInstanceChange, { change: { before } }: ResourceInstanceChange): readonly string[] {
+function differingAttributes(
+  { change: { after } }: ResourceInstanceChange,
+  { change: { before } }: ResourceInstanceChange,
+): readonly string[] {
   const paths = differingLeaves(leavesOf(after), leavesOf(before)).map((leaf) => leaf.path);
   return [...new Set(paths.map((each) => each.slice(0, each.indexOf("\0"))))];
 }

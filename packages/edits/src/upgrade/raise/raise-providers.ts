@@ -53,7 +53,8 @@ export async function raiseProviders(
     if (fixed.length > 0) parts.push(...fixed.map((each) => heldBack(dependency, choice, each)));
     else parts.push(...obstacles.map((each) => raiseOwn(dependency, choice, each, raising)));
     // Without a lock or a conflict, `init` has the choice.
-    if (wanted || dependency.present !== undefined || obstacles.length > 0) selections.push({ provider: origin.provider, version: choice.name });
+    if (wanted || dependency.present !== undefined || obstacles.length > 0)
+      selections.push({ provider: origin.provider, version: choice.name });
   }
   return { ...joinRaised(parts), selections };
 }

@@ -107,7 +107,9 @@ function changedDefault({ name: module, node, old }: UpgradedModule, name: strin
   const [variable, earlier] = [node.module.variables.get(name), old?.variables.get(name)];
   if (old === undefined || variable?.default === undefined || variable.sensitive || earlier?.sensitive)
     return undefined;
-  const isIdleNewcomer = earlier === undefined && [...leavesOf(variable.default).known.values()].every(({ text }) => text === "" || text === "false");
+  const isIdleNewcomer =
+    earlier === undefined &&
+    [...leavesOf(variable.default).known.values()].every(({ text }) => text === "" || text === "false");
   if (isIdleNewcomer || !hasNewDefault(variable, earlier)) return undefined;
   return {
     module,
