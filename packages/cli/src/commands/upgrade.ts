@@ -4,6 +4,7 @@ import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { parallelismProblems } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command } from "../command.js";
+import { unitFileFor } from "../unit/unit-file.js";
 import { report } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 
@@ -53,7 +54,11 @@ export const upgrade: Command = {
     const context = { ...given, variables };
     if (names.length === 0 && since === undefined) return listUpgradesHere(context, json);
     const { tryUpgradeHere } = await import("../operations/try-upgrade.js");
-    return tryUpgradeHere(context, { names, since, write, parallelism }, json);
+    return tryUpgradeHere(
+      context,
+      { names, since, write, parallelism },
+      { json, unitFile: unitFileFor("plan", [], context) },
+    );
   },
 };
 

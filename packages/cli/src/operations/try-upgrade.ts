@@ -11,7 +11,6 @@ import { formatDocument } from "@landform/json-output";
 import type { CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
-import { unitFileFor } from "../unit/unit-file.js";
 import { report } from "../views/report.js";
 import { upgradeDocument, upgradeText } from "../views/show-upgrade.js";
 
@@ -19,13 +18,17 @@ import { upgradeDocument, upgradeText } from "../views/show-upgrade.js";
 const exitCodes: Readonly<Record<UpgradeVerdict, number>> = { no_change: 0, updates: 2, at_risk: 3, needs_edits: 4 };
 
 /** `upgrade` with names or a revision. Returns the exit code. */
-export async function tryUpgradeHere(given: CommandContext, options: UpgradeOptions, json: boolean): Promise<number> {
+export async function tryUpgradeHere(
+  given: CommandContext,
+  options: UpgradeOptions,
+  { json, unitFile }: { readonly json: boolean; readonly unitFile: string | undefined },
+): Promise<number> {
   const context = { ...given, printsDocument: true };
   const { terminal, originalDirectory } = context;
   const interrupts = watchInterrupts({ ...context, terminal: { ...terminal, out: terminal.err } });
   try {
     const { graceful: signal } = interrupts;
-    const trying = tryUpgrade(await rootHere(context, signal), { ...options, originalDirectory, signal });
+    const trying = tryUpgrade(await rootHere(context, unitFile, signal), { ...options, originalDirectory, signal });
     const tried = await interrupts.unlessForced(trying);
     if (tried === "abandoned") return 1;
     const { value: upgrade, diagnostics, sources } = tried;
@@ -38,10 +41,9 @@ export async function tryUpgradeHere(given: CommandContext, options: UpgradeOpti
   }
 }
 
-async function rootHere(context: CommandContext, signal: AbortSignal): Promise<UpgradeRoot> {
+async function rootHere(context: CommandContext, file: string | undefined, signal: AbortSignal): Promise<UpgradeRoot> {
   const { env, dialect, program, cliConfig, log, terminal, variables = [] } = context;
   const options = await projectOptions(context);
-  const file = unitFileFor("plan", [], context);
   if (file === undefined) return moduleRoot(options, context.secrets);
   const { providers = [], pluginLog, onNotice } = options;
   const runner: Parameters<typeof unitRoot>[1] = {

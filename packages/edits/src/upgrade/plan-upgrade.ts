@@ -1,5 +1,5 @@
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
-import { operationCanceled, validateProject } from "@landform/project";
+import { validateProject } from "@landform/project";
 import type { Side } from "./aside/side.js";
 import type { Sides } from "./aside/sides.js";
 import { type KeptObjects, keepObjects } from "./keep/keep-objects.js";
@@ -20,19 +20,20 @@ export interface UpgradeToPlan extends Pick<RaisedVersions, "after" | "draft"> {
   readonly hasNewProvider: boolean;
 }
 
-/** Plan the upgrade, compare that with the plan before it, and keep the objects that it would lose. Undefined after errors. */
+/** Plan the upgrade, compare that with the plan before it, and keep the objects that it would lose. Undefined after errors or an interrupt. */
 export async function planUpgrade(upgrade: UpgradeToPlan, sides: Sides): Promise<PlannedUpgrade | undefined> {
   const { before, after: side, draft } = upgrade;
   const { signal } = sides.options;
   const watched = await side.plan(draft.files);
-  if (watched === undefined) return void sides.diags.add(operationCanceled);
+  if (watched === undefined) return undefined;
   const { project, plan, diagnostics } = watched;
   if (project === undefined || plan === undefined) {
     const isInvalid = project !== undefined && hasErrors((await validateProject(project)).diagnostics);
     await side.stopProviders();
     const isRepairable = diagnostics.every(hasPlace) && (isInvalid || (await baselineOf(before)).isKnown);
     if (isRepairable) return { kind: "unplanned", repairs: errorRepairs(diagnostics, side) };
-    return void sides.report(diagnostics, side);
+    sides.report(diagnostics, side);
+    return undefined;
   }
   const verdict = verdictOf(plan);
   // Only the search for edits plans again. Otherwise one set of providers runs at a time.
@@ -57,7 +58,7 @@ export async function planUpgrade(upgrade: UpgradeToPlan, sides: Sides): Promise
     isCompared: baseline.isKnown,
     signal,
   });
-  if (signal?.aborted) return void sides.diags.add(operationCanceled);
+  if (signal?.aborted) return undefined;
   sides.report(kept.trial.diagnostics, side);
   return { kind: "planned", baseline, ...kept };
 }

@@ -1,3 +1,4 @@
+import { formatMoveEndpoint } from "@landform/addrs";
 import { groupBy } from "@landform/diagnostics";
 import { objectName } from "../plan-difference.js";
 import { type Candidate, type CandidateSource, candidatesFor, keyOf } from "./candidates.js";
@@ -115,10 +116,13 @@ async function withoutNeedless(found: Trial, setting: Setting): Promise<KeptObje
   let trial = found;
   const keeps = new Map<Candidate, readonly string[]>();
   for (const candidate of found.candidates.toReversed()) {
-    const without = await planTrial(
-      { ...trial, candidates: trial.candidates.filter((each) => each !== candidate) },
-      setting,
-    );
+    const candidates = trial.candidates.filter((each) => each !== candidate);
+    // The moves of its module may only be valid with the argument.
+    const isOfOthers = ({ from }: Trial["moved"][number]): boolean =>
+      candidate.header !== undefined && !formatMoveEndpoint(from).startsWith(`${candidate.block}.`);
+    const without =
+      (await planTrial({ ...trial, candidates }, setting)) ??
+      (await planTrial({ ...trial, candidates, moved: trial.moved.filter(isOfOthers) }, setting));
     if (without !== undefined && !losesOthers(without, trial)) trial = without;
     else {
       const lost = new Set(trial.losses.map(objectName));
