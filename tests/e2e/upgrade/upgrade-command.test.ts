@@ -59,7 +59,31 @@ describe("landform upgrade NAME", () => {
     );
     const { code, stdout, stderr } = await run("upgrade", "-write", "module.app");
     expect([code, stderr]).toEqual([2, ""]);
-    expect(stdout).toContain("Verdict: updates only.");
+    expect(stdout).toMatchInlineSnapshot(`
+      "module.app: 1.0.0 -> 2.0.0
+      example.com/acme/cloud: 1.0.0 -> 2.0.0
+
+      These edits were made:
+        main.tf:3  module.app: "~> 1.0" -> "~> 2.0"
+        versions.tf:3  example.com/acme/cloud: "~> 1.0" -> "~> 2.0"
+        main.tf:1  module.app: zone = "a"
+            keeps module.app.terraform_data.it
+        .terraform.lock.hcl  the new releases are locked
+
+      The upgrade changes:
+        module.app.terraform_data.rule is updated
+            input changes
+              .terraform/modules/app/main.tf:16  input = var.open
+              .terraform/modules/app/main.tf:9  default of open
+            the provider recomputes output
+
+      These defaults have changed. They are not undone, since a new default may be a fix:
+        module.app: open was true, and is false
+
+      Verdict: updates only. No object is replaced or destroyed.
+      Run "landform init" to install the new releases.
+      "
+    `);
     expect(box.read(".terraform.lock.hcl")).toMatch(
       /version {5}= "2.0.0"\n {2}constraints = ">= 2.0.0, ~> 2.0"\n {2}hashes/,
     );
@@ -100,6 +124,19 @@ describe("landform upgrade NAME", () => {
     });
   });
 
+  it("updates the module lock file, and plans the locked code if a tag has moved", async () => {
+    const { box, env, json, repository } = await applied(
+      { "1.0.0": object("it"), "2.0.0": object("it"), "3.0.0": object("it") },
+      { "main.tf": call("1.0.0") + call("2.0.0").replace('"app"', '"other"') },
+    );
+    await box.run(["modules", "lock"], { env });
+    expect(await json("-write", "module.app")).toMatchObject({ code: 0, files: [".landform.lock.hcl", "main.tf"] });
+    expect(box.read(".landform.lock.hcl")).toMatch(/version *= "3.0.0"/);
+    repository.release("v3.0.0", { "main.tf": object("another") });
+    const warning = expect.stringContaining("Module tag has moved");
+    expect(await json("module.other")).toMatchObject({ code: 0, stderr: warning });
+  });
+
   it("compares a branch that has the new version with its base, and calls it harmless only with the edits", async () => {
     const { box, json, run, git } = await applied(
       { "1.0.0": module('"a"', true), "2.0.0": module('"b"', true), "3.0.0": "" },
@@ -117,5 +154,54 @@ describe("landform upgrade NAME", () => {
     expect(await json("-since=main")).toMatchObject({ ...found, code: 4, verdict: "needs_edits", written: false });
     expect(await json("-since=main", "-write")).toMatchObject({ ...found, code: 0, written: true });
     expect(await json("-since=main")).toMatchObject({ code: 0, verdict: "no_change", files: [] });
+  });
+
+  it("upgrades a Terragrunt unit's source, with its inputs, moves and generated constraint", async () => {
+    const unit = (source, name) => `include "root" {
+  path = find_in_parent_folders("root.hcl")
+}
+
+terraform {
+  source = "${source}"
+}
+
+inputs = {
+  ${name} = "x"
+}
+`;
+    const release = (name, zone, resource) =>
+      variable(name, '""') + variable("zone", zone) + object(resource, `triggers_replace = [var.${name}, var.zone]`);
+    const { box, json, run } = await applied(
+      {
+        "1.0.0": release("app_name", '"a"', "old"),
+        "2.0.0": {
+          "main.tf": `${release("name", '"b"', "new")}module "in" {\n  source = "./in"\n}\n`,
+          "in/main.tf": requires(">= 2.0"),
+        },
+      },
+      {
+        "root.hcl": `generate "versions" {\n  path      = "versions.tf"\n  if_exists = "overwrite"\n  contents  = <<EOF\n${requires("~> 1.0")}EOF\n}\n`,
+        "app/terragrunt.hcl": unit("tfr:///acme/app/cloud?version=1.0.0", "app_name"),
+      },
+      "app",
+    );
+    const files = snapshot(box.directory);
+    const gone = { code: 4, repairs: [{ file: "terragrunt.hcl", line: 10, name: "app_name", likely_name: "name" }] };
+    expect(await json("source")).toMatchObject(gone);
+    expect(snapshot(box.directory)).toEqual(files);
+    expect(await json("-write", "source")).toMatchObject({
+      ...gone,
+      files: [".terraform.lock.hcl", "terragrunt.hcl", "../root.hcl"],
+    });
+    expect(await json("source")).toMatchObject(gone);
+    box.write({ "app/terragrunt.hcl": box.read("app/terragrunt.hcl").replace("app_name", "name") });
+    expect(await json("-write", "source")).toMatchObject({ code: 2, changes: [{ action: "move" }] });
+    expect(box.read("app/terragrunt.hcl")).toBe(
+      unit("tfr:///acme/app/cloud?version=2.0.0", "name").replace(
+        '"x"\n',
+        '"x"\n\n  # The default before the upgrade. Without it, existing objects are destroyed.\n  zone = "a"\n',
+      ),
+    );
+    expect((await run("plan")).stdout).toContain("0 to add, 0 to change, 0 to destroy");
   });
 });
