@@ -163,6 +163,14 @@ const edited = [
   ],
   ["JSON whose layout counts", { a: { kind: '{"a":2}' } }, item('  kind = «<<EOT\n{ "a": 1 }\nEOT¦"{\\"a\\":2}"»')],
   ["an empty string", { a: { kind: "" } }, item('  kind = "«x¦»"')],
+  [
+    "a template of YAML",
+    { a: { size: 5, kind: "app:2" } },
+    {
+      "main.tf": `locals {\n  c = yamldecode(templatefile("c.yaml", { tag = "«1¦2»" }))\n}\n${item("  size = local.c.size\n  kind = local.c.a.image")}`,
+      "c.yaml": "a: { image: 'app:${tag}' }\nsize: «2¦5»\n",
+    },
+  ],
   ["jsonencode", { a: { kind: '{"a":[{"b":2}]}' } }, item("  kind = jsonencode({ a = [{ b = «1¦2» }] })")],
   [
     "one instance, through a loop",
@@ -343,6 +351,17 @@ const guarded = [
       "main.tf": item('  size = yamldecode(file("c.yaml"))[terraform.workspace].size'),
     },
     "environment c.yaml:1",
+  ],
+  [
+    "a template with an unknown value",
+    { size: 5 },
+    { workspace: "prod" },
+    {
+      "terraform.tfstate.d/dev/x": "",
+      "c.yaml": "name: ${name}\nsize: 2\n",
+      "main.tf": item('  size = yamldecode(templatefile("c.yaml", { name = acme_item.b.name })).size') + item("", "b"),
+    },
+    "environment c.yaml:2",
   ],
   ["a literal of the only workspace", { size: 5 }, { workspace: "prod" }, item("  size = «2¦5»")],
   [

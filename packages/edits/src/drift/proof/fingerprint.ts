@@ -80,6 +80,11 @@ class Forms {
       }
       case "object":
         return expression.items.map(({ key, value: member }) => [key.literalName ?? of(key.expression), of(member)]);
+      case "call": {
+        // A template whose variables are unknown counts with its text.
+        const isTemplate = expression.name === "templatefile";
+        return [ofChildren(), isTemplate && of({ ...expression, name: "file", args: expression.args.slice(0, 1) })];
+      }
       case "relativeTraversal":
         return [of(expression.source), formatSteps(expression.steps)];
       case "for": {

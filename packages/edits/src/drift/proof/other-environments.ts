@@ -3,7 +3,7 @@ import path from "node:path";
 import { repositoryTop } from "@landform/repository";
 import { ancestorsOf, isWithin } from "@landform/system";
 import type { Draft } from "../../files/draft.js";
-import { directoryOf, type Planned } from "../planned.js";
+import { directoryOf, namedFiles, type Planned } from "../planned.js";
 import { type EnvironmentOptions, RepositoryView } from "./repository-view.js";
 import { type OtherRun, siblingsOf } from "./sibling-runs.js";
 
@@ -37,7 +37,7 @@ export class OtherEnvironments<Run extends OwnRun> {
   /** `files` have been edited for the sake of `owners`, which are planned in any case. At most `most` names are found. */
   async reachedBy(draft: Draft, files: readonly string[], owners: readonly Run[], most: number): Promise<Reached<Run>> {
     const places = [...owners.map(({ first }) => directoryOf(first)), ...files.map((file) => path.dirname(file))];
-    const top = topOf([...places, ...(this.#options.directory === undefined ? [] : [this.#options.directory])]);
+    const top = this.#topOf(places, owners);
     const dialect = owners[0]?.first.project.dialect;
     if (top === undefined || dialect === undefined) return { names: ["its readers outside this repository"], runs: [] };
     const { before, after } = this.#viewsOf(top);
@@ -62,10 +62,18 @@ export class OtherEnvironments<Run extends OwnRun> {
   }
 
   /** The files of other roots that may read one of these outputs. */
-  readersOfOutputs({ first }: Run, outputs: readonly string[]): Promise<readonly string[]> {
-    const directory = directoryOf(first);
-    const top = topOf([directory, this.#options.directory ?? directory]) ?? directory;
+  readersOfOutputs(run: Run, outputs: readonly string[]): Promise<readonly string[]> {
+    const directory = directoryOf(run.first);
+    const top = this.#topOf([directory], [run]) ?? directory;
     return this.#viewsOf(top).before.mentionsOf(outputs, directory);
+  }
+
+  /** Without a checkout, the search also covers the runs' variable files, beside which those of other environments are. */
+  #topOf(directories: readonly string[], runs: readonly Run[]): string | undefined {
+    const places = [...directories, ...(this.#options.directory === undefined ? [] : [this.#options.directory])];
+    const top = topOf(places);
+    const beside = runs.flatMap(({ first }) => namedFiles(first)).map((file) => path.dirname(file));
+    return top && (topOf([...places, ...beside]) ?? top);
   }
 
   #viewsOf(top: string): Readonly<Record<"before" | "after", RepositoryView>> {

@@ -87,7 +87,7 @@ export function cloud(files: Files) {
   };
   return {
     top,
-    items,
+    provider: acme,
     reads,
     write,
     apply: (how: Run = {}) => run("apply", how),

@@ -7,7 +7,7 @@ import type { Block, Body, Expression } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import type { Container } from "../text/edit.js";
 import { argumentsOf, blockSchemaOf, isReadOnly } from "../values/arguments.js";
-import { isEmpty, isZero, listOf, membersOf, nearestIndex } from "../values/parts.js";
+import { isEmpty, isZero, listOf, membersOf, nearestIndex, partAt } from "../values/parts.js";
 import { setTo, under, type Wish, within } from "../values/wish.js";
 import { followItem } from "./follow-collection.js";
 import { addIteration, type Iteration, iterationsOf } from "./follow-loop.js";
@@ -29,6 +29,8 @@ export function followBody(body: Body, schema: BlockSchema, wish: Wish, site: Si
     const isSingle = nesting === "single" || nesting === "group";
     return followBlocks(body, name, nested, isSingle ? asListWish(within(wish)) : within(wish), site);
   }
+  const original = attribute?.computed && !expression && wish.path.length > 1 && originalOf(body, schema, wish, site);
+  if (original) return followBody(body, schema, under([original], within(wish)), site);
   const inner = attribute?.nestedType;
   const own = inner && wish.kind === "add" ? { ...wish, value: argumentsOf(wish.value, inner) } : wish;
   const asIs = followArgument(body, name, within(own), site);
@@ -36,6 +38,14 @@ export function followBody(body: Body, schema: BlockSchema, wish: Wish, site: Si
   // The legacy SDK reads an argument that is not set as its zero value.
   const unset = followArgument(body, name, { kind: "remove", path: [] }, site);
   return own.value.type.kind === "string" ? [...unset, ...asIs] : [...asIs, ...unset];
+}
+
+/** The argument that a computed attribute completes, as `object` does `manifest`: it has the key that the wish goes on with. */
+function originalOf(body: Body, schema: BlockSchema, { path }: Wish, site: Site): string | undefined {
+  return [...schema.attributes.keys()].find((name) => {
+    const expression = argumentOf(body, name);
+    return expression && partAt(evaluated(expression, site), path.slice(1, 2)) !== undefined;
+  });
 }
 
 /** Follow a wish into an argument, or add the argument. Without it, the value is `base`. */

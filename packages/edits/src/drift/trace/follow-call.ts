@@ -31,8 +31,10 @@ export function followCall(
   const wishes = jsonWishes(wish, current);
   if (name === "jsonencode" && wishes) return together(wishes.map((each) => site.follow(first, each, site)));
   if (name === "file" && wishes) return followFile(call, "json", wishes, site);
-  if (name === "jsondecode" || name === "yamldecode")
-    return followFile(first, name === "jsondecode" ? "json" : "yaml", [wish], site);
+  if (name === "jsondecode" || name === "yamldecode") {
+    const inValues = followOccurrences(call, insertedValues(first), wish, current, site);
+    return [...inValues, ...followFile(first, name === "jsondecode" ? "json" : "yaml", [wish], site)];
+  }
   if (name === "lookup" && second) {
     const key = evaluated(second, site);
     const isMissing = partAt(evaluated(first, site), [primitiveText(key) ?? ""]) === undefined;
@@ -46,6 +48,12 @@ export function followCall(
     return followSeparated(call, primitiveText(evaluated(first, site)) ?? "", second, wish, current, site);
   const passed = passingArguments(call, wish, current, site).flatMap((arg) => site.follow(arg, wish, site));
   return editsIn(passed).length > 0 ? passed : [...passed, ...followOccurrences(call, args, wish, current, site)];
+}
+
+/** The values that a template puts into its text. */
+function insertedValues(text: Expression): readonly Expression[] {
+  if (text.kind === "call") return text.name === "templatefile" ? text.args.slice(1) : [];
+  return text.kind === "template" ? text.parts.filter(({ kind }) => kind !== "literal") : [];
 }
 
 function followSeparated(
@@ -120,7 +128,7 @@ export function followOccurrences(
     );
     if (ways.length > 0) return ways;
   }
-  const [old, wanted] = [primitiveText(current), wantedText(wish)];
+  const [old, wanted] = [primitiveText(partAt(current, wish.path)), wantedText({ ...wish, path: [] })];
   if (old === undefined || wanted === undefined) return stop("computed", range);
   const newPiece = (piece: Value | undefined): string | undefined => {
     const text = primitiveText(piece);

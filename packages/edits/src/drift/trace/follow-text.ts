@@ -6,6 +6,7 @@ import { stringValue, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, evaluate, type TemplateExpression } from "@landform/hcl";
 import { jsonDocument, yamlDocument } from "../text/documents.js";
+import type { Edit } from "../text/edit.js";
 import { decodedJson, primitiveText } from "../values/parts.js";
 import { setTo, type Wish, wishesBetween } from "../values/wish.js";
 import { spanOf } from "./follow-collection.js";
@@ -58,16 +59,32 @@ export function followHeredocJson({ range }: Expression, wish: Wish, current: Va
 
 const lineFeed = 0x0a;
 
-/** Follow wishes into the document that `call`, a call of `file`, reads. */
+/** Follow wishes into the document that `call` reads, if it is a call of `file` or `templatefile`. */
 export function followFile(call: Expression, syntax: "json" | "yaml", wishes: readonly Wish[], site: Site): Ways {
-  const [argument] = call.kind === "call" && call.name === "file" ? call.args : [];
+  const isTemplate = call.kind === "call" && call.name === "templatefile";
+  const [argument] = call.kind === "call" && (isTemplate || call.name === "file") ? call.args : [];
   const name = argument && primitiveText(evaluated(argument, site));
   const filename = name && path.resolve(site.frame.directory, name);
   const source = filename && site.code.source(filename);
-  const document =
-    source && (syntax === "yaml" ? yamlDocument(source, filename) : jsonDocument(source, filename, false));
-  if (!document) return stop("computed", call.range);
-  return together(wishes.map((wish) => site.follow(document, wish, { ...siteIn(constants, site), syntax })));
+  const text = source && (isTemplate ? withoutInterpolations(source) : source);
+  const document = text && (syntax === "yaml" ? yamlDocument(text, filename) : jsonDocument(text, filename, false));
+  if (!document || !text || !source) return stop("computed", call.range);
+  const ways = together(wishes.map((wish) => site.follow(document, wish, { ...siteIn(constants, site), syntax })));
+  const replacesInterpolation = ({ slot }: Edit): boolean =>
+    slot.kind === "value" &&
+    Buffer.compare(text.subarray(slot.start, slot.end), source.subarray(slot.start, slot.end)) !== 0;
+  return ways.flatMap((way) =>
+    way.kind === "edits" && way.edits.some(replacesInterpolation) ? stop("computed", call.range) : way,
+  );
+}
+
+/** A template with a word of the same length in place of each interpolation, so that it can be parsed. */
+function withoutInterpolations(source: Uint8Array): Uint8Array {
+  const text = Buffer.from(source).toString("latin1");
+  return Buffer.from(
+    text.replace(/\$\{(?:[^{}\n]|\{[^{}\n]*\})*\}/g, ({ length }) => "x".repeat(length)),
+    "latin1",
+  );
 }
 
 /** The frame of a file that has only values. */

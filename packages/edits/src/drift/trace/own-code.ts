@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { type SourceFile, sourceFile } from "@landform/analysis";
 import { isScriptFile } from "@landform/hcl";
@@ -40,7 +40,12 @@ export class OwnCode {
 
   source(filename: string): Uint8Array | undefined {
     const file = realPath(this.origin(filename));
-    return file === undefined ? undefined : this.#draft.source(file);
+    try {
+      return file !== undefined && statSync(file).isFile() ? this.#draft.source(file) : undefined;
+    } catch {
+      // A branch that the plan has not taken may name any path.
+      return undefined;
+    }
   }
 
   parsed(filename: string): SourceFile | undefined {
@@ -65,7 +70,7 @@ export class OwnCode {
       return { reason: "downloaded" };
     if (origin.split(path.sep).some((step) => generatedDirectories.includes(step))) return { reason: "generated" };
     // A unit can generate a file over one of its source.
-    const [read, own] = [sources.get(filename), this.#draft.source(file)];
+    const [read, own] = [sources.get(filename), this.source(filename)];
     const isOverwritten = origin !== path.resolve(filename) && read && own && Buffer.compare(read, own) !== 0;
     return isOverwritten ? { reason: "generated" } : { file };
   }
