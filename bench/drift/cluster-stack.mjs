@@ -81,8 +81,9 @@ const kinds = {
     min_replicas = INPUT(least)
     max_replicas = INPUT(most)
     scale_target_ref {
-      kind = "Deployment"
-      name = "web1"
+      api_version = "apps/v1"
+      kind        = "Deployment"
+      name        = "web1"
     }
   }
 }`,

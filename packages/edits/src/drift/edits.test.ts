@@ -171,6 +171,16 @@ const edited = [
       "c.yaml": "a: { image: 'app:${tag}' }\nsize: «2¦5»\n",
     },
   ],
+  [
+    "a public part of a secret document",
+    { a: { kind: "registry/app:2.0" }, b: { password: "image: registry/app:2.0\npin: s3cr3t-old\n" } },
+    item('  kind = "registry/app:«1¦2».0"') +
+      item(
+        '  password = "image: registry/app:1.0\\npin: s3cr3t-old\\n"\n  lifecycle {\n    ignore_changes = [password]\n  }',
+        "b",
+      ),
+  ],
+  ["a list in another order", { a: { hosts: ["a", "c", "d"] } }, item('  hosts = [«"b", ¦»"a"«¦, "c", "d"»]')],
   ["jsonencode", { a: { kind: '{"a":[{"b":2}]}' } }, item("  kind = jsonencode({ a = [{ b = «1¦2» }] })")],
   [
     "one instance, through a loop",

@@ -19,11 +19,15 @@ const leastLength = 6;
 /** The secrets of one plan. A value that was typed into a console has no mark, so it is also judged by its text and its name. */
 export class Secrets {
   readonly texts: readonly string[];
-  readonly #masker: SecretMasker;
+  /** Also finds the parts of secret documents, of which many are public, such as the image in a manifest with a password. */
+  readonly #withParts: SecretMasker;
+  readonly #withoutParts: SecretMasker;
 
   constructor(planned: Planned, schemas: SchemaCatalog) {
     this.texts = [...new Set([...(planned.secrets ?? []), ...secretValues(planned, schemas).flatMap(textsIn)])];
-    this.#masker = createSecretMasker(this.texts.filter((text) => text.length >= leastLength));
+    const long = this.texts.filter((text) => text.length >= leastLength);
+    this.#withParts = createSecretMasker(long);
+    this.#withoutParts = createSecretMasker(long.filter((text) => !isDocument(text)));
   }
 
   /** `write`: what the leaf would bring into the code is a secret. `show`: any of its values has one. */
@@ -33,24 +37,31 @@ export class Secrets {
     const steps = keys.map((key): Step => (typeof key === "string" ? key : { index: key }));
     const parent = partAt(withoutMarksDeep(change.before).value, steps.slice(0, -1));
     const name = nameIn(parent, keys.findLast((key) => typeof key === "string") ?? "");
-    const [old = [], wanted = []] = [leaf.planned, leaf.wanted].map((value) => this.#secretsIn(name, value));
+    // If the code's own value is in a secret document without being marked, this is a public part of that.
+    const isPublicPart = leaf.planned && textsIn(leaf.planned).some((text) => this.#withParts.hasSecret(text));
+    const masker = isPublicPart ? this.#withoutParts : this.#withParts;
+    const [old = [], wanted = []] = [leaf.planned, leaf.wanted].map((value) => secretsIn(name, value, masker));
     return use === "show" ? old.length + wanted.length > 0 : wanted.some((text) => !old.includes(text));
   }
+}
 
-  #secretsIn(name: string, value: Value | undefined): readonly string[] {
-    if (value === undefined) return [];
-    const text = primitiveText(value);
-    const document = decodedJson(value);
-    if (document) return this.#secretsIn(name, document);
-    if (text !== undefined) {
-      const isNamed = value.type.kind === "string" && text !== "" && isSecretName(name);
-      return isNamed || this.#masker.hasSecret(text) || looksSecret(text) ? [text] : [];
-    }
-    const members = [...(membersOf(value) ?? [])].flatMap(([key, member]) =>
-      this.#secretsIn(nameIn(value, key), member),
-    );
-    return [...members, ...(listOf(value) ?? []).flatMap((element) => this.#secretsIn(name, element))];
+function isDocument(text: string): boolean {
+  return /^\s*[[{]|\n./.test(text);
+}
+
+function secretsIn(name: string, value: Value | undefined, masker: SecretMasker): readonly string[] {
+  if (value === undefined) return [];
+  const text = primitiveText(value);
+  const document = decodedJson(value);
+  if (document) return secretsIn(name, document, masker);
+  if (text !== undefined) {
+    const isNamed = value.type.kind === "string" && text !== "" && isSecretName(name);
+    return isNamed || masker.hasSecret(text) || looksSecret(text) ? [text] : [];
   }
+  const members = [...(membersOf(value) ?? [])].flatMap(([key, member]) =>
+    secretsIn(nameIn(value, key), member, masker),
+  );
+  return [...members, ...(listOf(value) ?? []).flatMap((element) => secretsIn(name, element, masker))];
 }
 
 /** In `{ name = "DB_PASSWORD", value = "a" }`, the name of the value is `DB_PASSWORD`. */

@@ -158,10 +158,11 @@ function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, s
     if (!forEach || !content) return [];
     return addIteration(forEach, site, (fresh, key) => {
       const inner = inIteration(block, fresh, site, key);
-      const parts = [...(membersOf(value) ?? [])].map(([name, member]) =>
-        followBody(content, schema, setTo(member, [name]), inner),
+      // What the content does not set may be a default of the provider, and setting it would change the other blocks.
+      const members = [...(membersOf(value) ?? [])].filter(
+        ([name]) => schema.blockTypes.has(name) || argumentOf(content, name),
       );
-      // What the content cannot set may be a default of the provider.
+      const parts = members.map(([name, member]) => followBody(content, schema, setTo(member, [name]), inner));
       return together(parts.filter((ways) => editsIn(ways).length > 0));
     });
   });

@@ -41,25 +41,38 @@ export function wishesBetween(
   return inElements.length > 0 ? inElements : [setTo(to)];
 }
 
-/** Empty if only the order differs. */
+/** In a list, the elements that stay or change keep their order. */
 function elementWishes(from: Value | undefined, to: Value, isSame: Comparison): readonly Wish[] {
   const [old = [], wanted = []] = [listOf(from), listOf(to)];
   const isOrdered = from?.type.kind !== "set" && to.type.kind !== "set";
   const gone = new Set(old.keys());
-  const stays = wanted.map((element) => gone.delete([...gone].find((index) => isSame(old[index], element)) ?? -1));
+  // For each wanted element, the index of the old one that it is or replaces.
+  const sources = wanted.map((): number | undefined => undefined);
+  const freeFor = (position: number): readonly number[] => {
+    const after = sources.findLast((source, other) => other < position && source !== undefined) ?? -1;
+    const before = sources.find((source, other) => other > position && source !== undefined) ?? old.length;
+    return [...gone].filter((index) => !isOrdered || (index > after && index < before));
+  };
+  const assign = (choose: (free: readonly number[], value: Value, position: number) => number | undefined): void => {
+    for (const [position, value] of wanted.entries()) {
+      sources[position] ??= choose(freeFor(position), value, position);
+      gone.delete(sources[position] ?? -1);
+    }
+  };
+  assign((free, value) => free.find((index) => isSame(old[index], value)));
+  // An old element goes to the new one that is most like it.
+  assign((free, value, position) => {
+    const others = wanted.filter((_, other) => other > position && sources[other] === undefined);
+    const best = free.filter((at) => others.every((each) => likeness(old[at], each) <= likeness(old[at], value)));
+    return best.sort((a, b) => likeness(old[b], value) - likeness(old[a], value))[0];
+  });
   const stepTo = (index: number): Step => ({ index: isOrdered ? index : undefined, value: old[index] });
   const wishes = wanted.flatMap((value, position): readonly Wish[] => {
-    if (stays[position]) return [];
-    const others = wanted.filter((_, other) => other > position && !stays[other]);
-    // An old element goes to the new one that is most like it.
-    const free = [...gone].filter((at) => others.every((each) => likeness(old[at], each) <= likeness(old[at], value)));
-    const [replaced] = free.toSorted((a, b) => likeness(old[b], value) - likeness(old[a], value));
-    if (replaced === undefined) {
-      const next = isOrdered ? wanted.find((_, other) => other > position && stays[other]) : undefined;
-      return [{ kind: "add", path: [], value, next }];
-    }
-    gone.delete(replaced);
-    return wishesBetween(old[replaced], value, isSame).map((wish) => under([stepTo(replaced)], wish));
+    const source = sources[position];
+    if (source !== undefined)
+      return wishesBetween(old[source], value, isSame).map((wish) => under([stepTo(source)], wish));
+    const next = sources.find((each, other) => isOrdered && other > position && each !== undefined);
+    return [{ kind: "add", path: [], value, next: old[next ?? -1] }];
   });
   return [...wishes, ...Array.from(gone, (index): Wish => ({ kind: "remove", path: [stepTo(index)] }))];
 }
