@@ -11,6 +11,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { cleanEnvironment, landform } from "./servers.mjs";
 
@@ -146,6 +147,8 @@ try {
     writeFileSync(stateFile, state);
   }
   const { changed } = applyOutside(stack.files(values, { isShared: true }), stack.files(values));
+  // The servers have closed idle connections meanwhile, which the event loop has yet to see.
+  await setTimeout(500);
   const byApi = await stack.changeThroughApi(JSON.parse(readFileSync(stateFile, "utf8")));
   console.log(`Shared values, and ${byApi.length} changes through the API:`);
   judge([...stack.sharedChanges, ...byApi], [...changed, ...byApi.map(({ part }) => `.${part}`)], noise);
