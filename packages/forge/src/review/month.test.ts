@@ -135,7 +135,7 @@ interface Pull {
   shown: readonly string[];
   plannedAt: number;
   /** Its comment has not announced an approval. */
-  readonly counts: boolean;
+  counts: boolean;
 }
 
 /** `script` names the first reshapings. After those, about one in eight pull requests is one. */
@@ -272,7 +272,8 @@ async function month(
     for (const [index, pull] of open.entries()) {
       const body = await commentOf(pull);
       if (body !== before[index]) {
-        Object.assign(pull, { shown: planOf(pull), plannedAt: ++time });
+        // The job has the key, so a plan that was made without one now counts.
+        Object.assign(pull, { shown: planOf(pull), plannedAt: ++time, counts: true });
         totals.rewritten++;
       }
       if (pull.isBot) continue;
