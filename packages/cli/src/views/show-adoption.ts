@@ -44,7 +44,7 @@ function creationParagraphs({ matches, unchecked }: OpenCreations, dialect: Dial
       return [`# ${[name, ...remarks].join("; ")}`, ...lines.map((line) => (ambiguous ? `# ${line}` : line))];
     }),
   );
-  const heading = `These objects look like ones that the plan would create. Check each, and ${hasBlocks ? "paste its block into a .tf file" : "run its command"}:`;
+  const heading = `These objects look like ones that the plan would create. Before you apply, check each and ${hasBlocks ? "paste its block into a .tf file" : "run its command"}:`;
   const reasons = Array.from(
     groupBy(unchecked, ({ reason }) => reason),
     ([reason, group]) =>

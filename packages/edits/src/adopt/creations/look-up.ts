@@ -67,7 +67,7 @@ export class LookUp {
     const read = await this.#read(creation.type, { identity });
     if (read.kind !== "read") return read.kind === "missing" ? { kind: "new" } : unchecked(read);
     const found = await this.#sources.find(creation.type, read.identity ?? identity, read.value);
-    const name = found.kind === "read" && "id" in found.source ? found.source.id : formatIdentity(identity);
+    const name = textsOf(found.kind === "read" && "id" in found.source ? found.source : { identity }).join(" ");
     if (found.kind !== "read") return { kind: "refused", name, reason: found.reason };
     const pair = { creation, object: found, name };
     return this.#objection(pair) ?? { kind: "identified", pair };

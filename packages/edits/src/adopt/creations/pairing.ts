@@ -46,7 +46,9 @@ export class Pairing {
   /** Add pairs until no more are found. With `followsMatches`, a creation's only match counts as its object. */
   async extend(followsMatches: boolean): Promise<void> {
     while (!this.#session.isAborted) {
-      await this.#lookUp(creationsIn(this.plan), followsMatches);
+      const [creations, done] = [creationsIn(this.plan), this.pairs.length];
+      this.#session.root.onProgress?.({ step: "read", done, total: done + creations.length });
+      await this.#lookUp(creations, followsMatches);
       const proposed = this.#proposals();
       if (proposed.length === 0) return;
       const { kept, plan } = await this.prove(proposed);
@@ -76,7 +78,6 @@ export class Pairing {
 
   async #try(added: readonly Pair[]): Promise<Trial> {
     const pairs = [...this.pairs, ...added];
-    this.#session.root.onProgress?.({ step: "plan", done: 0, total: pairs.length });
     const { value: plan, diagnostics } = await this.#session.plan(this.draftOf(pairs));
     const changes = changesByAddress(plan);
     const objections = new Map<Pair, string>();
@@ -99,7 +100,7 @@ export class Pairing {
       const { diagnostics } = await session.withProviders(group.slice(0, 1).map(providerOf), async ([provider]) => {
         if (provider === undefined || provider.instances !== undefined) return;
         const lookUp = new LookUp({ session, provider, managed, listings, taken });
-        await session.each("read", group, async (creation) => {
+        await session.each(undefined, group, async (creation) => {
           const byIdentity = await lookUp.byIdentity(creation);
           const finding = byIdentity ?? (followsMatches ? await lookUp.byLikeness(creation) : { kind: "new" });
           this.findings.set(creation.address, this.#withoutRejected(finding));
