@@ -4,7 +4,7 @@ import { readExtraFlags } from "./extra-flags.js";
 const nothing = { request: {}, variables: [], state: {}, init: {} };
 
 it.each([
-  ["-no-color -input=false -out x -json -auto-approve -detailed-exitcode -migrate-state -get=false", {}],
+  ["-no-color -input=false -out x -json -auto-approve -detailed-exitcode -migrate-state -get=false", { out: "x" }],
   ["--var a=b=c -var-file x.tfvars", { variables: [{ name: "a", text: "b=c" }, "x.tfvars"] }],
   ["-minimal-refresh -parallelism=3", { request: { minimalRefresh: true, parallelism: 3 } }],
   ["-refresh=false -target a.b -target=a.c", { request: { refresh: false, targets: ["a.b", "a.c"] } }],

@@ -43,9 +43,13 @@ export function rootsSettings(): readonly Member[] {
       ]),
     ]),
     locals(),
-    block("moved*", "Moves objects from one root's state to another's.", [
-      text("from", "The earlier root and address, such as `app:module.database`.", required),
-      text("to", "The new root and address.", required),
+    block("moved*", "Moves objects from one root's state to another's, or renames a whole root.", [
+      text("from", "The earlier root and address, such as `app:module.database`, or only the root.", required),
+      text("to", "The new root and address, or only the root.", required),
+    ]),
+    block("removed*", "Says what happens to the objects of a root that has been deleted.", [
+      text("from", "The path that the root had.", required),
+      flag("destroy", "Whether its objects are destroyed. Otherwise they stay as they are.", required),
     ]),
   ];
 }
