@@ -21,6 +21,7 @@ const libraries = [
   "ssh2",
   "tar-stream",
   "xz-decompress",
+  "yaml",
   "yauzl",
   "yazl",
 ];

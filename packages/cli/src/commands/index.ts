@@ -85,10 +85,7 @@ export const commands: CommandTable = {
     },
   },
   console: entry("Try expressions at an interactive prompt", async () => (await manage()).console),
-  drift: entry(
-    "Edit the code to keep what was changed outside",
-    async () => (await import("../groups/drift.js")).drift,
-  ),
+  drift: entry("Edit the code to keep what was changed outside", async () => (await allRoots()).loadDrift()),
   find: entry("Print the paths of Terragrunt's units and stacks", async () => (await allRoots()).find),
   fmt: entry("Reformat your configuration in the standard style", async () => (await text()).fmt),
   "force-unlock": entry("Remove a state lock that a failed run left behind", async () => (await manage()).forceUnlock),
@@ -117,7 +114,7 @@ export const commands: CommandTable = {
       functions: entry("Show the available functions", async () => (await manage()).metadataFunctions),
     },
   },
-  adopt: entry("Find unmanaged objects and write their code", async () => (await import("../groups/adopt.js")).adopt),
+  adopt: entry("Find unmanaged objects and write their code", async () => (await allRoots()).loadAdopt()),
   import: entry("Associate existing infrastructure with a resource", async () => (await manage()).importObject),
   modules: {
     summary: "Show all declared modules in a working directory",

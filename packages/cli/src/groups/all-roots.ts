@@ -1,5 +1,7 @@
 /** The commands with `-all`, and those for pull requests, which need nearly the same code. */
 
+import type { Command } from "../command.js";
+
 export { guardOneRoot, renamedAloneWarnings } from "@landform/stacks";
 export { find, hclValidate, list } from "../all-roots/component-commands.js";
 export { modulesLock } from "../all-roots/lock-modules.js";
@@ -9,3 +11,7 @@ export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-comma
 export { backendBootstrap, render } from "../all-roots/unit-commands.js";
 export { ciApply, ciDrift, ciPlan, ciReplan } from "../commands/ci.js";
 export { upgrade } from "../commands/upgrade.js";
+
+// A group of their own would be another copy of the engine in the package.
+export const loadAdopt = async (): Promise<Command> => (await import("../commands/adopt.js")).adopt;
+export const loadDrift = async (): Promise<Command> => (await import("../commands/drift.js")).drift;

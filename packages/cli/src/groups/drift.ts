@@ -1,2 +1,0 @@
-/** Plans, and the edits that keep drift. */
-export { drift } from "../commands/drift.js";
