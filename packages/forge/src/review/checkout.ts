@@ -2,10 +2,12 @@ import { existsSync, lstatSync } from "node:fs";
 import { realpath, rm } from "node:fs/promises";
 import path from "node:path";
 import { withTemporaryDirectory } from "@landform/installer";
-import { type Environment, type FinishedProgram, mergeEnvironments, runGit, writeInPlace } from "@landform/system";
+import { type Environment, type FinishedProgram, mergeEnvironments, writeInPlace } from "@landform/system";
 import { upFrom } from "../file-index.js";
 import type { ForgeSettings } from "../forge.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
+import { GitRemote } from "./git-remote.js";
+import { git, outputOf } from "./run-git.js";
 
 /** Tracked files that a run itself may rewrite. */
 const workingFiles = /(?:^|\/)(?:\.terraform\.lock\.hcl|[^/]*\.tfstate[^/]*)$/;
@@ -28,20 +30,21 @@ export class Checkout {
   readonly directory: string;
   readonly top: string;
   readonly head: string;
+  readonly remote: GitRemote;
   readonly #env: Environment;
-  readonly #settings: ForgeSettings;
 
-  private constructor(place: Pick<Checkout, "directory" | "top" | "head">, env: Environment, settings: ForgeSettings) {
+  private constructor(place: Pick<Checkout, "directory" | "top" | "head">, env: Environment, remote: GitRemote) {
     ({ directory: this.directory, top: this.top, head: this.head } = place);
     this.#env = env;
-    this.#settings = settings;
+    this.remote = remote;
   }
 
   static async open(given: string, env: Environment, settings: ForgeSettings): Promise<Checkout> {
     const directory = await realpath(given);
     const output = outputOf(await git(directory, ["rev-parse", "HEAD", "--show-cdup"], env), "read the checkout");
     const [head = "", up = ""] = output.split("\n");
-    return new Checkout({ directory, top: path.resolve(directory, up), head }, env, settings);
+    const top = path.resolve(directory, up);
+    return new Checkout({ directory, top, head }, env, new GitRemote(top, env, settings));
   }
 
   /** Also in a shallow clone, which hides them from `git log`. */
@@ -101,7 +104,7 @@ export class Checkout {
 
   /** HEAD and its first parents, `count` commits at most. */
   async log(count: number): Promise<readonly LoggedCommit[]> {
-    if (await this.#isShallow()) await this.#fetch([`--depth=${count + 1}`], [this.head]);
+    if (await this.#isShallow()) await this.remote.fetch([`--depth=${count + 1}`], [this.head]);
     const files = ["-m", "--root", "--name-only", "--no-renames", "--ignore-submodules=none", "-z"];
     const command = [
       "log",
@@ -174,7 +177,7 @@ export class Checkout {
   /** Fetch `commit` unless it is here. A complete clone stays complete. */
   async fetch(commit: string): Promise<void> {
     if ((await this.#git(["cat-file", "-e", "--end-of-options", `${commit}^{commit}`])).exitCode === 0) return;
-    await this.#fetch((await this.#isShallow()) ? ["--depth=1"] : [], [commit]);
+    await this.remote.fetch((await this.#isShallow()) ? ["--depth=1"] : [], [commit]);
   }
 
   /**
@@ -199,7 +202,7 @@ export class Checkout {
     try {
       await switchTo("--detach", commit);
       const place = { directory: this.directory, top: this.top, head: commit };
-      return await work(new Checkout(place, this.#env, this.#settings));
+      return await work(new Checkout(place, this.#env, this.remote));
     } finally {
       await switchTo("--force", branch || this.head);
       for (const file of await this.#untrackedFiles())
@@ -215,7 +218,7 @@ export class Checkout {
 
   /** Fetch more of the history of a shallow clone. `option` is `--deepen=N` or `--unshallow`. */
   deepen(option: string): Promise<void> {
-    return this.#fetch([option], [this.head]);
+    return this.remote.fetch([option], [this.head]);
   }
 
   /** Run `work` while the working tree holds the merge of HEAD and `base`. Nothing is committed. */
@@ -305,19 +308,6 @@ export class Checkout {
     });
   }
 
-  /** Move a branch on the forge to `commit`, or delete it, if it is still at `expected` or still absent. */
-  async push(branch: string, commit: string | undefined, expected: string | undefined): Promise<void> {
-    const [{ remote, env }, reference] = [this.#remote(), `refs/heads/${branch}`];
-    const options = ["--quiet", "--no-recurse-submodules", `--force-with-lease=${reference}:${expected ?? ""}`];
-    const pushed = await this.#git(
-      ["push", ...options, "--end-of-options", remote, `${commit ?? ""}:${reference}`],
-      env,
-    );
-    if (pushed.exitCode === 0) return;
-    const detail = `${pushed.stderr.trim()}\n\nThe token must be allowed to push to ${branch}. In GitHub Actions, give the job "contents: write".`;
-    throw new CiFailure("Git failed to push", detail);
-  }
-
   async describe(commit: string): Promise<{ readonly tree: string; readonly message: string }> {
     await this.fetch(commit);
     const text = outputOf(await this.#git(["cat-file", "commit", commit]), "read a commit");
@@ -348,7 +338,7 @@ export class Checkout {
       const found = await this.#git(["merge-base", "--end-of-options", head, base]);
       if (found.exitCode === 0) return found.stdout.trim();
       if (more === undefined || !(await this.#isShallow())) break;
-      await this.#fetch([more], [base, head]);
+      await this.remote.fetch([more], [base, head]);
     }
     throw new CiFailure("Pull request has no merge base", "It shares no history with its base branch. Rebase it.");
   }
@@ -373,34 +363,6 @@ export class Checkout {
     return (await this.#git(["rev-parse", "--is-shallow-repository"])).stdout.trim() === "true";
   }
 
-  /** A checkout need not keep credentials, so the second attempt uses the token. Only Git's environment has it. */
-  async #fetch(options: readonly string[], commits: readonly string[]): Promise<void> {
-    const command = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...options, "--end-of-options"];
-    if ((await this.#git([...command, "origin", ...commits])).exitCode === 0) return;
-    const { remote, env } = this.#remote();
-    outputOf(await this.#git([...command, remote, ...commits], env), `fetch ${commits.join(" and ")}`);
-  }
-
-  /** The repository's address on the forge, and the variables with which Git sends the token there. */
-  #remote(): { readonly remote: string; readonly env: Environment } {
-    const { url, repository, token, isGitLabJobToken } = this.#settings;
-    const remote = `${url}/${repository}.git`;
-    const login = Buffer.from(`${isGitLabJobToken ? "gitlab-ci-token" : "x-access-token"}:${token}`).toString("base64");
-    const first = Number(this.#env.GIT_CONFIG_COUNT) || 0;
-    const settings = [
-      ["http.followRedirects", "false"],
-      // An empty value discards the headers that the checkout has configured.
-      [`http.${remote}.extraHeader`, ""],
-      [`http.${remote}.extraHeader`, `Authorization: Basic ${login}`],
-    ];
-    const variables = settings.flatMap(([name, value], index) => [
-      [`GIT_CONFIG_KEY_${first + index}`, name],
-      [`GIT_CONFIG_VALUE_${first + index}`, value],
-    ]);
-    const env = { ...Object.fromEntries(variables), GIT_CONFIG_COUNT: String(first + settings.length) };
-    return { remote, env };
-  }
-
   #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
     return git(this.top, args, mergeEnvironments(this.#env, env));
   }
@@ -417,21 +379,4 @@ function isVacant(top: string, name: string): boolean {
 
 function isRepository(directory: string): boolean {
   return existsSync(path.join(directory, ".git"));
-}
-
-async function git(
-  directory: string,
-  args: readonly string[],
-  env: Environment,
-  input?: Uint8Array,
-): Promise<FinishedProgram> {
-  const result = await runGit(args, { directory, env, input });
-  if (result.kind === "finished") return result;
-  throw new CiFailure("Git could not be started", "The ci commands need git on the PATH.");
-}
-
-function outputOf({ exitCode, stdout, stderr }: FinishedProgram, purpose: string): string {
-  if (exitCode === 0) return stdout;
-  const detail = `${stderr.trim()}\n\nRun in a clone of the repository, with a token that may read it.`;
-  throw new CiFailure(`Git failed to ${purpose}`, detail);
 }

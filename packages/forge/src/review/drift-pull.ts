@@ -31,7 +31,7 @@ export async function keepDriftPull(
     if (!isComplete) return open;
     await forge.createComment(open.number, "The drift that this pull request kept is gone.");
     await forge.updatePullRequest(open.number, { open: false });
-    await checkout.push(branch, undefined, tip);
+    await checkout.remote.push(branch, undefined, tip);
     job.say(`Closed ${open.url}`);
     return undefined;
   }
@@ -39,7 +39,7 @@ export async function keepDriftPull(
   const commit = await checkout.commitFiles(files, (tree) => `${title}\n\n${trailerFor(tree)}`);
   // A push would dismiss the reviews, so the same edits stay on their older base.
   const isCurrent = open && tip !== undefined && (await checkout.editsOf(tip)) === (await checkout.editsOf(commit));
-  if (!isCurrent) await checkout.push(branch, commit, tip);
+  if (!isCurrent) await checkout.remote.push(branch, commit, tip);
   const body = driftDescription(changes, forge.commentLimit);
   if (open) await forge.updatePullRequest(open.number, { body });
   const pull =

@@ -1,0 +1,62 @@
+import { type Environment, type FinishedProgram, mergeEnvironments } from "@landform/system";
+import type { ForgeSettings } from "../forge.js";
+import { CiFailure } from "./ci-failure.js";
+import { git, outputOf } from "./run-git.js";
+
+/** The repository on the forge, as the checkout in `top` reaches it. Its methods reject with a `CiFailure`. */
+export class GitRemote {
+  readonly #top: string;
+  readonly #env: Environment;
+  readonly #settings: ForgeSettings;
+
+  constructor(top: string, env: Environment, settings: ForgeSettings) {
+    this.#top = top;
+    this.#env = env;
+    this.#settings = settings;
+  }
+
+  /** Move a branch on the forge to `commit`, or delete it, if it is still at `expected` or still absent. */
+  async push(branch: string, commit: string | undefined, expected: string | undefined): Promise<void> {
+    const [{ remote, env }, reference] = [this.#withToken(), `refs/heads/${branch}`];
+    const options = ["--quiet", "--no-recurse-submodules", `--force-with-lease=${reference}:${expected ?? ""}`];
+    const pushed = await this.#git(
+      ["push", ...options, "--end-of-options", remote, `${commit ?? ""}:${reference}`],
+      env,
+    );
+    if (pushed.exitCode === 0) return;
+    const detail = `${pushed.stderr.trim()}\n\nThe token must be allowed to push to ${branch}. In GitHub Actions, give the job "contents: write".`;
+    throw new CiFailure("Git failed to push", detail);
+  }
+
+  /** A checkout need not keep credentials, so the second attempt uses the token. Only Git's environment has it. */
+  async fetch(options: readonly string[], commits: readonly string[]): Promise<void> {
+    const command = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...options, "--end-of-options"];
+    if ((await this.#git([...command, "origin", ...commits])).exitCode === 0) return;
+    const { remote, env } = this.#withToken();
+    outputOf(await this.#git([...command, remote, ...commits], env), `fetch ${commits.join(" and ")}`);
+  }
+
+  /** The repository's address on the forge, and the variables with which Git sends the token there. */
+  #withToken(): { readonly remote: string; readonly env: Environment } {
+    const { url, repository, token, isGitLabJobToken } = this.#settings;
+    const remote = `${url}/${repository}.git`;
+    const login = Buffer.from(`${isGitLabJobToken ? "gitlab-ci-token" : "x-access-token"}:${token}`).toString("base64");
+    const first = Number(this.#env.GIT_CONFIG_COUNT) || 0;
+    const settings = [
+      ["http.followRedirects", "false"],
+      // An empty value discards the headers that the checkout has configured.
+      [`http.${remote}.extraHeader`, ""],
+      [`http.${remote}.extraHeader`, `Authorization: Basic ${login}`],
+    ];
+    const variables = settings.flatMap(([name, value], index) => [
+      [`GIT_CONFIG_KEY_${first + index}`, name],
+      [`GIT_CONFIG_VALUE_${first + index}`, value],
+    ]);
+    const env = { ...Object.fromEntries(variables), GIT_CONFIG_COUNT: String(first + settings.length) };
+    return { remote, env };
+  }
+
+  #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
+    return git(this.#top, args, mergeEnvironments(this.#env, env));
+  }
+}

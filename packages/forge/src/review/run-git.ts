@@ -1,0 +1,19 @@
+import { type Environment, type FinishedProgram, runGit } from "@landform/system";
+import { CiFailure } from "./ci-failure.js";
+
+export async function git(
+  directory: string,
+  args: readonly string[],
+  env: Environment,
+  input?: Uint8Array,
+): Promise<FinishedProgram> {
+  const result = await runGit(args, { directory, env, input });
+  if (result.kind === "finished") return result;
+  throw new CiFailure("Git could not be started", "The ci commands need git on the PATH.");
+}
+
+export function outputOf({ exitCode, stdout, stderr }: FinishedProgram, purpose: string): string {
+  if (exitCode === 0) return stdout;
+  const detail = `${stderr.trim()}\n\nRun in a clone of the repository, with a token that may read it.`;
+  throw new CiFailure(`Git failed to ${purpose}`, detail);
+}
