@@ -31,10 +31,10 @@ export const approvedPrefix = "Approved with ";
 
 /** The description of a status that keeps one person's approval until a second one comes. */
 export function halfApprovedDescription(code: string, account: string): string {
-  return `Half approved with ${code} by ${account}`;
+  return `Half approved with ${code} by ${account} (format 1)`;
 }
 
-const halfApprovedPattern = /^Half approved with ([\da-f]+) by ([\w.[\]-]+)$/;
+const halfApprovedPattern = /^Half approved with ([\da-f]+) by ([\w.[\]-]+) \(format 1\)$/;
 const commentPattern = /^landform approve [\da-f, ]+$/i;
 /** Stands for the account behind the codes of a job whose CI system names none. */
 const unknownAccount = "";
