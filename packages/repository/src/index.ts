@@ -20,6 +20,7 @@ export { coversRoot, type FormerName, latestName, resolveRenames } from "./find/
 export { expandRoots, noSettings, type RootInstance } from "./find/root-instances.js";
 export { placeOf, type RootPlace } from "./find/root-place.js";
 export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName, scopesIn } from "./find/roots-file.js";
+export { rootsWithOtherParts } from "./find/roots-file-parts.js";
 export { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
 export { ChangeIndex } from "./reads/change-index.js";
 export { FileTree, textOfFile } from "./reads/file-tree.js";

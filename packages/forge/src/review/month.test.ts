@@ -30,8 +30,6 @@ interface Reshaping {
   readonly kind: "add" | "rename" | "destroy" | "forget" | "abandon";
   readonly id: string;
   readonly roots: Roots;
-  /** It changes the roots file, which every root reads. */
-  readonly hasBlock: boolean;
 }
 
 const idOf = (name: string): string => /^r\d+/.exec(name)?.[0] ?? "";
@@ -204,9 +202,7 @@ async function month(
   /** The roots whose files a pull request changes. */
   const editedBy = ({ sizes, reshaping }: Pick<Pull, "sizes" | "reshaping">): string[] => {
     if (reshaping === undefined) return Object.keys(sizes).length > 0 ? ownersOf(roots, sizes) : [volatile];
-    const { kind, id, hasBlock } = reshaping;
-    const others = hasBlock ? [...roots.keys()].filter((each) => each !== id) : [];
-    return ["forget", "abandon"].includes(kind) ? others : [id, ...others];
+    return ["forget", "abandon"].includes(reshaping.kind) ? [] : [reshaping.id];
   };
 
   /** What a plan of the pull request would show now. */
@@ -361,7 +357,7 @@ async function month(
       const id = `r${10 + ++time}`;
       after.set(id, { directory: id, kind: pick(kinds) });
       const files = { ...mainFile(after, id), ...region(after, id, 0) };
-      return propose([{ [`${id}/a`]: 1 }], files, false, { kind, id, roots: after, hasBlock: false });
+      return propose([{ [`${id}/a`]: 1 }], files, false, { kind, id, roots: after });
     }
     const isPossible = (id: string): boolean =>
       id !== volatile &&
@@ -387,7 +383,7 @@ async function month(
     // A block that leads to a root without a block of its own would be an error.
     const isBare = kind === "abandon" && from === id;
     if (!isBare) files["landform.roots.hcl"] = `${git("show", "main:landform.roots.hcl")}\n${block}`;
-    return propose([{}], files, false, { kind, id, roots: after, hasBlock: !isBare });
+    return propose([{}], files, false, { kind, id, roots: after });
   };
 
   expect((await repo.applyByHand(options)).result).toBe(true);
@@ -450,7 +446,7 @@ async function month(
 describe("a month of pull requests", () => {
   it("applies nothing unreviewed and refuses nothing without need, in short", async () => {
     const totals = await month(6, inMemory, 7, ["rename", "destroy"]);
-    expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy: 1 });
+    expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy: 2 });
     expect(totals.replanned).toBeGreaterThan(0);
   });
 

@@ -2,7 +2,17 @@ import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
 import type { Reads } from "@landform/repository";
-import { ChangeIndex, coversRoot, FileTree, pathOf, readsOf, rootsFileName, settingsFiles } from "@landform/repository";
+import {
+  ChangeIndex,
+  coversRoot,
+  FileTree,
+  pathOf,
+  readsOf,
+  rootsFileName,
+  rootsWithOtherParts,
+  settingsFiles,
+  textOfFile,
+} from "@landform/repository";
 import { isWithin } from "@landform/system";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
@@ -84,16 +94,19 @@ async function findReaders(set: RootSet, changes: GitChanges) {
   const modules = readers.flatMap(({ reads }) => [...reads.modules]);
   const index = new ChangeIndex(changes, modules, tree);
   const ofInstances = instanceFiles(roots, tree);
-  const hasOtherFiles = changes.files.some((file) => !definesRoot(file));
+  const rootsFile = path.join(changes.base, rootsFileName);
+  const hasOtherFiles = changes.files.some((file) => !definesRoot(file) && file !== rootsFile);
   const unread = new Set(changes.files);
+  const redefined = await redefinedRoots(roots, changes);
+  unread.delete(rootsFile);
   const [names, doubts]: [string[], string[]] = [[], []];
   for (const { root, reads } of readers) {
-    reads.paths.add(path.join(changes.base, rootsFileName));
     const read = index.readBy(reads, ofInstances.get(pathOf(root)) ?? []);
     for (const file of read) unread.delete(file);
-    const isInDoubt = read.length === 0 && reads.doubt !== undefined && (hasOtherFiles || reads.isIncomplete);
+    const hasChanged = read.length > 0 || redefined.has(root.name);
+    const isInDoubt = !hasChanged && reads.doubt !== undefined && (hasOtherFiles || reads.isIncomplete);
     if (isInDoubt) doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
-    if (isInDoubt || read.length > 0) names.push(root.name);
+    if (isInDoubt || hasChanged) names.push(root.name);
   }
   // A pipeline may build ignored files from changed ones. If only configuration has changed, assume that it builds only
   // configuration.
@@ -112,6 +125,15 @@ async function findReaders(set: RootSet, changes: GitChanges) {
     uninstalled: namesWhere(({ root, reads }) => hasOtherFiles && reads.missingModules.length > 0 && !root.unit),
     withBuiltFiles: namesWhere(({ reads }) => built.length > 0 && ignored.readBy(reads, []).length > 0),
   };
+}
+
+/** The names of the roots that a change of the roots file concerns. */
+async function redefinedRoots(roots: readonly Root[], changes: GitChanges): Promise<ReadonlySet<string>> {
+  const file = path.join(changes.base, rootsFileName);
+  if (!changes.files.includes(file)) return new Set();
+  const now = textOfFile(file);
+  const earlier = await changes.textsOf(rootsFileName);
+  return new Set(earlier.flatMap((text) => rootsWithOtherParts(text, now, file, roots)).map(({ name }) => name));
 }
 
 /**

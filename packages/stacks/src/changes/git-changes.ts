@@ -19,6 +19,8 @@ export interface GitChanges {
    * they have changed.
    */
   readonly ignored: readonly string[];
+  /** The text of a file in `base` at each end of the revision or range. Empty where the file did not exist. */
+  readonly textsOf: (name: string) => Promise<readonly string[]>;
   /**
    * Write the revision's files below `base` that match `patterns` into the empty `directory`. Returns the copy of
    * `base`.
@@ -59,6 +61,7 @@ export async function gitChanges(directory: string, revision: string, env: Envir
       .split("\0")
       .filter((name) => name !== "" && !workingFiles.test(name) && !installedFiles.test(name))
       .map((name) => path.resolve(top, name)),
+    textsOf: (name) => Promise.all([start, ...(to === "" ? [] : [to])].map((each) => textAt(git, each, name))),
     async checkOut(patterns, target) {
       // An index of our own leaves the repository as it is.
       const own = { GIT_INDEX_FILE: path.join(target, "index"), GIT_LFS_SKIP_SMUDGE: "1" };
@@ -90,6 +93,11 @@ export async function startOf(git: Git, revision: string): Promise<string> {
 function endsOf(revision: string) {
   const [, from = revision, dots, to = ""] = /^(.*?)(\.\.\.?)(.*)$/.exec(revision) ?? [];
   return { from: from || "HEAD", dots, to };
+}
+
+async function textAt(git: Git, revision: string, name: string): Promise<string> {
+  const [, , blob] = (await git(["ls-tree", "--end-of-options", revision, name])).split(/\s/);
+  return blob === undefined ? "" : git(["cat-file", "blob", blob]);
 }
 
 async function difference(git: Git, revisions: readonly string[]) {

@@ -186,6 +186,32 @@ describe("changedRoots", { timeout: 900_000 }, () => {
     expect(said).toContain("No root is known to read notes.txt");
   });
 
+  it("selects the roots that a changed part of the roots file concerns", async () => {
+    const moved = (from, to) => `moved {\n from = "${from}"\n to = "${to}"\n}\n`;
+    const before = `root "c" { for_each = ["dev", "prod"] }\n${moved("older", "b")}`;
+    const { write, changed } = repository({
+      "landform.roots.hcl": before,
+      ...Object.fromEntries(["a", "b", "c", "d/e"].map((name) => [`${name}/main.tf`, ""])),
+    });
+    const cases = {
+      "# Nothing.": "",
+      [`# Why.\n${moved("old", "a")}`]: "a",
+      [moved("oldest", "older")]: "b",
+      [moved("older:module.m", "d/e:module.m")]: "b d/e",
+      'removed {\n from = "gone"\n destroy = false\n}': "",
+      'root "d/*" { workspace = "w" }': "d/e",
+      'root "c@dev" { workspace = "w" }': "c@dev c@prod",
+      "locals { x = 1 }": "a b c@dev c@prod d/e",
+    };
+    const got = {};
+    for (const added of Object.keys(cases)) {
+      write({ "landform.roots.hcl": `${before}${added}\n` });
+      const { names, said } = await changed();
+      got[added] = names.join(" ") + said;
+    }
+    expect(got).toEqual(cases);
+  });
+
   it("names removed roots and instances, but no module or example", async () => {
     const { at, changed } = repository({
       "landform.roots.hcl":

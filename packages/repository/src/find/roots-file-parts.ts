@@ -1,0 +1,60 @@
+import { parseFile } from "@landform/config";
+import { DiagnosticList, hasErrors, type SourceRange } from "@landform/diagnostics";
+import { matchesPattern, type NamedRoot, pathOf } from "./path-patterns.js";
+import { coversRoot, latestName } from "./resolve-renames.js";
+import { splitLabel } from "./root-instances.js";
+import { parseRootsFile, rootName } from "./roots-file.js";
+
+/**
+ * The roots for which two versions of the roots file at the path `file` differ. A `root`, `moved` or `removed` block
+ * concerns the roots that it names, and everything else concerns all.
+ */
+export function rootsWithOtherParts(
+  before: string,
+  after: string,
+  file: string,
+  roots: readonly NamedRoot[],
+): readonly NamedRoot[] {
+  const directories = new Set(roots.map(pathOf));
+  const [earlier, later] = [partsOf(before, file, directories), partsOf(after, file, directories)];
+  if (earlier === undefined || later === undefined) return roots;
+  const textFor = (root: NamedRoot, parts: readonly Part[]): string =>
+    parts.flatMap(({ text, concerns }) => (concerns(root) ? text : [])).join("\n");
+  return roots.filter((root) => textFor(root, earlier) !== textFor(root, later));
+}
+
+/** An argument or a block at the top of the file. */
+interface Part {
+  readonly text: string;
+  readonly concerns: (root: NamedRoot) => boolean;
+}
+
+/** Undefined if the text has errors. */
+function partsOf(text: string, file: string, directories: ReadonlySet<string>): readonly Part[] | undefined {
+  const bytes = Buffer.from(text);
+  const { value: body, source, diagnostics } = parseFile(bytes, file);
+  if (body.kind !== "native" || hasErrors(diagnostics)) return undefined;
+  const { blocks, moves, renames, removals } = parseRootsFile(bytes, file, new DiagnosticList());
+  const naming =
+    (...names: readonly string[]): Part["concerns"] =>
+    (root) =>
+      names.some((name) => coversRoot(latestName(rootName(name), renames), root.name));
+  const labelled = (label: string): Part["concerns"] => {
+    const [pattern] = splitLabel(label, directories);
+    return (root) => matchesPattern(pathOf(root), pattern);
+  };
+  const byStart = new Map([
+    ...blocks.map(({ range, label }) => [range.start.byte, labelled(label)] as const),
+    ...moves.map(({ range, from, to }) => [range.start.byte, naming(from.root, to.root)] as const),
+    ...renames.map(({ range, to }) => [range.start.byte, naming(to)] as const),
+    ...removals.map(({ range, from }) => [range.start.byte, naming(from)] as const),
+  ]);
+  const part = ({ start }: SourceRange, { end }: SourceRange): Part => ({
+    text: Buffer.from(source.subarray(start.byte, end.byte)).toString().replaceAll("\r\n", "\n"),
+    concerns: byStart.get(start.byte) ?? (() => true),
+  });
+  return [
+    ...[...body.attributes.values()].map(({ range }) => part(range, range)),
+    ...body.blocks.map(({ headerRange, closeBraceRange }) => part(headerRange, closeBraceRange)),
+  ];
+}
