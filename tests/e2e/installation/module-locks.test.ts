@@ -111,32 +111,31 @@ describe("modules lock", { tags: ["long"] }, () => {
     expect((await run("plan")).stderr).toMatch(/Inconsistent dependency lock file.*module.outer.module.inner/s);
   });
 
-  it("installs the locked commit after a tag has moved, and refuses when that commit is gone", async () => {
-    const { box, run, succeeds, publish, remove, installed, tagged, rewrite, first } = await setUp();
+  it("installs an edited module again, and refuses a tag that has moved", async () => {
+    const { box, run, succeeds, publish, remove, installed, tagged, first } = await setUp();
     box.write({ "main.tf": call("a", `${tagged}&depth=1`) + call("b", `${tagged}&depth=1`) });
     await succeeds("init");
-    publish("1.0.0", says("moved"));
     await succeeds("modules", "lock");
     const locked = box.read(lockName);
     expect(locked.match(/commit = .*/g)).toEqual([`commit = "${first}"`, `commit = "${first}"`]);
 
     box.write({ ".terraform/modules/a/main.tf": says("edited"), ".terraform/modules/b/extra.tf": "" });
-    expect(await succeeds("init")).toContain("Warning: Module tag has moved");
+    await succeeds("init");
     expect([installed("a"), installed("b")]).toEqual(["1.0.0", "1.0.0"]);
     expect(existsSync(path.join(box.directory, ".terraform/modules/b/extra.tf"))).toBe(false);
 
-    rewrite();
+    publish("1.0.0", says("moved"));
     await succeeds("init");
     remove();
     box.write({ "main.tf": call("renamed", `${tagged}&depth=1`) });
     const { code, stderr } = await run("init");
     expect(code).toBe(1);
-    expect(stderr).toMatch(/Error: Module content has changed.*init\s+-upgrade/s);
+    expect(stderr).toMatch(/Error: Module tag has moved.*init\s+-upgrade/s);
     expect(box.read(lockName)).toBe(locked);
     expect(readdirSync(path.join(box.directory, ".terraform/modules"))).toEqual(["modules.json"]);
     box.write({ "main.tf": call("a", `${tagged}&depth=1`) });
     expect(await succeeds("init", "-upgrade")).toContain("Warning: Module release has changed");
-    expect(installed("a")).toBe("rewritten");
+    expect(installed("a")).toBe("moved");
   });
 
   it("has one hash for Git, tar and ZIP, whatever the line ends and modes, and refuses another archive", async () => {

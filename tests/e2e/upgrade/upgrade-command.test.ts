@@ -124,7 +124,7 @@ describe("landform upgrade NAME", () => {
     });
   });
 
-  it("updates the module lock file, and plans the locked code if a tag has moved", async () => {
+  it("updates the module lock file, and changes no file if a tag has moved", async () => {
     const { box, env, json, repository } = await applied(
       { "1.0.0": object("it"), "2.0.0": object("it"), "3.0.0": object("it") },
       { "main.tf": call("1.0.0") + call("2.0.0").replace('"app"', '"other"') },
@@ -133,8 +133,10 @@ describe("landform upgrade NAME", () => {
     expect(await json("-write", "module.app")).toMatchObject({ code: 0, files: [".landform.lock.hcl", "main.tf"] });
     expect(box.read(".landform.lock.hcl")).toMatch(/version *= "3.0.0"/);
     repository.release("v3.0.0", { "main.tf": object("another") });
-    const warning = expect.stringContaining("Module tag has moved");
-    expect(await json("module.other")).toMatchObject({ code: 0, stderr: warning });
+    const before = [box.read("main.tf"), box.read(".landform.lock.hcl")];
+    const moved = await box.run(["upgrade", "-write", "module.other"], { env });
+    expect(moved).toMatchObject({ code: 1, stderr: expect.stringContaining("Module tag has moved") });
+    expect([box.read("main.tf"), box.read(".landform.lock.hcl")]).toEqual(before);
   });
 
   it("compares a branch that has the new version with its base, and calls it harmless only with the edits", async () => {

@@ -14,17 +14,14 @@ export interface PackagePin {
   readonly hash?: string | undefined;
 }
 
-export interface FetchedContent extends ContentRecord, Partial<Checkout> {
-  /** The source names a tag that has left the pinned commit, which was fetched instead. */
-  readonly tagMovedTo?: string;
-}
+export type FetchedContent = ContentRecord & Partial<Checkout>;
 
 /** Fetches a package to `target`: as its source says, or in Git at `commit`. */
 export type FetchAt = (target: string, commit: string | undefined) => Promise<FetchProblem | undefined>;
 
 /**
- * Fetch a package to `target`, whose parent directory the caller removes. If the source no longer gives the pinned content,
- * the pinned commit may.
+ * Fetch a package to `target`, whose parent directory the caller removes. If the source is a branch that has moved on, or
+ * its ref is gone, the pinned commit is fetched. A tag that has moved is a problem.
  */
 export async function fetchPinned(
   target: string,
@@ -51,9 +48,8 @@ export async function fetchPinned(
     return isFetchProblem(preferred) ? attempt(undefined) : preferred;
   }
   const first = await attempt(undefined);
-  if (!isFetchProblem(first)) return first;
+  const hasMovedTag = isFetchProblem(first) && first.found?.isBranch === false;
+  if (!isFetchProblem(first) || hasMovedTag) return first;
   const second = await attempt(commit);
-  if (isFetchProblem(second)) return first;
-  const tagMovedTo = first.found?.isBranch ? undefined : first.found?.commit;
-  return { ...second, ...(tagMovedTo !== undefined && { tagMovedTo }) };
+  return isFetchProblem(second) ? first : second;
 }

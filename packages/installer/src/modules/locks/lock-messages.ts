@@ -10,6 +10,12 @@ export interface LockSubject {
 }
 
 export function otherContent(subject: LockSubject, lock: ModuleLock, found: OtherContent): Diagnostic {
+  if (found.isBranch === false && lock.commit !== undefined && lock.commit !== found.commit) {
+    const detail = `The tag of ${nameOf(subject)} (${releaseOf(lock)}) now leads to commit ${found.commit}, which has other content than the locked commit ${lock.commit}. It was not installed.
+
+To stay with the locked commit, make it the "ref" of a Git source. To accept the new one, ${acceptance(subject)}.`;
+    return about(subject, "error", "Module tag has moved", detail);
+  }
   const commits =
     lock.commit !== undefined && found.commit !== undefined && lock.commit !== found.commit
       ? ` The source now leads to commit ${found.commit}, and the locked commit ${lock.commit} can no longer be fetched.`
@@ -21,11 +27,6 @@ export function otherContent(subject: LockSubject, lock: ModuleLock, found: Othe
 
 Find out why it has changed. To accept it, ${acceptance(subject)}.`;
   return about(subject, "error", "Module content has changed", detail);
-}
-
-export function movedTag(subject: LockSubject, lock: ModuleLock, now: string): Diagnostic {
-  const detail = `The tag of ${nameOf(subject)} (${releaseOf(lock)}) now leads to commit ${now}. The locked commit ${lock.commit} was installed instead. To stay with it, make it the "ref" of a Git source. To accept the new one, ${acceptance(subject)}.`;
-  return about(subject, "warning", "Module tag has moved", detail);
 }
 
 export function acceptedChange(subject: LockSubject, lock: ModuleLock): Diagnostic {

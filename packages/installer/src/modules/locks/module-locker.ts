@@ -10,7 +10,6 @@ import type { FetchedContent, PackagePin } from "./fetch-pinned.js";
 import {
   acceptedChange,
   type LockSubject,
-  movedTag,
   notLocked,
   notUpdated,
   otherContent,
@@ -113,10 +112,7 @@ export class ModuleLocker {
     return {
       ...lock,
       version: lock.version,
-      async record(directory, content) {
-        if (content.tagMovedTo !== undefined) diags.add(movedTag(request, lock, content.tagMovedTo));
-        await writeContentRecord(directory, content);
-      },
+      record: writeContentRecord,
       explain: ({ found }) => found && otherContent(request, lock, found),
     };
   }
