@@ -2,7 +2,7 @@ import type { ForgeKind } from "@landform/forge";
 import type { Generated, SelectType } from "kysely";
 import type { PlanSummary } from "landform";
 import type { DialectName } from "../dialect-names.js";
-import type { ArtifactName, RunOptions } from "../job/protocol.js";
+import type { ArtifactName, ObjectAction, ObjectState, RunOptions } from "../job/protocol.js";
 import type { AccessLevel, OrganizationRight, Rights, Role } from "../security/permissions.js";
 import type { Tables } from "./tables.js";
 
@@ -19,6 +19,7 @@ interface Narrowed {
   runArtifacts: Narrow<Tables["runArtifacts"], { name: StoredArtifactName }>;
   runEvents: Narrow<Tables["runEvents"], { action: RunAction }>;
   runLogs: Narrow<Tables["runLogs"], { phase: Phase }>;
+  runProgress: Narrow<Tables["runProgress"], { action: ObjectAction; state: ObjectState }>;
   runs: Narrow<
     Tables["runs"],
     {

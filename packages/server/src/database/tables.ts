@@ -171,6 +171,16 @@ export interface Tables {
     id: string;
     text: Buffer;
   };
+  runProgress: {
+    runId: string;
+    digest: string;
+    address: string;
+    action: string;
+    state: string;
+    doneSteps: number;
+    elapsedMs: number;
+    changedAt: Generated<Date>;
+  };
   runTriggers: {
     id: string;
     workspaceId: string;

@@ -1,6 +1,7 @@
 import { maskPlanJson, withReplacedSecrets } from "@landform/plan";
 import { type ApplySettings, type LandformPlan, type LandformProject, type OpenOptions, open } from "landform";
 import { contentOf } from "landform/internal";
+import { withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
 import {
@@ -70,8 +71,11 @@ async function execute(
   }
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
-  // The saved plan lacks the ephemeral variables.
-  await job.project.apply(approved, { signal, variableFiles, ...applyOptions(task) });
+  const redacted = await channel.request({ kind: "readArtifact", name: "redacted-json" });
+  await withProgress(channel, redacted.toString(), (onEvent) =>
+    // The saved plan lacks the ephemeral variables.
+    job.project.apply(approved, { signal, onEvent, variableFiles, ...applyOptions(task) }),
+  );
   return { kind: "applied" };
 }
 
@@ -124,7 +128,9 @@ async function continueApply(
     unapprovedChanges(await compared(approvedPlan), await compared(plan));
   if (holdReason !== undefined) return keepPlan(job, plan, holdReason);
   job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
-  await job.project.apply(plan, { signal: job.signal, ...applyOptions(job.task) });
+  await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
+    job.project.apply(plan, { signal: job.signal, onEvent, ...applyOptions(job.task) }),
+  );
   return { kind: "applied" };
 }
 

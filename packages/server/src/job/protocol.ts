@@ -116,12 +116,39 @@ export type Outcome =
   /** `stopped`: at the worker's request, with the state saved. */
   | { readonly kind: "applied" | "failed" | "stopped" };
 
+export const objectActions = [
+  "create",
+  "read",
+  "update",
+  "delete",
+  "delete-then-create",
+  "create-then-delete",
+] as const;
+export type ObjectAction = (typeof objectActions)[number];
+
+export const objectStates = ["waiting", "running", "done", "failed"] as const;
+export type ObjectState = (typeof objectStates)[number];
+
+/** How far an apply has come with one object. */
+export interface ObjectProgress {
+  /** With the key of a deposed object. */
+  readonly address: string;
+  readonly action: ObjectAction;
+  readonly state: ObjectState;
+  /** A replacement has two steps, and waits between them. */
+  readonly doneSteps: number;
+  /** Of the steps that have ended. */
+  readonly elapsedMs: number;
+}
+
 /** Data travels in the body of the message or of its reply. */
 export type JobRequest =
   | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
   | { readonly kind: "readMarks" }
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
   | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
+  /** The body is a list of `ObjectProgress` as JSON: all objects of the apply, and then those that have changed. */
+  | { readonly kind: "startProgress" | "updateProgress" }
   | { readonly kind: "keepProvider"; readonly release: ProviderRelease }
   | { readonly kind: "finish"; readonly outcome: Outcome };
 

@@ -20,10 +20,12 @@ import { readArchive } from "../store/configurations.js";
 import { deleteJournalEntry, listJournal, readJournalEntry, writeJournalEntry } from "../store/journal.js";
 import { readArtifact, type SealedArtifact, sealArtifact } from "../store/run-artifacts.js";
 import { appendLog, logLength } from "../store/run-logs.js";
+import { startProgress, updateProgress } from "../store/run-progress.js";
 import { runForUpdate } from "../store/runs.js";
 import { readState, sealState } from "../store/state-versions.js";
 import { findWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { escapeLog } from "./escape-log.js";
+import { createProgressReader } from "./job-progress.js";
 import type { ProviderCache } from "./provider-cache.js";
 
 const count = z.number().int().nonnegative();
@@ -39,6 +41,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
       name: z.string().regex(/^[a-z0-9-]{1,63}$/),
     }),
     z.object({ kind: z.enum(["readArtifact", "writeArtifact"]), name: z.enum(artifactNames) }),
+    z.object({ kind: z.enum(["startProgress", "updateProgress"]) }),
     z.object({ kind: z.literal("keepProvider"), release: z.object({ source: z.string(), version: z.string() }) }),
     z.object({
       kind: z.literal("finish"),
@@ -72,6 +75,7 @@ export class JobSession {
   readonly #mask: (text: string) => string;
   /** Stored together with the outcome, so that a plan and its views always match. */
   readonly #artifacts = new Map<string, SealedArtifact>();
+  readonly #readProgress = createProgressReader();
   #outcome: Outcome | undefined;
   #stateId: string | null = null;
 
@@ -120,6 +124,11 @@ export class JobSession {
         return database.retryTransaction((store) => readArtifact(store, run.id, request.name));
       case "writeArtifact":
         return void this.#artifacts.set(request.name, await sealArtifact(database.keys, run.id, request.name, body));
+      case "startProgress":
+      case "updateProgress": {
+        const [save, objects] = [{ startProgress, updateProgress }[request.kind], this.#readProgress(body)];
+        return this.#withLock((transaction) => save(transaction, run.id, objects));
+      }
       case "keepProvider":
         return this.#providers?.keep(request.release);
       case "finish":

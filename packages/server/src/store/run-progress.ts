@@ -1,0 +1,77 @@
+import { createHash } from "node:crypto";
+import { sql } from "kysely";
+import type { Store, Transaction } from "../database/database.js";
+import { anyOf, now } from "../database/expressions.js";
+import type { ObjectProgress, ObjectState } from "../job/protocol.js";
+
+export interface StoredProgress extends ObjectProgress {
+  readonly changedAt: Date;
+}
+
+export type ProgressCounts = Readonly<Record<ObjectState, number>>;
+
+/** PostgreSQL takes at most 65,535 parameters in one statement. */
+const rowsPerStatement = 5000;
+
+/** Record what an apply is about to change. What an earlier attempt had planned, and this one has not, is done. */
+export async function startProgress(
+  transaction: Transaction,
+  runId: string,
+  objects: readonly ObjectProgress[],
+): Promise<void> {
+  await transaction.query.updateTable("runProgress").set({ state: "done" }).where("runId", "=", runId).execute();
+  await updateProgress(transaction, runId, objects);
+}
+
+export async function updateProgress(store: Store, runId: string, objects: readonly ObjectProgress[]): Promise<void> {
+  // An address can be too long for an index.
+  const rows = objects.map((each) => ({
+    ...each,
+    runId,
+    digest: createHash("sha256").update(each.address).digest("base64"),
+  }));
+  for (let start = 0; start < rows.length; start += rowsPerStatement)
+    await store.query
+      .insertInto("runProgress")
+      .values(rows.slice(start, start + rowsPerStatement))
+      .onConflict((conflict) =>
+        conflict.columns(["runId", "digest"]).doUpdateSet((eb) => ({
+          action: eb.ref("excluded.action"),
+          state: eb.ref("excluded.state"),
+          doneSteps: eb.ref("excluded.doneSteps"),
+          elapsedMs: eb.ref("excluded.elapsedMs"),
+          changedAt: now,
+        })),
+      )
+      .execute();
+}
+
+/** The first `limit` objects of an apply: the failed ones, then those in progress, those that wait, and the rest. */
+export function listProgress(store: Store, runId: string, limit: number): Promise<readonly StoredProgress[]> {
+  return store.query
+    .selectFrom("runProgress")
+    .select(["address", "action", "state", "doneSteps", "elapsedMs", "changedAt"])
+    .where("runId", "=", runId)
+    .orderBy(sql`array_position('{failed,running,waiting,done}', state)`)
+    .orderBy("doneSteps", "desc")
+    .orderBy("address")
+    .limit(limit)
+    .execute();
+}
+
+/** By the run's ID. A run that has not begun to change objects has no entry. */
+export async function countProgress(
+  store: Store,
+  runIds: readonly string[],
+): Promise<ReadonlyMap<string, ProgressCounts>> {
+  const groups = await store.query
+    .selectFrom("runProgress")
+    .select((eb) => ["runId", "state", eb.fn.countAll<number>().as("count")])
+    .where("runId", "=", anyOf(runIds))
+    .groupBy(["runId", "state"])
+    .execute();
+  const counts = new Map<string, ProgressCounts>();
+  for (const { runId, state, count } of groups)
+    counts.set(runId, { waiting: 0, running: 0, done: 0, failed: 0, ...counts.get(runId), [state]: count });
+  return counts;
+}
