@@ -63,7 +63,7 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
   const forwarded = new WeakMap<Request, Token>();
   const callApi: CallApi = async ({ http, token }, endpoint, body) => {
     const [method = "", path] = endpoint.split(" ");
-    const request = new Request(`${url}/api/v2${path}`, { method, body: JSON.stringify(body) });
+    const request = new Request(`${url}/api/v2${path}`, { method, body });
     forwarded.set(request, token);
     return app.fetch(request, http.env);
   };

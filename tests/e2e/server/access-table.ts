@@ -51,6 +51,7 @@ const table = `
   read   member        GET /organizations/:organization/varsets
   read   member        GET /teams/:team
   read   member        GET /app/:organization/@policies
+  read   member        GET /app/:organization/@runs
   read   member        GET /app/:organization/@projects
   read   member        GET /app/:organization/@teams
   read   member        GET /app/:organization/@teams/:team

@@ -7,6 +7,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { apiRoutes, protocolRoutes, signedRoutes } from "../../../packages/server/src/api/index.js";
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
 import { issueTicket } from "../../../packages/server/src/security/tickets.js";
+import { sentenceFor } from "../../../packages/server/src/web/audit/describe-event.js";
 import { pages } from "../../../packages/server/src/web/index.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
@@ -21,6 +22,13 @@ const policy =
 it("the table has every route", () => {
   const endpoints = [...apiRoutes, ...protocolRoutes, ...signedRoutes, ...pages].map(({ endpoint }) => endpoint);
   expect(rows.map(({ method, route }) => `${method} ${route}`).sort()).toEqual(endpoints.sort());
+});
+
+it("the audit log has words for every route that changes something", () => {
+  const requests = rows
+    .filter(({ method, route }) => method !== "GET" && !route.startsWith("/git/"))
+    .map(({ method, route }) => `${method} ${route.replace("/:ticket", "")}`);
+  expect(requests.filter((request) => sentenceFor(request) === undefined)).toEqual([]);
 });
 
 describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () => {

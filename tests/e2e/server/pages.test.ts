@@ -103,9 +103,14 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     await approve("network");
     await approver.untilShown(".log", "local-exec");
     expect(await approver.shown("h1")).toBe(`${hostile} Applying`);
+    await approver.untilShown("#progress", "2 of 3 done");
+    expect(await approver.shown("#progress tbody tr")).toMatch(
+      /^terraform_data.gatewayCreateCreating.*routesCreateCreated/,
+    );
     writeFileSync(`${world}/open`, "");
     await approver.untilShown("h1", "Applied");
     await approver.untilShown(".log", "Apply complete!");
+    expect(await approver.shown(".progress")).toBe("3 of 3 done");
     expect(await approver.shown("tr")).toContain(`Approveddana${hostile}`);
     await approver.follow("summary a[href$=plan]");
     expect(await approver.shown("#entries")).toContain("terraform_data.gateway");
@@ -250,12 +255,101 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     expect(await approver.open("default/@modules")).toContain("1.2.0");
   });
 
-  it("shows the policies", async () => {
+  it("replaces and targets in a new run, and lists it for those who may read it", async () => {
+    await admin.open("default/network");
+    await admin.press("New run");
+    const addresses = { Replace: "local_file.routes\nterraform_data.gateway", Target: "local_file.routes" };
+    await admin.submit("Start", { Message: "Renew", ...addresses });
+    await admin.untilShown("h1", "Needs approval");
+    expect(await admin.shown(".heading p")).toContain(
+      "-target=local_file.routes -replace=local_file.routes -replace=terraform_data.gateway",
+    );
+    await approver.open("default/@runs?status=approval");
+    expect(await approver.shown("tbody")).toMatch(/^RenewnetworkNeeds approval1 to add 1 to destroy admin[^A-Z]*$/);
+    await approver.follow("a.name");
+    await approver.submit("Approve and apply");
+    await approver.untilShown("h1", "Applied");
+    expect(await approver.shown("#progress tbody")).toMatch(/^local_file.routesReplaceReplaced(\d+s)?$/);
+
+    const listed = async (query: string, token = server.token) => {
+      const headers = { Cookie: await server.signIn(token) };
+      const { text } = await server.send("GET", `/app/default/@runs?${query}`, { headers });
+      return Array.from(
+        text.matchAll(/class="name" href="\/app\/default\/(\w+)[^>]*>(\w*)/g),
+        ([, name, title]) => `${name} ${title}`,
+      );
+    };
+    expect(await listed("page[size]=3")).toEqual(["network Renew", "app Apply", "network Fix"]);
+    expect(await listed("search=grow&status=failed&workspace=net")).toEqual(["network Grow"]);
+    expect(await listed("kind=drift")).toEqual(["network Drift"]);
+    const app = (await workspace("app")).id;
+    const team = (await server.api("POST", "/organizations/default/teams", resource({ name: "apps" }))).id;
+    await server.api("POST", "/team-workspaces", resource({ access: "read" }, { team, workspace: app }));
+    const ofTeam = (await server.api("POST", `/teams/${team}/authentication-token`)).attributes.token;
+    for (const token of [ofTeam, await server.createToken("read", `/workspaces/${app}`)]) {
+      expect(await listed("page[size]=1", token)).toEqual(["app Apply"]);
+      expect(await listed("search=Renew", token)).toEqual([]);
+    }
+    await approver.open("default/@runs?page[size]=2");
+    await approver.follow("a:text-is('Older')");
+    expect(await approver.shown("a.name")).toBe("Fix drift Grow");
+  });
+
+  it("uploads, edits and removes a policy", async () => {
     const source =
       'import { definePolicy } from "landform/policy";\nexport default definePolicy({ name: "any", check() {} });';
-    await server.api("PUT", "/organizations/default/policies/any", source);
+    const stored = async () =>
+      (await server.api("GET", "/organizations/default/policies")).map(({ id, attributes }) => [id, attributes.source]);
+    await admin.open("default/@policies");
+    await admin.press("Upload a policy");
+    const file = { name: "any.ts", mimeType: "text/plain", buffer: Buffer.from("export default {") };
+    await admin.page.locator("[type=file]").setInputFiles(file);
+    await until(() => admin.page.locator("[name='path:name']").inputValue());
+    expect(await admin.refusal("Upload", {})).toContain("not valid TypeScript");
+    await admin.submit("Upload", { TypeScript: source });
+    expect(await stored()).toEqual([["any", source]]);
     await approver.open("default/@policies");
     expect(await approver.shown("details")).toMatch(/^any Changed by .*definePolicy/);
+    expect(await approver.shown("main button")).toBe("");
+
+    await admin.page.locator("summary").click();
+    await admin.press("Edit");
+    await admin.submit("Save", { TypeScript: `${source}\n// ${hostile}` });
+    expect(await stored()).toEqual([["any", `${source}\n// ${hostile}`]]);
+    await admin.page.locator("summary").click();
+    await admin.submit("Remove");
+    expect(await stored()).toEqual([]);
+  });
+
+  it("says in words who did what, and filters that", async () => {
+    const sentences = async (query: string) => {
+      await admin.open(`default/@audit?${query}`);
+      return admin.tab.texts("td div:first-child");
+    };
+    expect(await sentences("topic=policies")).toEqual([
+      "admin removed the policy any",
+      "admin uploaded the policy any",
+      "admin uploaded the policy any",
+      "admin tried to upload the policy any",
+    ]);
+    expect(await sentences("topic=policies&outcome=not-done")).toEqual(["admin tried to upload the policy any"]);
+    expect(await sentences("actor=dana&topic=states")).toEqual(["dana locked the workspace network"]);
+    expect(await sentences("actor=dana&topic=runs")).toContain(
+      `dana approved the run ${hostile} in the workspace network`,
+    );
+    expect(await sentences("search=apps")).toEqual([
+      "admin issued a token for the team apps",
+      "admin gave the team apps read access to the workspace app",
+      "admin created the team apps",
+    ]);
+    expect(await sentences("search=network")).toContain(
+      "admin created the workspace net in the project Default Project",
+    );
+    expect(await sentences("to=2020-01-01")).toEqual([]);
+    expect(await sentences("from=2999-01-01")).toEqual([]);
+    await sentences("topic=policies&from=2020-01-01&to=2999-01-01&page[size]=3");
+    await admin.follow("a:text-is('Older')");
+    expect(await admin.shown("td div:first-child")).toBe("admin tried to upload the policy any");
   });
 
   it("destroys and deletes a workspace, with the audit entries of the API", async () => {

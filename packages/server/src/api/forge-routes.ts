@@ -2,6 +2,7 @@ import { createPrivateKey } from "node:crypto";
 import { type ForgeKind, readWebhook, settingsProblem } from "@landform/forge";
 import { z } from "zod";
 import { RequestError } from "../errors.js";
+import { noteResult } from "../http/audit-trail.js";
 import { inConfiguration, inRun, organizationMember, wholeOrganization } from "../http/finders.js";
 import { readBody } from "../http/input.js";
 import { type AuthenticatedRequest, existing, type IncomingRequest, param, type Route, route } from "../http/route.js";
@@ -178,6 +179,7 @@ function isPrivateKey(text: string): boolean {
 }
 
 async function remove(request: ConnectionCall): Promise<Response> {
+  noteResult(request.trail, request.connection.id, { name: request.connection.name });
   const { database, connection } = request;
   // Only now is there a token to remove the webhooks with. One that stays gets 404, and one that is needed is set up again.
   await Promise.allSettled(

@@ -20,7 +20,7 @@ const query = z.object({ [filter]: z.enum(["inbound", "outbound"]) });
 
 async function inTrigger(request: AuthenticatedRequest) {
   const trigger = await findRunTrigger(request.database, param(request, "trigger"));
-  return trigger && withWorkspace(request, trigger.workspaceId, { trigger });
+  return trigger && withWorkspace(request, trigger.workspaceId, { trigger, label: trigger.sourceName });
 }
 
 export const runTriggerRoutes: readonly Route[] = [

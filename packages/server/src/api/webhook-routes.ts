@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { triggers, webhookFormats } from "../database/schema.js";
 import { RequestError } from "../errors.js";
-import { noteUnused } from "../http/audit-trail.js";
+import { noteResult, noteUnused } from "../http/audit-trail.js";
 import { inWorkspace, wholeOrganization, withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, demand, existing, param, type Route, route } from "../http/route.js";
 import { mailObstacles } from "../runs/mail-message.js";
@@ -104,9 +104,11 @@ export const webhookRoutes: readonly Route[] = [
     await request.database.transaction((transaction) => notifyOfTest(transaction, request.webhook));
     return send(request, webhookResource(request, request.webhook));
   }),
-  route(`DELETE ${path}`, "admin", ofWebhook, (request) =>
-    deleteWebhook(request.database, request.webhook.id).then(() => sendNothing(request)),
-  ),
+  route(`DELETE ${path}`, "admin", ofWebhook, async (request) => {
+    noteResult(request.trail, request.webhook.id, { name: request.webhook.name });
+    await deleteWebhook(request.database, request.webhook.id);
+    return sendNothing(request);
+  }),
 ];
 
 /** This list has pages only if the client asks for one. */

@@ -29,7 +29,7 @@ const statusTriggers: Readonly<Partial<Record<RunStatus, Trigger>>> = {
   errored: "run:errored",
 };
 
-export function runPath({ organization, name }: Workspace, runId: string): string {
+export function runPath({ organization, name }: Pick<Workspace, "organization" | "name">, runId: string): string {
   return `/app/${organization}/${name}/runs/${runId}`;
 }
 

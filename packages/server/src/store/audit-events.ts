@@ -1,4 +1,7 @@
+import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
+import { contains } from "../database/expressions.js";
+import type { Schema } from "../database/schema.js";
 import { limitTo, type PageRequest } from "./pages.js";
 
 /** One request that was allowed to change something, or one repository that a run has fetched. It holds no setting's value, because values can be secret. */
@@ -67,16 +70,51 @@ export async function recordFetch(
     .execute();
 }
 
+export interface AuditFilter {
+  /** The subject or the request must contain one of these. */
+  readonly parts?: readonly string[];
+  readonly actorPart?: string;
+  /** A regular expression. */
+  readonly requestPattern?: string | undefined;
+  readonly isDone?: boolean | undefined;
+  readonly from?: Date | undefined;
+  /** The first moment that is left out. */
+  readonly until?: Date | undefined;
+  /** The ID of the last entry of the previous page. */
+  readonly before?: number | undefined;
+}
+
 /** Newest first. The log is never counted, so `hasMore` says whether another page follows. */
 export async function listAuditEvents(
   store: Store,
   organization: string | undefined,
   page: PageRequest,
+  filter: AuditFilter = {},
 ): Promise<{ readonly items: readonly AuditEvent[]; readonly hasMore: boolean }> {
-  const all = store.query.selectFrom("auditEvents").selectAll().orderBy("id", "desc");
+  const all = store.query
+    .selectFrom("auditEvents")
+    .selectAll()
+    .where(eb.and(conditionsOf(filter)))
+    .orderBy("id", "desc");
   const source = organization === undefined ? all : all.where("organization", "=", organization);
   const rows = await limitTo(source, page)
     .limit(page.size + 1)
     .execute();
   return { items: rows.slice(0, page.size), hasMore: rows.length > page.size };
+}
+
+const eb = expressionBuilder<Schema, "auditEvents">();
+
+function conditionsOf(filter: AuditFilter): readonly Expression<SqlBool>[] {
+  const { parts = [], actorPart = "", requestPattern, isDone, from, until, before } = filter;
+  return [
+    parts.length > 0 &&
+      eb.or(parts.flatMap((part) => [contains(eb.ref("subject"), part), contains(eb.ref("request"), part)])),
+    actorPart !== "" && contains(eb.ref("actor"), actorPart),
+    requestPattern !== undefined && eb("request", "~", requestPattern),
+    isDone !== undefined && sql<SqlBool>`coalesce(status < 400, false) = ${isDone}`,
+    from !== undefined && eb("createdAt", ">=", from),
+    until !== undefined && eb("createdAt", "<", until),
+    before !== undefined && eb("id", "<", before),
+  ].filter((condition) => condition !== false);
 }

@@ -49,7 +49,7 @@ const orders = {
 /** Those that the API has. */
 export const workspaceOrders = ["name", "-name", "current-run.created-at", "-current-run.created-at"] as const;
 
-interface Place {
+export interface Place {
   readonly organization: string;
   readonly holder: Holder;
 }
@@ -62,7 +62,7 @@ export async function listWorkspaces(
   page: PageRequest,
 ): Promise<Page<Workspace>> {
   const { organization } = place;
-  const conditions = await allConditions(store, place, filter);
+  const conditions = await workspaceConditions(store, place, filter);
   const order = orders[filter.order ?? "name"];
   const source = store.query
     .selectFrom("workspaces")
@@ -105,14 +105,15 @@ export async function countByStatus(
     .select(["statusFlags as flags", eb.fn.countAll<number>().as("count")])
     .where("organization", "=", place.organization)
     .where("statusFlags", ">", 0)
-    .where(eb.and(await allConditions(store, place, filter)))
+    .where(eb.and(await workspaceConditions(store, place, filter)))
     .groupBy("statusFlags")
     .execute();
   const total = (flag: number): number => groups.reduce((sum, { flags, count }) => sum + (flags & flag ? count : 0), 0);
   return new Map(workspaceStatuses.map((status) => [status, total(statusFlags[status])]));
 }
 
-async function allConditions(
+/** Conditions on the table of workspaces: those that `holder` may see, and that pass the filter. */
+export async function workspaceConditions(
   store: Store,
   { organization, holder }: Place,
   filter: WorkspaceFilter,

@@ -54,8 +54,8 @@ export function textField(label: string, attribute: string, value = "", help?: s
 }
 
 /** Browsers drop one line break after the opening tag. */
-export function textArea(name: string, value = ""): Html {
-  return html`<textarea name="${name}" rows="3" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>`;
+export function textArea(name: string, value = "", rows = 3): Html {
+  return html`<textarea name="${name}" rows="${rows}" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>`;
 }
 
 export function switchField(label: string, attribute: string, isOn = false): Html {

@@ -11,9 +11,9 @@ import { sendPage } from "./layout.js";
 import { pageAfterSignIn } from "./session.js";
 
 /** Sends a request to the API with the token of `request`. */
-export type CallApi = (request: AuthenticatedRequest, endpoint: string, body: object) => Promise<Response>;
+export type CallApi = (request: AuthenticatedRequest, endpoint: string, body: string) => Promise<Response>;
 
-const endpointText = z.string().regex(/^(POST|PATCH|DELETE) (\/[\w-][\w.+-]*)+$/);
+const endpointText = z.string().regex(/^(POST|PUT|PATCH|DELETE) (\/[\w-][\w.+-]*)+$/);
 
 const answer = z.object({
   errors: z.array(z.object({ detail: z.string() })).optional(),
@@ -28,8 +28,14 @@ export function formRoute(callApi: CallApi): Route {
     endpoint: "POST /forms",
     async answer(request) {
       const fields = new URLSearchParams((await readBody(request)).toString());
-      const endpoint = validated(endpointText, fields.getAll("endpoint").at(-1));
-      const response = await callApi(request, endpoint, await documentOf(request, fields));
+      // The field `path:name` completes the endpoint, and `body:` is a body that is no document.
+      const completed = fields
+        .getAll("endpoint")
+        .at(-1)
+        ?.replace(":name", () => fields.get("path:name") ?? "");
+      const content =
+        fields.get("body:")?.replaceAll("\r\n", "\n") ?? JSON.stringify(await documentOf(request, fields));
+      const response = await callApi(request, validated(endpointText, completed), content);
       const { errors, data } = answer.safeParse(await response.json().catch(() => ({}))).data ?? {};
       if (!response.ok)
         throw new RequestError(response.status === 403 ? 403 : 422, errors?.[0]?.detail ?? "That failed.");

@@ -2,16 +2,19 @@ import { STATUS_CODES } from "node:http";
 import { html } from "hono/html";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import type { IncomingRequest, Route } from "../http/route.js";
+import { auditPage } from "./audit/audit-page.js";
 import { connectionPages } from "./connection-pages.js";
 import { dependenciesPage } from "./dependencies-page.js";
 import { forgesPage } from "./forges-page.js";
 import { sendPage } from "./layout.js";
 import { loginPages, loginTokenRoute } from "./login-pages.js";
 import { modulePages } from "./module-pages.js";
-import { organizationPages } from "./organization-pages.js";
+import { organizationsPage } from "./organizations-page.js";
+import { policyPage } from "./policy-page.js";
 import { poolsPage } from "./pool-pages.js";
 import { projectPages } from "./project-pages.js";
 import { repositoryPage } from "./repository-pages.js";
+import { runListPage } from "./run-list-page.js";
 import { runPages } from "./run-pages.js";
 import { settingsPages } from "./settings-pages.js";
 import { signInPage, signInPages } from "./sign-in-pages.js";
@@ -45,8 +48,11 @@ export const openPages: readonly Route<IncomingRequest>[] = [
 export const pages: readonly Route[] = [
   tokenPage,
   ...loginPages,
-  ...organizationPages,
+  organizationsPage,
   workspaceListPage,
+  runListPage,
+  policyPage,
+  auditPage,
   ...projectPages,
   ...teamPages,
   ...variableSetPages,

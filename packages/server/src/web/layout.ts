@@ -47,7 +47,7 @@ export function table(
   headings: readonly string[],
   rows: readonly (readonly unknown[])[],
   whenEmpty: Html | string,
-  look?: "workspaces" | "pairs" | "even" | "audit",
+  look?: "workspaces" | "pairs" | "even" | "audit" | "runs" | "objects",
 ): Html {
   if (rows.length === 0) return html`<p class="empty">${whenEmpty}</p>`;
   return html`<div class="scroll"><table class="${look}">
@@ -66,6 +66,12 @@ export function pager({ http }: IncomingRequest, { number, size, total }: Page<u
     pages > 1 &&
     html`<nav class="pager">${to(number - 1, "Previous")}<span>Page ${number} of ${pages}</span>${to(number + 1, "Next")}</nav>`
   );
+}
+
+/** For a list that is never counted. `before` identifies the last row of this page. */
+export function olderLink({ http }: IncomingRequest, before: string | number = ""): Html {
+  const { "page[number]": _, ...query } = http.req.query();
+  return html`<nav class="pager"><a href="?${new URLSearchParams({ ...query, before: String(before) }).toString()}">Older</a></nav>`;
 }
 
 export type Tone = "good" | "bad" | "attention" | "busy" | "neutral";

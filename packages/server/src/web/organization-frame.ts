@@ -8,6 +8,7 @@ export type OrganizationPageRequest = AuthenticatedRequest & { readonly organiza
 /** No workspace's name has an `@`. */
 const tabs = {
   Workspaces: "",
+  Runs: "/@runs",
   Projects: "/@projects",
   "Variable sets": "/@variable-sets",
   Teams: "/@teams",

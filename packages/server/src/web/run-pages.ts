@@ -16,6 +16,7 @@ import { listEvents, type RunEvent } from "../store/run-events.js";
 import { readLog } from "../store/run-logs.js";
 import type { Run } from "../store/runs.js";
 import { apiForm, hidden } from "./api-forms.js";
+import { progressSection } from "./apply-progress.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
@@ -73,6 +74,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${await commitLine(request)}
     ${status === "planned" && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
+    ${await progressSection(database, run)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
     ${showsPlan && plan}
     ${hasStartedApply && status === "planned" && log("apply", "Apply log", false)}

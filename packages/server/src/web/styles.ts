@@ -58,6 +58,7 @@ main { max-width: 1240px; margin: 0 auto; padding: 20px 24px 48px; }
 .filters input { flex: 1 1 130px; min-width: 0; }
 .filters input:first-child { flex-grow: 3; }
 .filters select { max-width: 220px; }
+.filters [type="date"] { flex: none; height: 35px; }
 
 .scroll { overflow-x: auto; border: 1px solid var(--line); border-radius: 8px; }
 table { width: 100%; border-collapse: collapse; }
@@ -69,7 +70,23 @@ td .row.end { flex-wrap: nowrap; }
 .workspaces th:nth-child(1) { width: 32%; } .workspaces th:nth-child(2) { width: 19%; } .workspaces th:nth-child(4) { width: 11%; }
 .workspaces th:last-child, .workspaces td:last-child { width: 84px; text-align: right; font-variant-numeric: tabular-nums; }
 .workspaces .name { margin-right: 6px; color: var(--text); }
-.audit th:nth-child(3) { width: 42%; }
+.audit, .runs, .objects { overflow-wrap: anywhere; }
+.audit :is(th, td):is(:first-child, :last-child) { width: 1%; }
+.audit code { font-size: 11.5px; }
+.runs .name { color: var(--text); }
+.runs .counts { flex-wrap: wrap; gap: 0 12px; }
+.runs td:is(:nth-child(2), :nth-child(5)) { min-width: 110px; }
+.objects { table-layout: fixed; }
+.objects :is(th, td) { padding-block: 5px; }
+.objects th:nth-child(2), .objects th:last-child { width: 110px; } .objects th:nth-child(3) { width: 290px; }
+.objects :is(th, td):last-child { text-align: right; font-variant-numeric: tabular-nums; }
+#progress:has(table) { margin-bottom: 12px; }
+#progress .scroll { max-height: 40vh; margin-top: 8px; }
+.progress { display: flex; gap: 12px; align-items: center; white-space: nowrap; }
+progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; border: 0; border-radius: 3px; background: var(--line); }
+::-webkit-progress-bar { background: none; }
+::-webkit-progress-value { background: var(--green); }
+::-moz-progress-bar { background: var(--green); }
 .pairs th:first-child { width: 30%; }
 .run { display: flex; gap: 8px; justify-content: space-between; }
 .run span, .aside { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -108,6 +125,7 @@ label.check { flex-direction: row; gap: 6px; align-items: baseline; padding-bloc
 .card > button { align-self: start; }
 .card > .row > label:not(.check) { flex: 1 1 200px; align-self: start; min-width: 0; }
 .card[popover] { width: min(520px, 100% - 24px); max-height: 84vh; margin: 10vh auto auto; padding: 22px; background: var(--page); color: var(--text); box-shadow: 0 12px 40px #0004; }
+.card[popover]:has([type="file"]) { width: min(760px, 100% - 24px); }
 body:has(:popover-open) { pointer-events: none; }
 :popover-open { pointer-events: auto; }
 .toast { position: fixed; inset: 8px 0 auto; width: fit-content; margin: auto; padding: 5px 16px; border-radius: 6px; background: var(--text); color: var(--page); }
@@ -138,6 +156,8 @@ iframe { height: 68vh; min-height: 420px; }
 .entries [open] summary, .entries summary:hover { background: var(--panel); }
 .entries summary code { font-weight: 600; overflow-wrap: anywhere; }
 .entries dl, .entries p { margin: 0; padding: 10px 14px 10px 30px; }
+.entries .actions { padding: 10px 14px; border-top: 1px solid var(--line); }
+.entries .card p { padding: 9px 14px; }
 .entries dt { min-width: 180px; }
 .aside { flex: 1; color: var(--muted); font: 12.5px/1.5 var(--mono); }
 dl { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr); gap: 3px 24px; align-items: baseline; margin: 0; }

@@ -1,5 +1,7 @@
-// The script of the server's pages. They work without it, except that logs do not appear in them.
+// The script of the server's pages. They work without it, except that logs do not appear in them, and progress stands still.
 import { followLog } from "./follow-log.js";
+import { keepCurrent } from "./keep-current.js";
+import { loadFile } from "./load-file.js";
 import { confirmSaving, sendForm } from "./send-form.js";
 import { showTime } from "./show-time.js";
 
@@ -25,6 +27,11 @@ for (const dialog of document.querySelectorAll("[popover]"))
 
 for (const list of document.querySelectorAll<HTMLSelectElement>("[role=search] select"))
   list.addEventListener("change", () => list.form?.requestSubmit());
+
+for (const input of document.querySelectorAll<HTMLInputElement>("input[type=file]"))
+  input.addEventListener("change", () => void loadFile(input));
+
+void keepCurrent();
 
 const revision = document.getElementById("run")?.dataset.revision ?? "";
 for (const pane of document.querySelectorAll<HTMLElement>("[data-log]")) void followLog(pane, revision);

@@ -1,0 +1,45 @@
+import { sql } from "kysely";
+import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
+
+const tables = ["workspaces", "projects", "teams", "variableSets"] as const;
+
+/** A run's `name` is its message, or else its ID. */
+export interface NamedObject {
+  readonly id: string;
+  readonly name: string;
+  /** For a run, the name of its workspace. */
+  readonly workspace?: string;
+}
+
+/** Those of the IDs that belong to a workspace, project, team, variable set or run of the organization. */
+export async function findNames(
+  store: Store,
+  organization: string,
+  ids: readonly string[],
+): Promise<readonly NamedObject[]> {
+  const runs = store.query
+    .selectFrom("runs")
+    .innerJoin("workspaces", "workspaces.id", "workspaceId")
+    .select(["runs.id", sql<string>`coalesce(nullif(message, ''), runs.id)`.as("name"), "workspaces.name as workspace"])
+    .where("organization", "=", organization)
+    .where("runs.id", "=", anyOf(ids));
+  return [
+    ...(await selectNamed(store, organization).where("id", "=", anyOf(ids)).execute()),
+    ...(await runs.execute()),
+  ];
+}
+
+/** The IDs of the workspaces, projects, teams and variable sets that have this name now. */
+export async function idsNamed(store: Store, organization: string, name: string): Promise<readonly string[]> {
+  return (await selectNamed(store, organization).where("name", "=", name).execute()).map(({ id }) => id);
+}
+
+function selectNamed(store: Store, organization: string) {
+  const parts = tables.map(
+    (table) => sql`SELECT id, name COLLATE "C" FROM ${sql.table(table)} WHERE organization = ${organization}`,
+  );
+  return store.query
+    .selectFrom(sql<{ id: string; name: string }>`(${sql.join(parts, sql` UNION ALL `)})`.as("named"))
+    .select(["id", "name"]);
+}

@@ -1,0 +1,59 @@
+import { type Expression, expressionBuilder, type SqlBool } from "kysely";
+import type { Store } from "../database/database.js";
+import { anyOf, contains } from "../database/expressions.js";
+import type { RunKind, RunStatus, Schema } from "../database/schema.js";
+import { findRuns, type Run } from "./runs.js";
+import { type Place, type WorkspaceFilter, workspaceConditions } from "./workspace-list.js";
+
+/** Each list that is not empty must have the run's value. */
+export interface RunListFilter {
+  readonly workspaces: WorkspaceFilter;
+  readonly statuses: readonly RunStatus[];
+  readonly kinds: readonly RunKind[];
+  /** A part of the ID, the message or the author. */
+  readonly part: string;
+  /** The ID of the last run of the previous page, or empty. */
+  readonly before: string;
+}
+
+const eb = expressionBuilder<Schema, "runs">();
+
+const finalStatuses: readonly RunStatus[] = ["applied", "planned_and_finished", "discarded", "canceled", "errored"];
+
+/** The runs of all workspaces that the holder may see, newest first. They are never counted. */
+export async function listVisibleRuns(
+  store: Store,
+  place: Place,
+  filter: RunListFilter,
+  size: number,
+): Promise<{ readonly items: readonly Run[]; readonly hasMore: boolean }> {
+  const workspaces = store.query
+    .selectFrom("workspaces")
+    .select("id")
+    .where("organization", "=", place.organization)
+    .where(eb.and(await workspaceConditions(store, place, filter.workspaces)));
+  const rows = await store.query
+    .selectFrom("runs")
+    .select("id")
+    .where("workspaceId", "in", workspaces)
+    .where(eb.and(conditionsOf(filter)))
+    .orderBy("position", "desc")
+    .limit(size + 1)
+    .execute();
+  const ids = rows.slice(0, size).map(({ id }) => id);
+  const runs = new Map((await findRuns(store, ids)).map((run) => [run.id, run]));
+  return { items: ids.flatMap((id) => runs.get(id) ?? []), hasMore: rows.length > size };
+}
+
+function conditionsOf({ statuses, kinds, part, before }: RunListFilter): readonly Expression<SqlBool>[] {
+  const isUnfinished = statuses.length > 0 && !statuses.some((status) => finalStatuses.includes(status));
+  const previous = eb.selectFrom("runs as previous").select("previous.position").where("previous.id", "=", before);
+  return [
+    statuses.length > 0 && eb("status", "=", anyOf(statuses)),
+    // The statuses imply this condition, which selects the small index of unfinished runs.
+    isUnfinished && eb("endedAt", "is", null),
+    kinds.length > 0 && eb("kind", "=", anyOf(kinds)),
+    part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
+    before !== "" && eb("position", "<", previous),
+  ].filter((condition) => condition !== false);
+}

@@ -1,0 +1,107 @@
+import { html } from "hono/html";
+import { z } from "zod";
+import { wholeOrganization } from "../../http/finders.js";
+import { pageRequest, validated } from "../../http/input.js";
+import { type Route, route } from "../../http/route.js";
+import { runPath } from "../../runs/notify.js";
+import { type AuditEvent, type AuditFilter, listAuditEvents } from "../../store/audit-events.js";
+import { findNames, idsNamed, type NamedObject } from "../../store/object-names.js";
+import { type Choice, select } from "../api-forms.js";
+import { badge, type Html, olderLink, table, time } from "../layout.js";
+import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "../organization-frame.js";
+import { describeEvent, idsIn, type Name } from "./describe-event.js";
+import { requestPattern, topics } from "./sentences.js";
+
+const outcomes = [
+  ["", "Any outcome"],
+  ["done", "Done"],
+  ["not-done", "Not done, or unknown"],
+] as const;
+
+const text = z.string().trim().default("");
+const day = z.iso.date().or(z.literal("")).default("");
+
+const auditQuery = z.object({
+  search: text,
+  actor: text,
+  topic: z.enum(["", ...topics.keys()]).default(""),
+  outcome: z.enum(outcomes.map(([value]) => value)).default(""),
+  from: day,
+  to: day,
+  before: z.coerce.number().int().positive().optional(),
+});
+type AuditQuery = z.infer<typeof auditQuery>;
+
+export const auditPage: Route = route("GET /app/:organization/@audit", "own", wholeOrganization, async (request) => {
+  const { database, http, organization } = request;
+  const query = validated(auditQuery, http.req.query());
+  const filter = await filterOf(request, query);
+  const { items, hasMore } = await listAuditEvents(database, organization, pageRequest(request, 50), filter);
+  const objects = await findNames(
+    database,
+    organization,
+    items.flatMap((event) => [event.actor, ...idsIn(event)]),
+  );
+  const names = new Map(objects.map(({ id, name }) => [id, name]));
+  const rows = items.map((event) => {
+    // A run is the actor of what it fetches.
+    const actor = { name: event.actor, id: event.tokenId === "" ? event.actor : undefined };
+    const parts = [actor, " ", ...describeEvent(event, names)];
+    const sentence = parts.map((part) => (typeof part === "string" ? part : shownName(part, organization, objects)));
+    return [time(event.createdAt), html`<div>${sentence}</div>${details(event)}`, outcomeBadge(event)];
+  });
+  const help =
+    "Each request that could change something, from the API or these pages, and each repository that a run has fetched.";
+  const whenEmpty = isFiltered(query) ? "No entry matches." : "Nothing has been changed yet.";
+  const body = html`${tabHeading("Audit log", help)}${filterForm(request, query)}
+    ${table(["When", "What", "Outcome"], rows, whenEmpty, "audit")}${hasMore && olderLink(request, items.at(-1)?.id)}`;
+  return sendOrganizationTab(request, "Audit log", body);
+});
+
+/** An entry may have only an object's ID, or an earlier name, so a search for a present name finds that ID too. */
+async function filterOf({ database, organization }: OrganizationPageRequest, query: AuditQuery): Promise<AuditFilter> {
+  const { search, actor, topic, outcome, from, to, before } = query;
+  const [, sentences] = topics.get(topic) ?? [];
+  return {
+    parts: search === "" ? [] : [search, ...(await idsNamed(database, organization, search))],
+    actorPart: actor,
+    requestPattern: sentences && requestPattern(Object.keys(sentences)),
+    isDone: outcome === "" ? undefined : outcome === "done",
+    from: from === "" ? undefined : new Date(from),
+    until: to === "" ? undefined : new Date(Date.parse(to) + 24 * 3600 * 1000),
+    before,
+  };
+}
+
+function isFiltered(query: AuditQuery): boolean {
+  return Object.values(query).some(Boolean);
+}
+
+function filterForm({ organization }: OrganizationPageRequest, query: AuditQuery): Html {
+  const topicChoices = Array.from(topics, ([value, [label]]): Choice => [value, label]);
+  const dayField = (name: "from" | "to", label: string): Html =>
+    html`<label class="check muted" title="A day in UTC">${label} <input type="date" name="${name}" value="${query[name]}"></label>`;
+  return html`<form class="row filters" role="search">
+    <input type="search" name="search" value="${query.search}" placeholder="Name or ID" aria-label="Search">
+    <input type="search" name="actor" value="${query.actor}" placeholder="Who" aria-label="Who">
+    ${select("topic", [["", "Any topic"], ...topicChoices], query.topic, "Topic")}${select("outcome", outcomes, query.outcome, "Outcome")}
+    ${dayField("from", "From")}${dayField("to", "to")}
+    <button>Filter</button>${isFiltered(query) && html`<a href="${tabPath(organization, "Audit log")}">Clear</a>`}
+  </form>`;
+}
+
+function shownName({ name, id }: Name, organization: string, objects: readonly NamedObject[]): Html {
+  const { workspace } = objects.find((object) => object.id === id) ?? {};
+  if (id === undefined || workspace === undefined) return html`<b>${name}</b>`;
+  return html`<a class="name" href="${runPath({ organization, name: workspace }, id)}">${name}</a>`;
+}
+
+/** The entry as it is stored, since a sentence omits IDs and has some present names. */
+function details({ request, subject, members }: AuditEvent): Html {
+  return html`<div class="help">${members.length > 0 && `${members.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
+}
+
+function outcomeBadge({ status }: AuditEvent): Html {
+  if (status === null) return badge("attention", "Unknown");
+  return status < 400 ? badge("good", "Done") : badge("bad", status < 500 ? "Refused" : "Failed");
+}

@@ -1,0 +1,31 @@
+const pollingIntervalMs = 2000;
+
+/**
+ * Replace each element that has `data-live` by its present version, for as long as that has the attribute too. The rest
+ * of the page stays, with what the visitor has typed. If the attribute's value changes, the whole page is loaded again.
+ */
+export async function keepCurrent(): Promise<void> {
+  while (document.querySelector("[data-live]") !== null) {
+    await new Promise((resolve) => setTimeout(resolve, pollingIntervalMs));
+    if (document.hidden) continue;
+    try {
+      const response = await fetch(location.href);
+      if (response.status === 401 || response.status === 404) return location.reload();
+      if (!response.ok) continue;
+      const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      for (const shown of document.querySelectorAll<HTMLElement>("[data-live]")) {
+        const present = page.getElementById(shown.id);
+        if (present === null || (present.dataset.live ?? "") !== shown.dataset.live) return location.reload();
+        if (!present.isEqualNode(shown)) replace(shown, present);
+      }
+    } catch {
+      // The server is restarting.
+    }
+  }
+}
+
+function replace(shown: HTMLElement, present: HTMLElement): void {
+  const { scrollLeft = 0, scrollTop = 0 } = shown.querySelector(".scroll") ?? {};
+  shown.replaceWith(present);
+  present.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
+}

@@ -1,0 +1,111 @@
+import { html } from "hono/html";
+import { z } from "zod";
+import type { RunKind, RunStatus } from "../database/schema.js";
+import { organizationMember } from "../http/finders.js";
+import { pageRequest, validated } from "../http/input.js";
+import { type Route, route } from "../http/route.js";
+import { runPath } from "../runs/notify.js";
+import { may } from "../security/access.js";
+import { listProjects, type Project } from "../store/projects.js";
+import { listVisibleRuns, type RunListFilter } from "../store/run-list.js";
+import type { Run } from "../store/runs.js";
+import { findWorkspaces, type Workspace } from "../store/workspaces.js";
+import { type Choice, select } from "./api-forms.js";
+import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { ago, type Html, olderLink, table } from "./layout.js";
+import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
+
+/** By the value in the query: the text of the choice, and what it admits. */
+type Choices<Value> = ReadonlyMap<string, readonly [text: string, values: readonly Value[]]>;
+
+const statusChoices: Choices<RunStatus> = new Map([
+  ["", ["Any status", []]],
+  ["approval", ["Needs approval", ["planned", "planned_and_saved"]]],
+  ["running", ["In progress", ["plan_queued", "planning", "confirmed", "apply_queued", "applying"]]],
+  ["waiting", ["Waiting", ["pending"]]],
+  ["failed", ["Failed", ["errored"]]],
+  ["applied", ["Applied", ["applied"]]],
+  ["planned", ["Planned", ["planned_and_finished"]]],
+  ["stopped", ["Discarded or canceled", ["discarded", "canceled"]]],
+]);
+
+/** Scheduled drift checks would crowd out the runs that people have started. */
+const kindChoices: Choices<RunKind> = new Map([
+  ["", ["Applies and plans", ["apply", "saved", "speculative"]]],
+  ["apply", ["Applies", ["apply", "saved"]]],
+  ["plan", ["Plans only", ["speculative"]]],
+  ["drift", ["Drift checks", ["drift"]]],
+]);
+
+const text = z.string().trim().default("");
+
+const listQuery = z.object({
+  search: text,
+  workspace: text,
+  status: z.enum([...statusChoices.keys()]).default(""),
+  kind: z.enum([...kindChoices.keys()]).default(""),
+  project: text,
+  before: text,
+});
+type ListQuery = z.infer<typeof listQuery>;
+
+export const runListPage: Route = route("GET /app/:organization/@runs", "read", organizationMember, async (request) => {
+  const { database, http, organization, token } = request;
+  const query = validated(listQuery, http.req.query());
+  const [{ items, hasMore }, allProjects] = await Promise.all([
+    listVisibleRuns(database, { organization, holder: token }, filterOf(query), pageRequest(request, 50).size),
+    listProjects(database, organization),
+  ]);
+  const workspaces = await findWorkspaces(
+    database,
+    items.map(({ workspaceId }) => workspaceId),
+  );
+  const rows = items.flatMap((run) => {
+    const workspace = workspaces.find(({ id }) => id === run.workspaceId);
+    return workspace && may(token, "read", { workspace }) ? [rowOf(run, workspace)] : [];
+  });
+  const projects = allProjects.filter((project) => may(token, "read-project", { project }));
+  const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
+  const body = html`${tabHeading("Runs", "Of all workspaces that you may read, the newest first.")}
+    ${filterForm(request, query, projects)}
+    ${table(["Run", "Workspace", "Status", "Changes", "By", "Started"], rows, whenEmpty, "runs")}
+    ${hasMore && olderLink(request, items.at(-1)?.id)}`;
+  return sendOrganizationTab(request, "Runs", body);
+});
+
+function filterOf({ search, workspace, status, kind, project, before }: ListQuery): RunListFilter {
+  return {
+    workspaces: { namePart: workspace, projectId: project },
+    statuses: statusChoices.get(status)?.[1] ?? [],
+    kinds: kindChoices.get(kind)?.[1] ?? [],
+    part: search,
+    before,
+  };
+}
+
+function isFiltered(query: ListQuery): boolean {
+  return Object.values(query).some((value) => value !== "");
+}
+
+function filterForm({ organization }: OrganizationPageRequest, query: ListQuery, projects: readonly Project[]): Html {
+  const textsOf = (choices: Choices<string>) => Array.from(choices, ([value, [label]]): Choice => [value, label]);
+  const projectChoices = projects.map((each): Choice => [each.id, each.name]);
+  return html`<form class="row filters" role="search">
+    <input type="search" name="search" value="${query.search}" placeholder="Message, author or ID" aria-label="Search">
+    <input type="search" name="workspace" value="${query.workspace}" placeholder="Workspace" aria-label="Workspace">
+    ${select("status", textsOf(statusChoices), query.status, "Status")}${select("kind", textsOf(kindChoices), query.kind, "Kind")}
+    ${projects.length > 1 && select("project", [["", "All projects"], ...projectChoices], query.project, "Project")}
+    <button>Filter</button>${isFiltered(query) && html`<a href="${tabPath(organization, "Runs")}">Clear</a>`}
+  </form>`;
+}
+
+function rowOf(run: Run, workspace: Workspace): readonly unknown[] {
+  return [
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
+    html`<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
+    statusBadge(run),
+    changeCounts(run),
+    run.createdBy,
+    ago(run.createdAt),
+  ];
+}
