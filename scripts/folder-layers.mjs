@@ -75,7 +75,7 @@ export const folderLayers = {
     ],
   },
   edits: {
-    order: [["*"], ["files"], ["proof"], ["adopt", "drift", "upgrade"], ["index.ts"]],
+    order: [["*"], ["files", "plain"], ["proof", "secrets"], ["adopt", "drift", "upgrade"], ["index.ts"]],
   },
   server: {
     order: [

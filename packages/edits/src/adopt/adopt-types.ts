@@ -8,10 +8,10 @@ import {
 } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
 import { selectionProblems } from "@landform/project";
+import { textAt } from "../plain/data.js";
 import type { AdoptedObject, Adoption, AdoptRequest } from "./adoption.js";
 import { writeCode } from "./code/write-code.js";
 import { adoptCreations } from "./creations/adopt-creations.js";
-import { textAt } from "./data.js";
 import { byTypeAndName, type FindInput, type FoundObject, findObjects } from "./objects/find-objects.js";
 import { managedObjects } from "./objects/read-states.js";
 import { type Search, searchesFor } from "./objects/searches.js";

@@ -1,9 +1,9 @@
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
-import { hasSecretFormat, isSecretName } from "@landform/lint";
 import { createSecretMasker, isPlainWord, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import { hasSensitive, type ObjectSchema, shapeOf } from "@landform/schema";
-import { type Data, identifierNames, parseDocument, plain, stringsIn, textAt } from "./data.js";
+import { type Data, identifierNames, parseDocument, plain, stringsIn, textAt } from "../plain/data.js";
+import { looksSecret, namedSecrets } from "../secrets/looks-secret.js";
 import type { FoundObject } from "./objects/find-objects.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
 import type { AdoptingRoot } from "./session.js";
@@ -49,15 +49,7 @@ export class Secrets {
   /** Whether `text` is a secret or has one. `name` is the attribute or key under which it stands. */
   isSecret(text: string, name = ""): boolean {
     if (text === "" || this.#public.has(text)) return false;
-    const looksSecret = (each: string): boolean =>
-      assignsSecret(each) || namedSecrets(each, name).length > 0 || hasSecretFormat(each);
-    const decoded = /^[\w+/]{16,}={0,2}$/.test(text) ? Buffer.from(text, "base64").toString() : "";
-    return looksSecret(text) || (decoded !== "" && looksSecret(decoded)) || this.#masker.hasSecret(text);
-  }
-
-  /** Whether `text` is a secret as a whole, because of its name. */
-  isNamedSecret(text: string, name = ""): boolean {
-    return text !== "" && hasSecretName(name, text);
+    return looksSecret(text, name) || this.#masker.hasSecret(text);
   }
 
   /** Whether `text` equals a sensitive value, however short, and is not the name of something else. */
@@ -72,42 +64,6 @@ export class Secrets {
   maskDiagnostic(diagnostic: Diagnostic): Diagnostic {
     return maskDiagnostic(diagnostic, this.#masker);
   }
-}
-
-/** In a list of settings, as a container has it, `{ name = "PASSWORD", value = ... }` gives a name to a value. */
-export function nameOfMember(parent: Data, key: string): string {
-  return /^value$/i.test(key)
-    ? (["name", "Name", "key", "Key"].flatMap((each) => textAt(parent, each) ?? [])[0] ?? key)
-    : key;
-}
-
-/** `dbPassword` counts as `db_password`. A switch or the ARN of a secret is no secret. */
-function hasSecretName(name: string, text: string): boolean {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ ]/g, "_");
-  const isSecretWord = isSecretName(words) || /(?:^|[_-])(?:secret|pass|pwd|credentials?)$/i.test(words);
-  const isIdempotencyToken = /(?:creation|client|idempotency|request)_token$/i.test(words);
-  return isSecretWord && !isIdempotencyToken && !/^(?:true|false|arn:\S+)$/i.test(text);
-}
-
-const assignments = /([\w.-]+)["']?[ \t]*[=:][ \t]*["']?([^\s"'$`{[(][^\s"']{3,})/g;
-
-/** Whether a script, a connection string or a file of settings has something like `PASSWORD=...`. */
-function assignsSecret(text: string): boolean {
-  if (text.startsWith("arn:") || !/pass|pwd|secret|token|key|credential/i.test(text)) return false;
-  // The names of permissions, such as "secretsmanager:GetSecretValue", have no blank after the colon.
-  const isPermission = (found: string): boolean => /^[\w.-]+:\S/.test(found);
-  return [...text.matchAll(assignments)].some(
-    ([found, name = "", value = ""]) => !isPermission(found) && hasSecretName(name, value),
-  );
-}
-
-function namedSecrets(data: unknown, name = ""): readonly string[] {
-  if (typeof data === "string") {
-    const document = parseDocument(data);
-    return document === undefined ? (hasSecretName(name, data) ? [data] : []) : namedSecrets(document);
-  }
-  if (Array.isArray(data)) return data.flatMap((each) => namedSecrets(each, name));
-  return isRecord(data) ? Object.keys(data).flatMap((key) => namedSecrets(data[key], nameOfMember(data, key))) : [];
 }
 
 /** A secret that is a JSON document also has hosts, ports and user names, which other objects show openly. */

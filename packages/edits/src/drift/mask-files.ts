@@ -1,8 +1,8 @@
 import { sourceLookup } from "@landform/hcl";
 import { createSecretMasker } from "@landform/plan";
 import type { FileChange } from "../files/draft.js";
+import { isNamedSecret, looksSecret } from "../secrets/looks-secret.js";
 import type { DriftFile } from "./result.js";
-import { looksSecret } from "./secrets.js";
 
 /** What is known of the secrets in files. */
 export interface FileSecrets {
@@ -17,7 +17,7 @@ export function maskFile(file: FileChange, { texts, sources }: FileSecrets): Dri
   const mask = (text: string): string => {
     const lookup = sourceLookup(new Map<string, Uint8Array | string>([...sources, [file.path, text]]));
     const isSecret = (line: string, number: number): boolean =>
-      lookup.hasSecret?.(file.path, number, number) === true || masker.hasSecret(line) || looksSecret(line);
+      lookup.hasSecret?.(file.path, number, number) === true || masker.hasSecret(line) || showsSecret(line);
     const hidden = (line: string): string =>
       `${/^\s*(?:"?[\w.-]+"?\s*[=:] ?)?/.exec(line)?.[0].replace(/ += ?$/, " = ")}(sensitive value)`;
     return text
@@ -27,4 +27,10 @@ export function maskFile(file: FileChange, { texts, sources }: FileSecrets): Dri
   };
   const masked = { before: mask(file.before ?? ""), after: mask(file.after) };
   return masked.before === (file.before ?? "") && masked.after === file.after ? file : { ...file, masked };
+}
+
+/** In a file, a quoted value is a literal whatever it starts with. */
+function showsSecret(line: string): boolean {
+  const [, name = "", value = ""] = /^\s*"?([\w.-]+)"?\s*[=:]\s*["']([^"']*)/.exec(line) ?? [];
+  return isNamedSecret(value, name) || looksSecret(line);
 }

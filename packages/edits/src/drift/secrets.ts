@@ -1,5 +1,4 @@
 import { containsMarked, isSecret, plainKey, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
-import { hasSecretFormat, isSecretName } from "@landform/lint";
 import {
   createSecretMasker,
   type OutsideChange,
@@ -10,8 +9,10 @@ import {
 import type { SchemaCatalog } from "@landform/project";
 import { hasSensitive, markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
+import { dataOf, plain } from "../plain/data.js";
+import { looksSecret, namedTexts, nameOfMember } from "../secrets/looks-secret.js";
 import type { Planned } from "./planned.js";
-import { decodedJson, listOf, membersOf, partAt, primitiveText, type Step } from "./values/parts.js";
+import { partAt, pathsWhere, primitiveText, type Step } from "./values/parts.js";
 
 /** A shorter secret would be found in ordinary names and sizes. */
 const leastLength = 6;
@@ -36,7 +37,7 @@ export class Secrets {
     const keys = leaf.path.map(plainKey);
     const steps = keys.map((key): Step => (typeof key === "string" ? key : { index: key }));
     const parent = partAt(withoutMarksDeep(change.before).value, steps.slice(0, -1));
-    const name = nameIn(parent, keys.findLast((key) => typeof key === "string") ?? "");
+    const name = nameOfMember(dataOf(parent), keys.findLast((key) => typeof key === "string") ?? "");
     // If the code's own value is in a secret document without being marked, this is a public part of that.
     const isPublicPart = leaf.planned && textsIn(leaf.planned).some((text) => this.#withParts.hasSecret(text));
     const masker = isPublicPart ? this.#withoutParts : this.#withParts;
@@ -51,29 +52,14 @@ function isDocument(text: string): boolean {
 
 function secretsIn(name: string, value: Value | undefined, masker: SecretMasker): readonly string[] {
   if (value === undefined) return [];
-  const text = primitiveText(value);
-  const document = decodedJson(value);
-  if (document) return secretsIn(name, document, masker);
-  if (text !== undefined) {
-    const isNamed = value.type.kind === "string" && text !== "" && isSecretName(name);
-    return isNamed || masker.hasSecret(text) || looksSecret(text) ? [text] : [];
-  }
-  const members = [...(membersOf(value) ?? [])].flatMap(([key, member]) =>
-    secretsIn(nameIn(value, key), member, masker),
-  );
-  return [...members, ...(listOf(value) ?? []).flatMap((element) => secretsIn(name, element, masker))];
-}
-
-/** In `{ name = "DB_PASSWORD", value = "a" }`, the name of the value is `DB_PASSWORD`. */
-function nameIn(parent: Value | undefined, key: string): string {
-  const members = new Map(Array.from(membersOf(parent) ?? [], ([name, value]) => [name.toLowerCase(), value]));
-  return (key.toLowerCase() === "value" && primitiveText(members.get("name") ?? members.get("key"))) || key;
-}
-
-/** Whether a text has the format of a secret, or a setting such as `password = "a"`, `token: a` or `--api-key=a`. */
-export function looksSecret(text: string): boolean {
-  const settings = text.matchAll(/(?<![\w:-])([\w-]+)["']?[ \t]*[=:](?=[ \t]*["']?[^\s"'])/g);
-  return hasSecretFormat(text) || [...settings].some(([, name = ""]) => isSecretName(name));
+  // A number has no name that makes it a secret, but it can be the copy of one.
+  const numbers = pathsWhere(value, ({ type }) => type.kind === "number").map((path) => ({
+    name: "",
+    text: primitiveText(partAt(value, path)) ?? "",
+  }));
+  return [...namedTexts(plain(value), name), ...numbers]
+    .filter((each) => masker.hasSecret(each.text) || looksSecret(each.text, each.name))
+    .map(({ text }) => text);
 }
 
 function secretValues({ project, plan }: Planned, schemas: SchemaCatalog): readonly Value[] {

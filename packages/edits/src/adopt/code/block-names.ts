@@ -1,4 +1,4 @@
-import { textAt } from "../data.js";
+import { textAt } from "../../plain/data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { givenNamesOf } from "../objects/object-names.js";
 import type { Secrets } from "../secrets.js";

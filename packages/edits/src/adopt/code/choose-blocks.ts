@@ -1,6 +1,6 @@
 import { formatConfigResource, formatMoveEndpoint } from "@landform/addrs";
+import { plain, stringsIn, textAt } from "../../plain/data.js";
 import type { SkippedObject } from "../adoption.js";
-import { plain, stringsIn, textAt } from "../data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
 import { firstError, type ReadObject } from "../objects/read-object.js";

@@ -2,7 +2,7 @@ import type { ResourceConfig } from "@landform/config";
 import { addToGroup, DiagnosticList, isRecord } from "@landform/diagnostics";
 import { partialContentOf } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
-import { type Data, identifierNames, parseDocument, stringsIn, textAt } from "../data.js";
+import { type Data, identifierNames, parseDocument, stringsIn, textAt } from "../../plain/data.js";
 import { fitOf, looksAssigned, singular, stemOf } from "./argument-names.js";
 
 /** An adopted or a managed object. */

@@ -8,8 +8,8 @@ import {
   valueToJson,
 } from "@landform/cty";
 import { groupBy } from "@landform/diagnostics";
+import { identifierNames, plain } from "../../plain/data.js";
 import { keepProved } from "../../proof/keep-proved.js";
-import { identifierNames, plain } from "../data.js";
 import { type Body, type Choices, type Item, itemsIn } from "./items.js";
 import { compareVerdicts, type Trials, type Verdict } from "./trials.js";
 

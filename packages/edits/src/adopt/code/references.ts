@@ -1,6 +1,6 @@
 import { addToGroup, isRecord } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
-import { type Data, identifierNames, textAt } from "../data.js";
+import { type Data, identifierNames, textAt } from "../../plain/data.js";
 import { fitOf, looksAssigned, singular, stemOf } from "./argument-names.js";
 
 /** An object that new code can refer to. */

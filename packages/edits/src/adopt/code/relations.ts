@@ -1,6 +1,6 @@
 import { addToGroup } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
-import { textAt } from "../data.js";
+import { textAt } from "../../plain/data.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { formatManaged, type ManagedObject } from "../objects/managed-objects.js";
 import { stemOf } from "./argument-names.js";

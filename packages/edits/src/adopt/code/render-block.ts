@@ -1,7 +1,8 @@
 import { asMap, asString, elementsOf, objectValue, rawEquals, stringValue, type Type, type Value } from "@landform/cty";
 import { formatSource, formatValue, isValidIdentifier, quoteText } from "@landform/hcl";
-import { dataOf } from "../data.js";
-import { nameOfMember, type Secrets } from "../secrets.js";
+import { dataOf } from "../../plain/data.js";
+import { isNamedSecret, nameOfMember } from "../../secrets/looks-secret.js";
+import type { Secrets } from "../secrets.js";
 import type { Body, Choices, Item, Nested } from "./items.js";
 import { documentIn, encodedAgain } from "./prune.js";
 import type { Use } from "./references.js";
@@ -147,7 +148,7 @@ class BodyWriter {
     if (reference !== undefined) return reference;
     const again = encodedAgain(value);
     const document = again && rawEquals(again, value) ? documentIn(value) : undefined;
-    if (this.#context.secrets.isNamedSecret(text, place.names.at(-1))) return this.#secret(value, place.names);
+    if (isNamedSecret(text, place.names.at(-1) ?? "")) return this.#secret(value, place.names);
     if (document !== undefined) return this.#document(document, place);
     if (this.#context.secrets.isSecret(text)) return this.#secret(value, place.names);
     const parts = this.#templateParts(text, place.item);

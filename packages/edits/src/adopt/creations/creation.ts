@@ -2,7 +2,7 @@ import { type AbsProviderConfig, formatAbsResourceInstance } from "@landform/add
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { confidentialTexts } from "@landform/hcl";
 import { isPlainWord, type Leaves, leavesOf, type Plan } from "@landform/plan";
-import { dataOf, stringsIn } from "../data.js";
+import { dataOf, stringsIn } from "../../plain/data.js";
 import type { ImportSource, ReadObject } from "../objects/read-object.js";
 
 /** An object that the plan would create. */

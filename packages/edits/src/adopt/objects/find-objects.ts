@@ -4,8 +4,8 @@ import { type Diagnostic, type DiagnosticSink, memoize } from "@landform/diagnos
 import { type ConfiguredProvider, formatIdentity } from "@landform/engine";
 import type { BlockSchema } from "@landform/schema";
 import { matchesName } from "@landform/system";
+import { type Data, dataOf, identifierNames, textAt } from "../../plain/data.js";
 import type { AdoptRequest, SkippedObject, UnlistedType } from "../adoption.js";
-import { type Data, dataOf, identifierNames, textAt } from "../data.js";
 import type { AdoptSession } from "../session.js";
 import { ImportSources } from "./import-block.js";
 import { TypeLists } from "./list-all.js";

@@ -2,7 +2,7 @@ import { asMap, objectValue, stringValue, type Value } from "@landform/cty";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
 import { formatSource, formatValue } from "@landform/hcl";
-import { type Data, dataOf, identifierNames, partOf, textAt } from "../data.js";
+import { type Data, dataOf, identifierNames, partOf, textAt } from "../../plain/data.js";
 import { type ImportSource, type ReadObject, readObject, type Unread } from "./read-object.js";
 
 /** `to` is the address of an instance. `provider` is needed only for a resource that has that argument. */

@@ -1,7 +1,7 @@
 import { stringValue, type Value } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
-import { dataOf, textAt } from "../data.js";
+import { dataOf, textAt } from "../../plain/data.js";
 import { type ListedObject, listObjects, requiredListArguments } from "./list-objects.js";
 
 /** A type whose objects supply the arguments for listing another, and the attribute for each argument. */

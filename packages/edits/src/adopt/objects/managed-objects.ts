@@ -4,7 +4,7 @@ import { type Path, plainKey, type Value, withoutMarksDeep, withoutMarksDeepWith
 import { addToGroup, isRecord } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
-import { type Data, dataOf, identifierNames, parseDocument, partOf, stringsIn, textAt } from "../data.js";
+import { type Data, dataOf, identifierNames, parseDocument, partOf, stringsIn, textAt } from "../../plain/data.js";
 
 /** An object that a state has, or that an `import` block is about to add to one. */
 export interface ManagedObject {

@@ -1,5 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
-import { type Data, textAt } from "../data.js";
+import { type Data, textAt } from "../../plain/data.js";
 
 /** The object and its only `metadata` block, where Kubernetes and others keep names and labels. */
 function levelsOf(data: Data): readonly Data[] {

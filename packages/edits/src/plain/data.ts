@@ -1,7 +1,7 @@
 import { asBool, asMap, asNumber, asString, elementsOf, numberToFloat64, type Value } from "@landform/cty";
 import { isRecord } from "@landform/diagnostics";
 
-/** An object as JSON has it. Objects of other states have no schema here, so all comparisons use this form. */
+/** An object as JSON has it. This form needs no schema, so it also fits the objects of other states. */
 export type Data = Readonly<Record<string, unknown>>;
 
 /** `value` has no marks. What is unknown becomes null. */
