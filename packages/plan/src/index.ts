@@ -9,6 +9,7 @@ export {
   driftedObjects,
   isRefiled,
   type OutsideChange,
+  restoresStored,
   undoneDrift,
 } from "./drift/outside-changes.js";
 export { isSameValue } from "./drift/same-value.js";

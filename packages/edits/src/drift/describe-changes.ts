@@ -12,6 +12,7 @@ import type { DriftChange, DriftPlace, LeftDrift } from "./result.js";
 import { inlineLiteral } from "./text/literal.js";
 import { PlanTracer } from "./trace/plan-tracer.js";
 import type { Stop } from "./trace/site.js";
+import { isMirror } from "./values/mirrors.js";
 import { decodedJson, isZero, listOf, membersOf, partAt } from "./values/parts.js";
 import { wishesBetween } from "./values/wish.js";
 
@@ -102,8 +103,9 @@ function refusalOf(root: DriftedRoot, { change, outside }: Leaf, { refusals }: P
   const stop = stopOrder.flatMap((reason) => stops.filter((each) => each.reason === reason))[0];
   const [edit] = ways.flatMap((way) => (way.kind === "edits" ? way.edits : []));
   const place = edit ? { file: edit.file, line: edit.line } : stop && placeOf(stop.range);
+  if (outside.isSecret) return { reason: "secret", detail: stopDetail({ reason: "secret" }), place };
   if (root.secrets.forbids("write", change, outside))
-    return { reason: "secret", detail: stopDetail({ reason: "secret" }), place };
+    return { reason: "secret", detail: "The value has the text of a sensitive value, or looks like a secret.", place };
   if (outside.planned?.kind === "unknown")
     return {
       reason: "reference",
@@ -133,7 +135,7 @@ const stopOrder: readonly Stop["reason"][] = [
 
 function stopDetail({ reason, name }: Pick<Stop, "reason" | "name">): string {
   return {
-    secret: "The value is a secret, or looks like one.",
+    secret: "The value is sensitive, or comes from a sensitive value.",
     given: `The value comes from var.${name}, which is not set in a file.`,
     reference: `The value comes from ${name}.`,
     program: "The value is written in a TypeScript program.",
@@ -150,6 +152,10 @@ function ignoreRule(
   tracer: PlanTracer,
   hide: (text: string) => string,
 ): Pick<LeftDrift, "ignore"> {
+  const [attribute = ""] = outside.path.map(plainKey);
+  const schema = root.schemas.blockOf(change.provider.provider, change.address.resource);
+  // The provider plans a mirror from its argument, whatever a rule says.
+  if (isMirror(schema?.attributes.get(String(attribute)))) return {};
   const setting = `ignore_changes = [${ignoredPath(outside.path)}]`;
   const range = tracer.blockOf(change)?.range;
   const ownership = range && tracer.code.ownership(range.filename);

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { toValue } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
 import { cloud } from "./testdata/cloud.js";
 
@@ -464,6 +465,38 @@ describe("drift and its limits", () => {
     const { changes } = await world.drift({}, { targets: ["acme_item.a"] });
     expect(changes.map(({ left }) => left?.ignore.rule)).toEqual([undefined, "lifecycle { ignore_changes = [size] }"]);
     expect(world.read("main.tf")).toBe(side(text, 1));
+  });
+
+  it("edits an argument that is only read back through a computed attribute", async () => {
+    const text = `resource "acme_manifest" "a" {
+  name     = "a"
+  manifest = { spec = { size = «1¦3», ports = [80«¦, 443»] } }
+}\n`;
+    const world = cloud({ "main.tf": side(text, 0) });
+    await world.apply();
+    world.change({ a: { object: toValue({ spec: { size: 3, ports: [80, 443] } }) } });
+    const { changes } = await world.drift();
+    expect(changes.map(({ attribute, left }) => [attribute, left])).toEqual([
+      ["object.spec.ports", undefined],
+      ["object.spec.size", undefined],
+    ]);
+    expect(world.read("main.tf")).toBe(side(text, 1));
+    expect((await world.drift()).changes).toEqual([]);
+  });
+
+  it("leaves such an argument if the edit changes another part of it", async () => {
+    const text = `${variable("n", 1)}resource "acme_manifest" "a" {
+  name     = "a"
+  manifest = { least = var.n, most = var.n }
+}\n`;
+    const world = cloud({ "main.tf": text });
+    await world.apply();
+    world.change({ a: { object: toValue({ least: 1, most: 3 }) } });
+    const { changes } = await world.drift();
+    expect(changes.map(({ left }) => left)).toEqual([
+      { reason: "unproved", detail: "With the edit, the plan changes the object in another way." },
+    ]);
+    expect(world.read("main.tf")).toBe(text);
   });
 
   it("masks the secrets beside an edit", async () => {

@@ -114,7 +114,7 @@ function newFindings({ first }: DriftedRoot, { findings }: Pick<Planned, "findin
 }
 
 function harmIn(root: DriftedRoot, planned: Planned, batch: readonly Candidate[]): Failure | undefined {
-  const others = otherChanges(root.current.plan, planned.plan);
+  const others = otherChanges(root.current.plan, planned.plan, root.schemas);
   if (others.length === 0) return undefined;
   const values = others.flatMap((other) => other.values);
   const suspects = batch.filter(({ edits }) =>

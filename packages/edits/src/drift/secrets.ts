@@ -25,10 +25,16 @@ export class Secrets {
   readonly #withoutParts: SecretMasker;
 
   constructor(planned: Planned, schemas: SchemaCatalog) {
-    this.texts = [...new Set([...(planned.secrets ?? []), ...secretValues(planned, schemas).flatMap(textsIn)])];
-    const long = this.texts.filter((text) => text.length >= leastLength);
-    this.#withParts = createSecretMasker(long);
-    this.#withoutParts = createSecretMasker(long.filter((text) => !isDocument(text)));
+    const values = secretValues(planned, schemas);
+    const textsOf = (own: readonly Value[]): readonly string[] => [
+      ...new Set([...(planned.secrets ?? []), ...own.flatMap(textsIn)]),
+    ];
+    const isLong = (text: string): boolean => text.length >= leastLength;
+    // A provider's copy of a sensitive document, such as a manifest, is concealed part by part.
+    const originals = values.filter(({ marks }) => marks.has("sensitive") || !marks.has("concealed"));
+    this.texts = textsOf(values);
+    this.#withParts = createSecretMasker(this.texts.filter(isLong));
+    this.#withoutParts = createSecretMasker(textsOf(originals).filter((text) => isLong(text) && !isDocument(text)));
   }
 
   /** `write`: what the leaf would bring into the code is a secret. `show`: any of its values has one. */

@@ -20,7 +20,7 @@ export function looksSecret(text: string, name = ""): boolean {
 
 /** Whether `text` is a secret as a whole, because of its name. `dbPassword` counts as `db_password`. */
 export function isNamedSecret(text: string, name: string): boolean {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ ]/g, "_");
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ -]/g, "_");
   const hasSecretName = (isSecretName(words) || furtherNames.test(words)) && !idempotencyToken.test(words);
   return hasSecretName && text !== "" && !switchOrArn.test(text);
 }

@@ -104,6 +104,25 @@ it.each([
     [".spec undone []"],
   ],
   [
+    "a shorter list, in which the provider computes values by position",
+    {
+      spec: [
+        { port: 1, note: "one" },
+        { port: 2, note: "two" },
+      ],
+    },
+    { spec: [{ port: 3, note: "three" }] },
+    { spec: [{ port: 1, note: "three" }, { port: 2 }] },
+    ['.spec undone [{"note":"three","port":3}]'],
+  ],
+  [
+    "a shorter list that the code changes too",
+    { spec: [{ port: 1 }, { port: 2 }] },
+    { spec: [{ port: 1 }] },
+    { spec: [{ port: 1 }, { port: 4 }] },
+    ['.spec overwritten [{"note":null,"port":1}]'],
+  ],
+  [
     "a new element beside one of the code",
     { zones: ["a"] },
     { zones: ["a", "b"] },

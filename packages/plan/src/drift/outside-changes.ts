@@ -147,10 +147,33 @@ function verdict(sides: Sides): Verdict {
   const { stored, found, planned } = sides;
   if (planned?.kind === "unknown") return { fate: "overwritten", wanted: found };
   if (isSameValue(planned, found)) return { fate: "kept", wanted: found };
-  if (isSameValue(planned, stored)) return { fate: "undone", wanted: found };
+  if (restoresStored(sides)) return { fate: "undone", wanted: found };
   return planned?.type.kind === "set"
     ? setVerdict(sides, planned.type.element)
     : { fate: "overwritten", wanted: found };
+}
+
+/**
+ * Whether the plan returns to the stored value. The values have no marks. When a list of blocks gets its old length again,
+ * providers take what they compute from the block that was found at each position, and leave it null in the other blocks.
+ */
+export function restoresStored(sides: Sides): boolean {
+  const { stored, found, planned } = sides;
+  if (isSameValue(planned, stored)) return true;
+  const isBlockList = planned?.type.kind === "list" && planned.type.element.kind === "object";
+  return isBlockList && listOf(stored).length !== listOf(found).length && restoresParts(sides);
+}
+
+function restoresParts(sides: Sides): boolean {
+  const { stored, planned } = sides;
+  if (stored?.kind !== "known" || planned?.kind !== "known") return false;
+  const isAligned = planned.type.kind === "list" && listOf(planned).length === listOf(stored).length;
+  if (!isAligned && planned.type.kind !== "object") return false;
+  return [...(isAligned ? listOf(planned).keys() : keysOf(planned))]
+    .map((key) => sidesAt(sides, key))
+    .every(
+      (part) => isSameValue(part.planned, part.stored) || isSameValue(part.planned, part.found) || restoresParts(part),
+    );
 }
 
 /** For a set that has changed both outside and in the code. The two changes conflict if they replace the same element. */

@@ -1,7 +1,16 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
-import { type Change, isReplace, isSameValue, type Plan, type ResourceInstanceChange } from "@landform/plan";
-import { listOf, membersOf } from "../values/parts.js";
+import {
+  type Change,
+  isReplace,
+  isSameValue,
+  type Plan,
+  type ResourceInstanceChange,
+  restoresStored,
+} from "@landform/plan";
+import type { SchemaCatalog } from "@landform/project";
+import { withMirroredArguments } from "../values/mirrors.js";
+import { listOf, membersOf, type Sides } from "../values/parts.js";
 
 /** An object for which edits change the plan in another way than by keeping what was changed outside. */
 export interface OtherChange {
@@ -10,28 +19,31 @@ export interface OtherChange {
   readonly values: readonly Value[];
 }
 
-export function otherChanges(before: Plan, after: Plan): readonly OtherChange[] {
+export function otherChanges(before: Plan, after: Plan, schemas: SchemaCatalog): readonly OtherChange[] {
   const [old, now, drift] = [managedChanges(before), managedChanges(after), byAddress(before.drift)];
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((address): readonly OtherChange[] => {
-    const [base, next] = [old.get(address), now.get(address)];
+    const [owner, next] = [old.get(address), now.get(address)?.change];
+    const base = owner?.change;
     if (base?.action === "no-op" && next?.action === "no-op") return [];
     if (!base || !next) return [{ address, values: [] }];
-    const sides = [base.before, (drift.get(address) ?? base).before, base.after, next.after];
-    const [found, stored, planned, edited] = sides.map((value) => withoutMarksDeep(value).value);
+    const sides = [base.before, (drift.get(address)?.change ?? base).before, base.after, next.after];
+    const [read, stored, planned, edited] = sides.map((value) => withoutMarksDeep(value).value);
+    const schema = schemas.blockOf(owner.provider.provider, owner.address.resource);
+    const found = schema ? withMirroredArguments({ found: read, stored, planned, edited }, schema) : read;
     // A replacement is planned from the configuration alone, so it differs from the stored object in more than the code does.
     const values = unwanted({ found, stored: isReplace(base.action) ? planned : stored, planned, edited });
     return values.length > 0 || !isMilder(next, base) ? [{ address, values }] : [];
   });
 }
 
-function managedChanges({ changes, deferred }: Plan): ReadonlyMap<string, Change> {
+function managedChanges({ changes, deferred }: Plan): ReadonlyMap<string, ResourceInstanceChange> {
   const all = [...changes, ...deferred.map(({ change }) => change)];
   return byAddress(all.filter(({ address }) => address.resource.mode === "managed"));
 }
 
-function byAddress(changes: readonly ResourceInstanceChange[]): ReadonlyMap<string, Change> {
+function byAddress(changes: readonly ResourceInstanceChange[]): ReadonlyMap<string, ResourceInstanceChange> {
   const current = changes.filter(({ deposedKey }) => deposedKey === undefined);
-  return new Map(current.map(({ address, change }) => [formatAbsResourceInstance(address), change]));
+  return new Map(current.map((change) => [formatAbsResourceInstance(change.address), change]));
 }
 
 /** Keeping a value may spare an object its replacement or its update. */
@@ -39,9 +51,6 @@ function isMilder({ action }: Change, { action: earlier }: Change): boolean {
   if (action === earlier) return true;
   return isReplace(earlier) ? action === "update" || action === "no-op" : earlier === "update" && action === "no-op";
 }
-
-/** One part of an object: in the state, as it was read, and as planned without and with the edits. */
-type Sides = Readonly<Record<"stored" | "found" | "planned" | "edited", Value | undefined>>;
 
 /** The edited values that are neither what was planned, nor what was found where the plan only restored the state. */
 function unwanted(sides: Sides): readonly Value[] {
@@ -57,7 +66,7 @@ function unwanted(sides: Sides): readonly Value[] {
   const parts = partsOf(sides);
   if (parts) return parts.flatMap(unwanted);
   const isCertain = edited === undefined || isWhollyKnown(edited);
-  if (isCertain && isSameValue(edited, found) && isSameValue(planned, stored)) return [];
+  if (isCertain && isSameValue(edited, found) && restoresStored(sides)) return [];
   if (own?.type.kind === "set") return unwantedElements(sides);
   return isCertain && isSameValue(edited, planned) ? [] : changed;
 }

@@ -60,7 +60,21 @@ export function cloud(files: Files) {
       return items.has(prior.name) ? { ...prior, ...items.get(prior.name) } : undefined;
     },
   });
-  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item] });
+  // As in `kubernetes_manifest`, only `object` is read back.
+  const manifest = defineResource({
+    type: "acme_manifest",
+    schema: {
+      name: attr.string({ required: true }),
+      manifest: attr.dynamic({ required: true }),
+      object: attr.dynamic({ optional: true, computed: true }),
+    },
+    plan: ({ planned }) => ({ ...planned, object: planned.manifest }),
+    create: store,
+    update: store,
+    delete: ({ prior }) => void items.delete(prior.name),
+    read: ({ prior }) => ({ ...prior, ...items.get(prior.name), manifest: prior.manifest }),
+  });
+  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item, manifest] });
   const optionsOf = ({ directory = ".", workspace = "default", given = [] }: Run) => ({
     directory: path.join(top, directory),
     dialect: dialects.terraform,

@@ -11,6 +11,9 @@ export interface ElementStep {
   readonly value?: Value | undefined;
 }
 
+/** One part of an object: in the state, as it was read, and as planned without and with the edits. */
+export type Sides = Readonly<Record<"stored" | "found" | "planned" | "edited", Value | undefined>>;
+
 export function membersOf(value: Value | undefined): ReadonlyMap<string, Value> | undefined {
   const isKeyed = value?.kind === "known" && (value.type.kind === "map" || value.type.kind === "object");
   return isKeyed ? asMap(value) : undefined;

@@ -1,0 +1,42 @@
+// A provider may leave an argument without a fixed type as it was written, and report what exists in a computed attribute of
+// the same shape, its mirror. `kubernetes_manifest` does so with `manifest` and `object`.
+
+import { isWhollyKnown, objectValue, type Value } from "@landform/cty";
+import { isSameValue } from "@landform/plan";
+import type { AttributeSchema, BlockSchema } from "@landform/schema";
+import { isAlike, listOf, membersOf, partAt, type Sides } from "./parts.js";
+
+export function isMirror(attribute: AttributeSchema | undefined): boolean {
+  return attribute?.computed === true && attribute.type?.kind === "dynamic";
+}
+
+/** The object that was found, as if the provider had read back each argument whose edits a changed mirror confirms. */
+export function withMirroredArguments(sides: Sides, schema: BlockSchema): Value | undefined {
+  const { stored, found, planned, edited } = sides;
+  const hasDrifted = (name: string): boolean => !isSameValue(partAt(stored, [name]), partAt(found, [name]));
+  const dynamic = [...schema.attributes].filter(([, { type }]) => type?.kind === "dynamic");
+  const mirrors = dynamic.flatMap(([name, each]) => (isMirror(each) && hasDrifted(name) ? name : []));
+  const confirmed = dynamic.flatMap(([name, each]): (readonly [string, Value])[] => {
+    const [before, after] = [partAt(planned, [name]), partAt(edited, [name])];
+    if (isMirror(each) || hasDrifted(name) || after === undefined || !isWhollyKnown(after)) return [];
+    return mirrors.some((mirror) => confirms(partAt(found, [mirror]), before, after)) ? [[name, after]] : [];
+  });
+  return confirmed.length === 0 ? found : objectValue(new Map([...(membersOf(found) ?? []), ...confirmed]));
+}
+
+/** Whether `mirror` has all that `after` changes. It may have more, such as defaults. */
+function confirms(mirror: Value | undefined, before: Value | undefined, after: Value | undefined): boolean {
+  if (isAlike(before, after)) return true;
+  const [members, elements] = [membersOf(after), listOf(after)];
+  if (members)
+    return [...members.keys(), ...(membersOf(before)?.keys() ?? [])].every((key) =>
+      confirms(partAt(mirror, [key]), partAt(before, [key]), members.get(key)),
+    );
+  if (elements === undefined) return isAlike(mirror, after);
+  const [mirrored = [], old = []] = [listOf(mirror), listOf(before)];
+  const previous = (index: number): Value | undefined => (old.length === elements.length ? old[index] : undefined);
+  return (
+    mirrored.length === elements.length &&
+    elements.every((element, index) => confirms(mirrored[index], previous(index), element))
+  );
+}
