@@ -18,8 +18,7 @@ export const drift = rootsCommand({
     ]);
     const run = { ...given, options: { ...given.options, targets: [...(given.options?.targets ?? []), ...args] } };
     const selected = await selectRoots(set, selection, run);
-    const kept =
-      selected && (await keepRootsDrift(set, selected, run, { env: context.env, policyPaths: flags.policy }));
+    const kept = selected && (await keepRootsDrift(set, selected, run, { env: context.env, policies: flags.policy }));
     return kept === undefined ? 1 : concludeDrift(context, kept, flags);
   },
 });

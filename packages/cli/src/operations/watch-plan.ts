@@ -49,7 +49,7 @@ export async function watchOptions(job: Omit<WatchJob, "explains">, signal: Abor
   return {
     project: context.unitRounds?.(args.variables) ?? (await projectOptions({ ...context, variables: args.variables })),
     options: context.unitRounds ? typedOptions(args) : args.options,
-    policyPaths,
+    policies: policyPaths,
     statePath: args.flags.state,
     prepare: (loaded) => completeRequest(context, loaded, signal),
     watch: (operation, work) => withOperationStatus(context, operation, work),

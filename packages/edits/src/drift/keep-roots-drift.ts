@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { PolicySource } from "@landform/project";
 import type { RootSet, RootsRun, SelectedRoots } from "@landform/stacks";
 import { watchRoots } from "@landform/stacks/watch";
 import type { Environment } from "@landform/system";
@@ -7,8 +8,8 @@ import { type KeptDrift, keepDrift } from "./keep-drift.js";
 
 export interface RootsDriftOptions {
   readonly env: Environment;
-  /** The files and directories of `-policy`. */
-  readonly policyPaths?: readonly string[];
+  /** An edit is left out if one of these denies it. */
+  readonly policies?: readonly PolicySource[];
 }
 
 /**
@@ -19,7 +20,7 @@ export async function keepRootsDrift(
   set: RootSet,
   selected: SelectedRoots,
   run: RootsRun,
-  { env, policyPaths = [] }: RootsDriftOptions,
+  { env, policies = [] }: RootsDriftOptions,
 ): Promise<KeptDrift | undefined> {
   const { options = {}, signal, report, rootParallelism: parallelism } = run;
   const problems = optionProblems(options);
@@ -27,7 +28,7 @@ export async function keepRootsDrift(
   if (problems.length > 0) return undefined;
   const watched = watchRoots(set, selected, run, (own) => ({
     options: wholePlan(own),
-    policyPaths,
+    policies,
     finishesLater: true,
   }));
   const targets = watched.map(({ name, watch, options: selection }) => ({ name, watch, selection }));

@@ -55,7 +55,7 @@ export interface LeftDrift {
  * - `given`: it comes from `-var` or the environment.
  * - `reference`: it comes from another object.
  * - `computed`: an expression gives it that cannot be followed.
- * - `unproved`: the plan with the edit fails, or still undoes the value.
+ * - `unproved`: the plan with the edit fails or is denied by a policy, or it still undoes the value.
  */
 export type LeftReason =
   | "deleted"

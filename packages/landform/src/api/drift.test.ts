@@ -1,4 +1,5 @@
 import path from "node:path";
+import { definePolicy } from "@landform/policy";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { cloud } from "../../../edits/src/drift/testdata/cloud.js";
 import { open, openAll } from "../index.js";
@@ -35,6 +36,31 @@ describe("drift", () => {
     expect(world.read("main.tf")).toBe(item("a", 1));
     await project.drift({ write: true });
     expect(world.read("main.tf")).toBe(item("a", 2));
+  });
+
+  it.each([
+    ["open", open],
+    ["openAll", openAll],
+  ])("leaves out an edit that a policy of %s denies", async (_, opening) => {
+    const text = `terraform {\n  backend "local" {}\n}\n${item("a", 1)}`;
+    const world = cloud({ "main.tf": text });
+    const small = definePolicy({
+      name: "small",
+      check({ resources, deny }) {
+        for (const each of resources) if (each.after.size > 4) deny(each, "Too large.");
+      },
+    });
+    const project = await opening({ directory: world.top, policies: [small], ...optionsOf(world) });
+    onTestFinished(() => project.close?.());
+    await project.apply();
+    world.change({ a: { size: 5 } });
+    const { changes } = await project.drift({ write: true });
+    expect(changes.map(({ left }) => left?.detail)).toEqual([
+      'With the edit, the plan fails: Denied by policy "small".',
+    ]);
+    expect(world.read("main.tf")).toBe(text);
+    world.change({ a: { size: 4 } });
+    expect((await project.drift()).edits).toHaveLength(1);
   });
 
   it("edits a shared module once all its roots have drifted alike", async () => {

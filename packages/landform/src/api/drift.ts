@@ -3,8 +3,8 @@ import type { DriftChange, FileChange, KeptDrift } from "@landform/edits/drift";
 import { addressProblems, declaredOptions, type PlanningOptions } from "@landform/project";
 import type { Call } from "./call.js";
 import { fromEngineEvent } from "./events.js";
-import type { EvaluateOptions } from "./options.js";
-import { withProject } from "./plan-and-apply.js";
+import type { EvaluateOptions, PolicyOptions } from "./options.js";
+import { policySources, withProject } from "./plan-and-apply.js";
 import type { Runner } from "./runner.js";
 
 /** `targets` and `excludes` select the objects whose changes to keep. All objects are still planned. */
@@ -13,8 +13,8 @@ export interface DriftSelection extends Pick<PlanningOptions, "targets" | "exclu
   readonly write?: boolean | undefined;
 }
 
-/** The options of `project.drift`. */
-export interface DriftSettings extends EvaluateOptions, DriftSelection {}
+/** The options of `project.drift`. An edit is left out if a policy denies it. */
+export interface DriftSettings extends EvaluateOptions, PolicyOptions, DriftSelection {}
 
 export interface DriftOutcome {
   /** What was changed outside and would be undone. Those without `left` are kept by the edits. */
@@ -42,6 +42,7 @@ export async function projectDrift(runner: Runner, call: Call, options: DriftSet
   const watch = new PlanWatch({
     project: async () => ({ project, workspace: runner.workspace, secrets: call.secrets, diagnostics: [] }),
     options: wholePlan(declaredOptions(options)),
+    policies: policySources(runner, options),
     watch: (_, work) => work((event) => call.emit(fromEngineEvent(event))),
   });
   const kept = await keepDrift([{ watch, selection: options }], {

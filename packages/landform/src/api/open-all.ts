@@ -15,6 +15,7 @@ import {
   type PlainObject,
   type PlanningOptions,
   type Policies,
+  type PolicySource,
   sharedSignal,
   type Verdict,
   variablesOption,
@@ -199,7 +200,8 @@ export class LandformRoots {
       ]);
       const selected = call.take({ value: await selectRoots(set, options, run), diagnostics: [] });
       const env = mergeEnvironments(process.env, this.#options.env ?? {});
-      return driftOutcome(call, await keepRootsDrift(set, selected, run, { env }), options);
+      const policies = this.#policySources();
+      return driftOutcome(call, await keepRootsDrift(set, selected, run, { env, policies }), options);
     });
   }
 
@@ -295,10 +297,14 @@ export class LandformRoots {
     return mayHaveUnits ? openSet(call, directory, this.#options, command) : this.#set;
   }
 
+  #policySources(): readonly PolicySource[] {
+    const { policies = [] } = this.#options;
+    return policies.map((each) => (typeof each === "string" ? path.resolve(this.#set.directory, each) : each));
+  }
+
   async #policies(call: Call): Promise<Policies> {
-    const { policies = [], env } = this.#options;
-    const sources = policies.map((each) => (typeof each === "string" ? path.resolve(this.#set.directory, each) : each));
-    return call.take(await openPolicies(sources, mergeEnvironments(process.env, env ?? {})));
+    const env = mergeEnvironments(process.env, this.#options.env ?? {});
+    return call.take(await openPolicies(this.#policySources(), env));
   }
 
   async #apply(

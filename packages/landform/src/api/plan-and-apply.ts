@@ -27,6 +27,7 @@ import {
   type PlanReviewer,
   type PlanToReview,
   type Policies,
+  type PolicySource,
   type Project,
   planSchemas,
   progressText,
@@ -269,15 +270,18 @@ function resultText({ plan, counts, state }: AppliedRun, secrets: readonly strin
   return `${result}\nOutputs:\n\n${lines}${note === undefined ? "" : `\n${escapeLine(note)}\n`}`;
 }
 
-async function loadPolicies(
-  { settings: { options, project, base } }: Runner,
-  call: Call,
+/** The policies of the project, and those of one operation. */
+export function policySources(
+  { settings: { options, base } }: Runner,
   { policies = [] }: PolicyOptions,
-): Promise<Policies> {
-  const sources = [...(options.policies ?? []), ...policies].map((source) =>
+): readonly PolicySource[] {
+  return [...(options.policies ?? []), ...policies].map((source) =>
     typeof source === "string" ? path.resolve(base, source) : source,
   );
-  const opened = await openPolicies(sources, project.env ?? {});
+}
+
+async function loadPolicies(runner: Runner, call: Call, options: PolicyOptions): Promise<Policies> {
+  const opened = await openPolicies(policySources(runner, options), runner.settings.project.env ?? {});
   call.sources = opened.value.withSources(call.sources);
   return call.take(opened);
 }

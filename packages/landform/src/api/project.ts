@@ -75,7 +75,7 @@ export class LandformProject {
 
   /** Find what was changed outside and would be undone, and the edits of the code that keep it. Takes no lock. */
   drift(options: DriftSettings = {}): Promise<DriftOutcome> {
-    return this.#runner.queue(options, [...evaluateKeys, ...driftKeys], (call) =>
+    return this.#runner.queue(options, [...evaluateKeys, ...driftKeys, "policies"], (call) =>
       projectDrift(this.#runner, call, options),
     );
   }

@@ -88,8 +88,8 @@ function watching(files: Files, options: Partial<WatchOptions> = {}, env: Files 
     env: { HOME: path.join(directory, ".home"), ...env },
     providers: [{ type: "acme", version: "1.0.0", create }],
   };
-  const policyPaths = (options.policyPaths ?? []).map((name) => path.join(directory, name));
-  const watch = new PlanWatch({ ...options, project, policyPaths });
+  const policies = (options.policies ?? []).map((name) => path.join(directory, name));
+  const watch = new PlanWatch({ ...options, project, policies });
   onTestFinished(async () => {
     await watch.close();
     rmSync(directory, { recursive: true, force: true });
@@ -237,7 +237,7 @@ describe("a watched plan", () => {
   it("follows its policies", async () => {
     const policy = (body: string): string =>
       `import { definePolicy } from "landform/policy";\nexport default definePolicy({ name: "p", check({ changes, deny }) { ${body} } });`;
-    const { plan, save } = watching({ "main.tf": items("1"), "rules/p.ts": policy("") }, { policyPaths: ["rules"] });
+    const { plan, save } = watching({ "main.tf": items("1"), "rules/p.ts": policy("") }, { policies: ["rules"] });
     await plan();
     const { text } = await save({ "rules/p.ts": policy('for (const each of changes) deny(each, "No.");') });
     expect(text).toBe('Denied by policy "p"');

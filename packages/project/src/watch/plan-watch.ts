@@ -14,7 +14,7 @@ import type { ProjectPlan } from "../plan/plan-origin.js";
 import type { Project } from "../project.js";
 import type { RequestOptions } from "../request-options.js";
 import type { PlanRequest, RunHooks } from "../run/plan-request.js";
-import { openPolicies } from "../run/policies.js";
+import { openPolicies, type PolicySource } from "../run/policies.js";
 import { runPlan } from "../run/run-plan.js";
 import type { VariableOption } from "../variable-option.js";
 import { KeptProviders } from "./kept-providers.js";
@@ -27,8 +27,8 @@ import { WatchedDisk } from "./watched-disk.js";
 export interface WatchOptions {
   readonly project: WatchedProject | OpenRound;
   readonly options?: RequestOptions;
-  /** The files and directories of `-policy`. */
-  readonly policyPaths?: readonly string[];
+  /** They check each plan. */
+  readonly policies?: readonly PolicySource[];
   /** `-state`. */
   readonly statePath?: string | undefined;
   /** Completes the request for each plan, for what only higher layers know. */
@@ -210,7 +210,7 @@ export class PlanWatch {
     diags: DiagnosticList,
   ): Promise<Pick<WatchedPlan, "project" | "plan" | "findings" | "sources">> {
     const { unknownVariables = [], givenValues = [], optionalVariables = [] } = round;
-    const { policyPaths = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
+    const { policies: policySources = [], statePath, prepare, watch = (_, work) => work(() => {}) } = this.#options;
     const { directory, env, root, onNotice } = loaded;
     const files = new Map<string, Uint8Array>();
     const given = await collectInputs({
@@ -228,8 +228,8 @@ export class PlanWatch {
       declared.has(name) || !(wired.has(name) || optionalVariables.includes(name));
     const own = parseInputs(new Map([...given.value].filter(([name]) => isUsed(name))), declared, diags);
     const variables = new Map([...own, ...wired]);
-    for (const source of policyPaths) disk.watched.tree(source);
-    const { value: policies, diagnostics } = await openPolicies(policyPaths, env, disk.onRead);
+    for (const source of policySources) if (typeof source === "string") disk.watched.tree(source);
+    const { value: policies, diagnostics } = await openPolicies(policySources, env, disk.onRead);
     diags.addAll(diagnostics);
     const ofVariables = sourceLookup(files);
     const source: SourceLookup["source"] = (file) => loaded.lookup.source(file) ?? ofVariables.source(file);
