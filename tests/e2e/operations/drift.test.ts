@@ -29,7 +29,7 @@ function repository(files, roots = ["."]) {
   });
   box.write(Object.fromEntries(roots.map((root) => [`${root}/package.json`, listed])));
   const env = { CLOUD: path.join(box.directory, "cloud"), HOME: path.join(box.directory, ".home"), NO_COLOR: "1" };
-  const run = (line) => box.run(line.split(" "), { env });
+  const run = (line, more = {}) => box.run(line.split(" "), { env: { ...env, ...more } });
   return {
     ...box,
     run,
@@ -56,7 +56,46 @@ resource "acme_item" "app" {
 }
 `;
 
+/** Kills the process halfway through writing the file that has the text `KILL_AT`. */
+const killHook = `const { open } = require("node:fs/promises");
+open(__filename).then((handle) => {
+  const methods = Object.getPrototypeOf(handle);
+  const { writeFile } = methods;
+  methods.writeFile = async function (content, ...rest) {
+    if (!Buffer.from(content).includes(process.env.KILL_AT)) return writeFile.call(this, content, ...rest);
+    await writeFile.call(this, content.slice(0, content.length >> 1));
+    process.kill(process.pid, "SIGKILL");
+  };
+  return handle.close();
+});
+`;
+
 describe("drift", () => {
+  it("leaves each file old or new when it is killed, and finishes in the next run", async () => {
+    const old = ['name = "a"\nsize = 2\n', 'kind = "slow"\n'];
+    const edited = ['name = "a"\nsize = 5\n', 'kind = "fast"\n'];
+    const box = repository({
+      "main.tf": module,
+      "a.auto.tfvars": old[0],
+      "b.auto.tfvars": old[1],
+      "kill.cjs": killHook,
+    });
+    const files = () => ["a.auto.tfvars", "b.auto.tfvars"].map((name) => box.read(name));
+    const killAt = (text) =>
+      box.run("drift -write", {
+        KILL_AT: text,
+        NODE_OPTIONS: `--require ${JSON.stringify(path.join(box.directory, "kill.cjs"))}`,
+      });
+    await box.succeed("apply -auto-approve");
+    box.change("a", { size: 5, kind: "disk-fast" });
+    await killAt(edited[0]);
+    expect(files()).toEqual(old);
+    await killAt(edited[1]);
+    expect(files()).toEqual([edited[0], old[1]]);
+    await box.succeed("drift -write");
+    expect(files()).toEqual(edited);
+  });
+
   it("shows the edits, makes them, and changes nothing else", async () => {
     const box = repository({
       "main.tf": `${module.replace("${var.kind}", "x")}variable "token" { sensitive = true }\n`,
