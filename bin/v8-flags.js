@@ -15,7 +15,7 @@ const flagsByVersion = {
 };
 
 /** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
-const tunedCommands = new Set(["apply", "destroy", "import", "lint", "plan", "refresh", "show", "validate"]);
+const tunedCommands = new Set(["apply", "destroy", "drift", "import", "lint", "plan", "refresh", "show", "validate"]);
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
