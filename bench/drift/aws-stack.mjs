@@ -248,6 +248,7 @@ export async function start({ top, pick, modules }) {
         "common.yaml": `days: ${isShared ? 14 : 7}\n`,
       };
     },
+    lastRoundSize: 12,
     sharedChanges: [
       { part: "service1", text: "a literal of the shared module" },
       { part: "common", text: "an entry of the shared file" },

@@ -187,6 +187,7 @@ export async function start({ top, pick }) {
         "dev.tfvars": variableFile("dev", first),
       };
     },
+    lastRoundSize: 5,
     sharedChanges: [{ part: "common", text: "a literal of both environments" }],
     async changeThroughApi() {
       for (const [, call] of Object.values(calls)) await call();

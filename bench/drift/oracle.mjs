@@ -12,7 +12,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { parseArgs } from "node:util";
+import { isDeepStrictEqual, parseArgs } from "node:util";
 import { cleanEnvironment, landform } from "./servers.mjs";
 
 const { values: options, positionals } = parseArgs({
@@ -35,6 +35,7 @@ const pick = (items) => items[Math.floor(random() * items.length)];
 const stack = await (await import(`./${positionals[0]}-stack.mjs`)).start({ top, pick, modules: positionals[1] });
 const env = { ...cleanEnvironment(), ...stack.env };
 const stateFile = path.join(top, stack.first.directory, "terraform.tfstate");
+const planFile = path.join(top, "saved.plan");
 
 function run(program, { directory, flags }, command, ...rest) {
   const cwd = path.join(top, directory);
@@ -61,7 +62,15 @@ function write(files) {
   }
 }
 
-const totals = { empty: 0, left: 0, unexplained: 0, harmful: 0, uncounted: 0 };
+/** The objects of which the saved plan changes nothing but `manifest`, which the provider does not read back. */
+function onlyRecorded() {
+  const { stdout } = run(options.terraform, { ...stack.first, flags: [] }, "show", "-json", planFile);
+  const isRecorded = ({ change: { before, after } }) =>
+    isDeepStrictEqual({ ...before, manifest: null }, { ...after, manifest: null });
+  return JSON.parse(stdout).resource_changes.flatMap((each) => (isRecorded(each) ? each.address : []));
+}
+
+const totals = { empty: 0, recorded: 0, left: 0, unexplained: 0, harmful: 0, uncounted: 0 };
 const isIn = (part) => (address) => (stack.parts[part]?.addresses ?? new RegExp(`\\.${part}\\b`)).test(address);
 
 /** `changes` are `{ part, text }`. `touched` are the addresses that they have changed. */
@@ -71,7 +80,8 @@ function judge(changes, touched, noise) {
   const { changes: listed, edits } = JSON.parse(stdout);
   const written = edits.map(({ diff }) => diff).join("");
   if (options.keep) console.log(written);
-  const left = terraform(stack.first, "plan").changed.filter((address) => !noise.includes(address));
+  const left = terraform(stack.first, "plan", `-out=${planFile}`).changed.filter((address) => !noise.includes(address));
+  const recorded = left.some((address) => address.includes("kubernetes_manifest.")) ? onlyRecorded() : [];
   const harm = [
     ...left.filter((address) => !changes.some(({ part }) => isIn(part)(address))),
     ...terraform(stack.second, "plan", "-refresh=false").changed.filter((address) => !noise.includes(address)),
@@ -87,13 +97,13 @@ function judge(changes, touched, noise) {
     const remains = left.filter(isIn(part));
     // The emulator ignores some settings.
     const hasNoEffect = !touched.some(isIn(part)) || (own.length === 0 && remains.length === 0);
-    const outcome = hasNoEffect
-      ? "uncounted"
-      : remains.length === 0
-        ? "empty"
-        : reasons.length > 0
-          ? "left"
-          : "unexplained";
+    const [outcome] = [
+      ["uncounted", hasNoEffect],
+      ["empty", remains.length === 0],
+      ["left", reasons.length > 0],
+      ["recorded", remains.every((address) => recorded.includes(address))],
+      ["unexplained", true],
+    ].find(([, applies]) => applies);
     totals[outcome]++;
     if (outcome !== "empty")
       console.log(`  ${outcome}: ${part} ${change}\n    ${[...reasons, ...remains].join("\n    ")}`);
@@ -124,8 +134,8 @@ try {
   const noise = terraform(stack.first, "apply", "-auto-approve").changed;
   console.log(`Never stable: ${noise.join(", ") || "nothing"}`);
   cpSync(stateFile, path.join(top, stack.second.state));
-  const counted = () => totals.empty + totals.left + totals.unexplained;
-  while (counted() < Number(options.cases) - stack.sharedChanges.length) {
+  const counted = () => totals.empty + totals.recorded + totals.left + totals.unexplained;
+  while (counted() < Number(options.cases) - stack.lastRoundSize) {
     const next = structuredClone(values);
     const changes = Object.entries(stack.parts).map(([part, { inputs }]) => {
       const name = pick(Object.keys(inputs));
