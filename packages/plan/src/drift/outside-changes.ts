@@ -144,7 +144,7 @@ function partOf(value: Value | undefined, key: Key): Value | undefined {
 type Verdict = Pick<OutsideChange, "fate" | "wanted">;
 
 function verdict(sides: Sides): Verdict {
-  const { stored, found, planned } = sides;
+  const { found, planned } = sides;
   if (planned?.kind === "unknown") return { fate: "overwritten", wanted: found };
   if (isSameValue(planned, found)) return { fate: "kept", wanted: found };
   if (restoresStored(sides)) return { fate: "undone", wanted: found };
