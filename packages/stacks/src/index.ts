@@ -37,6 +37,7 @@ export {
 export { checkPolicies } from "./run/check-roots.js";
 export {
   fetchModules,
+  initNeededRoots,
   initRoots,
   inUnits,
   lockModules,

@@ -1,6 +1,6 @@
 // @module-tag long
 import process from "node:process";
-import { dialects, initProject, planProject, StateSession } from "landform";
+import { dialects, initProject, open, openAll, planProject, StateSession } from "landform";
 import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest";
 import { runInProcess } from "../../run-tofu.js";
 import { certificate } from "../../support/provider-registry.js";
@@ -97,6 +97,44 @@ describe.skipIf(!haveTerraform)("taking turns with Terraform", { timeout: 120_00
     expect(await terraform("plan", 1)).toContain("workspace already locked");
     await terraform("force-unlock -force acme/app");
     await succeeds("plan");
+  });
+});
+
+describe("a fresh clone", () => {
+  const local = { executionMode: "local", tags: { team: "x" } };
+
+  it.each([
+    { block: cloud, workspaces: 'name = "app"', want: "in app" },
+    { block: cloud, workspaces: 'tags = { team = "x" }', want: "in app" },
+    { block: remote, workspaces: 'prefix = "a"', want: "in pp" },
+    { block: remote, workspaces: 'name = "app"', want: "in default" },
+  ])("is initialized and applied by -all with $workspaces", async ({ block, workspaces, want }) => {
+    server.add("app", local);
+    block(workspaces);
+    await succeeds("init -all");
+    await succeeds("apply -all -auto-approve");
+    expect(storedOutputs()).toEqual({ app: want });
+  });
+
+  it("follows a new name in the block, but never leaves a selected workspace for another with the same tags", async () => {
+    server.add("app", local);
+    cloud('name = "old"');
+    await succeeds("init -all");
+    cloud();
+    await succeeds("init -all");
+    expect(here.read(".terraform/environment")).toBe("app");
+    here.write({ ".terraform/environment": "new" });
+    cloud('tags = { team = "x" }');
+    await succeeds("init -all");
+    expect(here.read(".terraform/environment")).toBe("new");
+  });
+
+  it.each([open, openAll])("is initialized and applied by the library's %o", async (opening) => {
+    server.add("app", local);
+    cloud();
+    const opened = await opening({ directory: here.directory, dialect: "terraform", env });
+    await opened.apply(await opened.plan());
+    expect(storedOutputs()).toEqual({ app: "in app" });
   });
 });
 

@@ -1,7 +1,7 @@
 import { addToGroup, type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
 import type { Policies } from "@landform/project";
 import {
-  initRoots,
+  initNeededRoots,
   isUnfinished,
   planRoots,
   type Root,
@@ -96,10 +96,10 @@ export async function planFound(
   const missing = await findMissingFiles(job.checkout);
   await checkMissingFiles(missing, roots);
   if (!isDriftCheck) checkPolicyPlaces(job, roots.filter(({ former }) => former === undefined).map(directoryOf));
-  await initRoots(set, { names }, { onlyIfNeeded: true }, run);
+  const ready = await initNeededRoots(set, { names }, run);
   const linked = await (purpose !== "plan"
-    ? selectUsable(set, names, run)
-    : run.errors.size === 0 && selectRoots(set, { names }, run));
+    ? selectUsable(ready, names, run)
+    : run.errors.size === 0 && selectRoots(ready, { names }, run));
   if (!linked) return undefined;
   const replan: AffectedPlan["replan"] = async (selected, applied) => {
     const plan = await planRoots({ ...linked, selected, removed, unlinked }, { policies, applied }, run);

@@ -170,6 +170,7 @@ export class Runner {
     });
     call.sources = initialized.value.lookup;
     call.check(initialized.diagnostics);
+    this.workspace = initialized.value.workspace;
     call.checkSignal();
     return initialized.value;
   }

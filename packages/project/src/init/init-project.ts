@@ -21,6 +21,7 @@ import { defaultTestDirectory } from "../test-runner/test-project.js";
 import { type InitProvidersOptions, initProviders, type ProviderEvent } from "./init-providers.js";
 import { installProjectModules } from "./install-project-modules.js";
 import { openModuleInstaller } from "./open-module-installer.js";
+import { settleWorkspace } from "./settle-workspace.js";
 
 export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolveModule"> {
   /** Choose the newest versions that the configuration allows. */
@@ -48,7 +49,7 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
 
 /**
  * Install modules, set up the backend, install providers and update the lock file, like `init`. Returns a project
- * ready to plan, or a partial one after errors.
+ * ready to plan, or a partial one after errors. Its workspace is the one that a `cloud` block selects.
  */
 export async function initProject(options: InitOptions): Promise<WithDiagnostics<Project>> {
   // Without `env`, the user's home directory is not consulted either.
@@ -78,12 +79,18 @@ async function initialize(options: InitOptions): Promise<WithDiagnostics<Project
     return { value: loaded, diagnostics: unlessCanceled([...diagnostics, ...unrecorded], options) };
   }
   const problems: Diagnostic[] = [];
-  for (const step of [recordModules, prepareEncryption, setUpBackend, installProvidersOf]) {
-    problems.push(...(options.signal?.aborted ? [operationCanceled] : await step(loaded, options, installer)));
+  let project = loaded;
+  const chooseWorkspace: Step = async () => {
+    const { value: workspace, diagnostics: found } = await settleWorkspace(project);
+    project = { ...project, workspace };
+    return found;
+  };
+  for (const step of [recordModules, prepareEncryption, setUpBackend, chooseWorkspace, installProvidersOf]) {
+    problems.push(...(options.signal?.aborted ? [operationCanceled] : await step(project, options, installer)));
     if (hasErrors(problems)) return { value: loaded, diagnostics: [...diagnostics, ...problems] };
   }
   // Opening a project reads the selected packages. It also repeats all diagnostics of the configuration.
-  const opened = await openProject(options);
+  const opened = await openProject({ ...options, workspace: project.workspace });
   return { value: opened.value, diagnostics: [...opened.diagnostics, ...problems] };
 }
 

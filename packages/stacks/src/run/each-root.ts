@@ -34,6 +34,24 @@ export type ByRoot<T> = ReadonlyMap<string, T | undefined> | undefined;
 
 /** Initialize one root after the other, as they may share a plugin cache. */
 export function initRoots(set: RootSet, selection: RootSelection, options: InitRootsOptions, run: RootsRun) {
+  return initEach(set, selection, options, run, new Map());
+}
+
+/** Initialize the selected roots that need it. The returned set has the workspaces that `init` has selected. */
+export async function initNeededRoots(set: RootSet, selection: RootSelection, run: RootsRun): Promise<RootSet> {
+  const reselected = new Map<string, Root>();
+  await initEach(set, selection, { onlyIfNeeded: true }, run, reselected);
+  return reselected.size === 0 ? set : { ...set, roots: new Map([...set.roots, ...reselected]) };
+}
+
+/** Adds to `reselected` each root whose workspace changes. */
+function initEach(
+  set: RootSet,
+  selection: RootSelection,
+  options: InitRootsOptions,
+  run: RootsRun,
+  reselected: Map<string, Root>,
+): Promise<ByRoot<boolean>> {
   const { onlyIfNeeded = false, ...given } = options;
   const settings = { ...given, downloads: downloadsBelow(set.directory) };
   const init = async (root: Root): Promise<RootResult<boolean>> => {
@@ -55,6 +73,9 @@ export function initRoots(set: RootSet, selection: RootSelection, options: InitR
     const changed =
       diagnostics.some(({ extra }) => extra?.kind === "requiredVersion") && (await set.chooseAgain?.(root));
     if (changed) return init(changed);
+    const { workspace } = value;
+    if (workspace !== root.options.workspace)
+      reselected.set(root.name, { ...root, options: { ...root.options, workspace } });
     // `init` without `-backend-config` reuses the arguments of the previous one.
     const isSetUp = !hasErrors(diagnostics) && (backendConfig.length > 0 || settings.changedBackend !== undefined);
     const unrecorded = isSetUp ? await recordBackendArguments(value, root.backendConfig ?? []) : [];

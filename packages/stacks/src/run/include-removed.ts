@@ -25,7 +25,7 @@ import {
   someNames,
 } from "../root.js";
 import type { RootSelection } from "../select/select-roots.js";
-import { initRoots } from "./each-root.js";
+import { initNeededRoots } from "./each-root.js";
 
 export interface RemovalOptions extends Pick<RootSelection, "roots" | "changedSince">, Pick<RootsPast, "deepen"> {
   /** Also destroy the Terragrunt units that have been removed since `changedSince` and have no block. */
@@ -178,8 +178,8 @@ export async function initialized(root: Root, set: RootSet, run: RootsRun): Prom
     roots: new Map([[root.name, root]]),
   };
   const { onLeftOut: _, onStage: __, ...quiet } = run;
-  if (problems.length === 0) await initRoots(alone, {}, { onlyIfNeeded: true }, { ...quiet, options: {}, report });
-  return { ...root, problems };
+  const ready = problems.length === 0 ? await initNeededRoots(alone, {}, { ...quiet, options: {}, report }) : alone;
+  return { ...(ready.roots.get(root.name) ?? root), problems };
 }
 
 function stillRead(name: string, readers: readonly string[], { range }: Removal): Diagnostic {

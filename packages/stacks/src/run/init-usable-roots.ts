@@ -1,6 +1,6 @@
 import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { RootSet, RootsRun } from "../root.js";
-import { initRoots } from "./each-root.js";
+import { initNeededRoots } from "./each-root.js";
 
 /**
  * Initialize the roots that need it. The errors of a root become its problems in the returned set, so that they stop
@@ -15,8 +15,7 @@ export async function initUsableRoots(set: RootSet, run: RootsRun): Promise<Root
     if (root !== undefined && hasErrors(diagnostics)) failures.set(root, { diagnostics, sources });
     else run.report(root, diagnostics, sources);
   };
-  await initRoots(set, {}, { onlyIfNeeded: true }, { ...run, report });
-  const roots = new Map(set.roots);
+  const roots = new Map((await initNeededRoots(set, {}, { ...run, report })).roots);
   for (const [name, { diagnostics, sources }] of failures) {
     const root = roots.get(name);
     if (failures.size === roots.size) run.report(name, diagnostics, sources);
