@@ -41,6 +41,11 @@ const original: Readonly<Record<string, object>> = {
       triggers: ["run:errored", "assessment:check_failure", "workspace:auto_destroy_reminder"],
     }),
   ],
+  "organizations/old/registry-providers": [
+    object("1", { name: "aws", namespace: "hashicorp", "registry-name": "public" }),
+    object("2", { name: "billing", namespace: "old", "registry-name": "private" }),
+  ],
+  "organizations/old/stacks": [object("1", { name: "regions" })],
   "organizations/old/registry-modules": [
     object("1", { name: "vpc", provider: "aws", "registry-name": "public" }),
     object("2", {
@@ -101,6 +106,8 @@ it("copies what both servers have, and names the rest by workspace", async () =>
   expect(tasks).toEqual([
     "team devs: it has no members on NEW until its sso-team-id names their group at your identity provider",
     "module net/aws: connect it to the repository acme/net. Until then new tags are not published on NEW",
+    "provider OLD/old/billing: it is not copied, because NEW has no registry of providers. Put it into a provider mirror for the workers and for your own machines",
+    "stack regions: it is not copied, nor are its states, because NEW runs no Stacks",
     "workspace a: create its SSH key deploy on NEW, and repeat the copy",
     "workspace a: the run task scan does not check its runs on NEW",
     "workspace b: the run trigger from unseen is missing, because that workspace was not copied",

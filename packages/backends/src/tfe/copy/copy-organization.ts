@@ -9,6 +9,7 @@ import { copyVariables } from "./copy-variables.js";
 import { choosePool, chooseSshKey, copyPools } from "./copy-workers.js";
 import { copyWorkspaces } from "./copy-workspace.js";
 import { fillWorkspace } from "./fill-workspace.js";
+import { reportLeftBehind } from "./left-behind.js";
 import { isUnfinished } from "./locks.js";
 import { executionModeOf, reportDifferences } from "./settings.js";
 import { attempt, attributesOf, type Copy, CopyError, linkedIds, linkTo } from "./side.js";
@@ -63,6 +64,7 @@ export async function copyOrganization(copy: Copy): Promise<void> {
   const notifications = (await source.listIfOffered(`${source.path}/notification-configurations`)) ?? [];
   await copyNotifications(copy, `organization ${target.name}`, notifications, target.path);
   await attempt(copy, "the module registry", async () => copyModules(copy, await presentIfOffered("registry-modules")));
+  await reportLeftBehind(copy);
   const shared = {
     teams,
     workspaces,
