@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type DiagnosticSink, isRecord, messageOf, quoted } from "@landform/diagnostics";
 import { type ForgeKind, type ForgeSettings, forgeKinds } from "./forge.js";
+import { pullOfQueueBranch } from "./queue-branch.js";
 import { settingsProblem } from "./settings.js";
 
 /** The texts of `-forge`, `-url`, `-repository` and `-pull`. Each wins over the environment, unless it is empty. */
@@ -117,8 +118,7 @@ function actionsJob(env: Env): Job | string | undefined {
     url,
     repository,
     token: (isGitea && env.GITEA_TOKEN) || env.GITHUB_TOKEN,
-    // Only the name of the queue's branch has the number: gh-readonly-queue/BASE/pr-NUMBER-COMMIT.
-    pull: pullNumber(request?.number ?? /\/pr-(\d+)-[\da-f]+$/.exec(String(queue?.head_ref))?.[1]),
+    pull: pullNumber(request?.number ?? pullOfQueueBranch(String(queue?.head_ref))),
     queuedCommit: commitId(queue?.head_sha),
     commit: commitId(isRecord(request?.head) ? request.head.sha : env.GITHUB_SHA),
     runUrl: url && repository && run ? `${withoutSlash(url)}/${repository}/actions/runs/${run}` : undefined,

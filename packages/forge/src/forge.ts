@@ -72,6 +72,12 @@ export interface Tag {
   readonly commit: string;
 }
 
+/** A trial merge that a merge queue has made of a pull request. */
+export interface QueuedCommit {
+  readonly pull: number;
+  readonly commit: string;
+}
+
 export type StatusState = "pending" | "success" | "failure";
 
 export interface NewStatus {
@@ -112,6 +118,8 @@ export interface Forge {
   updatePullRequest(number: number, change: { readonly body?: string; readonly open?: false }): Promise<void>;
   /** Start a new pipeline for an open pull request. Only on GitLab. */
   startPipeline?(pull: number): Promise<void>;
+  /** The commits in the merge queues of all branches. Only on GitHub, where they need the required statuses too. */
+  queuedCommits?(): Promise<QueuedCommit[]>;
 
   /**
    * The paths that changed from the merge base of both commits to `to`, as in `git diff FROM...TO`, with both names of a

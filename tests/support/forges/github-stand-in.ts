@@ -133,6 +133,12 @@ function routesOf(model: RepositoryModel, { url, json }: Call, { login }: Accoun
       return [200, { files: files.slice(0, 300) }];
     },
     "GET /branches/{branch}": ({ branch }) => [200, { commit: { sha: found(model.branches.get(branch)) } }],
+    "GET /git/matching-refs/{ref}": ({ ref }) => [
+      200,
+      [...model.branches]
+        .filter(([name]) => `heads/${name}`.startsWith(ref))
+        .map(([name, sha]) => ({ ref: `refs/heads/${name}`, object: { sha } })),
+    ],
     "GET /git/commits/{commit_sha}": ({ commit_sha: sha }) => {
       const { message, parents } = commitAt(sha);
       const html_url = `${web}/commit/${sha}`;

@@ -1,6 +1,7 @@
 import { isRecord } from "@landform/diagnostics";
 import * as z from "zod/mini";
 import type { Comment, ForgeOptions, ForgeSettings } from "../forge.js";
+import { pullOfQueueBranch, queueBranchPrefix } from "../queue-branch.js";
 import { decode, isSameBody, unlessMissing } from "./answers.js";
 import { maximumAttempts } from "./connection.js";
 import type { ForgeClient } from "./forge-client.js";
@@ -40,6 +41,13 @@ export function createGitHubClient(settings: ForgeSettings, options: ForgeOption
     async updatePullRequest(pull_number, { body, open }) {
       const change = { ...(body !== undefined && { body }), ...(open === false && { state: "closed" as const }) };
       await api.send(`PATCH ${repo}/pulls/{pull_number}`, { pull_number, ...change });
+    },
+    async queuedCommits() {
+      const json = await api.send(`GET ${repo}/git/matching-refs/{ref}`, { ref: `heads/${queueBranchPrefix}` });
+      return decode(referencesSchema, json).flatMap(({ ref, object }) => {
+        const pull = pullOfQueueBranch(ref);
+        return pull === undefined ? [] : [{ pull, commit: object.sha }];
+      });
     },
 
     // Pages divide the commits. The first has the files of the whole comparison.
@@ -106,6 +114,7 @@ const repo = "/repos/{owner}/{repo}";
 
 const permissionSchema = z.object({ permission: z.string() });
 const branchSchema = z.object({ commit: z.object({ sha: z.string() }) });
+const referencesSchema = z.array(z.object({ ref: z.string(), object: z.object({ sha: z.string() }) }));
 const repositorySchema = z.object({ default_branch: z.string() });
 const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.optional(z.string()) }) });
 

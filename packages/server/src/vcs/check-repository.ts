@@ -23,6 +23,7 @@ import { describeFailure, openForge } from "./open-forge.js";
 import { publishTags } from "./publish-modules.js";
 import { reportPulls } from "./report-pulls.js";
 import { reportPush } from "./report-push.js";
+import { reportQueue } from "./report-queue.js";
 import { followUp, planPull, trackPull } from "./track-pulls.js";
 
 /** Resolves to false if `work` fails, and records why. One failure must not hold up the rest of a repository. */
@@ -103,6 +104,7 @@ async function catchUp(check: Check, attempt: Attempt): Promise<void> {
       : check.branches.includes(baseBranch) && !unclear.has(baseBranch),
   );
   await reportPulls(check, reported, (pull, work) => attempt(`#${pull.number}`, work));
+  await attempt("The merge queue", () => reportQueue(check, open));
   for (const commit of await listUnreported(database, repository.id))
     await attempt(commit.slice(0, 10), () => reportPush(check, commit));
 }
