@@ -6,6 +6,8 @@ import Provider from "oidc-provider";
 export async function startIdentityProvider(groups: Map<string, string[]>) {
   // As with some real providers, a refreshed ID token repeats the first groups.
   const first = new Map(groups);
+  /** Those who get a refresh token only after the consent screen has been asked for, as at Google. */
+  const needsConsent = new Set<string>();
   const server = createServer();
   await once(server.listen(0, "127.0.0.1"), "listening");
   const issuer = `http://127.0.0.1:${server.address().port}`;
@@ -19,8 +21,8 @@ export async function startIdentityProvider(groups: Map<string, string[]>) {
     const provider = new Provider(issuer, {
       clients: [client],
       claims: { openid: ["sub"], email: ["email"], profile: ["groups"] },
-      // The large providers issue one without `prompt=consent`.
-      issueRefreshToken: () => true,
+      // Most large providers issue one without `prompt=consent`. Without that, this one drops the scope.
+      issueRefreshToken: (_, __, code) => !needsConsent.has(code.accountId) || code.scopes.has("offline_access"),
       rotateRefreshToken: true,
       conformIdTokenClaims: false,
       findAccount: (_, id) =>
@@ -41,5 +43,5 @@ export async function startIdentityProvider(groups: Map<string, string[]>) {
     server.close();
     server.closeAllConnections();
   };
-  return { issuer, serve, close };
+  return { issuer, needsConsent, serve, close };
 }

@@ -174,6 +174,24 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (skipped without 
     expect(await shown("h1")).toBe("Sign in");
   });
 
+  it.each([
+    { person: "erin", answer: "button[type=submit]", staysSignedIn: true },
+    { person: "finn", answer: "a:has-text('Cancel')", staysSignedIn: false },
+  ])("sends $person back once for a missing refresh token, and signs them in anyway", async (row) => {
+    groups.set(row.person, ["platform"]);
+    provider.needsConsent.add(row.person);
+    await tab.page.context().clearCookies();
+    await tab.page.goto(`${server.url}/sso?next=/app/default`);
+    await tab.page.locator("[name=login]").fill(row.person);
+    await tab.page.locator("[name=password]").fill("any");
+    for (const button of ["button[type=submit]", "button[type=submit]", row.answer]) await follow(button);
+    const first = await shown("h1");
+    expect([tab.page.url(), first]).toEqual([`${server.url}/app/default`, expect.not.stringContaining("Sign in")]);
+    letTimePass();
+    await tab.page.reload();
+    expect(await shown("h1")).toBe(row.staysSignedIn ? first : "Sign in");
+  });
+
   it("refuses an answer that this browser did not ask for", async () => {
     expect((await server.send("GET", "/sso/callback?code=a&state=b")).status).toBe(400);
     const body = "code=a&code_verifier=b&redirect_uri=http://localhost:10000/login";

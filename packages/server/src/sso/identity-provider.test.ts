@@ -78,6 +78,15 @@ it.each([
 });
 
 it.each([
+  ["Google", { scopes: ["openid", "email", "profile"] }, "consent"],
+  ["a provider with the scope offline_access", { scopes: ["openid", "offline_access"] }, "consent"],
+  ["nobody if -oidc-scopes leaves that scope out", { settings: { scopes: "openid" } }, undefined],
+])("asks %s for consent when a refresh token is missing", async (_, standIn, want) => {
+  const { provider, identity } = await signIn(standIn);
+  expect((await provider.beginConsent(identity))?.url.searchParams.get("prompt")).toBe(want);
+});
+
+it.each([
   [undefined, "a-b_c~d", `header ${clientId}:a-b_c~d`],
   [[post, basic], "a-b_c~d", `header ${clientId}:a-b_c~d`],
   [[post, basic], "a+b=", "body a+b="],

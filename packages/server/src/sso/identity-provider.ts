@@ -6,7 +6,7 @@ import * as oidc from "openid-client";
 import { RequestError } from "../errors.js";
 import type { Identity } from "../store/people.js";
 import { groupsIn, withholdsGroups } from "./groups-claim.js";
-import { basicAuthorization, requestedAccess } from "./provider-choices.js";
+import { asksForRefreshToken, basicAuthorization, requestedAccess } from "./provider-choices.js";
 
 export interface SingleSignOnSettings {
   readonly issuer: URL;
@@ -25,6 +25,11 @@ export interface Attempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
+}
+
+export interface SignIn {
+  readonly url: URL;
+  readonly attempt: Attempt;
 }
 
 type Tokens = oidc.TokenEndpointResponse & oidc.TokenEndpointResponseHelpers;
@@ -48,11 +53,12 @@ export class IdentityProvider {
     this.#redirectUrl = redirectUrl;
   }
 
-  async beginSignIn(): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+  async beginSignIn(parameters: Readonly<Record<string, string>> = {}): Promise<SignIn> {
     const attempt = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
     const configuration = await this.#discover("signIn");
     const url = oidc.buildAuthorizationUrl(configuration, {
       ...requestedAccess(configuration.serverMetadata(), this.settings),
+      ...parameters,
       redirect_uri: this.#redirectUrl,
       state: attempt.state,
       nonce: attempt.nonce,
@@ -60,6 +66,15 @@ export class IdentityProvider {
       code_challenge_method: "S256",
     });
     return { url, attempt };
+  }
+
+  /**
+   * A second sign-in that shows the consent screen, after one that brought no refresh token. Google issues a token only
+   * after that screen, which it skips for a person who has agreed before. Undefined if no token is asked for.
+   */
+  async beginConsent({ name }: Identity): Promise<SignIn | undefined> {
+    const access = requestedAccess((await this.#discover("signIn")).serverMetadata(), this.settings);
+    return asksForRefreshToken(access) ? this.beginSignIn({ prompt: "consent", login_hint: name }) : undefined;
   }
 
   async finishSignIn(query: string, { state, nonce, verifier }: Attempt): Promise<Identity> {

@@ -2,7 +2,7 @@ import type { ServerMetadata } from "openid-client";
 
 /**
  * The parameters that say what a sign-in asks for. Unless `scopes` is given, the optional scopes are those that the
- * provider's discovery document lists. Consent is never forced: Entra ID then blocks users who may not give it.
+ * provider's discovery document lists. Consent is not forced: Entra ID then blocks users who may not give it.
  */
 export function requestedAccess(
   { scopes_supported: supported }: Pick<ServerMetadata, "scopes_supported">,
@@ -17,6 +17,14 @@ export function requestedAccess(
     // Google's way to ask for a refresh token. Other providers ignore parameters that they do not know.
     ...(!hasOfflineScope && { access_type: "offline" }),
   };
+}
+
+/** Whether the parameters of `requestedAccess` ask for a refresh token. */
+export function asksForRefreshToken({
+  scope = "",
+  access_type: accessType,
+}: Readonly<Record<string, string>>): boolean {
+  return accessType === "offline" || scope.split(" ").includes("offline_access");
 }
 
 /**

@@ -24,11 +24,16 @@ export async function savePerson(transaction: Transaction, { refreshToken, ...id
     .onConflict((conflict) => conflict.columns(["issuer", "subject"]).doUpdateSet({ ...identity, checkedAt: now }))
     .returning("id")
     .executeTakeFirstOrThrow();
-  // Google issues one only at the first sign-in, and many providers do not repeat it in a refresh.
+  // Google issues one only after its consent screen, and many providers do not repeat it in a refresh.
   if (refreshToken === undefined) return id;
   const sealed = await transaction.keys.seal(`person ${id}`, refreshToken);
   await transaction.query.updateTable("people").set({ refreshToken: sealed }).where("id", "=", id).execute();
   return id;
+}
+
+export async function hasRefreshToken(store: Store, id: string): Promise<boolean> {
+  const person = store.query.selectFrom("people").select("id").where("id", "=", id);
+  return (await person.where("refreshToken", "is not", null).executeTakeFirst()) !== undefined;
 }
 
 export async function isOverdue(store: Store, id: string, seconds: number): Promise<boolean> {
