@@ -139,6 +139,32 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     expect(await server.log(json.data.id, "plan")).toContain("Terraform will perform");
   });
 
+  it.skipIf(!process.env.LANDFORM_TEST_MIRROR)(
+    "lets the first lock file choose the tool after applies that used the default, but no later one (needs providers)",
+    async () => {
+      const workspace = await server.workspace();
+      await server.setEnvironment(workspace, { TF_CLI_CONFIG_FILE: "own.tfrc" });
+      const files = {
+        "main.tf": 'resource "random_pet" "a" {}',
+        "own.tfrc": `provider_installation {\n filesystem_mirror { path = "${process.env.LANDFORM_TEST_MIRROR}" }\n}`,
+      };
+      const lockedBy = (tool: string) => ({
+        ...files,
+        ".terraform.lock.hcl": `# This file is maintained automatically by "${tool} init".\n`,
+      });
+      const planAsTerraform = async () => {
+        const run = await server.startRun(workspace, lockedBy("terraform"), { "plan-only": true });
+        await server.settled(run);
+        return server.log(run, "plan");
+      };
+      await server.apply(workspace, files);
+      await server.apply(workspace, { ...files, "b.tf": item("b") });
+      expect(await planAsTerraform()).toMatch(/Terraform will perform.*Warning: Providers will move/s);
+      await server.apply(workspace, lockedBy("tofu"));
+      expect(await planAsTerraform()).toContain("Error: State belongs to another tool");
+    },
+  );
+
   it("keeps sensitive values out of logs, views, answers and the database", async () => {
     const workspace = await server.workspace();
     const [password, key, literal] = ["correct-horse-battery", "AKIA-not-a-real-key", "only-in-the-configuration"];

@@ -13,7 +13,7 @@ import {
 } from "./continuation.js";
 import { debugLogs } from "./debug-logs.js";
 import { withGitAccess } from "./git-access.js";
-import { packWork, prepareDirectory } from "./job-directory.js";
+import { namesTool, packWork, prepareDirectory } from "./job-directory.js";
 import type { ArtifactName, Outcome, RunOptions, StoredReach, Task } from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
@@ -31,8 +31,10 @@ const mostAddresses = 100;
 /** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
 export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
   const prepared = await prepareDirectory(root, task, channel);
+  const choosesTool =
+    task.action === "plan" && task.options.isToolOpen === true && (await namesTool(root, prepared.directory, task));
   // Even a recovery may need the credentials, for the key of an encrypted state.
-  return withCloudCredentials(root, task, channel, async (credentials) => {
+  const outcome = await withCloudCredentials(root, task, channel, async (credentials): Promise<Outcome> => {
     const secrets = [...task.secrets, ...credentials.secrets];
     const options: OpenOptions = {
       ...prepared,
@@ -56,6 +58,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
     if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
+  return choosesTool && outcome.kind === "planned" ? { ...outcome, namesTool: true } : outcome;
 }
 
 async function execute(
@@ -97,7 +100,14 @@ async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> 
 
 function createPlan({ project, signal, task }: Job, options: RunOptions): Promise<LandformPlan> {
   const { dialect: _dialect, isDialectFallback: _fallback, release: _release, ...rest } = options;
-  const { allowsEmptyApply: _empty, needsTextLog: _text, targets, ...planning } = rest;
+  const {
+    allowsEmptyApply: _empty,
+    needsTextLog: _text,
+    isToolOpen: _open,
+    mayChangeTool: _may,
+    targets,
+    ...planning
+  } = rest;
   const { parallelism, limits } = task.cliArguments;
   return project.plan({ ...planning, signal, parallelism, limits, targets: targets.length > 0 ? targets : undefined });
 }

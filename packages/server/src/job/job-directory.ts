@@ -122,22 +122,29 @@ function variableFile({ source, key, value, isHcl }: TaskVariable): { readonly n
 
 /** Where this gives no dialect, opening the project chooses one by the state, or reports the file that is at fault. */
 async function dialectOfRun(
-  { dialect: name, isDialectFallback }: Task["options"],
+  { dialect: name, isDialectFallback, mayChangeTool }: Task["options"],
   { LANDFORM_DIALECT }: Task["env"],
   directory: string,
   repository: string,
 ): Promise<Pick<Inputs, "dialect" | "isInferred">> {
-  if (name === undefined || isDialectFallback !== true) return { dialect: name };
-  const { dialect, diagnostics } = await chooseDialect({
+  if (isDialectFallback !== true || (name === undefined && !mayChangeTool)) return { dialect: name };
+  const { dialect, isDefault, diagnostics } = await chooseDialect({
     directory,
     repository,
     env: { LANDFORM_DIALECT },
-    fallback: dialectNamed(name),
+    fallback: name && dialectNamed(name),
   });
   return {
-    dialect: diagnostics.length > 0 ? undefined : nameOfDialect(dialect),
-    isInferred: dialect.isInferred === true,
+    dialect: diagnostics.length > 0 || isDefault ? undefined : nameOfDialect(dialect),
+    isInferred: dialect.isInferred === true && !mayChangeTool,
   };
+}
+
+/** Whether the uploaded files or the variables choose a tool. Ask before `init`, which writes a lock file. */
+export async function namesTool(root: string, directory: string, { env }: Task): Promise<boolean> {
+  const repository = path.join(root, "work", "configuration");
+  const { isDefault } = await chooseDialect({ directory, repository, env: { LANDFORM_DIALECT: env.LANDFORM_DIALECT } });
+  return isDefault !== true;
 }
 
 function withRelease<Choice extends Pick<Inputs, "dialect">>(choice: Choice, { release }: Task["options"]): Choice {

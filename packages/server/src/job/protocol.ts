@@ -17,6 +17,10 @@ export interface RunOptions extends PlanningOptions {
   readonly dialect?: DialectName | undefined;
   /** `dialect` is that of a client, and settles only what the uploaded files leave open. */
   readonly isDialectFallback?: boolean;
+  /** No setting, client or file has chosen a tool, neither for this run nor for an earlier apply. */
+  readonly isToolOpen?: boolean;
+  /** The last apply used the default tool only because nothing chose one, so this run may use the other. */
+  readonly mayChangeTool?: boolean;
   /** A version or a constraint. It sets the release, whatever chooses the tool. */
   readonly release?: string | undefined;
   /** The client cannot render a JSON log. */
@@ -112,6 +116,8 @@ export type Outcome =
       readonly failedChecks: readonly string[];
       /** Why the plan must not be applied without a new approval. */
       readonly holdReason?: string | undefined;
+      /** The run's files or variables name a tool. It is set only with `isToolOpen`. */
+      readonly namesTool?: boolean | undefined;
     }
   /** `stopped`: at the worker's request, with the state saved. */
   | { readonly kind: "applied" | "failed" | "stopped" };

@@ -61,6 +61,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, options } = change.run;
   for (const artifact of artifacts) await saveArtifact(change.transaction, artifact);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
+  if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
   if (hasStartedApply) return hold(change, outcome.holdReason ?? "The apply was interrupted.");
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
     const missing = kind === "apply" ? await missingChanges(change) : undefined;

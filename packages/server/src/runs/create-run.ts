@@ -88,7 +88,7 @@ async function dialectOptions(
   store: Store,
   workspace: Workspace,
   asked: RunOptions,
-): Promise<Pick<RunOptions, "dialect" | "isDialectFallback" | "release">> {
+): Promise<Pick<RunOptions, "dialect" | "isDialectFallback" | "isToolOpen" | "mayChangeTool" | "release">> {
   const { dialect, terraformVersion, pinsRelease } = workspace;
   const isPinned = dialect === "auto" && pinsRelease && terraformVersion !== "latest";
   const release = asked.release ?? (isPinned ? terraformVersion : undefined);
@@ -96,18 +96,24 @@ async function dialectOptions(
     const known = "landform behaves like Terraform 1.0 to 1.17 and OpenTofu 1.6 to 1.13";
     throw new RequestError(422, `No run is possible with the terraform-version ${JSON.stringify(release)}: ${known}.`);
   }
-  if (dialect !== "auto") return { dialect, isDialectFallback: false, release };
-  const fallback = await fallbackDialect(store, workspace, asked.dialect);
-  return { dialect: fallback ?? (release === undefined ? undefined : "terraform"), isDialectFallback: true, release };
+  if (dialect !== "auto")
+    return { dialect, isDialectFallback: false, isToolOpen: false, mayChangeTool: false, release };
+  const applied = (await findRun(store, workspace.appliedRunId))?.options;
+  const mayChangeTool = applied?.isToolOpen === true;
+  const isFirstChoice = mayChangeTool || (applied === undefined && workspace.stateVersionId === null);
+  const last = isFirstChoice ? asked.dialect : await fallbackDialect(store, workspace, applied, asked.dialect);
+  const fallback = last ?? (release === undefined ? undefined : "terraform");
+  const isToolOpen = isFirstChoice && fallback === undefined;
+  return { dialect: fallback, isDialectFallback: true, isToolOpen, mayChangeTool, release };
 }
 
 /** A client of the other product must not move the state's providers to its own registry. */
 async function fallbackDialect(
   store: Store,
-  { appliedRunId, stateVersionId }: Workspace,
+  { stateVersionId }: Workspace,
+  applied: RunOptions | undefined,
   ofClient: DialectName | undefined,
 ): Promise<DialectName | undefined> {
-  const applied = (await findRun(store, appliedRunId))?.options.dialect;
-  const last = applied ?? toolOfState(await readState(store, stateVersionId)) ?? ofClient;
+  const last = applied?.dialect ?? toolOfState(await readState(store, stateVersionId)) ?? ofClient;
   return ofClient && last && dialectNamed(ofClient)?.name === dialectNamed(last)?.name ? ofClient : last;
 }

@@ -54,6 +54,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
           changedAddresses: z.array(z.string().max(10_000)).max(100),
           failedChecks: z.array(z.string().max(10_000)).max(100),
           holdReason: z.string().max(100_000).optional(),
+          namesTool: z.boolean().optional(),
         }),
       ]),
     }),
