@@ -84,7 +84,7 @@ export const folderLayers = {
       ["job"],
       ["database"],
       ["store"],
-      ["sso"],
+      ["sso", "groups"],
       ["runs", "http", "create-token.ts", "retire-keys.ts"],
       ["vcs"],
       ["api", "worker"],

@@ -8,6 +8,7 @@ import { type Log, SetupError } from "./errors.js";
 export const sealedColumns = {
   "configurations.archive": "'configuration ' || id",
   "forge_connections.token": "'forge ' || id",
+  "group_files.archive": "'group files ' || id",
   "journal_entries.content": "'journal ' || workspace_id || ' ' || name",
   "module_versions.archive": "'module ' || id",
   "people.refresh_token": "'person ' || id",

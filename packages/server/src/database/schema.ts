@@ -12,12 +12,15 @@ export interface Schema extends Omit<Tables, keyof Narrowed>, Narrowed {}
 interface Narrowed {
   configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus; ingress: Ingress }>;
   forgeConnections: Narrow<Tables["forgeConnections"], { kind: ForgeKind }>;
+  groupFiles: Narrow<Tables["groupFiles"], { ingress: Ingress }>;
+  groupMembers: Narrow<Tables["groupMembers"], { outcome: MemberOutcome }>;
   organizations: Narrow<Tables["organizations"], { executionMode: ExecutionMode; notes: Notes }>;
   projects: Narrow<Tables["projects"], { executionMode: ExecutionMode; tags: Tags }>;
   moduleVersions: Narrow<Tables["moduleVersions"], { status: ModuleVersionStatus }>;
   registryModules: Narrow<Tables["registryModules"], { source: ModuleSource; notes: Notes }>;
   runArtifacts: Narrow<Tables["runArtifacts"], { name: StoredArtifactName }>;
   runEvents: Narrow<Tables["runEvents"], { action: RunAction }>;
+  runGroups: Narrow<Tables["runGroups"], { kind: GroupKind }>;
   runLogs: Narrow<Tables["runLogs"], { phase: Phase }>;
   runProgress: Narrow<Tables["runProgress"], { action: ObjectAction; state: ObjectState }>;
   runs: Narrow<
@@ -132,6 +135,12 @@ export type FinalStatus = "applied" | "planned_and_finished" | "discarded" | "ca
 
 /** A new status, or something that happened within one. */
 export type RunAction = RunStatus | "cancel_requested" | "force_cancel_requested" | "interrupted" | "commented";
+
+/** A group of the kind `plan` only has previews. */
+export type GroupKind = "plan" | "apply";
+
+/** Why a member of a group is not planned: what it reads stays the same, a workspace above it has failed, or it allows no run. */
+export type MemberOutcome = "unchanged" | "held" | "refused";
 
 export type Cancellation = "requested" | "forced";
 

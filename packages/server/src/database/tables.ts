@@ -38,6 +38,29 @@ export interface Tables {
     appId: string | null;
     readableRepositories: Generated<readonly string[]>;
   };
+  groupFiles: {
+    id: string;
+    groupId: string;
+    ingress: object;
+    archive: Buffer;
+  };
+  groupMembers: {
+    groupId: string;
+    workspaceId: string;
+    isRequired: boolean;
+    waitsFor: readonly string[];
+    filesId: string | null;
+    filesRefusal: string | null;
+    runId: string | null;
+    previewId: string | null;
+    previewBasis: Generated<readonly string[]>;
+    pausedRunId: string | null;
+    approvedBy: string | null;
+    approverTokenId: string | null;
+    triggerRunId: string | null;
+    outcome: string | null;
+    reason: string | null;
+  };
   journalEntries: {
     workspaceId: string;
     name: string;
@@ -98,6 +121,7 @@ export interface Tables {
     runId: string | null;
     refusal: string | null;
     isShown: Generated<boolean>;
+    reviewFiles: Generated<readonly string[]>;
   };
   pullRequests: {
     repositoryId: string;
@@ -164,6 +188,21 @@ export interface Tables {
     comment: string;
     createdAt: Generated<Date>;
   };
+  runGroups: {
+    id: string;
+    position: GeneratedAlways<number>;
+    organization: string;
+    kind: string;
+    message: string;
+    createdBy: string;
+    creatorTokenId: string | null;
+    autoApply: boolean;
+    repositoryId: string | null;
+    commitId: string | null;
+    pullNumber: number | null;
+    createdAt: Generated<Date>;
+    endedAt: Date | null;
+  };
   runLogs: {
     runId: string;
     phase: string;
@@ -213,6 +252,7 @@ export interface Tables {
     createdAt: Generated<Date>;
     endedAt: Date | null;
     source: Generated<string>;
+    changedOutputs: Generated<readonly string[]>;
   };
   settings: {
     name: string;
@@ -382,5 +422,6 @@ export interface Tables {
     readWorkspaces: readonly string[] | null;
     firstTag: GeneratedAlways<string | null>;
     statusFlags: GeneratedAlways<number>;
+    codeReads: Generated<readonly string[]>;
   };
 }

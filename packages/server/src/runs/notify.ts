@@ -33,6 +33,10 @@ export function runPath({ organization, name }: Pick<Workspace, "organization" |
   return `/app/${organization}/${name}/runs/${runId}`;
 }
 
+export function groupPath({ organization, id }: { readonly organization: string; readonly id: string }): string {
+  return `/app/${organization}/run-groups/${id}`;
+}
+
 /** Drift checks have triggers of their own. */
 export async function notifyOfStatus(subject: Subject, { actor }: Cause): Promise<void> {
   const { kind, status, holdReason } = subject.run;

@@ -38,6 +38,8 @@ export interface Run {
   readonly hasChanges: boolean;
   /** Null until there is a plan. */
   readonly summary: PlanSummary | null;
+  /** The outputs that the plan changes. Only a run of a commit or of a group records them. */
+  readonly changedOutputs: readonly string[];
   /** The state version that the plan was made from. */
   readonly plannedStateId: string | null;
   readonly hasStartedApply: boolean;
@@ -83,6 +85,7 @@ const selected = [
   "holdReason",
   "hasChanges",
   "summary",
+  "changedOutputs",
   "plannedStateId",
   "hasStartedApply",
   "createdAt",

@@ -1,0 +1,115 @@
+import { createHash } from "node:crypto";
+import type { Store } from "../database/database.js";
+import type { MemberOutcome } from "../database/schema.js";
+import { type Holder, may } from "../security/access.js";
+import { findGroup, type RunGroup } from "../store/run-groups.js";
+import type { Run } from "../store/runs.js";
+import type { Workspace } from "../store/workspaces.js";
+import { type LoadedGroup, loadGroup } from "./load-group.js";
+import { awaitsApproval, changesOutputs, type Progress } from "./progress.js";
+
+/** A group as one token may see it. */
+export interface GroupView {
+  readonly group: RunGroup;
+  readonly status: "running" | "needs_approval" | "finished" | "failed";
+  /** Those whose runs the token may read. Each comes after those that it reads. */
+  readonly members: readonly MemberView[];
+  readonly hiddenCount: number;
+  /** An approval that names it is refused if a plan has been replaced since. */
+  readonly version: string;
+  /** The token may apply in every workspace that an approval would cover. */
+  readonly mayApprove: boolean;
+}
+
+export interface MemberView {
+  readonly workspace: Workspace;
+  /** `waiting`: for the workspaces above, or for an earlier group. `started`: the status of `shown` says the rest. */
+  readonly state: "waiting" | "started" | MemberOutcome;
+  /** A sentence for the states `held` and `refused`. */
+  readonly reason: string | undefined;
+  readonly run: Run | undefined;
+  /** Its plan with the planned outputs of the workspaces above, unless that is outdated. */
+  readonly preview: Run | undefined;
+  /** The one of those two to show. Its `summary` has the counts. */
+  readonly shown: Run | undefined;
+  /** Who has approved the preview. */
+  readonly approvedBy: string | undefined;
+  /** The IDs of the workspaces that it reads. */
+  readonly reads: readonly string[];
+  /** Those of them whose outputs change. */
+  readonly causes: readonly MemberCause[];
+}
+
+export interface MemberCause {
+  readonly workspace: Workspace;
+  readonly runId: string;
+  readonly outputs: readonly string[];
+}
+
+/** Undefined if the group does not exist, or if `holder` may read none of its workspaces. */
+export async function describeGroup(store: Store, id: string, holder: Holder): Promise<GroupView | undefined> {
+  const group = await findGroup(store, id);
+  if (group === undefined) return undefined;
+  const loaded = await loadGroup(store, group);
+  const visible = new Map([...loaded.workspaces].filter(([, workspace]) => may(holder, "read", { workspace })));
+  const members = loaded.members.flatMap((each) => viewOf(each, loaded, visible) ?? []);
+  if (members.length === 0) return undefined;
+  return {
+    group,
+    status: statusOf(loaded),
+    members,
+    hiddenCount: loaded.members.length - members.length,
+    version: versionOf(loaded),
+    mayApprove: mayApprove(holder, loaded),
+  };
+}
+
+function viewOf(
+  progress: Progress,
+  { group }: LoadedGroup,
+  visible: ReadonlyMap<string, Workspace>,
+): MemberView | undefined {
+  const { member, run, hasBegun, hasCurrentPreview, above } = progress;
+  const workspace = visible.get(member.workspaceId);
+  if (workspace === undefined) return undefined;
+  const preview = hasCurrentPreview ? progress.preview : undefined;
+  const causes = above.filter(changesOutputs).flatMap(({ member: { workspaceId }, planned }) => {
+    const source = visible.get(workspaceId);
+    return source && planned ? { workspace: source, runId: planned.id, outputs: planned.changedOutputs } : [];
+  });
+  return {
+    workspace,
+    state: member.outcome ?? (hasBegun ? "started" : "waiting"),
+    reason: member.reason ?? undefined,
+    run,
+    preview,
+    shown: hasBegun && group.kind === "apply" ? run : (preview ?? run),
+    approvedBy: (preview && member.approvedBy) ?? undefined,
+    reads: member.waitsFor.filter((each) => visible.has(each)),
+    causes,
+  };
+}
+
+function statusOf({ group, members }: LoadedGroup): GroupView["status"] {
+  if (group.endedAt !== null) return members.every(({ isDone }) => isDone) ? "finished" : "failed";
+  return awaitsApproval(members) ? "needs_approval" : "running";
+}
+
+/** The members with a plan that is still to be approved. */
+export function coveredMembers({ members }: LoadedGroup): readonly Progress[] {
+  return members.filter(({ run, hasBegun, planned, member }) =>
+    hasBegun ? run?.status === "planned" : member.outcome === null && planned !== undefined,
+  );
+}
+
+export function mayApprove(holder: Holder, loaded: LoadedGroup): boolean {
+  return coveredMembers(loaded).every(({ member }) => {
+    const workspace = loaded.workspaces.get(member.workspaceId);
+    return workspace !== undefined && may(holder, "apply", { workspace });
+  });
+}
+
+export function versionOf(loaded: LoadedGroup): string {
+  const plans = coveredMembers(loaded).map(({ planned }) => `${planned?.id} ${planned?.attempt}`);
+  return createHash("sha256").update(plans.sort().join()).digest("hex").slice(0, 16);
+}

@@ -1,0 +1,31 @@
+import type { Store } from "../database/database.js";
+import { listMembers, type RunGroup } from "../store/run-groups.js";
+import { findRuns } from "../store/runs.js";
+import { findWorkspaces, type Workspace } from "../store/workspaces.js";
+import { type MemberRuns, type Progress, progressOf } from "./progress.js";
+
+export interface LoadedGroup {
+  readonly group: RunGroup;
+  /** Each comes after those that it reads, and otherwise by name. */
+  readonly members: readonly Progress[];
+  /** By ID. */
+  readonly workspaces: ReadonlyMap<string, Workspace>;
+}
+
+export async function loadGroup(store: Store, group: RunGroup): Promise<LoadedGroup> {
+  const members = new Map((await listMembers(store, group.id)).map((member) => [member.workspaceId, member]));
+  const runIds = [...members.values()].flatMap(({ runId, previewId }) => [runId ?? [], previewId ?? []].flat());
+  const runs = new Map((await findRuns(store, runIds)).map((run) => [run.id, run]));
+  const workspaces = await findWorkspaces(store, [...members.keys()]);
+  const withRuns = workspaces.flatMap(({ id, name }): readonly MemberRuns[] => {
+    const member = members.get(id);
+    return member
+      ? [{ member, name, run: runs.get(member.runId ?? ""), preview: runs.get(member.previewId ?? "") }]
+      : [];
+  });
+  return {
+    group,
+    members: progressOf(group.kind, withRuns),
+    workspaces: new Map(workspaces.map((workspace) => [workspace.id, workspace])),
+  };
+}

@@ -1,0 +1,207 @@
+import type { Store, Transaction } from "../database/database.js";
+import { anyOf, now } from "../database/expressions.js";
+import type { GroupKind, Ingress, MemberOutcome } from "../database/schema.js";
+import { newId } from "../ids.js";
+import type { Changes } from "./changes.js";
+
+/** The runs that one commit or one request needs in workspaces that read each other. Its ID is also that of its workflow. */
+export interface RunGroup {
+  readonly id: string;
+  /** In a workspace, the groups that apply take their turns in this order. */
+  readonly position: number;
+  readonly organization: string;
+  readonly kind: GroupKind;
+  readonly message: string;
+  readonly createdBy: string;
+  /** Null if the server has started it for a commit. */
+  readonly creatorTokenId: string | null;
+  /** False if its runs wait for a person, whatever their workspaces allow. */
+  readonly autoApply: boolean;
+  readonly repositoryId: string | null;
+  readonly commitId: string | null;
+  /** Set if it plans the head of a pull request. */
+  readonly pullNumber: number | null;
+  readonly createdAt: Date;
+  readonly endedAt: Date | null;
+}
+
+export interface MemberKey {
+  readonly groupId: string;
+  readonly workspaceId: string;
+}
+
+/** A workspace in a group. */
+export interface GroupMember extends MemberKey {
+  /** False if it is planned only when outputs that it reads change. */
+  readonly isRequired: boolean;
+  /** The IDs of the other workspaces of the group that it reads. These edges have no cycle. */
+  readonly waitsFor: readonly string[];
+  /** The commit's files. Null if it runs with its current configuration. */
+  readonly filesId: string | null;
+  /** Why the workspace cannot use those files. */
+  readonly filesRefusal: string | null;
+  /** The run that applies. It starts when the workspaces above have been applied. */
+  readonly runId: string | null;
+  /** The plan with the planned outputs of the workspaces above. It is never applied. */
+  readonly previewId: string | null;
+  /** The plans above that waited for a person when the preview started. */
+  readonly previewBasis: readonly string[];
+  /** The run or preview whose job has found that it reads a workspace which is not ready. */
+  readonly pausedRunId: string | null;
+  /** Set if a person has approved the preview. */
+  readonly approvedBy: string | null;
+  readonly approverTokenId: string | null;
+  /** A run above whose trigger was left to this member's run. */
+  readonly triggerRunId: string | null;
+  readonly outcome: MemberOutcome | null;
+  /** A sentence for the outcomes `held` and `refused`. */
+  readonly reason: string | null;
+}
+
+export type NewGroup = Omit<RunGroup, "id" | "position" | "createdAt" | "endedAt">;
+export type NewMember = Pick<GroupMember, "workspaceId" | "isRequired" | "waitsFor"> & Partial<GroupMember>;
+
+export function findGroup(store: Store, id: string): Promise<RunGroup | undefined> {
+  return selectGroups(store).where("id", "=", id).executeTakeFirst();
+}
+
+/** Lock a group's row before those of its workspaces. */
+export function groupForUpdate(transaction: Transaction, id: string): Promise<RunGroup | undefined> {
+  return selectGroups(transaction).where("id", "=", id).forNoKeyUpdate().executeTakeFirst();
+}
+
+export function groupOfPull(store: Store, repositoryId: string, pullNumber: number): Promise<RunGroup | undefined> {
+  return selectGroups(store)
+    .where((eb) => eb.and({ repositoryId, pullNumber }))
+    .executeTakeFirst();
+}
+
+/** The groups that apply a commit, oldest first. Each branch that the commit reaches has its own. */
+export function groupsOfCommit(store: Store, repositoryId: string, commitId: string): Promise<readonly RunGroup[]> {
+  return selectGroups(store)
+    .where((eb) => eb.and({ repositoryId, commitId, kind: "apply" }))
+    .orderBy("position")
+    .execute();
+}
+
+export function insertGroup(store: Store, group: NewGroup): Promise<RunGroup> {
+  return store.query
+    .insertInto("runGroups")
+    .values({ id: newId("grp"), ...group })
+    .returningAll()
+    .executeTakeFirstOrThrow();
+}
+
+/** Also deletes its files. */
+export async function endGroup({ query }: Store, id: string): Promise<void> {
+  await query.updateTable("runGroups").set({ endedAt: now }).where("id", "=", id).execute();
+  await query.deleteFrom("groupFiles").where("groupId", "=", id).execute();
+}
+
+export async function deleteGroup(store: Store, id: string): Promise<void> {
+  await store.query.deleteFrom("runGroups").where("id", "=", id).execute();
+}
+
+export function listMembers(store: Store, groupId: string): Promise<readonly GroupMember[]> {
+  return store.query.selectFrom("groupMembers").selectAll().where("groupId", "=", groupId).execute();
+}
+
+/** The member whose run or preview this is. */
+export function memberOfRun(store: Store, runId: string): Promise<GroupMember | undefined> {
+  return store.query
+    .selectFrom("groupMembers")
+    .selectAll()
+    .where((eb) => eb("runId", "=", runId).or("previewId", "=", runId))
+    .executeTakeFirst();
+}
+
+/** The ID of each run's group, by the run's ID. A group in which no workspace reads another is of no interest, and left out. */
+export async function groupIdsOfRuns(store: Store, runIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const members = await store.query
+    .selectFrom("groupMembers as own")
+    .select(["groupId", "runId", "previewId"])
+    .where((eb) => eb("runId", "=", anyOf(runIds)).or("previewId", "=", anyOf(runIds)))
+    .where(({ exists, selectFrom }) =>
+      exists(
+        selectFrom("groupMembers as reader")
+          .select("reader.workspaceId")
+          .whereRef("reader.groupId", "=", "own.groupId")
+          .where((eb) => eb(eb.fn("cardinality", ["reader.waitsFor"]), ">", 0)),
+      ),
+    )
+    .execute();
+  return new Map(
+    members.flatMap(({ groupId, runId, previewId }) =>
+      [runId, previewId].flatMap((id) => (id === null ? [] : [[id, groupId] as const])),
+    ),
+  );
+}
+
+/** A statement takes at most 65,535 parameters. */
+const mostRows = 1000;
+
+export async function insertMembers(store: Store, groupId: string, members: readonly NewMember[]): Promise<void> {
+  for (let start = 0; start < members.length; start += mostRows)
+    await store.query
+      .insertInto("groupMembers")
+      .values(members.slice(start, start + mostRows).map((member) => ({ ...member, groupId })))
+      .execute();
+}
+
+export function updateMember(
+  store: Store,
+  { groupId, workspaceId }: MemberKey,
+  changes: Changes<GroupMember>,
+): Promise<GroupMember> {
+  return store.query
+    .updateTable("groupMembers")
+    .set(changes)
+    .where((eb) => eb.and({ groupId, workspaceId }))
+    .returningAll()
+    .executeTakeFirstOrThrow();
+}
+
+/** The members in these workspaces that may still get a run which applies, each with its group's position. */
+export function unstartedMembers(
+  store: Store,
+  workspaceIds: readonly string[],
+): Promise<readonly (MemberKey & Pick<RunGroup, "position">)[]> {
+  return store.query
+    .selectFrom("groupMembers")
+    .innerJoin("runGroups", "runGroups.id", "groupId")
+    .select(["groupId", "workspaceId", "position"])
+    .where("workspaceId", "=", anyOf(workspaceIds))
+    .where("runId", "is", null)
+    .where("outcome", "is", null)
+    .where("kind", "=", "apply")
+    .where("endedAt", "is", null)
+    .execute();
+}
+
+/** Make a group's workflow read the group again, unless that has ended. */
+export async function wakeGroup(transaction: Transaction, id: string): Promise<void> {
+  if ((await findGroup(transaction, id))?.endedAt === null) await transaction.wake(id);
+}
+
+/** The files of a commit, which a group keeps until its last member has started. */
+export interface GroupFiles {
+  readonly ingress: Ingress;
+  readonly archive: Buffer;
+}
+
+/** Resolves to their ID. */
+export async function saveGroupFiles(store: Store, groupId: string, { ingress, archive }: GroupFiles): Promise<string> {
+  const id = newId("gf");
+  const sealed = await store.keys.seal(`group files ${id}`, archive);
+  await store.query.insertInto("groupFiles").values({ id, groupId, ingress, archive: sealed }).execute();
+  return id;
+}
+
+export async function readGroupFiles(store: Store, id: string): Promise<GroupFiles> {
+  const row = await store.query.selectFrom("groupFiles").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
+  return { ingress: row.ingress, archive: await store.keys.open(`group files ${id}`, row.archive) };
+}
+
+function selectGroups(store: Store) {
+  return store.query.selectFrom("runGroups").selectAll();
+}
