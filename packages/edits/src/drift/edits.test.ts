@@ -208,6 +208,14 @@ resource "acme_item" "a" {
     },
   ],
   [
+    "the last items of YAML collections",
+    { a: { hosts: [], groups: [], tags: {} } },
+    {
+      "main.tf": `locals {\n  c = yamldecode(file("c.yaml"))\n}\n${item("  hosts  = local.c.hosts\n  groups = local.c.groups\n  tags   = local.c.tags")}`,
+      "c.yaml": "hosts:«\n  - a\n  - b¦ []»\ngroups: # who\n«- a¦  []»\ntags:«\n  A: one¦ {}»\n",
+    },
+  ],
+  [
     "a JSON file",
     { a: { tags: { A: "${x}", C: "3" } } },
     {

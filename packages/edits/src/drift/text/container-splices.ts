@@ -18,11 +18,23 @@ export function containerSplices(changes: ItemChanges, source: SourceText): read
   const { container, syntax, added } = changes;
   const { kind, items, start, end } = container;
   const hasBrackets = kind !== "file" && (syntax !== "yaml" || /[[{]/.test(source.slice(start, start + 1)));
+  const isEmptied = added.length === 0 && changes.removed.size === items.length;
+  if (!hasBrackets && syntax === "yaml" && isEmptied) return emptiedYaml(container, source);
   if (!hasBrackets) return lineSplices(changes, source, false);
   const isOnLines = source.startsLine(end - 1) && items.every((item) => source.startsLine(item.start));
   if (isOnLines && syntax !== "yaml") return lineSplices(changes, source, true);
   const isEmptyObject = items.length === 0 && syntax !== "yaml" && (kind === "object" || added.some(isObject));
   return kind === "block" || isEmptyObject ? openedSplices(changes, source) : inlineSplices(changes, source);
+}
+
+/** Without brackets, YAML reads a collection that has no items as null. */
+function emptiedYaml({ kind, items }: Container, source: SourceText): readonly Splice[] {
+  const [first, last] = [items[0], items.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const above = source.slice(source.lineStart(Math.max(0, source.lineStart(first.start) - 1)), first.start);
+  const gapAfterKey = /^[^#]*:(\s+)$/.exec(above)?.[1] ?? "";
+  const text = `${gapAfterKey === "" ? "  " : " "}${kind === "list" ? "[]" : "{}"}\n`;
+  return [{ start: first.start - gapAfterKey.length, end: source.nextLine(last.end), text }];
 }
 
 function isObject({ value }: AddedItem): boolean {

@@ -51,9 +51,12 @@ export function blockLines(type: string, object: Value, schema: BlockSchema): re
 }
 
 export function keyPrefix(name: string, syntax: Syntax, width = 0): string {
-  if (syntax !== "hcl") return `${quoted(name, syntax)}: `;
+  return syntax === "hcl" ? `${hclKey(name).padEnd(width)} = ` : `${quoted(name, syntax)}: `;
+}
+
+function hclKey(name: string): string {
   // A bare `for` would begin a `for` expression.
-  return `${(isValidIdentifier(name) && name !== "for" ? name : quoted(name, syntax)).padEnd(width)} = `;
+  return isValidIdentifier(name) && name !== "for" ? name : quoted(name, "hcl");
 }
 
 /** For text in a template, in which it must not begin an interpolation. */
@@ -78,7 +81,7 @@ function fitsOneLine(value: Value): boolean {
 }
 
 function alignedMembers(members: readonly (readonly [string, Value])[], syntax: Syntax): (readonly string[])[] {
-  const width = Math.max(0, ...members.map(([name, value]) => (fitsOneLine(value) ? name.length : 0)));
+  const width = Math.max(0, ...members.map(([name, value]) => (fitsOneLine(value) ? hclKey(name).length : 0)));
   return members.map(([name, value]) => memberLines(name, value, syntax, fitsOneLine(value) ? width : 0));
 }
 
