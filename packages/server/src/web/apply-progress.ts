@@ -38,10 +38,10 @@ export async function progressSection(store: Store, run: Run): Promise<Html | fa
   return html`<section id="progress" aria-label="Progress" ${isLive && "data-live"}>${content}</section>`;
 }
 
-export function progressBar(counts: ProgressCounts): Html {
+export function progressBar(counts: ProgressCounts, length?: "short"): Html {
   const { done, failed } = counts;
-  return html`<div class="progress"><progress value="${done}" max="${totalOf(counts)}" aria-label="Objects done"></progress>
-    <span>${done} of ${totalOf(counts)} done${failed > 0 && html`, <span class="bad">${failed} failed</span>`}</span></div>`;
+  const text = html`<span>${done} of ${totalOf(counts)} done${failed > 0 && html`, <span class="bad">${failed} failed</span>`}</span>`;
+  return html`<div class="progress"><progress value="${done}" max="${totalOf(counts)}" aria-label="Objects done"></progress>${!length && text}</div>`;
 }
 
 function totalOf({ waiting, running, done, failed }: ProgressCounts): number {

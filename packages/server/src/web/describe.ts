@@ -1,4 +1,5 @@
 import { html } from "hono/html";
+import type { PlanSummary } from "landform";
 import type { RunStatus, Tags } from "../database/schema.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -40,19 +41,26 @@ export function runTitle({ message, kind, options }: Run): string {
   return message && options.mode === "destroy" ? `${label}: ${message}` : message || label;
 }
 
-export function changeCounts({ summary, hasChanges }: Run): Html | string {
-  if (summary === null || !hasChanges) return "";
+export function changeCounts({ summary, hasChanges }: Run, length?: "short"): Html | string {
+  return summary === null || !hasChanges ? "" : summaryCounts(summary, length);
+}
+
+export function summaryCounts(summary: PlanSummary, length?: "short"): Html {
   const counts = [
-    ["busy", summary.import, "import"],
-    ["good", summary.add, "add"],
-    ["attention", summary.change, "change"],
-    ["bad", summary.destroy, "destroy"],
-    ["bad", summary.forget, "forget"],
+    ["busy", summary.import, "import", "←"],
+    ["good", summary.add, "add", "+"],
+    ["attention", summary.change, "change", "~"],
+    ["bad", summary.destroy, "destroy", "−"],
+    ["bad", summary.forget, "forget", "→"],
   ] as const;
   const shown = counts
     .filter(([, amount]) => amount > 0)
-    .map(([tone, amount, verb]) => html`<span class="${tone}">${amount} to ${verb}</span> `);
-  return html`<span class="counts">${shown.length > 0 ? shown : html`<span class="muted">No object changes</span>`}</span>`;
+    .map(
+      ([tone, amount, verb, sign]) =>
+        html`<span class="${tone}">${length ? `${sign}${amount}` : `${amount} to ${verb}`}</span> `,
+    );
+  const none = !length && html`<span class="muted">No object changes</span>`;
+  return html`<span class="counts">${shown.length > 0 ? shown : none}</span>`;
 }
 
 export function workspacePath({ organization, name }: Workspace): string {

@@ -6,6 +6,7 @@ import { auditPage } from "./audit/audit-page.js";
 import { connectionPages } from "./connection-pages.js";
 import { dependenciesPage } from "./dependencies-page.js";
 import { forgesPage } from "./forges-page.js";
+import { groupPage } from "./group/group-page.js";
 import { sendPage } from "./layout.js";
 import { loginPages, loginTokenRoute } from "./login-pages.js";
 import { modulePages } from "./module-pages.js";
@@ -67,6 +68,7 @@ export const pages: readonly Route[] = [
   ...connectionPages,
   ...runPages,
   ...aliasPages,
+  groupPage,
 ];
 
 export function errorPage(

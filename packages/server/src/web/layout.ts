@@ -47,7 +47,7 @@ export function table(
   headings: readonly string[],
   rows: readonly (readonly unknown[])[],
   whenEmpty: Html | string,
-  look?: "workspaces" | "pairs" | "even" | "audit" | "runs" | "objects",
+  look?: "workspaces" | "pairs" | "even" | "audit" | "runs" | "objects" | "members",
 ): Html {
   if (rows.length === 0) return html`<p class="empty">${whenEmpty}</p>`;
   return html`<div class="scroll"><table class="${look}">

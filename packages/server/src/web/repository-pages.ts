@@ -41,7 +41,7 @@ export async function commitLine(request: WorkspacePageRequest & { readonly run:
     ${mayRepeat && apiForm(request, `POST /runs/${run.id}/actions/plan-again`, form)}</div>`;
 }
 
-function commitText({ commit, commitUrl, branch, tag, identifier, author, pull }: Ingress): Html {
+export function commitText({ commit, commitUrl, branch, tag, identifier, author, pull }: Ingress): Html {
   return html`Commit <a href="${commitUrl}"><code>${commit.slice(0, 7)}</code></a> on <code>${tag ?? branch}</code> of ${identifier},
     by ${author}${pull && html`, in <a href="${pull.url}">pull request #${pull.number}</a>`}`;
 }

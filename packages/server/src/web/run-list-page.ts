@@ -12,6 +12,7 @@ import type { Run } from "../store/runs.js";
 import { findWorkspaces, type Workspace } from "../store/workspaces.js";
 import { type Choice, select } from "./api-forms.js";
 import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { groupTags } from "./group/group-links.js";
 import { ago, type Html, olderLink, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
 
@@ -60,9 +61,10 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
     database,
     items.map(({ workspaceId }) => workspaceId),
   );
+  const groups = await groupTags(request, organization, items);
   const rows = items.flatMap((run) => {
     const workspace = workspaces.find(({ id }) => id === run.workspaceId);
-    return workspace && may(token, "read", { workspace }) ? [rowOf(run, workspace)] : [];
+    return workspace && may(token, "read", { workspace }) ? [rowOf(run, workspace, groups.get(run.id))] : [];
   });
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
   const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
@@ -99,9 +101,9 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
   </form>`;
 }
 
-function rowOf(run: Run, workspace: Workspace): readonly unknown[] {
+function rowOf(run: Run, workspace: Workspace, group: Html | undefined): readonly unknown[] {
   return [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${group}`,
     html`<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
     statusBadge(run),
     changeCounts(run),

@@ -18,6 +18,7 @@ import type { Run } from "../store/runs.js";
 import { apiForm, hidden } from "./api-forms.js";
 import { progressSection } from "./apply-progress.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
+import { groupNotice } from "./group/group-links.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
@@ -71,7 +72,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
         <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
-    ${await commitLine(request)}
+    ${await commitLine(request)}${await groupNotice(request)}
     ${status === "planned" && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
     ${await progressSection(database, run)}

@@ -87,6 +87,22 @@ progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; b
 ::-webkit-progress-bar { background: none; }
 ::-webkit-progress-value { background: var(--green); }
 ::-moz-progress-bar { background: var(--green); }
+.graph { max-height: 70vh; margin-bottom: 12px; background: var(--panel); }
+.graph svg { display: block; margin: auto; }
+.graph .reads { color: color-mix(in srgb, var(--muted) 55%, var(--panel)); } .graph .causes { color: var(--accent); }
+.graph marker { fill: currentColor; }
+.edge { fill: none; stroke: currentColor; stroke-width: 1.5; }
+.box { display: flex; flex-direction: column; gap: 5px; justify-content: center; height: 100%; padding: 0 10px; border: 1px solid var(--line); border-radius: 8px; background: var(--page); color: var(--text); outline-offset: -2px; }
+.box:hover { border-color: var(--accent); text-decoration: none; }
+.box:is(.unchanged, .held) { border-style: dashed; background: var(--panel); color: var(--muted); }
+.box b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.box .row { flex-wrap: nowrap; gap: 2px; justify-content: space-between; overflow: hidden; }
+.box .counts { gap: 4px; font-size: 12px; }
+.box .progress { flex: 1; }
+.members { table-layout: fixed; overflow-wrap: anywhere; }
+.members th:nth-child(1) { width: 20%; } .members th:nth-child(2) { width: 14%; } .members th:nth-child(3) { width: 27%; }
+.members .counts { flex-wrap: wrap; gap: 0 12px; }
+summary .counts { margin-left: 12px; font-weight: 400; }
 .pairs th:first-child { width: 30%; }
 .run { display: flex; gap: 8px; justify-content: space-between; }
 .run span, .aside { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }

@@ -6,7 +6,7 @@ import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
 import { findRun } from "../store/runs.js";
-import { apiForm, type Form, field, fixedLink, hidden, select, textArea, textField } from "./api-forms.js";
+import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
 import { configurationField } from "./configuration-field.js";
 import { objectCount, runTitle, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
 import { ago, type Html, navigation, notice, sendPage } from "./layout.js";
@@ -82,6 +82,7 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
   const start = { opener: "New run", look: "primary", heading: "New run", button: "Start" } as const;
   const runFields = html`${textField("Message (optional)", "message")}
     ${field("Kind", select("choice:attributes", runKinds))}
+    ${switchField("Include the workspaces that read its changed outputs", "include-readers")}
     ${field("Replace (optional)", textArea("lines:attributes.replace-addrs", "", 2), "One address a line, such as aws_instance.web[0]. These objects are made anew.")}
     ${field("Target (optional)", textArea("lines:attributes.target-addrs", "", 2), "One address a line. The run plans only these, and what they depend on.")}`;
   return [

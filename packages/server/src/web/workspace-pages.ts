@@ -5,6 +5,7 @@ import { type Route, route } from "../http/route.js";
 import { runPath } from "../runs/notify.js";
 import { listRuns } from "../store/runs.js";
 import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { groupTags } from "./group/group-links.js";
 import { ago, pager, table } from "./layout.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
@@ -28,8 +29,9 @@ export const aliasPages: readonly Route[] = [
 async function showRuns(request: WorkspacePageRequest): Promise<Response> {
   const { database, workspace } = request;
   const page = await listRuns(database, workspace, pageRequest(request));
+  const groups = await groupTags(request, workspace.organization, page.items);
   const rows = page.items.map((run) => [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${groups.get(run.id)}`,
     statusBadge(run),
     changeCounts(run),
     run.createdBy,

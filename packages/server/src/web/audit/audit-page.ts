@@ -3,7 +3,8 @@ import { z } from "zod";
 import { wholeOrganization } from "../../http/finders.js";
 import { pageRequest, validated } from "../../http/input.js";
 import { type Route, route } from "../../http/route.js";
-import { runPath } from "../../runs/notify.js";
+import { isId } from "../../ids.js";
+import { groupPath, runPath } from "../../runs/notify.js";
 import { type AuditEvent, type AuditFilter, listAuditEvents } from "../../store/audit-events.js";
 import { findNames, idsNamed, type NamedObject } from "../../store/object-names.js";
 import { type Choice, select } from "../api-forms.js";
@@ -91,6 +92,8 @@ function filterForm({ organization }: OrganizationPageRequest, query: AuditQuery
 }
 
 function shownName({ name, id }: Name, organization: string, objects: readonly NamedObject[]): Html {
+  if (name.startsWith("grp-") && isId(name))
+    return html`<a class="name" href="${groupPath({ organization, id: name })}">${name}</a>`;
   const { workspace } = objects.find((object) => object.id === id) ?? {};
   if (id === undefined || workspace === undefined) return html`<b>${name}</b>`;
   return html`<a class="name" href="${runPath({ organization, name: workspace }, id)}">${name}</a>`;

@@ -1,0 +1,45 @@
+import { html } from "hono/html";
+import { describeGroup } from "../../groups/describe-group.js";
+import type { AuthenticatedRequest } from "../../http/route.js";
+import { groupPath } from "../../runs/notify.js";
+import { groupIdsOfRuns } from "../../store/run-groups.js";
+import type { Run } from "../../store/runs.js";
+import { type Html, notice } from "../layout.js";
+import { causeTexts } from "./describe-member.js";
+
+/** For a list: a link to each run's group, by the run's ID. */
+export async function groupTags(
+  { database }: AuthenticatedRequest,
+  organization: string,
+  runs: readonly Run[],
+): Promise<ReadonlyMap<string, Html>> {
+  const groups = await groupIdsOfRuns(
+    database,
+    runs.map(({ id }) => id),
+  );
+  return new Map(
+    Array.from(groups, ([runId, id]) => [
+      runId,
+      html`<a class="tag" href="${groupPath({ organization, id })}">Group</a>`,
+    ]),
+  );
+}
+
+/** For a run's page: its group, and the runs upstream that cause it. */
+export async function groupNotice({
+  database,
+  token,
+  run,
+}: AuthenticatedRequest & { readonly run: Run }): Promise<Html | false> {
+  const id = (await groupIdsOfRuns(database, [run.id])).get(run.id);
+  const view = id === undefined ? undefined : await describeGroup(database, id, token);
+  const member = view?.members.find(({ workspace }) => workspace.id === run.workspaceId);
+  if (view === undefined || member === undefined) return false;
+  const isPreview = view.group.kind === "apply" && member.run?.id !== run.id;
+  const link = html`<a href="${groupPath(view.group)}">a group of ${view.members.length + view.hiddenCount} workspaces</a>`;
+  const causes = causeTexts(member).map((text) => html` Upstream, ${text}.`);
+  return notice(
+    "busy",
+    html`${isPreview ? "This plan shows what a later run will do in" : "This run belongs to"} ${link}.${causes}`,
+  );
+}

@@ -1,0 +1,136 @@
+import { html } from "hono/html";
+import { describeGroup, type GroupView, type MemberView } from "../../groups/describe-group.js";
+import { type AuthenticatedRequest, param, type Route, route } from "../../http/route.js";
+import { runPath } from "../../runs/notify.js";
+import { findConfiguration } from "../../store/configurations.js";
+import { countProgress, type ProgressCounts } from "../../store/run-progress.js";
+import { hidden } from "../api-forms.js";
+import { progressBar } from "../apply-progress.js";
+import { changeCounts, summaryCounts } from "../describe.js";
+import { badge, type Html, notice, sendPage, type Tone, table, time } from "../layout.js";
+import { tabPath } from "../organization-frame.js";
+import { commitText } from "../repository-pages.js";
+import { causeTexts, memberBadge, memberPath } from "./describe-member.js";
+import { groupGraph } from "./group-graph.js";
+
+type GroupPageRequest = AuthenticatedRequest & { readonly view: GroupView };
+
+const statuses: Readonly<Record<GroupView["status"], readonly [Tone, string]>> = {
+  running: ["busy", "In progress"],
+  needs_approval: ["attention", "Needs approval"],
+  finished: ["good", "Finished"],
+  failed: ["bad", "Incomplete"],
+};
+
+/** Whoever may read one of a group's workspaces sees the group, without the others. */
+async function inGroup(request: AuthenticatedRequest) {
+  const view = await describeGroup(request.database, param(request, "group"), request.token);
+  const workspace = view?.members[0]?.workspace;
+  return view && workspace && { view, workspace };
+}
+
+export const groupPage: Route = route("GET /app/:organization/run-groups/:group", "read", inGroup, async (request) => {
+  const { database, view } = request;
+  const { group, status, members, hiddenCount, version } = view;
+  const progress = await countProgress(
+    database,
+    members.flatMap(({ run }) => run?.id ?? []),
+  );
+  // The page loads itself again when this changes, so that an approval always names the plans that are shown.
+  const revision = status === "needs_approval" ? version : status;
+  const live = group.endedAt === null && html`data-live="${revision}"`;
+  const { title, author } = originOf(view);
+  const rows = members.map((member) => rowOf(member, view, progress));
+  const hiddenText = `It has ${hiddenCount} more ${hiddenCount === 1 ? "workspace" : "workspaces"} that you may not read.`;
+  const body = html`<div class="heading">
+      <div><h1>${title} ${badge(...statuses[status])}</h1>
+        <p class="muted">${group.id} · ${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
+      <div class="row" id="totals" ${live}>${totalCounts(members)}</div>
+    </div>
+    ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}${decisionForm(request)}
+    <section id="members" ${live}>${groupGraph(view, progress)}
+      ${table(["Workspace", "Status", "Changes", "Cause"], rows, "", "members")}</section>
+    ${status !== "running" && plans(members)}`;
+  const { organization } = group;
+  const trail = [
+    { text: organization, href: tabPath(organization, "Workspaces") },
+    { text: "Runs", href: tabPath(organization, "Runs") },
+  ];
+  return sendPage(request, { title: `${title} · Group`, trail, body });
+});
+
+/** The message and the author may be those of a run that the visitor may not read. */
+function originOf({ group, members, hiddenCount }: GroupView): { readonly title: string; readonly author: string } {
+  const isVisible = (text: "message" | "createdBy"): boolean =>
+    hiddenCount === 0 || members.some(({ shown }) => shown?.[text] === group[text]);
+  return {
+    title: (isVisible("message") && group.message) || "Group of runs",
+    author: isVisible("createdBy") ? group.createdBy : "",
+  };
+}
+
+function totalCounts(members: readonly MemberView[]): Html | false {
+  const summaries = members.flatMap(({ shown }) => (shown?.hasChanges && shown.summary) || []);
+  const sum = (name: keyof (typeof summaries)[number]): number =>
+    summaries.reduce((total, each) => total + each[name], 0);
+  return (
+    summaries.length > 0 &&
+    summaryCounts({
+      import: sum("import"),
+      add: sum("add"),
+      change: sum("change"),
+      destroy: sum("destroy"),
+      forget: sum("forget"),
+    })
+  );
+}
+
+/** The commit as a run that the visitor may read has it. */
+async function commitNotice({ database, view: { group, members } }: GroupPageRequest): Promise<Html | false> {
+  const run = members.find(({ shown }) => shown !== undefined)?.shown;
+  if (run === undefined || group.commitId === null) return false;
+  const { ingress } = (await findConfiguration(database, run.configurationId)) ?? {};
+  return ingress?.commit === group.commitId && html`<div class="notice"><span>${commitText(ingress)}</span></div>`;
+}
+
+/** The disabled button is the form's default, so Enter in the comment decides nothing. */
+function decisionForm({ http, view: { group, status, version, mayApprove } }: GroupPageRequest): Html | false {
+  if (status !== "needs_approval") return false;
+  if (!mayApprove) return notice("attention", "It waits for a person who may apply in all of its workspaces.");
+  const actions = `POST /run-groups/${group.id}/actions`;
+  return html`<form class="row decision" method="post" action="/forms">
+      ${hidden("back", http.req.path)}${hidden("text:/version", version)}<button disabled hidden></button>
+      <input name="text:/comment" maxlength="1000" placeholder="Comment (optional)" aria-label="Comment">
+      <button name="endpoint" value="${actions}/apply" class="primary">Approve and apply all</button>
+      <button name="endpoint" value="${actions}/discard">Discard</button>
+    </form>`;
+}
+
+function rowOf(member: MemberView, view: GroupView, progress: ReadonlyMap<string, ProgressCounts>): readonly unknown[] {
+  const { workspace, run, shown } = member;
+  const counts = run && run.status !== "applied" ? progress.get(run.id) : undefined;
+  const reason = reasonOf(member, view);
+  return [
+    html`<a class="name" href="${memberPath(member)}">${workspace.name}</a>`,
+    memberBadge(member, view),
+    html`${shown && changeCounts(shown)}${counts && progressBar(counts)}`,
+    html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${reason}</div>`}`,
+  ];
+}
+
+function reasonOf({ state, reason, run }: MemberView, { hiddenCount }: GroupView): string | undefined {
+  // The stored reason names the workspace that has failed, which may be a hidden one.
+  if (state === "held" && hiddenCount > 0) return "A workspace before it did not finish.";
+  return reason ?? (run?.status === "planned" ? (run.holdReason ?? undefined) : undefined);
+}
+
+/** A closed entry does not load its plan. */
+function plans(members: readonly MemberView[]): Html | false {
+  const entries = members.flatMap(({ workspace, shown }) => {
+    if (shown === undefined || shown.summary === null || !shown.hasChanges) return [];
+    const path = `${runPath(workspace, shown.id)}/plan`;
+    return html`<details><summary>${workspace.name} ${changeCounts(shown)}<a href="${path}">Full window</a></summary>
+      <iframe title="Plan of ${workspace.name}" sandbox="allow-scripts" loading="lazy" src="${path}"></iframe></details>`;
+  });
+  return entries.length > 0 && html`<h2>Plans</h2>${entries}`;
+}
