@@ -222,12 +222,18 @@ const minifiedThirdParties = {
   },
 };
 
+/** The server has a folder `groups` too, which holds no bundles. */
+const isServersGroup = (specifier, importer = "") =>
+  specifier.includes("/groups/") && /[\\/]packages[\\/]server[\\/]/.test(importer);
+
 const otherBundles = {
   name: "other-bundles",
   resolveId: {
     filter: { id: [/\/groups\/[a-z-]+\.js$/, /\/bundle-function\.js$/, new RegExp(`^(${libraries.join("|")})$`)] },
-    handler: (specifier, _importer, { isEntry }) =>
-      isEntry ? undefined : { id: `./${path.basename(specifier, ".js")}.cjs`, external: true },
+    handler: (specifier, importer, { isEntry }) =>
+      isEntry || isServersGroup(specifier, importer)
+        ? undefined
+        : { id: `./${path.basename(specifier, ".js")}.cjs`, external: true },
   },
 };
 
