@@ -102,10 +102,10 @@ export class Deployment {
   }
 
   /** The cookie for the web pages. */
-  async signIn() {
+  async signIn(token = this.#token) {
     const { headers } = await this.request("/sign-in", {
       method: "POST",
-      body: new URLSearchParams({ token: this.#token }),
+      body: new URLSearchParams({ token }),
     });
     return headers.get("set-cookie").split(";")[0];
   }

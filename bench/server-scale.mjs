@@ -8,7 +8,7 @@ const { values } = parseArgs({
     workspaces: { type: "string", default: "10000" },
     runs: { type: "string", default: "100000" },
     teams: { type: "string", default: "200" },
-    /** The start of the names of the requests to time. */
+    /** A part of the names of the requests to time. */
     only: { type: "string", default: "" },
     requests: { type: "string", default: "200" },
   },
@@ -22,7 +22,7 @@ for (const share of [0.1, 1])
   sites.push(await createSite(values.workspaces * share, values.runs * share, values.teams * share));
 console.log(`median ms with ${sites.map(({ size }) => size).join(" and with ")}`);
 const ratios = [];
-for (const name of Object.keys(sites[0].urls).filter((each) => each.startsWith(values.only))) {
+for (const name of Object.keys(sites[0].urls).filter((each) => each.includes(values.only))) {
   const times = sites.map(() => []);
   for (const _ of range(Number(values.requests)))
     for (const [index, site] of sites.entries()) times[index].push(await timeRequest(site, name));
@@ -34,8 +34,8 @@ for (const name of Object.keys(sites[0].urls).filter((each) => each.startsWith(v
 }
 process.exit(Math.max(...ratios) <= mostRatio ? 0 : 1);
 
-async function timeRequest({ deployment, cookie, memberToken, urls }, name) {
-  const headers = name.startsWith("as a team") ? { Authorization: `Bearer ${memberToken}` } : { Cookie: cookie };
+async function timeRequest({ deployment, cookie, member, urls }, name) {
+  const headers = name.startsWith("as a team") ? member : { Cookie: cookie };
   const startedAt = performance.now();
   const { content } = await deployment.request(urls[name], { headers });
   if (content === "" || content.startsWith('{"data":[]')) throw new Error(`${name}: the answer is empty`);
@@ -81,6 +81,12 @@ async function createSite(workspaces, runs, teams) {
     "page, by tag": `${page}?sort=tag`,
     "page, by latest run": `${page}?sort=-current-run.created-at`,
     "page, dependencies": `${page}/${name}/dependencies`,
+    "page of runs": `${page}/@runs`,
+    "page of runs, needs approval": `${page}/@runs?status=approval`,
+    "page of runs, failed": `${page}/@runs?status=failed`,
+    "page of runs, a workspace": `${page}/@runs?workspace=${name.slice(-12)}`,
+    "page of runs, a project": `${page}/@runs?project=prj-7`,
+    "as a team: page of runs": `${page}/@runs`,
     "run queue": `/api/v2/organizations/${organization}/runs/queue`,
     metrics: "/metrics",
     teams: `/api/v2/organizations/${organization}/teams?page[size]=20`,
@@ -92,7 +98,8 @@ async function createSite(workspaces, runs, teams) {
     "as a team: projects": `/api/v2/organizations/${organization}/projects?page[size]=20`,
   };
   const size = `${workspaces} workspaces, ${runs} runs, ${teams} teams`;
-  return { deployment, urls, cookie: await deployment.signIn(), memberToken, size };
+  const member = { Authorization: `Bearer ${memberToken}`, Cookie: await deployment.signIn(memberToken) };
+  return { deployment, urls, cookie: await deployment.signIn(), member, size };
 }
 
 /** One workspace in 20 has drifted, one in 20 has a run that waits for approval, and one in 50 has failed. */

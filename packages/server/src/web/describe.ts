@@ -59,8 +59,7 @@ export function summaryCounts(summary: PlanSummary, length?: "short"): Html {
       ([tone, amount, verb, sign]) =>
         html`<span class="${tone}">${length ? `${sign}${amount}` : `${amount} to ${verb}`}</span> `,
     );
-  const none = !length && html`<span class="muted">No object changes</span>`;
-  return html`<span class="counts">${shown.length > 0 ? shown : none}</span>`;
+  return html`<span class="counts">${shown.length > 0 ? shown : html`<span class="muted">No object changes</span>`}</span>`;
 }
 
 export function workspacePath({ organization, name }: Workspace): string {

@@ -71,11 +71,13 @@ td .row.end { flex-wrap: nowrap; }
 .workspaces th:last-child, .workspaces td:last-child { width: 84px; text-align: right; font-variant-numeric: tabular-nums; }
 .workspaces .name { margin-right: 6px; color: var(--text); }
 .audit, .runs, .objects { overflow-wrap: anywhere; }
-.audit :is(th, td):is(:first-child, :last-child) { width: 1%; }
+.audit th:is(:first-child, :last-child) { width: 1%; }
 .audit code { font-size: 11.5px; }
 .runs .name { color: var(--text); }
 .runs .counts { flex-wrap: wrap; gap: 0 12px; }
-.runs td:is(:nth-child(2), :nth-child(5)) { min-width: 110px; }
+.runs th:first-child { width: 31%; } .runs th:nth-child(2) { width: 17%; }
+.runs td:nth-child(5) { overflow-wrap: normal; }
+.runs .tag { color: var(--accent); }
 .objects { table-layout: fixed; }
 .objects :is(th, td) { padding-block: 5px; }
 .objects th:nth-child(2), .objects th:last-child { width: 110px; } .objects th:nth-child(3) { width: 290px; }
@@ -92,12 +94,12 @@ progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; b
 .graph .reads { color: color-mix(in srgb, var(--muted) 55%, var(--panel)); } .graph .causes { color: var(--accent); }
 .graph marker { fill: currentColor; }
 .edge { fill: none; stroke: currentColor; stroke-width: 1.5; }
-.box { display: flex; flex-direction: column; gap: 5px; justify-content: center; height: 100%; padding: 0 10px; border: 1px solid var(--line); border-radius: 8px; background: var(--page); color: var(--text); outline-offset: -2px; }
+.box { display: flex; flex-direction: column; gap: 3px; justify-content: center; height: 100%; padding: 0 12px; border: 1px solid var(--line); border-radius: 8px; background: var(--page); color: var(--text); outline-offset: -2px; }
 .box:hover { border-color: var(--accent); text-decoration: none; }
 .box:is(.unchanged, .held) { border-style: dashed; background: var(--panel); color: var(--muted); }
 .box b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.box .row { flex-wrap: nowrap; gap: 2px; justify-content: space-between; overflow: hidden; }
-.box .counts { gap: 4px; font-size: 12px; }
+.box .row { flex-wrap: nowrap; gap: 4px; }
+.box .counts { gap: 8px; font-size: 13px; }
 .box .progress { flex: 1; }
 .members { table-layout: fixed; overflow-wrap: anywhere; }
 .members th:nth-child(1) { width: 20%; } .members th:nth-child(2) { width: 14%; } .members th:nth-child(3) { width: 27%; }
@@ -188,7 +190,7 @@ ins { color: var(--green); } ins::before { content: "+ "; }
   thead { display: none; }
   tr { display: flex; flex-wrap: wrap; gap: 4px 12px; padding: 9px 12px; }
   tr + tr { border-top: 1px solid var(--line); }
-  td { padding: 0; border: 0; }
+  td, .objects td { padding: 0; border: 0; }
   td:first-child { width: 100%; }
   td:last-child:has(.end) { margin-left: auto; }
   td:empty, .workspaces td:nth-child(n + 4), .run span, summary .aside, summary .muted { display: none; }

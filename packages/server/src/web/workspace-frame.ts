@@ -82,8 +82,8 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
   const start = { opener: "New run", look: "primary", heading: "New run", button: "Start" } as const;
   const runFields = html`${textField("Message (optional)", "message")}
     ${field("Kind", select("choice:attributes", runKinds))}
-    ${switchField("Include the workspaces that read its changed outputs", "include-readers")}
-    ${field("Replace (optional)", textArea("lines:attributes.replace-addrs", "", 2), "One address a line, such as aws_instance.web[0]. These objects are made anew.")}
+    ${switchField("Include readers: the workspaces that read its outputs", "include-readers")}
+    ${field("Replace (optional)", textArea("lines:attributes.replace-addrs", "", 2), "One address a line, such as aws_instance.web[0].")}
     ${field("Target (optional)", textArea("lines:attributes.target-addrs", "", 2), "One address a line. The run plans only these, and what they depend on.")}`;
   return [
     mayRun &&

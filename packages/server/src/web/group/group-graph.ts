@@ -32,5 +32,5 @@ function box(member: MemberView, view: GroupView, progress: ReadonlyMap<string, 
   const { workspace, state, shown } = member;
   const counts = shown?.status === "applying" ? progress.get(shown.id) : undefined;
   return html`<a class="box ${state}" href="${memberPath(member)}" title="${workspace.name}"><b>${workspace.name}</b>
-    <span class="row">${memberBadge(member, view)}${counts ? progressBar(counts, "short") : shown && changeCounts(shown, "short")}</span></a>`;
+    <span class="row">${memberBadge(member, view)}${counts && progressBar(counts, "short")}</span>${shown && changeCounts(shown, "short")}</a>`;
 }

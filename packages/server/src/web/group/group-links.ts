@@ -38,8 +38,9 @@ export async function groupNotice({
   const isPreview = view.group.kind === "apply" && member.run?.id !== run.id;
   const link = html`<a href="${groupPath(view.group)}">a group of ${view.members.length + view.hiddenCount} workspaces</a>`;
   const causes = causeTexts(member).map((text) => html` Upstream, ${text}.`);
+  const approval = view.status === "needs_approval" && " One approval there covers them all.";
   return notice(
     "busy",
-    html`${isPreview ? "This plan shows what a later run will do in" : "This run belongs to"} ${link}.${causes}`,
+    html`${isPreview ? "This plan shows what a later run will do in" : "This run belongs to"} ${link}.${approval}${causes}`,
   );
 }

@@ -5,7 +5,7 @@ export interface GraphVertex {
 }
 
 /** In pixels. */
-export const boxSize = { width: 196, height: 72 } as const;
+export const boxSize = { width: 196, height: 88 } as const;
 
 export interface Point {
   readonly x: number;
@@ -52,9 +52,11 @@ export function layOutGraph(vertices: readonly GraphVertex[]): GraphLayout {
       return { from, to, path: pathThrough(stops, leftOf(to)) };
     }),
   );
-  const lowest = Math.max(...middles.flatMap((column) => [...column.values()]));
+  const bottoms = middles.flatMap((column, index) =>
+    Array.from(column, ([id, middle]) => middle + (columnOf.get(id) === index ? boxSize.height / 2 : 0)),
+  );
   const width = 2 * margin + middles.length * (boxSize.width + columnGap) - columnGap;
-  return { width, height: lowest + boxSize.height / 2 + margin, corners, edges };
+  return { width, height: Math.max(...bottoms) + margin, corners, edges };
 }
 
 function columnsOf(
