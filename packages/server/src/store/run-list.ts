@@ -18,6 +18,8 @@ export interface RunListFilter {
 
 const eb = expressionBuilder<Schema, "runs">();
 
+const fewWorkspaces = 500;
+
 const finalStatuses: readonly RunStatus[] = ["applied", "planned_and_finished", "discarded", "canceled", "errored"];
 
 /** The runs of all workspaces that the holder may see, newest first. They are never counted. */
@@ -27,15 +29,19 @@ export async function listVisibleRuns(
   filter: RunListFilter,
   size: number,
 ): Promise<{ readonly items: readonly Run[]; readonly hasMore: boolean }> {
-  const workspaces = store.query
+  const conditions = await workspaceConditions(store, place, filter.workspaces);
+  const visible = store.query
     .selectFrom("workspaces")
     .select("id")
     .where("organization", "=", place.organization)
-    .where(eb.and(await workspaceConditions(store, place, filter.workspaces)));
+    .where(eb.and(conditions));
+  // PostgreSQL reads the runs of a few workspaces by their own index only if the statement lists those.
+  const few = conditions.length > 0 ? await visible.limit(fewWorkspaces + 1).execute() : undefined;
+  const isListed = few !== undefined && few.length <= fewWorkspaces;
   const rows = await store.query
     .selectFrom("runs")
     .select("id")
-    .where("workspaceId", "in", workspaces)
+    .where(isListed ? eb("workspaceId", "=", anyOf(few.map(({ id }) => id))) : eb("workspaceId", "in", visible))
     .where(eb.and(conditionsOf(filter)))
     .orderBy("position", "desc")
     .limit(size + 1)
