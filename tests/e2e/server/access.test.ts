@@ -76,11 +76,17 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       version,
       output: output.id,
       configuration: (await server.api("GET", `/runs/${run}`)).relationships["configuration-version"].data.id,
+      group: "grp-1",
       name: "policy",
       namespace: "default",
       provider: "aws",
       number: "1.0.0",
     };
+    server.sql(`
+      INSERT INTO run_groups (id, organization, kind, message, created_by, auto_apply, ended_at)
+        VALUES ('grp-1', 'default', 'apply', '', 'admin', false, now());
+      INSERT INTO group_members (group_id, workspace_id, is_required, waits_for, run_id)
+        VALUES ('grp-1', '${workspace.id}', true, '{}', '${run}')`);
     // The waiting run keeps the workspace from being deleted, locked or restored.
     await server.settled(await server.startRun(workspace, `${main}\nresource "terraform_data" "b" {}`));
     server.sql("UPDATE runs SET has_started_apply = true WHERE ended_at IS NULL");

@@ -79,7 +79,13 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
   const mayRun = executionMode !== "local" && may(token, "plan", request);
   const check = { button: "Check for drift", back: runPath(workspace, ":id") };
   const lock = { opener: "Lock", heading: `Lock ${name}`, button: "Lock" };
-  const start = { opener: "New run", look: "primary", heading: "New run", button: "Start" } as const;
+  const start = {
+    opener: "New run",
+    look: "primary",
+    heading: "New run",
+    button: "Start",
+    shown: { "include-readers": false },
+  } as const;
   const runFields = html`${textField("Message (optional)", "message")}
     ${field("Kind", select("choice:attributes", runKinds))}
     ${switchField("Include readers: the workspaces that read its outputs", "include-readers")}
