@@ -17,6 +17,8 @@ import { compareVerdicts, type Trials, type Verdict } from "./trials.js";
 export interface Pruned {
   readonly choices: Choices;
   readonly verdict: Verdict;
+  /** The members whose values the provider accepts in no form. The existing object keeps them, but a new one would not. */
+  readonly lost?: readonly string[];
 }
 
 export interface PruneHints {
@@ -48,7 +50,7 @@ export async function prune(body: Body, trials: Trials, { avoided, identifying }
   await search.removeChanges();
   await search.removeDefaults();
   await search.encodeDocuments();
-  return search.best;
+  return { ...search.best, lost: search.lostMembers() };
 }
 
 /** If the provider chooses a value where none is given, `false` and 0 are settings too. */
@@ -69,6 +71,8 @@ class Search {
   best: Pruned;
   readonly #body: Body;
   readonly #trials: Trials;
+  /** What was dropped as a last resort. */
+  readonly #givenUp = new Set<Item>();
 
   constructor(body: Body, trials: Trials, first: Pruned) {
     this.#body = body;
@@ -88,13 +92,30 @@ class Search {
         ]),
       );
       const named = this.#visible().filter(({ name }) => words.has(name));
-      for (const choices of repairs(before.choices, named, mayOmit)) await this.#tryBetter(choices);
-      if (this.best !== before) continue;
+      const { narrow, completing, dropping } = repairs(before.choices, named, mayOmit);
+      if ((await this.#tryEach(narrow)) || (await this.#tryEach(completing))) continue;
       // A value may be wrong in several blocks at once, or the error may not name it.
       const others = this.#body.items.filter((item) => !before.choices.omitted.has(item) && mayOmit(item));
-      for (const each of others) await this.#tryBetter(omitting(before.choices, [each]));
-      if (this.best === before) return;
+      const isBetter =
+        (await this.#tryEach(dropping)) ||
+        (await this.#tryEach(others.map((each) => omitting(before.choices, [each]))));
+      if (!isBetter) return;
+      for (const item of this.best.choices.omitted) if (!before.choices.omitted.has(item)) this.#givenUp.add(item);
     }
+  }
+
+  lostMembers(): readonly string[] {
+    const lost = [...this.#givenUp].filter((item) => this.best.choices.omitted.has(item) && settingsIn(item) > 0);
+    const names = new Set(lost.flatMap(({ names }) => names[0] ?? []));
+    // The plan reports those that would change.
+    return [...names].filter((name) => !this.best.verdict.changes.has(name));
+  }
+
+  /** Keep the best of some variants, and return whether one was better. */
+  async #tryEach(variants: readonly Choices[]): Promise<boolean> {
+    const before = this.best;
+    for (const choices of variants) await this.#tryBetter(choices);
+    return this.best !== before;
   }
 
   /** Where the plan differs, write the empty values too, and then leave out again those that were not needed. */
@@ -110,7 +131,7 @@ class Search {
         for (const item of absent) await this.#tryBetter(including(this.best.choices, [item]));
       }
       const mayOmit = this.best.verdict.changes.has(top.name) && !top.required && !this.best.choices.omitted.has(top);
-      if (mayOmit) await this.#tryBetter(omitting(this.best.choices, [top]));
+      if (mayOmit && (await this.#tryBetter(omitting(this.best.choices, [top])))) this.#givenUp.add(top);
     }
   }
 
@@ -194,8 +215,15 @@ class Search {
 /**
  * The changes to one argument, in all blocks that have it. The first wins if the provider likes several equally: writing a
  * value that was left out, then dropping the side of a conflict that says less or has the longer name, and last a placeholder.
+ *
+ * A group is tried only if those before it do not help. The last one drops the blocks that an error is inside of, which ends
+ * all their errors at once. If they are computed, the plan does not miss them either, but a new object would.
  */
-function repairs(choices: Choices, items: readonly Item[], mayOmit: (item: Item) => boolean): readonly Choices[] {
+function repairs(
+  choices: Choices,
+  items: readonly Item[],
+  mayOmit: (item: Item) => boolean,
+): Record<"narrow" | "completing" | "dropping", readonly Choices[]> {
   const { omitted, placeholders } = choices;
   const open = items.filter((item) => !placeholders.has(item));
   const isEmpty = (item: Item): boolean =>
@@ -209,18 +237,37 @@ function repairs(choices: Choices, items: readonly Item[], mayOmit: (item: Item)
     const byName = [...groupBy(some, ({ names }) => names.join(".")).values()];
     return [...byName, ...byName.flatMap((group) => (group.length > 1 ? group.map((item) => [item]) : []))];
   };
-  return [
-    ...variants(open.filter((item) => omitted.has(item) && item.value.kind !== "null" && !isEmpty(item))).map((each) =>
-      including(choices, each),
-    ),
-    ...variants(present.toSorted((a, b) => settingsIn(a) - settingsIn(b) || b.name.length - a.name.length)).map(
-      (each) => omitting(choices, each),
-    ),
+  const dropping = (some: readonly Item[]): readonly Choices[] =>
+    variants(some.toSorted((a, b) => settingsIn(a) - settingsIn(b) || b.name.length - a.name.length)).map((each) =>
+      omitting(choices, each),
+    );
+  const isOuter = (item: Item): boolean => innerItems(item).some((inner) => items.includes(inner));
+  const isWritable = (item: Item): boolean => omitted.has(item) && item.value.kind !== "null" && !isEmpty(item);
+  const narrow = [
+    ...variants(open.filter(isWritable)).map((each) => including(choices, each)),
+    ...dropping(present.filter((item) => !isOuter(item))),
     ...variants(unread.toSorted((a, b) => Number(a.writeOnly === true) - Number(b.writeOnly === true))).map((each) => ({
       ...including(choices, each),
       placeholders: new Set([...placeholders, ...each]),
     })),
   ];
+  const outer = items.filter((item) => !omitted.has(item) && isOuter(item));
+  // A provider may report one missing value at a time, so that no single one helps.
+  const completing = outer.map((item) =>
+    including(
+      choices,
+      innerItems(item).filter((each) => isWritable(each) && !each.sensitive && isScalar(each)),
+    ),
+  );
+  return { narrow, completing, dropping: dropping(outer.filter(mayOmit)) };
+}
+
+function innerItems(item: Item): readonly Item[] {
+  return item.kind === "nested" ? item.elements.flatMap((body) => itemsIn(body)) : [];
+}
+
+function isScalar({ value }: Item): boolean {
+  return typeof plain(value) !== "object";
 }
 
 /** How many values that are not empty an item could set. */

@@ -17,6 +17,8 @@ export interface Adoptee extends BlockToWrite {
   readonly object: FoundObject;
   readonly read: ReadObject;
   readonly address: string;
+  /** See `Pruned`. */
+  readonly lost?: readonly string[];
 }
 
 export interface RenderedCode {
