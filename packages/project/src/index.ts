@@ -11,7 +11,7 @@ export { createServiceFinder } from "./backend/service-finder.js";
 export { operationCanceled, unlessAborted } from "./cancellation.js";
 export { currentWorkspace, isWorkspaceName } from "./current-workspace.js";
 export { type ChooseDialectOptions, chooseDialect, type DialectChoice } from "./dialect-choice/choose-dialect.js";
-export { releaseMeeting } from "./dialect-choice/constraints.js";
+export { oldestAllowedRelease, releaseMeeting } from "./dialect-choice/constraints.js";
 export { type DetectDialectOptions, detectDialect } from "./dialect-choice/detect-dialect.js";
 export { pinFiles, unknownDialect } from "./dialect-choice/find-pins.js";
 export type { StateReach } from "./dialect-choice/find-writer.js";

@@ -47,6 +47,30 @@ describe("Terragrunt units", () => {
     await run("-chdir=app state list");
   });
 
+  it("adopts an object into a unit with a source, with the inputs and variable files of its plan", async () => {
+    const { run, read } = units({
+      ".git/HEAD": "",
+      "module/main.tf": 'variable "name" {}\nvariable "size" {}\noutput "o" { value = "${var.name}-${var.size}" }',
+      "db/terragrunt.hcl": "",
+      "db/main.tf": 'output "name" { value = "shop" }',
+      "app/own.tfvars": "size = 2",
+      "app/terragrunt.hcl": `terraform {
+        source = "../module"
+        extra_arguments "own" {
+          commands  = ["plan", "apply"]
+          arguments = ["-lock-timeout=1m", "-var-file=\${get_terragrunt_dir()}/own.tfvars"]
+        }
+      }
+      dependency "db" { config_path = "../db" }
+      inputs = dependency.db.outputs`,
+    });
+    await run("-chdir=db apply -auto-approve");
+    expect(await run("-chdir=app adopt -input=false -write terraform_data=one")).toContain("Wrote adopted.tf and");
+    expect(read("app/adopted_imports.tf")).toContain('id = "one"');
+    expect(await run("-chdir=app apply -auto-approve")).toContain("1 imported, 0 added");
+    expect(await run("-chdir=app adopt")).toContain("The plan creates nothing.");
+  });
+
   it("builds a new tree from a saved plan, and follows a change downstream without showing secrets", async () => {
     const { run, outputs } = units(tree);
     const first = await run("plan -all -out=saved");

@@ -97,9 +97,9 @@ async function withRoot(
   const options = await projectOptions(context);
   const state = await openState(context, project, unlocked, "OperationTypePlan", signal);
   if (state === undefined) return 1;
-  const { originalDirectory } = context;
+  const { originalDirectory, unitDirectory: ownDirectory } = context;
   return closingSession(context, state, () =>
-    use({ project, options, state, variables: inputs.values, roots, signal, originalDirectory }),
+    use({ project, options, state, variables: inputs.values, roots, signal, originalDirectory, ownDirectory }),
   );
 }
 

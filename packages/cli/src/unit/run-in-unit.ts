@@ -46,6 +46,7 @@ async function runAsUnit(
   const needs: UnitNeeds = {
     ...needsOf(command, args, planFile),
     showsState: /^(?:output|show|state_show)$/.test(name) && !printsStoredValues(name, args),
+    ...(command === "adopt" && { argumentsOf: "plan" }),
     onDirectory: async (directory) => !planFile || discardOlderPlan(path.resolve(directory, planFile), terminal),
   };
   const options: Parameters<typeof openUnit>[2] = {
@@ -76,12 +77,10 @@ async function runAsUnit(
 
   const { directory, dialect, otherStates, stateReads, secretVariables } = unit.options;
   const writesToCopy =
-    (command === "moves" || command === "adopt") &&
-    takeSwitch(args, "write").value === true &&
-    directory !== path.dirname(file);
+    command === "moves" && takeSwitch(args, "write").value === true && directory !== path.dirname(file);
   if (writesToCopy && report(aside, [writingToCopy])) return 1;
   process.chdir(directory);
-  const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
+  const extra = takeViewFlags(usableArguments(command, args, unit.args));
   const merged = args.toSpliced(preset, 0, ...extra.rest);
   // The extra arguments of these commands may end in a saved plan.
   const allArguments = /^(?:apply|show)$/.test(name) && extra.rest.length > 0 ? operandsLast(merged) : merged;
@@ -154,7 +153,7 @@ function needsOf(
   const destroys = command === "destroy" || (plansDestroy && (command === "apply" || Boolean(planFile)));
   if (destroys || /^(?:console|why)$/.test(command) || (command === "plan" && !planFile))
     return { inputs: "mocked", destroys };
-  return { inputs: /^(?:plan|apply|refresh|import|test|query|moves)$/.test(command) ? "real" : "none", destroys };
+  return { inputs: /^(?:plan|apply|refresh|import|test|query|moves|adopt)$/.test(command) ? "real" : "none", destroys };
 }
 
 /** Whether the command prints sensitive values as they are, for programs to read. */
@@ -170,6 +169,9 @@ function appliesSavedPlan(args: readonly string[]): boolean {
   return !last.startsWith("-") && !isValue && statSync(last, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-function withoutVariables(args: readonly string[]): readonly string[] {
-  return takeFlags(args, ["var", "var-file"]).rest;
+/** Of a unit's `extra` arguments, a saved plan takes no variables, and `adopt` takes nothing else. */
+function usableArguments(command: string, args: readonly string[], extra: readonly string[]): readonly string[] {
+  const { taken, rest } = takeFlags(extra, ["var", "var-file"]);
+  if (command === "adopt") return taken.map(({ name, value }) => `-${name}=${value}`);
+  return command === "apply" && appliesSavedPlan(args) ? rest : extra;
 }

@@ -1,6 +1,12 @@
 import { abridge, escapeLine, formatCount, groupBy } from "@landform/diagnostics";
 import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
-import type { AdoptedObject, Adoption, OpenCreations, WrittenCode } from "@landform/edits/adopt";
+import {
+  type AdoptedObject,
+  type Adoption,
+  type OpenCreations,
+  offerLines,
+  type WrittenCode,
+} from "@landform/edits/adopt";
 import { shellWord } from "@landform/engine";
 
 /** What `adopt` prints for people. */
@@ -13,8 +19,9 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
       skipped.map(({ type, address = type, name, reason }) => `${address} ${name}: ${reason}`),
     ),
     unlistedLines(adoption),
-    ...(written ? writtenParagraphs(objects, written, dialect) : [[foundLine(adoption)]]),
-    ...(creations ? creationParagraphs(creations, dialect) : []),
+    ...(written ? writtenParagraphs(objects, written, dialect) : []),
+    ...(creations ? [...creationParagraphs(creations, dialect), closingLines(adoption, creations)] : []),
+    written || creations ? [] : [foundLine(adoption)],
   ];
   return paragraphs
     .filter(({ length }) => length > 0)
@@ -22,29 +29,46 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
     .join("\n");
 }
 
-function foundLine({ objects, managed, creations }: Adoption): string {
-  if (creations !== undefined && objects.length > 0)
-    return `The plan would create ${count(objects.length, "object that exists", "objects that exist")} already. To write the import blocks, add -write.`;
-  if (creations !== undefined) return "No object that the plan would create is known to exist.";
+function foundLine({ objects, managed }: Adoption): string {
   const others = managed === 0 ? "" : ` ${count(managed, "object is", "objects are")} managed already.`;
   if (objects.length === 0) return `Found nothing to adopt.${others}`;
   return `Found ${count(objects.length, "object", "objects")} that no state manages.${others} To write the code, add -write.`;
 }
 
-function creationParagraphs({ matches, unchecked }: OpenCreations, dialect: Dialect): readonly (readonly string[])[] {
+/** Accounts for every creation. */
+function closingLines({ objects, skipped, written }: Adoption, creations: OpenCreations): readonly string[] {
+  const { matches, unchecked, file } = creations;
+  const counts = [
+    [objects.length, "exists", "exist"],
+    [matches.length, "may exist", "may exist"],
+    [skipped.length, "was left out", "were left out"],
+    [unchecked.length, "was not looked up", "were not looked up"],
+    [creations.new, "was not found", "were not found"],
+  ] as const;
+  const total = counts.reduce((sum, [number]) => sum + number, 0);
+  if (total === 0) return ["The plan creates nothing."];
+  const parts = counts.flatMap(([number, one, many]) => (number > 0 ? count(number, one, many) : []));
+  const isOpen = matches.length + skipped.length + unchecked.length > 0;
+  return [
+    `Of ${count(total, "object", "objects")} that the plan would create, ${parts.join(", ")}.`,
+    ...(isOpen ? ["An apply creates every object that has no import, even if it exists."] : []),
+    ...(objects.length > 0 && !written ? ["To write the import blocks, add -write."] : []),
+    ...(file ? [`The matches are in ${file}. Check them, and remove ".review" from its name.`] : []),
+  ];
+}
+
+function creationParagraphs(
+  { matches, unchecked, file }: OpenCreations,
+  dialect: Dialect,
+): readonly (readonly string[])[] {
   const hasBlocks = hasFeature(dialect, "importBlocks");
-  const offers = matches.flatMap(({ address, objects, count: total, ambiguous }) =>
-    objects.map(({ name, id = "", changes = [], block }) => {
-      const remarks = [
-        ...(total > 1 ? [`one of ${formatCount(total)} matches`] : ambiguous ? ["matches several blocks"] : []),
-        ...(changes.length > 0 ? [`would change ${changes.join(", ")}`] : []),
-      ];
-      const lines = hasBlocks ? block.trimEnd().split("\n") : [importCommand(address, id, dialect)];
-      // Pasting the whole list must not decide what is open.
-      return [`# ${[name, ...remarks].join("; ")}`, ...lines.map((line) => (ambiguous ? `# ${line}` : line))];
-    }),
+  const offers = matches.flatMap((match) =>
+    offerLines(match, ({ id = "", block }) =>
+      hasBlocks ? block.trimEnd().split("\n") : [importCommand(match.address, id, dialect)],
+    ),
   );
-  const heading = `These objects look like ones that the plan would create. Before you apply, check each and ${hasBlocks ? "paste its block into a .tf file" : "run its command"}:`;
+  const step = hasBlocks ? "paste its block into a .tf file, or add -write to get them in a file" : "run its command";
+  const heading = `These objects look like ones that the plan would create${file ? "" : `. Before you apply, check each and ${step}`}:`;
   const reasons = Array.from(
     groupBy(unchecked, ({ reason }) => reason),
     ([reason, group]) =>

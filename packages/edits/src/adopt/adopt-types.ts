@@ -9,10 +9,12 @@ import {
 import type { ConfiguredProvider } from "@landform/engine";
 import { selectionProblems } from "@landform/project";
 import { textAt } from "../plain/data.js";
-import type { AdoptedObject, Adoption, AdoptRequest } from "./adoption.js";
+import type { AdoptedObject, Adoption, AdoptRequest, SkippedObject } from "./adoption.js";
+import { Relations } from "./code/relations.js";
 import { writeCode } from "./code/write-code.js";
 import { adoptCreations } from "./creations/adopt-creations.js";
 import { byTypeAndName, type FindInput, type FoundObject, findObjects } from "./objects/find-objects.js";
+import type { ManagedObjects } from "./objects/managed-objects.js";
 import { managedObjects } from "./objects/read-states.js";
 import { type Search, searchesFor } from "./objects/searches.js";
 import { Secrets } from "./secrets.js";
@@ -92,14 +94,26 @@ async function adoptFound(input: FindInput, diags: DiagnosticList): Promise<Adop
     const id = textAt(data, "id");
     return { type, name: shown(name), ...(id !== undefined && { id: shown(id) }) };
   };
+  const { listed, skipped } = code ? { listed: [], ...code } : withoutCovered(found.objects, managed);
   return {
-    objects:
-      code?.adopted.map(({ object, ...rest }) => ({ ...describe(object), ...rest })) ?? found.objects.map(describe),
+    objects: code?.adopted.map(({ object, ...rest }) => ({ ...describe(object), ...rest })) ?? listed.map(describe),
     managed: found.managed,
-    skipped: [...found.skipped, ...(code?.skipped ?? [])]
+    skipped: [...found.skipped, ...skipped]
       .map(({ type, name, reason }) => ({ type, name: shown(name), reason: shown(reason) }))
       .sort(byTypeAndName),
     unlisted: found.unlisted,
     ...(code?.written && { written: code.written }),
+  };
+}
+
+/** A listing leaves out what another object manages or brings along, as the code would. */
+function withoutCovered(
+  objects: readonly FoundObject[],
+  managed: ManagedObjects,
+): { readonly listed: readonly FoundObject[]; readonly skipped: readonly SkippedObject[] } {
+  const covered = new Relations(objects, managed.all).covered();
+  return {
+    listed: objects.filter((each) => !covered.has(each)),
+    skipped: Array.from(covered, ([{ type, name }, reason]) => ({ type, name, reason })),
   };
 }

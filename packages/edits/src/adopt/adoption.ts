@@ -49,8 +49,10 @@ export interface OpenCreations {
   readonly matches: readonly Match[];
   /** Those that may exist, but cannot be looked up. */
   readonly unchecked: readonly { readonly address: string; readonly reason: string }[];
-  /** How many have no object. */
+  /** How many have no object: none has their identity, or all of their type are ruled out. */
   readonly new: number;
+  /** The name of the file with the blocks of `matches`, if one was written. It counts only once it is renamed. */
+  readonly file?: string;
 }
 
 /** Existing objects that look like one that the plan would create. A person has to decide. */
@@ -60,8 +62,10 @@ export interface Match {
   readonly objects: readonly (Omit<AdoptedObject, "type" | "address"> & { readonly block: string })[];
   /** How many match equally well. */
   readonly count: number;
-  /** Another object or another block matches as well. */
+  /** Another object or another block matches as well, or the match is `weak`. */
   readonly ambiguous: boolean;
+  /** The objects are only not ruled out: no string agrees, or some differ. */
+  readonly weak?: boolean;
 }
 
 /** A type whose objects cannot be found. */

@@ -12,4 +12,5 @@ export {
   type UnlistedType,
   type WrittenCode,
 } from "./adoption.js";
+export { offerLines } from "./creations/review-text.js";
 export type { AdoptingRoot, AdoptProgress } from "./session.js";

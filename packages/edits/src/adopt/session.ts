@@ -1,9 +1,12 @@
+import path from "node:path";
 import { type AbsProviderConfig, formatProvider, type Provider as ProviderAddress } from "@landform/addrs";
 import { type ImportConfig, nodeConfigFiles } from "@landform/config";
 import { Limiter } from "@landform/dag";
 import { hasErrors, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type ConfiguredProvider, type InputValues, withConfiguredProviders } from "@landform/engine";
 import {
+  oldestAllowedRelease,
   openProject,
   operationContext,
   type Project,
@@ -31,6 +34,8 @@ export interface AdoptingRoot extends Pick<RunOptions, "signal" | "parallelism" 
   readonly variables: InputValues;
   /** How to open the other roots of the repository. Undefined if only this root's states count. */
   readonly roots?: RootsOptions | undefined;
+  /** Where the new files go, if `project` is a working copy that gets the files of this directory, as a unit's does. */
+  readonly ownDirectory?: string | undefined;
   readonly onProgress?: ((progress: AdoptProgress) => void) | undefined;
 }
 
@@ -61,6 +66,7 @@ export class AdoptSession {
   readonly #kept = new KeptProviders(() => []);
   readonly #limiter: Limiter;
   readonly #schemas = new Map<string, Promise<ProviderSchemas> | undefined>();
+  #allowsIdentities: Promise<boolean> | undefined;
 
   constructor(root: AdoptingRoot) {
     const { project, parallelism = 0 } = root;
@@ -72,6 +78,15 @@ export class AdoptSession {
 
   get isAborted(): boolean {
     return this.root.signal?.aborted === true;
+  }
+
+  /** Whether an `import` block may have an `identity`: the dialect accepts it, and so do all releases that the module allows. */
+  allowsIdentities(): Promise<boolean> {
+    const { dialect, directory } = this.project;
+    this.#allowsIdentities ??= oldestAllowedRelease(dialect.name, path.resolve(directory)).then((oldest = dialect) =>
+      [dialect, oldest].every((each) => hasFeature(each, "resourceIdentity")),
+    );
+    return this.#allowsIdentities;
   }
 
   /** Undefined if the provider is not installed. */

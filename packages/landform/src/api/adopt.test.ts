@@ -47,6 +47,15 @@ const schemas = {
     env: tags,
     disk: block.list({ size: attr.number({ required: true }), label: attr.string({ optional: true }) }),
   },
+  /** Each route needs both ports, even if they are 0. No block for a route to "broken" is valid. */
+  router: {
+    id,
+    route: attr.list(types.object({ to: types.string, first: types.number, last: types.number }), chosenByCloud),
+  },
+  /** Its list has no tags. */
+  user: { id, tags },
+  /** Only its identity imports it. */
+  token: { id, serial: attr.string({ required: true }) },
   role: { id, name: attr.string({ required: true }) },
   /** Its import ID is "ROLE/RIGHT", which is not its `id`. */
   grant: { id, role: attr.string({ required: true }), right: attr.string({ required: true }) },
@@ -61,17 +70,23 @@ function cloud(objects) {
   const resources = Object.entries(schemas).map(([kind, schema]) => {
     const all = () => (objects[kind] ?? []).map((each) => ({ ...("disk" in schema && { disk: [] }), ...each }));
     const isGrant = kind === "grant";
-    const hasId = (each, text) => text === (isGrant ? `${each.role}/${each.right}` : each.id);
+    const hasId = (each, text) => kind !== "token" && text === (isGrant ? `${each.role}/${each.right}` : each.id);
     const find = ({ config }) =>
       all()
         .filter((each) => kind !== "firewall_rule" || each.firewall_id === config.firewall_id)
-        .map((state) => ({ displayName: state.name ?? state.id, state }));
+        .map((state) => ({ displayName: state.name ?? state.id, state: kind === "user" ? { id: state.id } : state }));
     return defineResource({
       type: `cloud_${kind}`,
       schema,
       identity: { attributes: isGrant ? { role: "required", right: "required" } : { id: "required" } },
       validate({ config, error }) {
         if (config.zone && config.zone_id) error("Conflicting arguments", "zone conflicts with zone_id.", "zone");
+        for (const route of config.route ?? []) {
+          const missing = ["first", "last"].filter((name) => typeof route[name] !== "number");
+          for (const name of route.to === "terse" ? missing.slice(0, 1) : missing)
+            error("Missing value", `route.0.${name} is required.`);
+          if (route.to === "broken" || !route.to) error("Invalid value", "route.0.to is not valid.");
+        }
       },
       create: () => expect.unreachable(),
       update: "stateOnly",
@@ -146,6 +161,11 @@ describe("finding objects", () => {
       expect([namesOf(found), found.managed]).toEqual([["b"], 3]);
     },
   );
+
+  it("reads the tags that a list leaves out", async () => {
+    const project = await rootWith({ user: [{ id: "ann", tags: { team: "web" } }, { id: "bob" }] });
+    expect(namesOf(await project.adopt(["cloud_user"], { tags: ["team=web"] }))).toEqual(["ann"]);
+  });
 
   it("warns of a state that it cannot read", async () => {
     await rootWith({}, { directory: "other", files: { "b.tf": 'terraform {\nbackend "local" {}\n}\n' } });
@@ -340,17 +360,44 @@ describe("writing code", () => {
     ]);
   });
 
+  it.each(["anywhere", "terse"])("keeps a computed block that needs its zeros, for a route to %s", async (to) => {
+    const project = await rootWith({ router: [{ id: "rt-1", route: [{ to, first: 0, last: 0 }] }] });
+    await project.adopt(["cloud_router"], { write: true });
+    expect(read("adopted.tf").match(/\w+ += .*/g)).toEqual(["first = 0", "last  = 0", `to    = "${to}"`]);
+  });
+
+  it("names a setting that it has to leave out", async () => {
+    const project = await rootWith({ router: [{ id: "rt-1", route: [{ to: "broken", first: 1, last: 2 }] }] });
+    const details = [];
+    await project.adopt(["cloud_router"], {
+      write: true,
+      onEvent: ({ diagnostic }) => details.push(diagnostic?.detail),
+    });
+    expect(details).toEqual([expect.stringContaining("cloud_router.rt_1: route")]);
+  });
+
   it.each([
-    { dialect: "terraform-1.5", want: ['id = "a/b"', 'id = "b/a"'] },
-    { dialect: "terraform-1.15", want: ['right = "b"', 'right = "a"'] },
-  ])("pairs each block with its own object in $dialect", async ({ dialect, want }) => {
+    { dialect: "terraform-1.15", required: undefined, writes: true },
+    { dialect: "terraform-1.15", required: ">= 1.12", writes: true },
+    { dialect: "terraform-1.15", required: "~> 1.7", writes: false },
+    { dialect: "tofu-1.12", required: "~> 1.7", writes: false },
+    { dialect: "terraform-1.11", required: undefined, writes: false },
+  ])("writes an identity in $dialect with $required: $writes", async ({ dialect, required, writes }) => {
+    const files = required ? { "versions.tf": `terraform { required_version = "${required}" }\n` } : {};
+    const project = await rootWith({ token: [{ id: "t-1", serial: "s" }] }, { dialect, files });
+    const adoption = await project.adopt(["cloud_token"], { write: true });
+    if (writes) expect(read("adopted_imports.tf")).toContain("identity = {");
+    else expect(reasonsOf(adoption)).toEqual([expect.stringContaining("its import ID is not known")]);
+  });
+
+  it.each(["terraform-1.5", "terraform-1.15"])("pairs each block with its own object by ID in %s", async (dialect) => {
     // The `id` of the first grant imports the second.
     const grant = [
       { id: "b/a", role: "a", right: "b" },
       { id: "z", role: "b", right: "a" },
     ];
     const { objects } = await (await rootWith({ grant }, { dialect })).adopt(["cloud_grant"], { write: true });
-    expect(read("adopted_imports.tf").match(/(id|right) = .*/g)).toEqual(want);
+    expect(read("adopted_imports.tf").match(/(id|right) = .*/g)).toEqual(['id = "a/b"', 'id = "b/a"']);
     expect(objects.map(({ changes }) => changes)).toEqual([[], []]);
   });
 
@@ -448,6 +495,8 @@ describe("one thing is managed once", () => {
       files: { "web.tf": imported("cloud_firewall.web", "fw-1", `name = "web"\n${body}`) },
     });
     await project.apply();
+    const listing = await project.adopt(["cloud_firewall*"]);
+    expect([reasonsOf(listing), listing.objects.length]).toEqual([want, 1 - want.length]);
     expect(reasonsOf(await project.adopt(["cloud_firewall*"], { write: true }))).toEqual(want);
   });
 

@@ -63,6 +63,13 @@ export function releaseMeeting(tool: Tool, text: string): Dialect | undefined {
   return parseConstraints(text) && likeliestRelease(releases);
 }
 
+/** The oldest release of a tool that the module in `root` and its local modules allow. Undefined if they name none. */
+export async function oldestAllowedRelease(tool: Tool, root: string): Promise<Dialect | undefined> {
+  const constraints = await allConstraints({ root, installed: new Map(), memory: undefined }, tool);
+  if (constraints.length === 0) return undefined;
+  return candidateReleases(tool, constraints).find((each) => meetsAll(each, constraints));
+}
+
 /**
  * The constraints that `tool` reads, or none if `preferred` meets them all. Every command asks, so the parser is loaded
  * only if a search of the text finds a possible conflict.

@@ -21,6 +21,8 @@ export interface UnitNeeds {
   readonly inputs: "real" | "mocked" | "none";
   /** It shows stored values to people, so it needs to know which inputs are secrets. */
   readonly showsState?: boolean;
+  /** The command whose `extra_arguments` it gets, if that is another one. */
+  readonly argumentsOf?: string;
   readonly destroys: boolean;
   /** Called with the working directory as soon as it is known. `false` stops the command. */
   readonly onDirectory: (directory: string) => Promise<boolean>;
@@ -115,7 +117,7 @@ export async function openOneUnit(
     dialectReason: prepared.dialectReason,
     args: [
       ...overrides.map((each) => `-backend-config=${each}`),
-      ...extraArguments(prepared.unit, prepared.settings, command),
+      ...extraArguments(prepared.unit, prepared.settings, needs.argumentsOf ?? command),
     ],
     secrets: secretsInSettings(prepared.unit),
     async envWith(readFile, found) {

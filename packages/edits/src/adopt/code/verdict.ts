@@ -8,8 +8,11 @@ export function objectionTo(planned: ResourceInstanceChange | undefined): string
   if (planned === undefined) return undefined;
   if (planned.change.importing === undefined) return "the plan does not import it";
   const isKept = planned.change.action === "no-op" || planned.change.action === "update";
-  const causes = planned.requiredReplace.flatMap(([first]) => (first?.kind === "attribute" ? first.name : []));
-  return isKept ? undefined : `the plan would replace it, because of ${[...new Set(causes)].join(", ")}`;
+  return isKept ? undefined : `the plan would replace it, because of ${replacingMembers(planned).join(", ")}`;
+}
+
+export function replacingMembers({ requiredReplace }: ResourceInstanceChange): readonly string[] {
+  return [...new Set(requiredReplace.flatMap(([first]) => (first?.kind === "attribute" ? first.name : [])))];
 }
 
 export function changedMembers(planned: ResourceInstanceChange | undefined): readonly string[] {

@@ -4,14 +4,13 @@ import { abridge, type Diagnostic, type DiagnosticList, hasErrors } from "@landf
 import { hasFeature } from "@landform/dialect";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
-import { writeDraft } from "../../files/write-draft.js";
 import type { SkippedObject, WrittenCode } from "../adoption.js";
 import type { FoundObject } from "../objects/find-objects.js";
 import { firstError } from "../objects/read-object.js";
 import type { DraftPlan } from "../session.js";
 import { type CodeInput, chooseBlocks } from "./choose-blocks.js";
 import { managedTargets } from "./managed-targets.js";
-import { newFiles, sharedModuleWarning } from "./new-files.js";
+import { newFiles, saveNewFiles, sharedModuleWarning } from "./new-files.js";
 import { type Adoptee, type RenderedCode, renderFiles } from "./render-files.js";
 import { changedMembers, countsOf, objectionTo } from "./verdict.js";
 
@@ -60,9 +59,10 @@ export async function writeCode(input: CodeInput, diags: DiagnosticList): Promis
     if (planned.value === undefined || diags.hasErrors || session.isAborted) break;
     const hasImportBlocks = hasFeature(session.project.dialect, "importBlocks");
     const saved = hasImportBlocks ? draft : withoutImports;
-    diags.addAll(await writeDraft(saved));
+    diags.addAll(await saveNewFiles(session, saved));
     if (diags.hasErrors) break;
     diags.addAll(await sharedModuleWarning(session, limitAdvice));
+    diags.addAll(lostSettings(adoptees));
     const written = {
       files: [files.resources, files.imports]
         .filter((file) => saved.files.has(file))
@@ -102,6 +102,12 @@ function objections(
     return error === undefined ? objectionTo(planned) : `its plan fails: ${firstError([error])}`;
   };
   return new Map(adoptees.flatMap((each) => [reasonFor(each) ?? []].flat().map((reason) => [each, reason] as const)));
+}
+
+function lostSettings(adoptees: readonly Adoptee[]): readonly Diagnostic[] {
+  const lines = adoptees.flatMap(({ address, lost = [] }) => (lost.length > 0 ? `${address}: ${lost.join(", ")}` : []));
+  const detail = `The provider does not accept these values as it has returned them. The existing objects keep them, but new ones would lack them, so add them by hand.\n\n${abridge(lines, 20).join("\n")}`;
+  return lines.length === 0 ? [] : [{ severity: "warning", summary: "Some settings are not in the code", detail }];
 }
 
 function unproved(reasons: ReadonlyMap<Adoptee, string>): Diagnostic {

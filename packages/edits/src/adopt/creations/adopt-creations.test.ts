@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { dialects } from "@landform/dialect";
@@ -40,6 +40,21 @@ function cloudProvider(objects) {
     type("role", { name: fixed(), path: fixed() }, () => ({ identity: { attributes: { name: "required" } } }), byName),
     type("network", { cidr: fixed() }, listed),
     type("subnet", { network: fixed(), cidr: fixed() }, listed),
+    type("address", {}, listed),
+    type("gateway", { name: fixed(), address: fixed() }, listed),
+    type(
+      "server",
+      { name: fixed(), image: fixed(), size: note, cores: attr.number({ optional: true, onChange: "replace" }) },
+      listed,
+    ),
+    type("bucket", { name: fixed() }, (list) => ({ identity: { attributes: { name: "required" } }, list }), byName),
+    type("disk", { name: fixed(), region: fixed() }, ({ find }) => ({
+      identity: { attributes: { id: "required", region: "optional" } },
+      list: {
+        schema: { region: note },
+        find: ({ config }) => find().filter(({ state }) => state.region === (config.region ?? "home")),
+      },
+    })),
     type("queue", { name: fixed() }, () => ({}), byName),
   ];
   return defineProvider({ name: "acme", version: "1.0.0", resources });
@@ -71,14 +86,14 @@ async function lostState(files) {
   const library = await open({ directory, env, dialect: "terraform", providers: { "hashicorp/acme": provider } });
   await library.apply();
   rmSync(path.join(directory, "terraform.tfstate"));
-  const adopt = async (request = {}) => {
+  const adopt = async (request = {}, warnings = []) => {
     const providers = [{ type: "acme", version: "1.0.0", create: async () => provider.open() }];
     const options = { directory, dialect: dialects.terraform, env, providers };
     const { value: project } = await openProject(options);
     const { value: state } = await StateSession.open(project, { onlyPlans: true });
     const result = await adoptTypes({ project, options, state, variables: new Map() }, { types: [], ...request });
     await state.close();
-    expect(result.diagnostics).toEqual([]);
+    expect(result.diagnostics.map(({ summary }) => summary)).toEqual(warnings);
     return result.value;
   };
   return { write, objects, library, adopt, imports: path.join(directory, "adopted_imports.tf") };
@@ -136,6 +151,94 @@ it("chooses none of several equal objects", async () => {
     "acme_network.a ? network-1,network-2",
     "acme_network.b ? network-1,network-2",
   ]);
+});
+
+it("offers the objects of a type if a block says nothing to tell them by", async () => {
+  const root = await lostState({ "main.tf": block("address", "a", {}) });
+  const { creations } = await root.adopt();
+  expect(creations).toMatchObject({
+    new: 0,
+    matches: [{ objects: [{ id: "address-1" }], ambiguous: true, weak: true }],
+  });
+});
+
+it("finds such objects through their dependents, and recovers them with one renamed file", async () => {
+  const gateways = block("gateway", "a", {
+    count: 7,
+    name: '"g${count.index}"',
+    address: "acme_address.a[count.index].id",
+  });
+  const root = await lostState({ "main.tf": block("address", "a", { count: 7 }) + gateways });
+  const found = await root.adopt({ write: true });
+  const wanted = root.objects
+    .filter(({ type }) => type === "gateway")
+    .flatMap(({ state: { id, name, address } }) => [
+      `acme_address.a[${name[1]}] = ${address}`,
+      `acme_gateway.a[${name[1]}] = ${id}`,
+    ]);
+  expect(pairsOf(found).sort()).toEqual(wanted.sort());
+  expect([found.creations.file, existsSync(root.imports)]).toEqual(["adopted_matches.tf.review", false]);
+  const file = path.join(path.dirname(root.imports), "adopted_matches.tf");
+  renameSync(`${file}.review`, file);
+  await root.library.apply();
+  expect(root.objects).toHaveLength(14);
+});
+
+it("leaves what is open in comments", async () => {
+  const root = await lostState({ "main.tf": block("address", "a", {}) });
+  root.write({ "new.tf": block("queue", "new", { name: '"x"' }) });
+  const { creations } = await root.adopt({ write: true });
+  expect(readFileSync(path.join(path.dirname(root.imports), creations.file), "utf8")).toMatchInlineSnapshot(`
+    "# Check that each block names the right object. Blocks in comments are left to you.
+    # No tool reads this file until you remove ".review" from its name.
+
+    # address-1; a weak match
+    # import {
+    #   to = acme_address.a
+    #   id = "address-1"
+    # }
+
+    # Not looked up, because the provider cannot list this type
+    # import {
+    #   to = acme_queue.new
+    #   id = ""
+    # }
+    "
+  `);
+});
+
+it("does not call an object new because its name is not known yet", async () => {
+  const main = block("bucket", "a", { name: '"b-${terraform_data.x.id}"' });
+  const root = await lostState({ "main.tf": `${main}resource "terraform_data" "x" {}\n` });
+  const { creations } = await root.adopt();
+  expect(creations.new).toBe(0);
+  expect(creations.unchecked).toContainEqual({
+    address: "acme_bucket.a",
+    reason: "the value of name is not known until apply",
+  });
+});
+
+it.each([
+  { change: { size: '"large"' }, want: ["acme_server.a ? server-1"] },
+  { change: { cores: 4 }, want: [] },
+  { change: { name: '"db"', size: '"large"' }, want: [] },
+])("calls a server new only if it is ruled out, with $change", async ({ change, want }) => {
+  const values = { name: '"web"', image: '"linux"', size: '"small"', cores: 2 };
+  const root = await lostState({ "main.tf": block("server", "a", values) });
+  root.write({ "main.tf": block("server", "a", { ...values, ...change }) });
+  const found = await root.adopt();
+  expect([pairsOf(found), found.creations.new]).toEqual([want, 1 - want.length]);
+});
+
+it("searches the region that a block names", async () => {
+  const root = await lostState({ "main.tf": block("disk", "a", { name: '"data"', region: '"away"' }) });
+  expect(pairsOf(await root.adopt())).toEqual(["acme_disk.a = disk-1"]);
+});
+
+it("warns of an import that the plan would replace", async () => {
+  const root = await lostState({ "main.tf": role("a") });
+  root.write({ "main.tf": `${role("a", '"a"', { path: '"/other"' })}import {\nto = acme_role.a\nid = "a"\n}\n` });
+  await root.adopt({}, ["An imported object would be replaced"]);
 });
 
 it("leaves out an object that the plan would replace, or that has a block already", async () => {

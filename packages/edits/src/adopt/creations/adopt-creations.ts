@@ -1,19 +1,20 @@
 import path from "node:path";
-import { type DiagnosticList, groupBy } from "@landform/diagnostics";
+import { formatAbsResourceInstance } from "@landform/addrs";
+import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { confidentialTexts } from "@landform/hcl";
 import { createSecretMasker, isPlainWord, type Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
-import { writeDraft } from "../../files/write-draft.js";
 import type { AdoptedObject, Adoption, Match, OpenCreations, WrittenCode } from "../adoption.js";
-import { newFiles, sharedModuleWarning } from "../code/new-files.js";
-import { changedMembers, countsOf } from "../code/verdict.js";
+import { newFiles, saveNewFiles, sharedModuleWarning } from "../code/new-files.js";
+import { changedMembers, countsOf, objectionTo, replacingMembers } from "../code/verdict.js";
 import { importBlock } from "../objects/import-block.js";
 import { managedObjects } from "../objects/read-states.js";
 import { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
 import { creationsIn, type Pair } from "./creation.js";
 import { changesByAddress, Pairing } from "./pairing.js";
+import { reviewText } from "./review-text.js";
 
 /**
  * Find the objects that the plan would create although they exist. Only an identity proves which object a block means, so
@@ -28,22 +29,22 @@ export async function adoptCreations(
   const { value: plan, diagnostics } = await session.plan(Draft.empty());
   diags.addAll(diagnostics.filter(({ severity }) => severity === "error"));
   if (plan === undefined || diags.hasErrors) return undefined;
+  diags.addAll(replacedImports(plan));
   const nothing = { objects: [], managed: 0, skipped: [], unlisted: [] };
   if (creationsIn(plan).length === 0) return { ...nothing, creations: { matches: [], unchecked: [], new: 0 } };
   const managed = await managedObjects(session);
   diags.addAll(managed.diagnostics);
   if (diags.hasErrors) return undefined;
 
-  const { imports: file } = await newFiles(session);
-  const pairing = new Pairing(session, managed.value, plan, file);
+  const files = await newFiles(session);
+  const pairing = new Pairing(session, managed.value, plan, files.imports);
   await pairing.extend(false);
   const proved = { pairs: pairing.pairs, plan: pairing.plan };
   await pairing.extend(true);
-  const matches = [...onlyMatches(pairing, proved.pairs.length), ...(await severalMatches(pairing))];
+  await pairing.settle();
   if (session.isAborted) return undefined;
 
-  const written = write && proved.pairs.length > 0 ? await writeImports(session, pairing, proved, diags) : undefined;
-  if (diags.hasErrors) return undefined;
+  const matches = [...onlyMatches(pairing, proved.pairs.length), ...openMatches(pairing)];
   const mask = maskerFor(pairing.plan, new Secrets([], managed.value, session.root));
   const left = creationsIn(pairing.plan).map((each) => ({ ...each, finding: pairing.findings.get(each.address) }));
   const skipped = left.flatMap(({ type, address, finding }) =>
@@ -54,9 +55,22 @@ export async function adoptCreations(
   );
   const undecided = new Set(matches.map(({ address }) => address));
   const others = left.filter(({ address }) => !undecided.has(address)).length;
-  const creations: OpenCreations = { matches, unchecked, new: others - skipped.length - unchecked.length };
-  const objects = describe(proved.pairs, proved.plan);
-  return { ...nothing, objects, skipped, creations, ...(written && { written }) };
+  const open: OpenCreations = { matches, unchecked, new: others - skipped.length - unchecked.length };
+  const found = { ...nothing, objects: describe(proved.pairs, proved.plan), skipped, creations: open };
+  if (!write) return found;
+
+  const written = proved.pairs.length > 0 ? codeFor(session, proved, files.imports) : undefined;
+  const imports = written?.files.length ? pairing.draftOf(proved.pairs) : Draft.empty();
+  const hasReview = matches.length > 0 && hasFeature(session.project.dialect, "importBlocks");
+  const draft = hasReview ? imports.replace(files.review, reviewText(open)) : imports;
+  if (draft.files.size > 0) {
+    diags.addAll(await saveNewFiles(session, draft));
+    if (diags.hasErrors) return undefined;
+    const advice = "Apply this one, and delete the new import blocks before you plan another.";
+    diags.addAll(await sharedModuleWarning(session, advice));
+  }
+  const creations = hasReview ? { ...open, file: path.basename(files.review) } : open;
+  return { ...found, creations, ...(written && { written }) };
 }
 
 function describe(pairs: readonly Pair[], plan: Plan): readonly AdoptedObject[] {
@@ -84,47 +98,43 @@ function onlyMatches({ pairs, plan }: Pairing, provedCount: number): readonly Ma
   });
 }
 
-/** Of equally good matches, the first stands for all in a plan. */
-async function severalMatches(pairing: Pairing): Promise<readonly Match[]> {
-  const open = [...pairing.findings.values()].flatMap((finding) => (finding.kind === "matches" ? finding : []));
-  if (open.length === 0) return [];
-  const { kept } = await pairing.prove(open.flatMap(({ pairs }) => pairs.slice(0, 1)));
-  const byAddress = groupBy(open, ({ pairs }) => pairs[0]?.creation.address);
-  return kept
-    .map(({ creation }) => creation.address)
-    .sort()
-    .flatMap((address) =>
-      (byAddress.get(address) ?? []).map(({ pairs, count }) => ({
-        address,
-        objects: pairs.map(offer),
-        count,
-        ambiguous: true,
-      })),
-    );
+function openMatches({ findings }: Pairing): readonly Match[] {
+  return [...findings.keys()].sort().flatMap((address) => {
+    const finding = findings.get(address);
+    if (finding?.kind !== "matches") return [];
+    const { pairs, count, score } = finding;
+    return { address, objects: pairs.map(offer), count, ambiguous: true, ...(score === 0 && { weak: true }) };
+  });
 }
 
 function offer({ creation, object: { source }, name }: Pair): Match["objects"][number] {
   return { name, ...("id" in source && { id: source.id }), block: importBlock(creation.address, source) };
 }
 
-async function writeImports(
-  session: AdoptSession,
-  pairing: Pairing,
+/** What is written for the pairs that an identity has proved. */
+function codeFor(
+  { project }: AdoptSession,
   { pairs, plan }: Pick<Pairing, "pairs" | "plan">,
-  diags: DiagnosticList,
-): Promise<WrittenCode> {
+  file: string,
+): WrittenCode {
   const verdict = { variables: [], plan: countsOf(plan) };
-  if (!hasFeature(session.project.dialect, "importBlocks")) {
-    const importCommands = pairs.flatMap(({ creation: { address }, object: { source } }) =>
-      "id" in source ? { address, id: source.id } : [],
-    );
-    return { ...verdict, files: [], importCommands };
-  }
-  const draft = pairing.draftOf(pairs);
-  diags.addAll(await writeDraft(draft));
-  const advice = "Apply this one, and delete the new file before you plan another.";
-  if (!diags.hasErrors) diags.addAll(await sharedModuleWarning(session, advice));
-  return { ...verdict, files: [...draft.files.keys()].map((file) => path.basename(file)), importCommands: [] };
+  if (hasFeature(project.dialect, "importBlocks"))
+    return { ...verdict, files: [path.basename(file)], importCommands: [] };
+  const importCommands = pairs.flatMap(({ creation: { address }, object: { source } }) =>
+    "id" in source ? { address, id: source.id } : [],
+  );
+  return { ...verdict, files: [], importCommands };
+}
+
+/** What depends on such an object is not known until apply, and so cannot be looked up. */
+function replacedImports({ changes }: Plan): readonly Diagnostic[] {
+  return changes
+    .filter((each) => each.change.importing !== undefined && objectionTo(each) !== undefined)
+    .map((each) => ({
+      severity: "warning",
+      summary: "An imported object would be replaced",
+      detail: `The plan imports ${formatAbsResourceInstance(each.address)} and then replaces it, so what depends on it cannot be looked up. If it is the right object, add ${replacingMembers(each).join(", ")} to its ignore_changes.`,
+    }));
 }
 
 /** Providers' messages may quote what they were given. */

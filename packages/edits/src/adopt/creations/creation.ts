@@ -2,7 +2,7 @@ import { type AbsProviderConfig, formatAbsResourceInstance } from "@landform/add
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { confidentialTexts } from "@landform/hcl";
 import { isPlainWord, type Leaves, leavesOf, type Plan } from "@landform/plan";
-import { dataOf, stringsIn } from "../../plain/data.js";
+import { dataOf, identifierNames, stringsIn, textAt } from "../../plain/data.js";
 import type { ImportSource, ReadObject } from "../objects/read-object.js";
 
 /** An object that the plan would create. */
@@ -21,6 +21,10 @@ export interface Pair {
   readonly object: ReadObject;
   /** What the provider calls the object. */
   readonly name: string;
+  /** The `objectKey` that a list gave for the object, if it was found in one. */
+  readonly listedKey?: string;
+  /** A string of the creation differs from the object's. */
+  readonly isContradicted?: boolean;
 }
 
 export function creationsIn({ changes }: Plan): readonly Creation[] {
@@ -38,6 +42,12 @@ export function creationsIn({ changes }: Plan): readonly Creation[] {
 /** Equal for one object, however it was found. */
 export function objectKey(type: string, identity: Value | undefined, source?: ImportSource): string {
   return JSON.stringify([type, identity ? dataOf(identity) : source && textsOf(source)]);
+}
+
+/** The strings by which other objects may name this one. */
+export function namesOf(value: Value): readonly string[] {
+  const data = dataOf(value);
+  return [...identifierNames, "name"].flatMap((name) => textAt(data, name) ?? []);
 }
 
 export function textsOf(source: ImportSource): readonly string[] {

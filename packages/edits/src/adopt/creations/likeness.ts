@@ -19,17 +19,28 @@ export function profileOf({ known }: Leaves): Profile {
   return { leaves: new Set(known.keys()), texts };
 }
 
-/**
- * How many planned values an object has, or 0 if it does not match. It matches if no string of the plan contradicts it and one
- * agrees. The attributes in `scope`, such as a region, are the same for all objects, and so are no evidence.
- */
-export function likeness(planned: Profile, object: Profile, scope: ReadonlySet<string>): number {
-  let hasEvidence = false;
+export interface Likeness {
+  /** `match`: a string of the plan agrees and none contradicts. `other`: at least as many contradict as agree. */
+  readonly kind: "match" | "possible" | "other";
+  /** How many planned values the object has. */
+  readonly score: number;
+  readonly isContradicted: boolean;
+}
+
+/** The attributes in `scope`, such as a region, are the same for many objects, and so can only rule one out. */
+export function likeness(planned: Profile, object: Profile, scope: ReadonlySet<string>): Likeness {
+  // Providers repeat values, as in `tags` and `tags_all`, so each text counts once.
+  const [agreeing, contradicting] = [new Set<string>(), new Set<string>()];
   for (const [path, text] of planned.texts) {
     const own = object.texts.get(path);
     if (own === undefined || text === "") continue;
-    if (own !== text) return 0;
-    hasEvidence ||= !scope.has(path.slice(0, path.indexOf("\0")));
+    if (!scope.has(path.slice(0, path.indexOf("\0")))) (own === text ? agreeing : contradicting).add(text);
+    else if (own !== text) return other;
   }
-  return hasEvidence ? [...planned.leaves].filter((leaf) => object.leaves.has(leaf)).length : 0;
+  const isContradicted = contradicting.size > 0;
+  if (isContradicted && contradicting.size >= agreeing.size) return other;
+  const score = [...planned.leaves].filter((leaf) => object.leaves.has(leaf)).length;
+  return { kind: isContradicted || agreeing.size === 0 ? "possible" : "match", score, isContradicted };
 }
+
+const other: Likeness = { kind: "other", score: 0, isContradicted: true };

@@ -1,21 +1,29 @@
-import { asList, asMap, asString, containsMarked, type Value } from "@landform/cty";
+import { asList, asMap, asString, containsMarked, type Value, withoutMarksDeep } from "@landform/cty";
 import { type ConfiguredProvider, formatIdentity, identityFromArguments } from "@landform/engine";
 import { leavesOf } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
+import { plain } from "../../plain/data.js";
 import { ImportSources } from "../objects/import-block.js";
 import { TypeLists } from "../objects/list-all.js";
 import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
 import { firstError, type ReadObject, readObject, type Unread } from "../objects/read-object.js";
 import type { AdoptSession } from "../session.js";
-import { type Creation, holdsSecretOf, objectKey, type Pair, textsOf } from "./creation.js";
+import { type Creation, holdsSecretOf, namesOf, objectKey, type Pair, textsOf } from "./creation.js";
 import { likeness, type Profile, profileOf } from "./likeness.js";
 
 /** What a provider can tell about one creation. */
 export type Finding =
   /** The arguments give an identity, and this object has it. */
   | { readonly kind: "identified"; readonly pair: Pair }
-  /** These objects match equally well. A higher `score` is a better match. */
-  | { readonly kind: "matches"; readonly pairs: readonly Pair[]; readonly count: number; readonly score: number }
+  /** These objects match equally well. A higher `score` is a better match, and 0 says only that nothing rules them out. */
+  | {
+      readonly kind: "matches";
+      readonly pairs: readonly Pair[];
+      readonly count: number;
+      readonly score: number;
+      /** How many objects are not ruled out, with those that match less well. */
+      readonly total: number;
+    }
   /** The object exists, but must not be imported. */
   | { readonly kind: "refused"; readonly name: string; readonly reason: string }
   | { readonly kind: "unchecked"; readonly reason: string }
@@ -29,17 +37,25 @@ interface Listed {
   readonly profile: Profile;
 }
 
-/** The unmanaged objects of a type, or why they are not known. */
-export type Listing = readonly Listed[] | string;
+/** The unmanaged objects of a type. */
+export interface Listing {
+  readonly objects: readonly Listed[];
+  /** Why there may be more. */
+  readonly problem: string | undefined;
+}
 
 export interface LookUpContext {
   readonly session: AdoptSession;
   readonly provider: ConfiguredProvider;
   readonly managed: ManagedObjects;
-  /** By type. They outlast a round. */
+  /** By type and scope. They outlast a round. */
   readonly listings: Map<string, Promise<Listing>>;
   /** The `objectKey` of each object that has a block by now. */
   readonly taken: ReadonlySet<string>;
+  /** The names and IDs that the matches of other blocks refer to. Objects that have one are shown first. */
+  readonly needed: ReadonlySet<string>;
+  /** Whether a plan has shown that the listed object with this key is not the creation's. */
+  readonly isRuledOut: (creation: Creation, listedKey: string) => boolean;
 }
 
 /** Of many equal matches, this many are read and shown. */
@@ -54,7 +70,7 @@ export class LookUp {
   constructor(context: LookUpContext) {
     const { provider, session } = context;
     this.#context = context;
-    this.#sources = new ImportSources(provider, session.project.dialect);
+    this.#sources = new ImportSources(provider, session);
     this.#lists = new TypeLists(provider, session.root.signal);
   }
 
@@ -73,30 +89,36 @@ export class LookUp {
     return this.#objection(pair) ?? { kind: "identified", pair };
   }
 
-  /** For a creation whose identity is not known. */
+  /** For a creation whose identity is not known. It is new only if a complete list has no object that could be its own. */
   async byLikeness(creation: Creation): Promise<Finding> {
-    const { listings, provider, taken } = this.#context;
+    const { taken, needed, isRuledOut } = this.#context;
     const { type } = creation;
     if (!this.#lists.canList(type)) return this.#byArgument(creation);
-    if (!listings.has(type)) listings.set(type, this.#list(type));
-    const listing = (await listings.get(type)) ?? [];
-    if (typeof listing === "string") return { kind: "unchecked", reason: listing };
-    const parts = [...(provider.schemas.identities.get(type)?.attributes ?? [])];
+    const parts = [...(this.#context.provider.schemas.identities.get(type)?.attributes ?? [])];
     const scope = new Set(parts.flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : name)));
+    const { objects, problem } = await this.#listingFor(creation, scope);
     const planned = profileOf(creation.leaves);
-    const scores = listing.map(({ key, profile }) => (taken.has(key) ? 0 : likeness(planned, profile, scope)));
-    const score = scores.reduce((highest, each) => Math.max(highest, each), 0);
-    if (score === 0) return { kind: "new" };
-    const best = listing.filter((_, index) => scores[index] === score);
+    const candidates = objects
+      .map((each) => ({ ...likeness(planned, each.profile, scope), listed: each }))
+      .filter(({ kind, listed: { key } }) => kind !== "other" && !taken.has(key) && !isRuledOut(creation, key))
+      .sort((a, b) => b.score - a.score);
+    if (candidates.length === 0)
+      return problem === undefined ? { kind: "new" } : { kind: "unchecked", reason: problem };
+    const matches = candidates.filter(({ kind }) => kind === "match");
+    const score = matches[0]?.score ?? 0;
+    const best = score === 0 ? candidates : matches.filter((each) => each.score === score);
+    const isNeeded = ({ listed }: (typeof best)[number]): number =>
+      Number(namesOf(listed.value).some((name) => needed.has(name)));
     const pairs: Pair[] = [];
-    for (const { identity, value, name } of best.slice(0, mostMatches)) {
-      const object = await this.#sources.find(type, identity, value);
+    for (const { listed, isContradicted } of best.toSorted((a, b) => isNeeded(b) - isNeeded(a)).slice(0, mostMatches)) {
+      const object = await this.#sources.find(type, listed.identity, listed.value);
       if (object.kind !== "read") return unchecked(object);
-      const objection = this.#objection({ creation, object, name });
+      const pair = { creation, object, name: listed.name, listedKey: listed.key, isContradicted };
+      const objection = this.#objection(pair);
       if (objection !== undefined) return objection;
-      pairs.push({ creation, object, name });
+      pairs.push(pair);
     }
-    return { kind: "matches", pairs, count: best.length, score };
+    return { kind: "matches", pairs, count: best.length, score, total: candidates.length };
   }
 
   /** The ID of many objects is one of their arguments. That is a guess, so finding nothing does not prove the object new. */
@@ -112,24 +134,41 @@ export class LookUp {
       );
       if (!hasArgument) continue;
       const pair = { creation, object, name: id };
-      return this.#objection(pair) ?? { kind: "matches", pairs: [pair], count: 1, score: 1 };
+      return this.#objection(pair) ?? { kind: "matches", pairs: [pair], count: 1, score: 1, total: 1 };
     }
     return { kind: "unchecked", reason: "the provider cannot list this type" };
   }
 
-  async #list(type: string): Promise<Listing> {
-    const { value: listed, diagnostics } = await this.#lists.list(type);
-    const problem = firstError(diagnostics);
-    if (problem !== undefined) return `the list fails: ${problem}`;
-    const unmanaged: Listed[] = [];
+  /** A block may name another region than its provider's, so the list gets those parts of `scope` that it takes. */
+  #listingFor({ type, planned }: Creation, scope: ReadonlySet<string>): Promise<Listing> {
+    const { listings, provider, session } = this.#context;
+    const accepted = provider.schemas.listResourceTypes.get(type)?.block.attributes;
+    const place = [...asMap(withoutMarksDeep(planned).value)].filter(
+      ([name, value]) => scope.has(name) && accepted?.has(name) && value.kind === "known",
+    );
+    const key = JSON.stringify([type, place.map(([name, value]) => [name, plain(value)])]);
+    const lists = place.length === 0 ? this.#lists : new TypeLists(provider, session.root.signal, new Map(place));
+    const listing = listings.get(key) ?? this.#list(type, lists);
+    listings.set(key, listing);
+    return listing;
+  }
+
+  async #list(type: string, lists: TypeLists): Promise<Listing> {
+    const { value: listed, diagnostics } = await lists.list(type);
+    const error = firstError(diagnostics);
+    if (error !== undefined) return { objects: [], problem: `the list fails: ${error}` };
+    const objects: Listed[] = [];
+    let problem: string | undefined;
     for (const { identity, displayName, value: sent } of listed) {
       const read = sent === undefined ? await this.#read(type, { identity }) : undefined;
       const value = read?.kind === "read" ? read.value : sent;
-      if (value === undefined || this.#context.managed.find({ type, identity, value }) !== undefined) continue;
+      if (this.#context.managed.find({ type, identity, value }) !== undefined) continue;
+      if (read?.kind === "failed") problem ??= `an object of this type cannot be read: ${read.reason}`;
+      if (value === undefined) continue;
       const name = displayName || formatIdentity(identity);
-      unmanaged.push({ key: objectKey(type, identity), name, identity, value, profile: profileOf(leavesOf(value)) });
+      objects.push({ key: objectKey(type, identity), name, identity, value, profile: profileOf(leavesOf(value)) });
     }
-    return unmanaged;
+    return { objects, problem };
   }
 
   #objection({ creation, object, name }: Pair): Finding | undefined {

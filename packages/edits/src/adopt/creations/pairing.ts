@@ -4,13 +4,13 @@ import { groupBy } from "@landform/diagnostics";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
 import { keepProved } from "../../proof/keep-proved.js";
-import { objectionTo } from "../code/verdict.js";
 import { importBlock } from "../objects/import-block.js";
 import type { ManagedObjects } from "../objects/managed-objects.js";
 import { firstError } from "../objects/read-object.js";
 import type { AdoptSession } from "../session.js";
-import { type Creation, creationsIn, objectKey, type Pair } from "./creation.js";
+import { type Creation, creationsIn, namesOf, objectKey, type Pair } from "./creation.js";
 import { type Finding, type Listing, LookUp } from "./look-up.js";
+import { doubtAfter, type Rejection, rejectionFor, rejectionOf } from "./rejection.js";
 
 /**
  * Pairs a plan's creations with existing objects, in rounds. Each import makes values known, such as an ID, that can tell the
@@ -28,7 +28,9 @@ export class Pairing {
   readonly #file: string;
   readonly #listings = new Map<string, Map<string, Promise<Listing>>>();
   /** Why a plan has spoken against a pair. It is tried again once more of the creation is known. */
-  readonly #rejected = new Map<string, string>();
+  readonly #rejected = new Map<string, Rejection>();
+  /** The trials that `#pairThroughDependents` has made. */
+  readonly #triedTogether = new Set<string>();
 
   /** `file` is a new file for the blocks. */
   constructor(session: AdoptSession, managed: ManagedObjects, plan: Plan, file: string) {
@@ -49,28 +51,77 @@ export class Pairing {
       const [creations, done] = [creationsIn(this.plan), this.pairs.length];
       this.#session.root.onProgress?.({ step: "read", done, total: done + creations.length });
       await this.#lookUp(creations, followsMatches);
-      const proposed = this.#proposals();
-      if (proposed.length === 0) return;
-      const { kept, plan } = await this.prove(proposed);
-      this.pairs = [...this.pairs, ...kept];
-      this.plan = plan;
+      const proposed = this.#clearClaims().filter((pair) => !this.#rejectionOf(pair));
+      if (proposed.length > 0) {
+        const { kept, plan } = await this.#prove(proposed);
+        this.pairs = [...this.pairs, ...kept];
+        this.plan = plan;
+      } else if (!(await this.#pairThroughDependents())) return;
     }
   }
 
+  /** Plan each match that is still open, so that `findings` keeps only those that a person could choose. */
+  async settle(): Promise<void> {
+    const open = [...this.findings].flatMap(([address, each]) => (each.kind === "matches" ? { address, each } : []));
+    for (let index = 0; open.some(({ each }) => index < each.pairs.length) && !this.#session.isAborted; index++) {
+      const untried = open.flatMap(({ each }) => each.pairs[index] ?? []).filter((pair) => !this.#rejectionOf(pair));
+      if (untried.length > 0) await this.#prove(untried);
+    }
+    for (const { address, each } of open) this.findings.set(address, this.#settled(each));
+  }
+
+  #settled(finding: Extract<Finding, { kind: "matches" }>): Finding {
+    const pairs = finding.pairs.filter((pair) => !this.#rejectionOf(pair)?.isAnotherObject);
+    const count = finding.count - (finding.pairs.length - pairs.length);
+    const rejections = pairs.flatMap((pair) => this.#rejectionOf(pair) ?? []);
+    if (rejections.length < pairs.length) return { ...finding, pairs, count };
+    if (rejections[0] !== undefined) return { kind: "unchecked", reason: doubtAfter(rejections[0]) };
+    const isListed = finding.pairs.every(({ listedKey }) => listedKey !== undefined);
+    if (!isListed) return { kind: "unchecked", reason: "the provider cannot list this type" };
+    const isExhausted = count === 0 && finding.total === finding.count;
+    return isExhausted ? { kind: "new" } : { kind: "unchecked", reason: "too many objects look alike" };
+  }
+
+  /**
+   * A block with nothing to tell its object by, such as an address, is known through a dependent: the only match of that one
+   * names the object, and a plan keeps the match only with both imports. Returns whether pairs were added.
+   */
+  async #pairThroughDependents(): Promise<boolean> {
+    const open = [...this.findings.values()].filter((finding) => finding.kind === "matches");
+    const candidates = open.flatMap(({ pairs }) => pairs).filter((pair) => !pair.isContradicted);
+    const before = this.pairs.length;
+    const isFree = (pair: Pair): boolean =>
+      this.pairs
+        .slice(before)
+        .every((kept) => kept.creation !== pair.creation && keyOfObject(kept) !== keyOfObject(pair));
+    for (const dependent of this.#clearClaims()) {
+      const needs = this.#rejectionOf(dependent)?.needs ?? [];
+      const named = needs.length === 0 ? [] : candidates.filter((each) => isNamedIn(needs, each, dependent));
+      for (const both of named.map((each) => [each, dependent])) {
+        const key = both.map(pairKey).join();
+        if (!both.every(isFree) || this.#triedTogether.has(key) || this.#session.isAborted) continue;
+        this.#triedTogether.add(key);
+        const { isClean, plan } = await this.#try(both);
+        if (isClean && plan !== undefined) [this.pairs, this.plan] = [[...this.pairs, ...both], plan];
+      }
+    }
+    return this.pairs.length > before;
+  }
+
   /** Those of `proposed` that hold together with `pairs`, and the plan with them. */
-  async prove(proposed: readonly Pair[]): Promise<{ readonly kept: readonly Pair[]; readonly plan: Plan }> {
+  async #prove(proposed: readonly Pair[]): Promise<{ readonly kept: readonly Pair[]; readonly plan: Plan }> {
     let { plan } = this;
     const first = await this.#try(proposed);
     if (first.isClean && first.plan !== undefined) return { kept: proposed, plan: first.plan };
     // The plan names most bad pairs, so only errors elsewhere need a search.
-    for (const [pair, reason] of first.objections) this.#rejected.set(pairKey(pair), reason);
+    for (const [pair, rejection] of first.objections) this.#rejected.set(pairKey(pair), rejection);
     const rest = proposed.filter((pair) => !first.objections.has(pair));
     const { kept } = await keepProved(rest, async (batch, earlier) => {
       const trial = await this.#try([...earlier, ...batch]);
       const [only] = batch;
       if (trial.isClean) plan = trial.plan ?? plan;
       else if (batch.length === 1 && only !== undefined)
-        this.#rejected.set(pairKey(only), trial.objections.get(only) ?? trial.problem);
+        this.#rejected.set(pairKey(only), trial.objections.get(only) ?? rejectionFor(trial.problem));
       return trial.isClean;
     });
     return { kept, plan };
@@ -80,10 +131,10 @@ export class Pairing {
     const pairs = [...this.pairs, ...added];
     const { value: plan, diagnostics } = await this.#session.plan(this.draftOf(pairs));
     const changes = changesByAddress(plan);
-    const objections = new Map<Pair, string>();
+    const objections = new Map<Pair, Rejection>();
     for (const pair of pairs) {
-      const reason = objectionTo(changes.get(pair.creation.address));
-      if (reason !== undefined) objections.set(pair, reason);
+      const rejection = rejectionOf(pair, changes.get(pair.creation.address));
+      if (rejection !== undefined) objections.set(pair, rejection);
     }
     const error = firstError(diagnostics);
     const problem = error === undefined ? "the plan would replace another object" : `its plan fails: ${error}`;
@@ -93,17 +144,20 @@ export class Pairing {
   async #lookUp(creations: readonly Creation[], followsMatches: boolean): Promise<void> {
     const taken = new Set(this.pairs.map(keyOfObject));
     const [session, managed] = [this.#session, this.#managed];
+    const needed = new Set([...this.#rejected.values()].flatMap(({ needs }) => needs));
+    const isRuledOut = (creation: Creation, listedKey: string): boolean =>
+      this.#rejected.get(keyOf(creation, listedKey))?.isAnotherObject === true;
     this.findings.clear();
     for (const [key, group] of groupBy(creations, ({ provider }) => formatAbsProviderConfig(provider))) {
       const listings = this.#listings.get(key) ?? new Map<string, Promise<Listing>>();
       this.#listings.set(key, listings);
       const { diagnostics } = await session.withProviders(group.slice(0, 1).map(providerOf), async ([provider]) => {
         if (provider === undefined || provider.instances !== undefined) return;
-        const lookUp = new LookUp({ session, provider, managed, listings, taken });
+        const lookUp = new LookUp({ session, provider, managed, listings, taken, needed, isRuledOut });
         await session.each(undefined, group, async (creation) => {
           const byIdentity = await lookUp.byIdentity(creation);
           const finding = byIdentity ?? (followsMatches ? await lookUp.byLikeness(creation) : { kind: "new" });
-          this.findings.set(creation.address, this.#withoutRejected(finding));
+          this.findings.set(creation.address, this.#refusedIfRejected(finding));
         });
       });
       const error = firstError(diagnostics);
@@ -113,20 +167,22 @@ export class Pairing {
     }
   }
 
-  /** A match that a plan rejects is another object. One of the same identity is in the way, which the user must know. */
-  #withoutRejected(finding: Finding): Finding {
-    if (finding.kind === "matches")
-      return finding.pairs.some((pair) => this.#rejected.has(pairKey(pair))) ? { kind: "new" } : finding;
-    const reason = finding.kind === "identified" ? this.#rejected.get(pairKey(finding.pair)) : undefined;
+  #rejectionOf(pair: Pair): Rejection | undefined {
+    return this.#rejected.get(pairKey(pair));
+  }
+
+  /** An object of the same identity is in the way even if a plan rejects it, which the user must know. */
+  #refusedIfRejected(finding: Finding): Finding {
+    const reason = finding.kind === "identified" ? this.#rejectionOf(finding.pair)?.reason : undefined;
     return finding.kind === "identified" && reason ? { kind: "refused", name: finding.pair.name, reason } : finding;
   }
 
   /** For each object, the creation that has the best claim to it, unless a match as good is in dispute. */
-  #proposals(): readonly Pair[] {
+  #clearClaims(): readonly Pair[] {
     const claims = creationsIn(this.plan).flatMap(({ address }) => {
       const finding = this.findings.get(address);
       if (finding?.kind === "identified") return [{ pair: finding.pair, score: Infinity, isOnly: true }];
-      if (finding?.kind !== "matches") return [];
+      if (finding?.kind !== "matches" || finding.score === 0) return [];
       return finding.pairs.map((pair) => ({ pair, score: finding.score, isOnly: finding.count === 1 }));
     });
     return [...groupBy(claims, ({ pair }) => keyOfObject(pair)).values()].flatMap((rivals) => {
@@ -139,7 +195,7 @@ export class Pairing {
 
 interface Trial {
   readonly plan: Plan | undefined;
-  readonly objections: ReadonlyMap<Pair, string>;
+  readonly objections: ReadonlyMap<Pair, Rejection>;
   /** What is wrong besides the objections. */
   readonly problem: string;
   readonly isClean: boolean;
@@ -158,7 +214,14 @@ function keyOfObject({ object }: Pair): string {
   return objectKey(object.type, object.identity, object.source);
 }
 
+function isNamedIn(texts: readonly string[], pair: Pair, dependent: Pair): boolean {
+  return pair.creation !== dependent.creation && namesOf(pair.object.value).some((name) => texts.includes(name));
+}
+
 function pairKey(pair: Pair): string {
-  const { address, leaves } = pair.creation;
-  return JSON.stringify([address, keyOfObject(pair), leaves.unknown.length]);
+  return keyOf(pair.creation, pair.listedKey ?? keyOfObject(pair));
+}
+
+function keyOf({ address, leaves }: Creation, object: string): string {
+  return JSON.stringify([address, object, leaves.unknown.length]);
 }

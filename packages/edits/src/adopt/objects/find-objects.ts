@@ -11,7 +11,7 @@ import { ImportSources } from "./import-block.js";
 import { TypeLists } from "./list-all.js";
 import { requiredListArguments } from "./list-objects.js";
 import { formatManaged, type ManagedObjects } from "./managed-objects.js";
-import { givenNamesOf, tagsOf } from "./object-names.js";
+import { canHaveTags, givenNamesOf, tagsOf } from "./object-names.js";
 import { firstError, type ReadObject, readObject } from "./read-object.js";
 import type { Search } from "./searches.js";
 
@@ -56,7 +56,7 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
   const { session, request, searches, providerOf, managed } = input;
   const { dialect } = session.project;
   const listsOf = memoize((provider: ConfiguredProvider) => new TypeLists(provider, session.root.signal));
-  const sourcesOf = memoize((provider: ConfiguredProvider) => new ImportSources(provider, dialect));
+  const sourcesOf = memoize((provider: ConfiguredProvider) => new ImportSources(provider, session));
   const isPossible = (search: Search): boolean =>
     search.source !== undefined || listsOf(providerOf(search)).canList(search.type);
   const sightings = await session.each("list", searches.filter(isPossible), (search) =>
@@ -69,9 +69,11 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
   };
   const withValue = async (each: Sighting): Promise<readonly FoundObject[]> => {
     const { type, provider, identity, value } = each;
-    if (value !== undefined || identity === undefined) return value ? [{ ...each, value, data: dataOf(value) }] : [];
+    const listed = value && { ...each, value, data: dataOf(value) };
+    if (identity === undefined || (listed && !needsTags(listed, input))) return listed ? [listed] : [];
     const read = await readObject(provider, type, { identity }, dialect);
     if (read.kind === "read") return [{ ...each, value: read.value, data: dataOf(read.value) }];
+    if (listed) return skip(each, `its tags cannot be read: ${read.reason}`);
     return managed.find(each) === undefined && hasName(each.name, {}, request) ? skip(each, read.reason) : [];
   };
   const seen = distinct((await session.each(undefined, sightings.flat(), withValue)).flat());
@@ -172,6 +174,13 @@ function distinct(objects: readonly FoundObject[]): readonly FoundObject[] {
 function hasName(displayName: string, data: Data, { names = [] }: AdoptRequest): boolean {
   const own = [displayName, ...givenNamesOf(data), ...identifierNames.flatMap((name) => textAt(data, name) ?? [])];
   return names.length === 0 || names.some((pattern) => own.some((name) => matchesName(name, pattern)));
+}
+
+/** Some lists leave out the tags, so an object that shows none is read before a tag can rule it out. */
+function needsTags(object: FoundObject, { request, managed }: FindInput): boolean {
+  const { read, schema, name, data } = object;
+  if (!request.tags?.length || read !== undefined || !canHaveTags(schema) || tagsOf(data).size > 0) return false;
+  return hasName(name, data, request) && managed.find(object) === undefined;
 }
 
 function hasTags(data: Data, { tags = [] }: AdoptRequest): boolean {

@@ -1,8 +1,8 @@
 import { asMap, objectValue, stringValue, type Value } from "@landform/cty";
-import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
 import { formatSource, formatValue } from "@landform/hcl";
 import { type Data, dataOf, identifierNames, partOf, textAt } from "../../plain/data.js";
+import type { AdoptSession } from "../session.js";
 import { type ImportSource, type ReadObject, readObject, type Unread } from "./read-object.js";
 
 /** `to` is the address of an instance. `provider` is needed only for a resource that has that argument. */
@@ -22,31 +22,37 @@ interface Recipe {
 
 const separators = ["/", ",", ":", "_", "|"];
 
-/** A search for the ID of one object ends after this many imports. */
-const mostAttempts = 250;
-
-/** After this many imports in searches without a result, the other objects of the type try only the known recipes. */
-const mostFailures = 1000;
+/**
+ * A search for the ID of one object ends after `attempts` imports. After `failures` imports in searches without a result, the
+ * other objects of the type try only the known recipes. The search is shorter if an identity would do as well.
+ */
+const limits = {
+  needed: { attempts: 250, failures: 1000 },
+  preferred: { attempts: 50, failures: 1 },
+};
 
 /**
- * Finds how the dialect's tool can import an object that is known by its identity. Every release accepts an ID, so that is
+ * Finds how the team's tool can import an object that is known by its identity. Every release accepts an ID, so that is
  * preferred. No schema says what the ID of a type consists of, so IDs are guessed, and one counts only if importing it gives
  * the same identity.
  */
 export class ImportSources {
   readonly #provider: ConfiguredProvider;
-  readonly #dialect: Dialect;
+  readonly #session: AdoptSession;
   /** By type. Searches of one type run in turn, so that each can use what the last one has found. */
   readonly #learned = new Map<string, { recipes: Recipe[]; failures: number; search: Promise<unknown> }>();
 
-  constructor(provider: ConfiguredProvider, dialect: Dialect) {
+  constructor(provider: ConfiguredProvider, session: AdoptSession) {
     this.#provider = provider;
-    this.#dialect = dialect;
+    this.#session = session;
   }
 
   /** The object, read through a `source` that `importBlock` can write. Passing its `value` saves one read. */
   async find(type: string, identity: Value, value?: Value): Promise<ReadObject | Unread> {
-    const byIdentity = () => readObject(this.#provider, type, { identity }, this.#dialect);
+    const { dialect } = this.#session.project;
+    const allowsIdentities = await this.#session.allowsIdentities();
+    const most = allowsIdentities ? limits.preferred : limits.needed;
+    const byIdentity = () => readObject(this.#provider, type, { identity }, dialect);
     const first = value === undefined ? await byIdentity() : undefined;
     if (first !== undefined && first.kind !== "read") return first;
     const parts = this.#partsOf(type, identity, first?.value ?? value);
@@ -55,9 +61,9 @@ export class ImportSources {
       for (const recipe of recipes) {
         const texts = recipe.names.map((name) => textAt(parts, name));
         const id = texts.join(recipe.separator);
-        if (texts.includes(undefined) || tried.has(id) || tried.size >= mostAttempts) continue;
+        if (texts.includes(undefined) || tried.has(id) || tried.size >= most.attempts) continue;
         tried.add(id);
-        const read = await readObject(this.#provider, type, { id }, this.#dialect);
+        const read = await readObject(this.#provider, type, { id }, dialect);
         if (read.kind === "read" && isSameObject(read, identity, parts)) return [read, recipe];
       }
       return undefined;
@@ -69,18 +75,21 @@ export class ImportSources {
     // An object that cannot be read at all has no ID to find.
     const readable = first ?? (await byIdentity());
     if (readable.kind !== "read") return readable;
-    if (hasFeature(this.#dialect, "resourceIdentity"))
-      return isSameObject(readable, identity, parts) ? readable : { kind: "failed", reason: anotherObject };
     const search = learned.search.then(async () => {
       const known = await attempt(learned.recipes);
-      if (known !== undefined || learned.failures >= mostFailures) return known;
+      if (known !== undefined || learned.failures >= most.failures) return known;
       const found = await attempt(this.#recipesFor(type, parts));
       if (found === undefined) learned.failures += tried.size;
       else learned.recipes.push(found[1]);
       return found;
     });
     learned.search = search;
-    return (await search)?.[0] ?? { kind: "failed", reason: `its import ID is not known. Name it as ${type}=ID` };
+    const [byId] = (await search) ?? [];
+    if (byId !== undefined) return byId;
+    if (allowsIdentities)
+      return isSameObject(readable, identity, parts) ? readable : { kind: "failed", reason: anotherObject };
+    const advice = `Name it as ${type}=ID, or require release 1.12 or later, which needs no ID`;
+    return { kind: "failed", reason: `its import ID is not known. ${advice}` };
   }
 
   /** What an ID may consist of. Secrets are left out. */

@@ -17,9 +17,16 @@ interface Parent {
 export class TypeLists {
   readonly #provider: ConfiguredProvider;
   readonly #signal: AbortSignal | undefined;
+  readonly #scope: ReadonlyMap<string, Value>;
   readonly #lists = new Map<string, Promise<WithDiagnostics<readonly ListedObject[]>>>();
 
-  constructor(provider: ConfiguredProvider, signal: AbortSignal | undefined) {
+  /** `scope` has arguments, such as a region, for each list that takes them. */
+  constructor(
+    provider: ConfiguredProvider,
+    signal: AbortSignal | undefined,
+    scope: ReadonlyMap<string, Value> = new Map(),
+  ) {
+    this.#scope = scope;
     this.#provider = provider;
     this.#signal = signal;
   }
@@ -56,7 +63,9 @@ export class TypeLists {
 
   /** One object that cannot be read ends a list of whole objects, so identities are the second choice. */
   async #search(type: string, given: ReadonlyMap<string, Value>): Promise<WithDiagnostics<readonly ListedObject[]>> {
-    const options = { arguments: given, signal: this.#signal };
+    const accepted = this.#provider.schemas.listResourceTypes.get(type)?.block.attributes;
+    const scope = [...this.#scope].filter(([name]) => accepted?.has(name));
+    const options = { arguments: new Map([...scope, ...given]), signal: this.#signal };
     const whole = await listObjects(this.#provider, type, { ...options, includeObjects: true });
     return hasErrors(whole.diagnostics) ? listObjects(this.#provider, type, options) : whole;
   }

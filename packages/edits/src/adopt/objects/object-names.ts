@@ -1,4 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
+import type { BlockSchema } from "@landform/schema";
 import { type Data, textAt } from "../../plain/data.js";
 
 /** The object and its only `metadata` block, where Kubernetes and others keep names and labels. */
@@ -11,6 +12,11 @@ function levelsOf(data: Data): readonly Data[] {
 export function tagsOf(data: Data): ReadonlyMap<string, string> {
   const maps = levelsOf(data).flatMap(({ tags_all, labels, tags }) => [tags_all, labels, tags].filter(isRecord));
   return new Map(maps.flatMap((map) => Object.entries(map).map(([key, text]) => [key, String(text)] as const)));
+}
+
+export function canHaveTags({ attributes, blockTypes }: BlockSchema): boolean {
+  const metadata = blockTypes.get("metadata")?.block;
+  return attributes.has("tags") || attributes.has("labels") || (metadata !== undefined && canHaveTags(metadata));
 }
 
 /** What its maker has called an object, the most telling name first. */

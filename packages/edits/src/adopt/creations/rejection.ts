@@ -1,0 +1,40 @@
+import { withoutMarksDeep } from "@landform/cty";
+import type { ResourceInstanceChange } from "@landform/plan";
+import { dataOf, stringsIn } from "../../plain/data.js";
+import { objectionTo, replacingMembers } from "../code/verdict.js";
+import type { Pair } from "./creation.js";
+
+/** Why a plan has spoken against a pair. */
+export interface Rejection {
+  readonly reason: string;
+  /** The object differs in a value that cannot be changed, so the block means another one. */
+  readonly isAnotherObject: boolean;
+  /** The members that would replace the object only because the block's value is not known yet. */
+  readonly unknown: readonly string[];
+  /** The strings that the object has in those members. */
+  readonly needs: readonly string[];
+}
+
+export function rejectionOf({ creation }: Pair, planned: ResourceInstanceChange | undefined): Rejection | undefined {
+  const reason = objectionTo(planned);
+  if (planned === undefined || reason === undefined) return undefined;
+  const existing = dataOf(withoutMarksDeep(planned.change.before).value);
+  const causes = replacingMembers(planned);
+  const unknown = causes.filter((name) => creation.leaves.unknown.some((path) => path.startsWith(`${name}\0`)));
+  // An import leaves empty what the provider cannot read.
+  const wasRead = (name: string): boolean => (existing[name] ?? "") !== "";
+  const isAnotherObject = causes.some((name) => !unknown.includes(name) && wasRead(name));
+  return { reason, isAnotherObject, unknown, needs: stringsIn(unknown.map((name) => existing[name])) };
+}
+
+/** A rejection that says nothing about the object itself. */
+export function rejectionFor(reason: string): Rejection {
+  return { reason, isAnotherObject: false, unknown: [], needs: [] };
+}
+
+/** Why a creation is neither paired nor new. */
+export function doubtAfter({ reason, unknown }: Rejection): string {
+  return unknown.length > 0
+    ? `the value of ${unknown.join(" and ")} is not known until apply`
+    : `a similar object cannot be imported (${reason})`;
+}

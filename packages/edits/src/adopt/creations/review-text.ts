@@ -1,0 +1,39 @@
+import { escapeLine, formatCount } from "@landform/diagnostics";
+import type { Match, OpenCreations } from "../adoption.js";
+import { importBlock } from "../objects/import-block.js";
+
+/** The file in which a person decides the matches, and adds the IDs of what was not looked up. */
+export function reviewText({ matches, unchecked }: OpenCreations): string {
+  const heading = [
+    "# Check that each block names the right object. Blocks in comments are left to you.",
+    '# No tool reads this file until you remove ".review" from its name.',
+  ];
+  const offers = matches.flatMap((match) => offerLines(match, ({ block }) => linesOf(block)));
+  const blanks = unchecked.map(({ address, reason }) =>
+    [`Not looked up, because ${escapeLine(reason)}`, ...linesOf(importBlock(address, { id: "" }))].map(commented),
+  );
+  return [heading, ...offers, ...blanks].map((lines) => `${lines.join("\n")}\n`).join("\n");
+}
+
+/** For each object of a match, a comment and the lines that import it. Those are comments too if the choice is open. */
+export function offerLines(
+  { objects, count, ambiguous, weak }: Match,
+  importing: (object: Match["objects"][number]) => readonly string[],
+): readonly (readonly string[])[] {
+  const several = `one of ${formatCount(count)} ${weak ? "weak matches" : "matches"}`;
+  const doubt = count > 1 ? several : weak ? "a weak match" : "matches several blocks";
+  return objects.map((object) => {
+    const { name, changes = [] } = object;
+    const remarks = [ambiguous ? doubt : [], changes.length > 0 ? `would change ${changes.join(", ")}` : []].flat();
+    const lines = importing(object);
+    return [commented(escapeLine([name, ...remarks].join("; "))), ...(ambiguous ? lines.map(commented) : lines)];
+  });
+}
+
+function linesOf(block: string): readonly string[] {
+  return block.trimEnd().split("\n");
+}
+
+function commented(line: string): string {
+  return `# ${line}`;
+}
