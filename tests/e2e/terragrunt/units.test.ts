@@ -50,7 +50,7 @@ describe("Terragrunt units", () => {
   it("adopts an object into a unit with a source, with the inputs and variable files of its plan", async () => {
     const { run, read } = units({
       ".git/HEAD": "",
-      "module/main.tf": 'variable "name" {}\nvariable "size" {}\noutput "o" { value = "${var.name}-${var.size}" }',
+      "module/main.tf": 'variable "name" {}\nvariable "size" {}\nresource "terraform_data" "own" { input = var.name }',
       "db/terragrunt.hcl": "",
       "db/main.tf": 'output "name" { value = "shop" }',
       "app/own.tfvars": "size = 2",
@@ -67,7 +67,7 @@ describe("Terragrunt units", () => {
     await run("-chdir=db apply -auto-approve");
     expect(await run("-chdir=app adopt -input=false -write terraform_data=one")).toContain("Wrote adopted.tf and");
     expect(read("app/adopted_imports.tf")).toContain('id = "one"');
-    expect(await run("-chdir=app apply -auto-approve")).toContain("1 imported, 0 added");
+    expect(await run("-chdir=app apply -auto-approve")).toContain("1 imported, 1 added");
     expect(await run("-chdir=app adopt")).toContain("The plan creates nothing.");
   });
 
