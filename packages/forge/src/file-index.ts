@@ -1,6 +1,6 @@
 import path from "node:path";
 import { isConfigurationFile, moduleSourcesIn } from "@landform/analysis";
-import { isProgramFile, parseFile } from "@landform/config";
+import { isProgramFile, landformFileName, parseFile } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
 import { pinFiles } from "@landform/project";
 
@@ -38,6 +38,8 @@ export class FileIndex {
   readonly #open = new Set<string>();
   /** Directories whose configuration files cannot all be read here. */
   readonly #opaque = new Set<string>();
+  /** The settings files that may have `review` blocks. */
+  readonly #reviewFiles = new Map<string, string>();
 
   addLink(name: string, target?: string): void {
     this.#links.set(name, target);
@@ -49,6 +51,7 @@ export class FileIndex {
     const directory = path.posix.dirname(name);
     // A file with zeros is binary, or UTF-16.
     const text = content.length > mostParsedBytes || content.includes(0) ? undefined : content.toString();
+    if (isSettingsFile(name) && text !== undefined && mayHaveRules(text)) this.#reviewFiles.set(name, text);
     if (!isConfigurationFile(name)) {
       this.#note(name, !name.endsWith(".md") && (name.endsWith("package.json") || wayOut.test(text ?? "")));
       return;
@@ -73,6 +76,11 @@ export class FileIndex {
       downloads ||= calls.downloads;
     }
     return { modules: [...modules], isComplete, mayLeave, downloads };
+  }
+
+  /** The texts of the files whose `review` blocks hold for a root. */
+  reviewFilesOf(root: string): readonly string[] {
+    return settingsFilesOf(root).flatMap((name) => this.#reviewFiles.get(name) ?? []);
   }
 
   /** Tells whether a configuration file is one of those of `modules`, directly or through links. */
@@ -135,6 +143,19 @@ export class FileIndex {
 /** The files that can pin the release of the root in `directory`. */
 export function pinsOf(directory: string): readonly string[] {
   return upFrom(directory).flatMap((above) => pinFiles.map((name) => path.posix.join(above, name)));
+}
+
+/** The places of `landform.hcl` in and above `directory`, the nearest first. */
+export function settingsFilesOf(directory: string): readonly string[] {
+  return upFrom(directory).map((above) => path.posix.join(above, landformFileName));
+}
+
+export function isSettingsFile(name: string): boolean {
+  return path.posix.basename(name) === landformFileName;
+}
+
+export function mayHaveRules(settings: string): boolean {
+  return settings.includes("review");
 }
 
 /** A relative path and the directories above it, up to `.`. */

@@ -51,6 +51,12 @@ export { lockRootModules } from "./run/lock-modules.js";
 export { openOwnPlans } from "./run/open-own-plans.js";
 export { type OwnPlanFiles, planFileOf } from "./run/own-plan-files.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
+export {
+  type OtherWorkspaces,
+  type PlannedWorkspace,
+  planWorkspace,
+  type WorkspaceAbove,
+} from "./run/plan-workspace.js";
 export { missingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { OwnPlanSaver } from "./run/save-own-plans.js";

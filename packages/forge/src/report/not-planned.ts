@@ -1,4 +1,5 @@
 import { markdownCode as code } from "@landform/plan-view/review";
+import { link } from "./link.js";
 
 const mostNamed = 10;
 
@@ -10,4 +11,9 @@ export function notPlanned(reason: string, names: readonly string[]): readonly s
 
 export function firstNames(names: readonly string[]): string {
   return `${names.slice(0, mostNamed).map(code).join(", ")}${names.length > mostNamed ? " and more" : ""}`;
+}
+
+export function linkedNames(named: readonly { readonly name: string; readonly url: string }[]): string {
+  const links = named.slice(0, mostNamed).map(({ name, url }) => link(code(name), url));
+  return `${links.join(", ")}${named.length > mostNamed ? ` and ${named.length - mostNamed} more` : ""}`;
 }

@@ -1,12 +1,11 @@
 import path from "node:path";
-import { matchesPattern, parseAbsResourceInstance } from "@landform/addrs";
 import { decodeLandformFile, type LandformFile, landformFileName } from "@landform/config";
 import { groupBy } from "@landform/diagnostics";
 import { upFrom } from "../file-index.js";
-import { pathTo } from "./attribute-values.js";
 import type { BranchHistory } from "./branch-history.js";
 import type { Checkout } from "./checkout.js";
-import { blockOf, type Difference, pathsAbove } from "./compare-changes.js";
+import { blockOf, type Difference } from "./compare-changes.js";
+import { ignoredBy } from "./ignored-attributes.js";
 
 /**
  * The test for the attributes that the `review` blocks in and above `directory` leave out of the comparison. With `history`,
@@ -16,17 +15,7 @@ export async function ignoredAttributes(checkout: Checkout, directory: string, h
   const merge = history?.commits.slice(0, await history.lengthAt(0)) ?? [];
   const isOnlyRules = merge.every(({ files }) => files.every((file) => path.basename(file) === landformFileName));
   const commit = history?.idAt(isOnlyRules ? 0 : merge.length) ?? checkout.head;
-  const rules = (await settingsFor(checkout, directory, commit)).flatMap(({ reviewRules }) => reviewRules);
-  return (address: string, attribute: string): boolean => {
-    const instance = parseAbsResourceInstance(address);
-    const paths = pathsAbove(attribute);
-    return rules.some(
-      ({ pattern, ignored }) =>
-        instance !== undefined &&
-        matchesPattern(pattern, instance) &&
-        ignored.some((steps) => paths.includes(steps.reduce<string>(pathTo, ""))),
-    );
-  };
+  return ignoredBy(await settingsFor(checkout, directory, commit));
 }
 
 /** False if, in one of the `commits`, the nearest `self_approval` in or above one of the `directories` is. */

@@ -1,10 +1,13 @@
 import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
 import { invariant } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import { createSecretMasker } from "@landform/plan";
 import { loadReviewViews } from "@landform/project";
 import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
+import { mayHaveRules, settingsFilesOf } from "../file-index.js";
 import { type PlannedRoot, shownRoot } from "../review/compare-changes.js";
 import { plannedChanges } from "../review/planned-changes.js";
 import { isFinding, isOfPolicy, type StoredChanges, type StoredReview, withoutDetails } from "./stored-plan.js";
@@ -16,16 +19,23 @@ export async function storePlan(
   plan: LandformPlan,
   secrets: readonly string[],
   redacted: string,
+  ownNotes: readonly string[] = [],
 ): Promise<StoredReview> {
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
   const { reviewedPlan } = await loadReviewViews();
-  const options = { view: "markdown", secrets, findings: plan.warnings.filter(isFinding) } as const;
+  const options = { view: "markdown", secrets, notes: ownNotes, findings: plan.warnings.filter(isFinding) } as const;
   const { notes, findings, details } = await reviewedPlan(content, options);
   invariant(details !== undefined, "the review of a plan has its details");
-  const { resource_changes = [], resource_drift, output_changes = {}, action_invocations } = details.document;
+  const {
+    resource_changes = [],
+    resource_drift,
+    output_changes = {},
+    action_invocations,
+    deferred_changes,
+  } = details.document;
   const { plan_format_version, provider_schemas } = JSON.parse(redacted);
-  const changes = { resource_changes, resource_drift, output_changes, action_invocations };
+  const changes = { resource_changes, resource_drift, output_changes, action_invocations, deferred_changes };
   return {
     version: 1,
     findings: shown(findings, (text) => text),
@@ -47,13 +57,20 @@ export async function comparablePlan(plan: LandformPlan, secrets: readonly strin
     createHash("sha256").update(JSON.stringify(parts)).digest("base64");
   return {
     name: "",
-    isUnfinished: false,
+    isUnfinished: content.plan.deferred.length > 0,
     changes: (await plannedChanges(content, { texts: secrets, digest })).changes,
   };
 }
 
-export async function storeChanges(plan: LandformPlan, secrets: readonly string[]): Promise<StoredChanges> {
-  return { version: 3, root: shownRoot(await comparablePlan(plan, secrets)) };
+/** `directory` is the configuration's place below `top`, whose `review` blocks are stored with the changes. */
+export async function storeChanges(
+  plan: LandformPlan,
+  secrets: readonly string[],
+  { top, directory }: { readonly top: string; readonly directory: string },
+): Promise<StoredChanges> {
+  const texts = settingsFilesOf(directory).map((file) => readFile(path.join(top, file), "utf8").catch(() => ""));
+  const reviewFiles = (await Promise.all(texts)).filter(mayHaveRules);
+  return { version: 3, root: shownRoot(await comparablePlan(plan, secrets)), reviewFiles };
 }
 
 /** An error can quote anything, so only a policy's keeps its detail. A denied plan keeps its changes too. */

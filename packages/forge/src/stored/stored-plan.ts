@@ -24,7 +24,13 @@ export interface StoredReview {
 /** What the plans of a pull request and its merge are compared by. The digests of its secrets have no key. */
 export type StoredChanges =
   /** `isOutdated`: files have changed since then, and no pull request has shown a plan for that. */
-  | { readonly version: 3; readonly root: ShownRoot; readonly isOutdated?: boolean | undefined }
+  | {
+      readonly version: 3;
+      readonly root: ShownRoot;
+      readonly isOutdated?: boolean | undefined;
+      /** The texts of the files with its `review` blocks. */
+      readonly reviewFiles?: readonly string[] | undefined;
+    }
   /** Earlier versions have only digests, which cannot be compared with a new plan. */
   | { readonly version: 1 | 2 };
 
@@ -35,6 +41,7 @@ export function parseStoredChanges(text: string): StoredChanges | undefined {
     version: shape.oneOf(3),
     root: isRoot,
     isOutdated: shape.oneOf(true, false, undefined),
+    reviewFiles: shape.optional(shape.list(shape.text)),
   });
   return parseShape(text, shape.either(current, shape.object({ version: shape.oneOf(1, 2) })));
 }

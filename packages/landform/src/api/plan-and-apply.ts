@@ -47,6 +47,7 @@ import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
 import { maskedResultLines } from "./json-lines.js";
 import type { ApplySettings, EvaluateOptions, PlanSettings, PolicyOptions } from "./options.js";
+import { otherWorkspaces } from "./other-workspaces.js";
 import { LandformPlan, type PlanContent, type PlanSummary } from "./plan.js";
 import type { Runner } from "./runner.js";
 import { parsed } from "./state.js";
@@ -146,8 +147,8 @@ function runFromStart(runner: Runner, call: Call, goal: PlanRequest["goal"], opt
       if (call.jsonLog)
         for (const line of planLines(hideConcealed(planned.plan), planned.project.dialect)) call.jsonLog.line(line);
     };
-    const result = await run(runner, call, { ...loaded, goal }, options, { acceptsState, showPlan });
-    return result.plan && { project: loaded.project, plan: result.plan, result };
+    const { result, project } = await run(runner, call, { ...loaded, goal }, options, { acceptsState, showPlan });
+    return result.plan && { project, plan: result.plan, result };
   });
 }
 
@@ -158,7 +159,7 @@ async function run(
   start: Pick<PlanRequest, "goal" | "project" | "variables" | "earlierPlan">,
   options: PlanSettings & ApplySettings,
   hooks: Pick<RunHooks, "acceptsState" | "showPlan"> = {},
-): Promise<RunResult> {
+): Promise<{ readonly result: RunResult; readonly project: Project }> {
   const policies = await loadPolicies(runner, call, options);
   const guard = (reviewer: PlanReviewer): PlanReviewer => guardReviewer(runner, call, reviewer);
   const request: PlanRequest = {
@@ -177,15 +178,19 @@ async function run(
       );
     }),
   };
-  const result = await runPlan(request, {
+  const allHooks: RunHooks = {
     ...hooks,
     report: (diagnostics) => call.recordMasked(diagnostics),
     onUnsavedState: (stateJson) => call.keepUnsaved(stateJson),
     watch: (_, work) => work(progressListener(call, start.project)),
     reviewers: ownReviewers(runner, call, options).map(guard),
-  });
+  };
+  const others = otherWorkspaces.get(options);
+  const ended = others
+    ? await (await import("@landform/stacks")).planWorkspace(request, allHooks, others)
+    : { result: await runPlan(request, allHooks), project: start.project };
   call.check([]);
-  return result;
+  return ended;
 }
 
 async function contentFor({ project, plan }: PlanToReview): Promise<PlanContent> {
@@ -216,7 +221,8 @@ export async function applyEarlierPlan(
   call.check(projectMismatches(plan, { ...project, workspace: runner.workspace }));
   call.check(undeclaredVariables(project, options));
   const variables = await inputsFor(runner, call, content, options);
-  return outcomeOf(call, await run(runner, call, { goal: "apply", project, variables, earlierPlan: plan }, options));
+  const { result } = await run(runner, call, { goal: "apply", project, variables, earlierPlan: plan }, options);
+  return outcomeOf(call, result);
 }
 
 async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanContent, options: EvaluateOptions) {

@@ -2,6 +2,7 @@ import { dynamic, isTypeJsonError, typeFromJson } from "@landform/cty";
 import {
   type ActionWord,
   type ChangeDocument,
+  type DeferredChangeDocument,
   type InvocationDocument,
   isJsonObject,
   type Json,
@@ -35,6 +36,9 @@ export function decodeRedactedPlan(text: string): RedactedPlan | undefined {
     planned_values: { root_module: {} },
     resource_changes: changes,
     resource_drift: itemsIn(json.resource_drift).map(decodeResourceChange),
+    ...(json.deferred_changes !== undefined && {
+      deferred_changes: itemsIn(json.deferred_changes).map(decodeDeferred),
+    }),
     output_changes: Object.fromEntries(membersOf(json.output_changes, decodeChange)),
     action_invocations: itemsIn(json.action_invocations).map(objectIn).map(decodeInvocation),
     relevant_attributes: itemsIn(json.relevant_attributes)
@@ -53,6 +57,11 @@ export function decodeRedactedPlan(text: string): RedactedPlan | undefined {
       schemaIn(provider_name, mode === "data" ? "data_source_schemas" : "resource_schemas", type),
     actionSchemaOf: ({ provider_name, type }) => schemaIn(provider_name, "action_schemas", type),
   };
+}
+
+function decodeDeferred(item: Json): DeferredChangeDocument {
+  const json = objectIn(item);
+  return { reason: textIn(json.reason), resource_change: decodeResourceChange(objectIn(json.resource_change)) };
 }
 
 function decodeResourceChange(item: Json): ResourceChangeDocument {

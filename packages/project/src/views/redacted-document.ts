@@ -61,6 +61,7 @@ function usedSchemas(plan: Plan, shown: PlanDocument, catalog: SchemaCatalog, di
   const documents = [
     ...(shown.resource_changes ?? []),
     ...(shown.resource_drift ?? []),
+    ...(shown.deferred_changes ?? []).map((each) => each.resource_change),
     ...(shown.action_invocations ?? []),
   ];
   const types = [...new Set(documents.map(({ type }) => type))];
@@ -70,7 +71,7 @@ function usedSchemas(plan: Plan, shown: PlanDocument, catalog: SchemaCatalog, di
         [all.get(type)].filter((schema) => schema !== undefined).map((schema) => [type, schema] as const),
       ),
     );
-  const changes = [...plan.changes, ...plan.drift, ...plan.invocations];
+  const changes = [...plan.changes, ...plan.drift, ...plan.deferred.map(({ change }) => change), ...plan.invocations];
   const providers = new Map(changes.map(({ provider: { provider } }) => [formatProvider(provider), provider]));
   const entries = [...providers.values()].flatMap((provider) => {
     const all = catalog.get(provider);

@@ -3,6 +3,7 @@ import { auditRoutes } from "./audit-routes.js";
 import { configurationRoutes, uploadRoute } from "./configuration-routes.js";
 import { forgeRoutes } from "./forge-routes.js";
 import { gitRelayRoutes } from "./git-relay-routes.js";
+import { groupRoutes } from "./group-routes.js";
 import { installationRoutes } from "./installation-routes.js";
 import { emptyListRoutes } from "./missing-features.js";
 import { moduleRoutes, moduleUploadRoute } from "./module-routes.js";
@@ -40,6 +41,7 @@ export const apiRoutes: readonly Route[] = [
   ...configurationRoutes,
   ...runRoutes,
   ...runEventRoutes,
+  ...groupRoutes,
   ...emptyListRoutes,
   ...runTriggerRoutes,
   ...teamRoutes,

@@ -28,6 +28,8 @@ const shape = {
     "save-plan": flag,
     // Not in HCP Terraform. Naming the applied configuration would lose the `-var` values of its run.
     "prefer-applied": flag,
+    // Not in HCP Terraform either.
+    "include-readers": flag,
     "allow-empty-apply": flag,
     "allow-config-generation": only(false),
     "terraform-version": z.string().max(100).optional(),

@@ -8,6 +8,7 @@ import { isPossible, mayDecide } from "../runs/decisions.js";
 import { isStartedByCommit, phaseStatus } from "../runs/status.js";
 import { may } from "../security/access.js";
 import { listEvents, type RunEvent } from "../store/run-events.js";
+import { groupIdsOfRuns } from "../store/run-groups.js";
 import type { Run } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -23,11 +24,19 @@ export async function runResources(
   workspace: Workspace,
 ): Promise<readonly Resource[]> {
   const all = await listEvents(database, ...runs.map(({ id }) => id));
+  const groupIds = await groupIdsOfRuns(
+    database,
+    runs.map(({ id }) => id),
+  );
   return runs.map((run) => {
     const events = all.filter(({ runId }) => runId === run.id);
     const attributes = { ...attributesOf(run, events), ...possibilitiesOf(run, workspace, token) };
     const onRequest = { "run-events": async () => events.map(eventResource) };
-    return { type: "runs", id: run.id, attributes, relationships: relationshipsOf(run, events), onRequest };
+    const relationships = {
+      ...relationshipsOf(run, events),
+      "run-group": link("run-groups", groupIds.get(run.id) ?? null),
+    };
+    return { type: "runs", id: run.id, attributes, relationships, onRequest };
   });
 }
 

@@ -7,6 +7,7 @@ import { limits } from "../limits.js";
 import { createRun } from "../runs/create-run.js";
 import { decide, decisions, forceExecute } from "../runs/decisions.js";
 import { startDriftCheck } from "../runs/drift.js";
+import { startWithReaders } from "../runs/group/start-with-readers.js";
 import { fixDrift, retryRun } from "../runs/repeat-run.js";
 import { hasPhaseEnded, isExecuting } from "../runs/status.js";
 import { readArtifact } from "../store/run-artifacts.js";
@@ -28,7 +29,11 @@ const filters = "filter[status]&filter[source]&filter[operation]&search[user]&se
 export const runRoutes: readonly Route[] = [
   route("POST /runs", "plan", inRequestedWorkspace, async (request) => {
     const runRequest = await runRequestOf(request);
-    const run = await request.database.transaction((transaction) => createRun(transaction, runRequest));
+    const run = await request.database.transaction((transaction) =>
+      request.given["include-readers"]
+        ? startWithReaders(transaction, { ...runRequest, token: request.token })
+        : createRun(transaction, runRequest),
+    );
     const resource = await runResource(request, run, request.workspace);
     // Their values may be secret, so only their author sees them again.
     const variables = request.given.variables.length > 0 ? request.given.variables : undefined;

@@ -30,6 +30,7 @@ export const migration7: string = `
     group_id text NOT NULL REFERENCES run_groups ON DELETE CASCADE,
     workspace_id text NOT NULL REFERENCES workspaces ON DELETE CASCADE,
     is_required boolean NOT NULL,
+    has_own_changes boolean NOT NULL DEFAULT false,
     waits_for text[] NOT NULL,
     files_id text,
     files_refusal text,
@@ -49,6 +50,7 @@ export const migration7: string = `
   CREATE INDEX ON group_members (preview_id);
 
   ALTER TABLE runs ADD changed_outputs text[] NOT NULL DEFAULT '{}';
+  CREATE INDEX ON runs (workspace_id, position) WHERE has_started_apply AND changed_outputs <> '{}';
   ALTER TABLE pull_plans ADD review_files text[] NOT NULL DEFAULT '{}';
   ALTER TABLE workspaces ADD code_reads text[] NOT NULL DEFAULT '{}';
   CREATE INDEX ON workspaces USING gin (code_reads) WITH (fastupdate = off);

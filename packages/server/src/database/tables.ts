@@ -48,6 +48,7 @@ export interface Tables {
     groupId: string;
     workspaceId: string;
     isRequired: boolean;
+    hasOwnChanges: Generated<boolean>;
     waitsFor: readonly string[];
     filesId: string | null;
     filesRefusal: string | null;

@@ -10,11 +10,13 @@ export interface Workflows {
   readonly run: [runId: string];
   /** One process that plans or applies. */
   readonly job: [runId: string, runWorkflowId: string];
+  /** Starts the runs of a group in their order. */
+  readonly group: [groupId: string];
   readonly webhook: [webhookId: string, payload: string];
 }
 
 /** `runs` admits one workflow for each partition, and `jobs` as many as the workers have room for. */
-export const queueOf = { run: "runs", job: "jobs", webhook: "chores" } as const;
+export const queueOf = { run: "runs", job: "jobs", group: "groups", webhook: "chores" } as const;
 
 /** Each pool has a queue of jobs that only its workers read. */
 export function jobQueue(poolId: string | null = null): string {

@@ -20,7 +20,7 @@ export interface Progress extends MemberRuns {
   /** It has succeeded, or needs no plan. */
   readonly isDone: boolean;
   readonly hasFailed: boolean;
-  /** The name of a member above it, at any distance, that has failed. */
+  /** The name of a member that it reads, and that has failed or comes after one that has. */
   readonly blocker: string | undefined;
   /** All members above it, at any distance, are done. */
   readonly isClear: boolean;
@@ -65,7 +65,7 @@ function derive(kind: GroupKind, own: MemberRuns, above: readonly Progress[]): P
     hasBegun: main !== undefined && !isPaused(member, main),
     isDone,
     hasFailed: !isDone && (member.outcome !== null || Boolean(main?.endedAt)),
-    blocker: above.map((each) => each.blocker ?? (each.hasFailed ? each.name : undefined)).find(Boolean),
+    blocker: above.find((each) => each.hasFailed || each.blocker !== undefined)?.name,
     isClear: above.every((each) => each.isDone && each.isClear),
     basis,
     hasCurrentPreview,

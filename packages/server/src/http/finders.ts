@@ -1,3 +1,4 @@
+import { describeGroup } from "../groups/describe-group.js";
 import { withPrefix } from "../ids.js";
 import { may } from "../security/access.js";
 import { findConfiguration } from "../store/configurations.js";
@@ -46,6 +47,14 @@ export async function inWorkspace(request: AuthenticatedRequest): Promise<InWork
 export async function inRun(request: AuthenticatedRequest, id = param(request, "run")) {
   const run = await findRun(request.database, withPrefix("run", id));
   return run && withWorkspace(request, run.workspaceId, { run });
+}
+
+/** The view has only the workspaces that the token may read. The scope is one of them, if possible one in which it may plan. */
+export async function inGroup(request: AuthenticatedRequest) {
+  const view = await describeGroup(request.database, param(request, "group"), request.token);
+  const workspaces = view?.members.map(({ workspace }) => workspace) ?? [];
+  const workspace = workspaces.find((each) => may(request.token, "plan", { workspace: each })) ?? workspaces[0];
+  return view && workspace && { view, workspace };
 }
 
 export async function inConfiguration(request: AuthenticatedRequest, id = param(request, "configuration")) {

@@ -1,5 +1,13 @@
+import path from "node:path";
 import { maskPlanJson, withReplacedSecrets } from "@landform/plan";
-import { type ApplySettings, type LandformPlan, type LandformProject, type OpenOptions, open } from "landform";
+import {
+  type ApplySettings,
+  type LandformPlan,
+  type LandformProject,
+  type OpenOptions,
+  open,
+  type PlanSettings,
+} from "landform";
 import { contentOf } from "landform/internal";
 import { withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
@@ -14,7 +22,8 @@ import {
 import { debugLogs } from "./debug-logs.js";
 import { withGitAccess } from "./git-access.js";
 import { namesTool, packWork, prepareDirectory } from "./job-directory.js";
-import type { ArtifactName, Outcome, RunOptions, StoredReach, Task } from "./protocol.js";
+import { type LinkedPlan, linkedPlan } from "./linked-plan.js";
+import type { ArtifactName, Outcome, RunOptions, StoredOutputs, StoredReach, Task } from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -68,9 +77,12 @@ async function execute(
 ): Promise<Outcome> {
   const { task, channel, signal } = job;
   if (task.action === "plan") {
-    const plan = await createPlan(job, task.options);
-    const unknown = openOperations(plan.warnings);
-    return keepPlan(job, plan, unknown.length > 0 ? unknownOutcomes(unknown, plan.json()) : undefined);
+    const linked = task.keepsReview
+      ? await linkedPlan(task, channel, planSettings(job, task.options), (settings) => job.project.plan(settings))
+      : { plan: await createPlan(job, task.options) };
+    if (linked === undefined) return { kind: "paused" };
+    const unknown = openOperations(linked.plan.warnings);
+    return keepPlan(job, linked, unknown.length > 0 ? unknownOutcomes(unknown, linked.plan.json()) : undefined);
   }
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
@@ -98,7 +110,11 @@ async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> 
   return (await open({ ...options, init: false })).state.recover();
 }
 
-function createPlan({ project, signal, task }: Job, options: RunOptions): Promise<LandformPlan> {
+function createPlan(job: Job, options: RunOptions): Promise<LandformPlan> {
+  return job.project.plan(planSettings(job, options));
+}
+
+function planSettings({ signal, task }: Job, options: RunOptions): PlanSettings {
   const { dialect: _dialect, isDialectFallback: _fallback, release: _release, ...rest } = options;
   const {
     allowsEmptyApply: _empty,
@@ -109,7 +125,7 @@ function createPlan({ project, signal, task }: Job, options: RunOptions): Promis
     ...planning
   } = rest;
   const { parallelism, limits } = task.cliArguments;
-  return project.plan({ ...planning, signal, parallelism, limits, targets: targets.length > 0 ? targets : undefined });
+  return { ...planning, signal, parallelism, limits, targets: targets.length > 0 ? targets : undefined };
 }
 
 /** Plan what is left, and apply it if the approval covers it and no outcome is unknown. */
@@ -136,7 +152,7 @@ async function continueApply(
   const holdReason =
     unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ??
     unapprovedChanges(await compared(approvedPlan), await compared(plan));
-  if (holdReason !== undefined) return keepPlan(job, plan, holdReason);
+  if (holdReason !== undefined) return keepPlan(job, { plan }, holdReason);
   job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
   await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
     job.project.apply(plan, { signal: job.signal, onEvent, ...applyOptions(job.task) }),
@@ -146,7 +162,7 @@ async function continueApply(
 
 async function keepPlan(
   { root, task, channel }: Job,
-  plan: LandformPlan,
+  { plan, planned, notes }: LinkedPlan,
   holdReason: string | undefined,
 ): Promise<Outcome> {
   const { secrets } = task;
@@ -162,18 +178,25 @@ async function keepPlan(
   await keep("redacted-json", redacted);
   if (task.keepsReview) {
     const { storeChanges, storePlan } = await import("@landform/forge/review");
-    await keep("review", JSON.stringify(await storePlan(plan, secrets, redacted)));
+    await keep("review", JSON.stringify(await storePlan(plan, secrets, redacted, notes)));
+    const place = {
+      top: path.join(root, "work", "configuration"),
+      directory: path.posix.join(".", task.workingDirectory),
+    };
     // The plan of what an interrupted apply has left always waits for a person.
-    if (task.action === "plan") await keep("changes", JSON.stringify(await storeChanges(plan, secrets)));
+    if (task.action === "plan") await keep("changes", JSON.stringify(await storeChanges(plan, secrets, place)));
   }
+  if (planned) await keep("outputs", JSON.stringify({ version: 1, ...planned } satisfies StoredOutputs));
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());
     await keep("directory", await packWork(root));
   }
   const changed = plan.changes.filter(({ action }) => action !== "read").slice(0, mostAddresses);
-  const { hasChanges, summary } = plan;
+  const { summary } = plan;
+  const hasChanges = plan.hasChanges || planned?.isUnfinished === true;
+  const changedOutputs = planned?.changedOutputs.slice(0, mostAddresses) ?? [];
   const failed = (content?.plan.checkResults ?? []).filter(({ status }) => status === "fail" || status === "error");
   const changedAddresses = changed.map(({ address }) => address);
   const failedChecks = failed.slice(0, mostAddresses).map(({ configAddress }) => configAddress);
-  return { kind: "planned", hasChanges, summary, changedAddresses, failedChecks, holdReason };
+  return { kind: "planned", hasChanges, summary, changedAddresses, changedOutputs, failedChecks, holdReason };
 }

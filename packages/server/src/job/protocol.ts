@@ -1,4 +1,5 @@
 import type { PlanningOptions, PlanSummary } from "landform";
+import type { PlannedWorkspace, WorkspaceAbove } from "landform/internal";
 import type { DialectName } from "../dialect-names.js";
 import type { CliArguments } from "../environment/cli-arguments.js";
 import type { IdentityRequest } from "../environment/identity-variables.js";
@@ -52,8 +53,11 @@ export interface Task {
   readonly isUnlocked: boolean;
   /** The plan may be applied later, so it is kept with the working directory. */
   readonly keepsPlan: boolean;
-  /** The files come from a commit, so a pull request may need the result. */
+  /** The files come from a commit, or the run is in a group. So a pull request or another workspace may need the result. */
   readonly keepsReview: boolean;
+  /** With `organization`, it says which data sources read a workspace of this server. */
+  readonly host: string;
+  readonly organization: string;
   readonly workspace: string;
   readonly workingDirectory: string;
   readonly options: RunOptions;
@@ -96,6 +100,7 @@ export const artifactNames = [
   "review",
   "changes",
   "reach",
+  "outputs",
 ] as const;
 export type ArtifactName = (typeof artifactNames)[number];
 
@@ -106,12 +111,24 @@ export interface StoredReach {
   readonly downloadsMayLeave: boolean;
 }
 
+/** The artifact `outputs`: what a plan means for the workspaces that read this one. */
+export interface StoredOutputs extends PlannedWorkspace {
+  readonly version: 1;
+}
+
+/** The reply to `readOutputs`. */
+export type OutputsReply =
+  | { readonly kind: "ready"; readonly above: readonly WorkspaceAbove[] }
+  /** These workspaces of the run's group come first, so the job must end. */
+  | { readonly kind: "early"; readonly awaited: readonly string[] };
+
 export type Outcome =
   | {
       readonly kind: "planned";
       readonly hasChanges: boolean;
       readonly summary: PlanSummary;
       readonly changedAddresses: readonly string[];
+      readonly changedOutputs: readonly string[];
       /** The addresses of `check` blocks and conditions. */
       readonly failedChecks: readonly string[];
       /** Why the plan must not be applied without a new approval. */
@@ -119,8 +136,8 @@ export type Outcome =
       /** The run's files or variables name a tool. It is set only with `isToolOpen`. */
       readonly namesTool?: boolean | undefined;
     }
-  /** `stopped`: at the worker's request, with the state saved. */
-  | { readonly kind: "applied" | "failed" | "stopped" };
+  /** `stopped`: at the worker's request, with the state saved. `paused`: after the reply `early`. */
+  | { readonly kind: "applied" | "failed" | "stopped" | "paused" };
 
 export const objectActions = [
   "create",
@@ -151,6 +168,7 @@ export interface ObjectProgress {
 export type JobRequest =
   | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
   | { readonly kind: "readMarks" }
+  | { readonly kind: "readOutputs"; readonly names: readonly string[] }
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
   | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
   /** The body is a list of `ObjectProgress` as JSON: all objects of the apply, and then those that have changed. */

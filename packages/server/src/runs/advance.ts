@@ -1,5 +1,6 @@
 import type { Transaction } from "../database/database.js";
 import { allowsWorkspace, findPool } from "../store/pools.js";
+import { memberOfRun } from "../store/run-groups.js";
 import { RunChange } from "./change-run.js";
 import { recordDrift } from "./drift.js";
 
@@ -16,6 +17,7 @@ export async function advanceRun(transaction: Transaction, runId: string, workfl
   if (endedAt !== null || status === "planned_and_saved" || change.run.workflowId !== workflowId)
     return { kind: "end" };
   if (status === "planned") return { kind: "wait" };
+  if (status === "pending" && (await memberOfRun(transaction, runId))?.pausedRunId === runId) return { kind: "wait" };
   const pool = await findPool(transaction, change.workspace.poolId ?? "");
   if (status === "pending" || status === "confirmed") {
     const needsLock = kind === "apply" || status === "confirmed";

@@ -6,6 +6,7 @@ import { promoteConfiguration } from "../store/configurations.js";
 import { hintWorkspace } from "../store/repositories.js";
 import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
+import { memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { appendLog } from "../store/run-logs.js";
 import { findRun, type Run, runForUpdate, updateRun } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
@@ -80,10 +81,21 @@ export class RunChange {
     return appendLog(this.transaction, { runId: this.run.id, phase: currentPhase(this.run) }, escapeControls(text));
   }
 
-  /** Record the present status in the history, send its webhooks, and have the comment of its pull request updated. */
+  /** Record the present status in the history, send its webhooks, and notify its pull request and its group. */
   async announce(cause: Cause): Promise<void> {
     await recordEvent(this.transaction, this.run.id, this.run.status, cause);
     await notifyOfStatus(this, cause);
     await hintWorkspace(this.transaction, this.workspace.id, this.run.configurationId);
+    const hasResult = this.run.endedAt !== null || this.run.status === "planned" || this.run.status === "confirmed";
+    const member = hasResult ? await memberOfRun(this.transaction, this.run.id) : undefined;
+    if (member !== undefined) await wakeGroup(this.transaction, member.groupId);
   }
+}
+
+/** End a run that cannot be applying, such as a plan that nobody needs any more. */
+export async function cancelRun(transaction: Transaction, runId: string | null, comment: string): Promise<void> {
+  const change = runId === null ? undefined : await RunChange.begin(transaction, runId);
+  if (change?.run.endedAt !== null) return;
+  if (change.run.status === "pending") await transaction.wake(change.run.workflowId);
+  await change.end("canceled", { comment });
 }

@@ -4,16 +4,19 @@ import { may } from "../security/access.js";
 import { findConfiguration } from "../store/configurations.js";
 import { isOverdue } from "../store/people.js";
 import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
+import { recordEvent } from "../store/run-events.js";
+import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { publishedSetting, publishedUrl } from "../store/settings.js";
 import { deleteRunTokens, findToken } from "../store/tokens.js";
 import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { variablesAddedSince } from "./frozen-variables.js";
+import { unlocked } from "./locks.js";
 import { runPath } from "./notify.js";
-import { missingChanges, unreviewedChanges } from "./reviewed-changes.js";
+import { changesBeyondPreview, missingChanges, unreviewedChanges } from "./reviewed-changes.js";
 import { isStartedByCommit } from "./status.js";
-import { triggerRuns } from "./trigger-runs.js";
+import { standsInForTrigger, triggerRuns } from "./trigger-runs.js";
 
 export interface JobResult {
   /** Undefined if the process died. */
@@ -43,6 +46,8 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   switch (outcome.kind) {
     case "stopped":
       return;
+    case "paused":
+      return pause(change);
     case "planned":
       return concludePlan(change, outcome, result);
     case "applied":
@@ -56,6 +61,18 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   }
 }
 
+/** The group resumes the run. It keeps its place in the workspace's line, which cannot deadlock: see `startGroup`. */
+async function pause(change: RunChange): Promise<void> {
+  const { transaction, run, workspace } = change;
+  const member = await memberOfRun(transaction, run.id);
+  // The pull request has been planned again since the job asked, so the next job asks again.
+  if (member?.pausedRunId !== run.id || run.status !== "planning") return;
+  await change.update({ status: "pending", interruptions: 0 });
+  await recordEvent(transaction, run.id, "pending", { comment: "It reads another workspace of its group." });
+  if (workspace.lockRunId === run.id) await change.updateWorkspace(unlocked);
+  await wakeGroup(transaction, member.groupId);
+}
+
 async function concludePlan(change: RunChange, outcome: Planned, { artifacts, stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
   const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, options } = change.run;
@@ -63,8 +80,11 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
   if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
   if (hasStartedApply) return hold(change, outcome.holdReason ?? "The apply was interrupted.");
+  await change.update({ changedOutputs: outcome.changedOutputs });
+  const member = kind === "apply" ? await memberOfRun(change.transaction, change.run.id) : undefined;
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
-    const missing = kind === "apply" ? await missingChanges(change) : undefined;
+    // The review of a reader may have shown changes only because outputs were unknown.
+    const missing = kind === "apply" && !member?.waitsFor.length ? await missingChanges(change) : undefined;
     if (missing !== undefined) return hold(change, missing);
     // An apply that changes something leaves its results in the state.
     if (kind === "drift" || kind === "apply") await change.updateWorkspace({ failedChecks });
@@ -72,9 +92,13 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
-  const holdReason = outcome.holdReason ?? (await unreviewedChanges(change));
+  if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
+  const holdReason = await unreviewedChanges(change);
+  if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
-  if (!autoApply || (isStartedByCommit(change.run) && !change.workspace.autoApply)) return change.moveTo("planned");
+  const allowsAutoApply =
+    change.workspace.autoApply || (member !== undefined && standsInForTrigger(member, change.workspace));
+  if (!autoApply || (isStartedByCommit(change.run) && !allowsAutoApply)) return change.moveTo("planned");
   const objection = await objectionToAutoApply(change);
   if (objection !== undefined) return hold(change, objection);
   const { tag } = (await findConfiguration(change.transaction, change.run.configurationId))?.ingress ?? {};
@@ -84,6 +108,19 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
       isStartedByCommit(change.run) && tag === undefined
         ? "The changes are those that the pull request showed."
         : "Approved in advance.",
+  });
+}
+
+/** A person has approved the run's preview together with its group. */
+async function concludeApproved(
+  change: RunChange,
+  { previewId, approvedBy, approverTokenId }: GroupMember,
+): Promise<void> {
+  const holdReason = await changesBeyondPreview(change, previewId);
+  if (holdReason !== undefined) return hold(change, holdReason);
+  return change.moveTo("confirmed", {
+    actor: { id: approverTokenId ?? "", name: approvedBy ?? "" },
+    comment: "The changes are those that were approved with the group.",
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Database } from "../database/database.js";
+import type { Database, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { may } from "../security/access.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
@@ -45,21 +45,23 @@ export interface DecisionRequest {
 }
 
 export function decide(database: Database, runId: string, request: DecisionRequest): Promise<void> {
+  return database.transaction((transaction) => decideIn(transaction, runId, request));
+}
+
+export async function decideIn(transaction: Transaction, runId: string, request: DecisionRequest): Promise<void> {
   const { decision, token, comment, seenAttempt } = request;
-  return database.transaction(async (transaction) => {
-    const change = await RunChange.begin(transaction, runId);
-    if (change === undefined) throw new RequestError(404, "The run has been deleted.");
-    const { run, workspace } = change;
-    if (!mayDecide(token, decision, workspace, run))
-      throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
-    if (!isPossible(decision, run)) throw impossible(decision, run);
-    if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
-      throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
-    if (decision === "apply") checkDestroyAllowed(workspace, run.options);
-    await rules[decision].perform(change, { actor: token, comment });
-    // A saved plan has no workflow while it waits.
-    if (run.status !== "planned_and_saved") await transaction.wake(run.workflowId);
-  });
+  const change = await RunChange.begin(transaction, runId);
+  if (change === undefined) throw new RequestError(404, "The run has been deleted.");
+  const { run, workspace } = change;
+  if (!mayDecide(token, decision, workspace, run))
+    throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
+  if (!isPossible(decision, run)) throw impossible(decision, run);
+  if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
+    throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
+  if (decision === "apply") checkDestroyAllowed(workspace, run.options);
+  await rules[decision].perform(change, { actor: token, comment });
+  // A saved plan has no workflow while it waits.
+  if (run.status !== "planned_and_saved") await transaction.wake(run.workflowId);
 }
 
 /** Let a waiting run go first: end the runs that are ahead of it, and release a person's lock. */

@@ -2,6 +2,7 @@ import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { marksName } from "../job/protocol.js";
 import { listJournal } from "../store/journal.js";
+import { wakeGroupsOf } from "../store/run-groups.js";
 import { findRun, unfinishedRuns } from "../store/runs.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
 
@@ -17,5 +18,6 @@ export async function deleteWorkspace(transaction: Transaction, id: string, forc
   // A workflow ends when it finds its run gone.
   for (const { workflowId } of await unfinishedRuns(transaction, workspace, ["pending", "planned", "confirmed"]))
     await transaction.wake(workflowId);
+  await wakeGroupsOf(transaction, id);
   await transaction.query.deleteFrom("workspaces").where("id", "=", id).execute();
 }

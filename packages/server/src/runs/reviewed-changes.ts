@@ -1,9 +1,9 @@
 import { abridge } from "@landform/diagnostics";
-import { differencesFrom, parseStoredChanges } from "@landform/forge";
+import { differencesFrom, ignoredByTexts, type PlannedRoot, parseStoredChanges, type shownRoot } from "@landform/forge";
 import { findConfiguration } from "../store/configurations.js";
 import { markShown, mergedPlans } from "../store/pull-requests.js";
 import { readArtifact } from "../store/run-artifacts.js";
-import { findRun } from "../store/runs.js";
+import { findRun, type Run } from "../store/runs.js";
 import type { RunChange } from "./change-run.js";
 import { isStartedByCommit } from "./status.js";
 
@@ -20,7 +20,7 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
   if (!isStartedByCommit(run)) return run.autoApply ? unappliedCommit(change, commit) : undefined;
   if (tag !== undefined) return undefined;
   const merged = await mergedPlans(transaction, workspace.id, commit);
-  const { number, runId = null, isShown } = merged.find((each) => each.isShown) ?? merged[0] ?? {};
+  const { number, runId = null, isShown, reviewFiles } = merged.find((each) => each.isShown) ?? merged[0] ?? {};
   if (number === undefined) return run.autoApply ? "No pull request has shown these changes." : undefined;
   const shown = runId !== null && isShown && (await readArtifact(transaction, runId, "changes"));
   const planned = await readArtifact(transaction, run.id, "changes");
@@ -33,14 +33,41 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
     return `The stored plan of pull request ${number} or of its merge is damaged, so the two cannot be compared.`;
   if (before.version !== 3 || after.version !== 3)
     return `An earlier version of the server has planned pull request ${number} or its merge, so the plans cannot be compared in full.`;
-  const differences = differencesFrom([before.root], after.root);
-  const differing = [
-    ...new Set(differences.map(({ address, attribute }) => (attribute ? `${address} (${attribute})` : address))),
-  ];
+  const differing = differingAddresses(before.root, after.root, reviewFiles ?? []);
   const outdated = `Files that this workspace reads have changed without a pull request's plan since pull request ${number} was planned.`;
-  if (differing.length === 0) return before.isOutdated ? outdated : undefined;
-  const list = abridge(differing, mostAddresses).join(", ");
-  return `The changes differ from those that pull request ${number} showed: ${list}.`;
+  if (differing === "") return before.isOutdated ? outdated : undefined;
+  return `The changes differ from those that pull request ${number} showed: ${differing}.`;
+}
+
+/** Why the approval of its preview does not cover a run's plan. Undefined if it does. */
+export async function changesBeyondPreview(
+  { transaction, run }: RunChange,
+  previewId: string | null,
+): Promise<string | undefined> {
+  const preview = await findRun(transaction, previewId);
+  const read = async ({ id, configurationId }: Run) => ({
+    changes: parseStoredChanges((await readArtifact(transaction, id, "changes"))?.toString() ?? ""),
+    files: (await findConfiguration(transaction, configurationId))?.ingress?.commit ?? configurationId,
+  });
+  const [before, after] = [preview && (await read(preview)), await read(run)];
+  if (before?.changes?.version !== 3 || after.changes?.version !== 3)
+    return "The plan that was approved with the group is gone or damaged, so the two cannot be compared.";
+  if (before.files !== after.files) return "The workspace has got another configuration since the group was approved.";
+  const differing = differingAddresses(before.changes.root, after.changes.root, before.changes.reviewFiles ?? []);
+  return differing === ""
+    ? undefined
+    : `The changes differ from those that were approved with the group: ${differing}.`;
+}
+
+/** By the rule of `landform ci`, with the `review` blocks in `reviewFiles`. Empty if `shown` covers `planned`. */
+function differingAddresses(
+  shown: ReturnType<typeof shownRoot>,
+  planned: PlannedRoot,
+  reviewFiles: readonly string[],
+): string {
+  const differences = differencesFrom([shown], planned, ignoredByTexts(reviewFiles));
+  const names = differences.map(({ address, attribute }) => (attribute ? `${address} (${attribute})` : address));
+  return abridge([...new Set(names)], mostAddresses).join(", ");
 }
 
 /** Why a merge's plan without changes does not end its run: its pull request planned some, which may never have been made. */

@@ -5,6 +5,7 @@ import type { Run } from "../store/runs.js";
 //
 // A saved plan waits in `planned_and_saved` instead of `planned`. A plan that is not to be applied ends in
 // `planned_and_finished`. An interrupted apply that cannot continue returns to `planned`, with a `holdReason`.
+// A run in a group returns from `planning` to `pending` if its job finds that it reads a workspace which is not ready.
 
 /** A job has the run, or had it and was interrupted. */
 export function isExecuting({ status }: Run): boolean {

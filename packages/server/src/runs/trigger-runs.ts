@@ -1,28 +1,56 @@
 import { RequestError } from "../errors.js";
+import { loadGroup } from "../groups/load-group.js";
+import { allAbove } from "../groups/progress.js";
+import { findGroup, type GroupMember, memberOfRun, updateMember } from "../store/run-groups.js";
 import { listRunTriggers } from "../store/run-triggers.js";
-import { workspaceForUpdate } from "../store/workspaces.js";
+import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { RunChange } from "./change-run.js";
 import { createRun, currentInputs, ordinaryPlan } from "./create-run.js";
 
-/** Start a run in each workspace that follows this one. The apply's log says what became of each. */
+/** Start a run in each workspace that follows this one, unless the run's group has one for it. The apply's log says what became of each. */
 export async function triggerRuns(change: RunChange): Promise<void> {
   const { transaction, workspace: source, run } = change;
-  for (const { workspaceId, workspaceName } of await listRunTriggers(transaction, "sourceId", source.id)) {
-    try {
-      const workspace = await workspaceForUpdate(transaction, workspaceId);
-      const started = await createRun(transaction, {
-        ...(await currentInputs(transaction, workspace)),
-        kind: "apply",
-        source: "tfe-run-trigger",
-        autoApply: workspace.autoAppliesTriggered,
-        message: `Triggered by ${run.id} in ${source.name}`,
-        options: ordinaryPlan,
-        token: undefined,
-      });
-      await change.log(`\nStarted ${started.id} in ${workspaceName}.\n`);
-    } catch (error) {
-      if (!(error instanceof RequestError)) throw error;
-      await change.log(`\nWarning: No run was triggered in ${workspaceName}\n\n${error.message}\n`);
-    }
+  const triggers = await listRunTriggers(transaction, "sourceId", source.id);
+  const below = triggers.length > 0 ? await membersBelow(change) : [];
+  for (const { workspaceId, workspaceName } of triggers) {
+    const member = below.find((each) => each.workspaceId === workspaceId);
+    // If the member turns out to be unchanged, the group starts the triggered run. The row's lock lets only one of the two do so.
+    const { outcome } = member
+      ? await updateMember(transaction, member, { triggerRunId: run.id })
+      : { outcome: "unchanged" };
+    if (outcome === "unchanged") await triggerRun(change, workspaceId, workspaceName);
+    else await change.log(`\nNo run was triggered in ${workspaceName}, which is in the group of this run.\n`);
   }
+}
+
+/** Start the run that the apply of `change` triggers in one workspace. */
+export async function triggerRun(change: RunChange, workspaceId: string, workspaceName: string): Promise<void> {
+  const { transaction, workspace: source, run } = change;
+  try {
+    const workspace = await workspaceForUpdate(transaction, workspaceId);
+    const started = await createRun(transaction, {
+      ...(await currentInputs(transaction, workspace)),
+      kind: "apply",
+      source: "tfe-run-trigger",
+      autoApply: workspace.autoAppliesTriggered,
+      message: `Triggered by ${run.id} in ${source.name}`,
+      options: ordinaryPlan,
+      token: undefined,
+    });
+    await change.log(`\nStarted ${started.id} in ${workspaceName}.\n`);
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
+    await change.log(`\nWarning: No run was triggered in ${workspaceName}\n\n${error.message}\n`);
+  }
+}
+
+/** The member's run takes the place of a triggered one that would have needed no approval. */
+export function standsInForTrigger({ triggerRunId, hasOwnChanges }: GroupMember, workspace: Workspace): boolean {
+  return triggerRunId !== null && !hasOwnChanges && workspace.autoAppliesTriggered;
+}
+
+async function membersBelow({ transaction, run }: RunChange): Promise<readonly GroupMember[]> {
+  const group = await findGroup(transaction, (await memberOfRun(transaction, run.id))?.groupId ?? "");
+  const { members = [] } = (group && (await loadGroup(transaction, group))) ?? {};
+  return members.flatMap((each) => (allAbove(each).some(({ member }) => member.runId === run.id) ? each.member : []));
 }

@@ -76,6 +76,18 @@ export function may(holder: Holder, permission: Permission, scope: Scope): boole
   return decideAccess(holder, permission, scope) === "allowed";
 }
 
+/** Whether the runs of `reader` may read the state of `workspace`. */
+export function isSharedWithRuns(workspace: WorkspaceScope, { id, projectId, organization }: WorkspaceScope): boolean {
+  const holder: Holder = {
+    role: "state",
+    organization,
+    workspaceId: null,
+    teams: [],
+    reader: { id, project: projectId },
+  };
+  return may(holder, "read-state", { workspace });
+}
+
 function grantedByRole(holder: Holder, scope: Scope): readonly Permission[] | undefined {
   const { workspace, admitsMembers = false } = scope;
   const organization = organizationOf(scope);

@@ -1,6 +1,6 @@
 import { type ExpressionBuilder, expressionBuilder } from "kysely";
 import type { Store } from "../database/database.js";
-import { now, secondsAgo } from "../database/expressions.js";
+import { anyOf, now, secondsAgo } from "../database/expressions.js";
 import type { ConfigurationStatus, Ingress, Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
@@ -44,6 +44,23 @@ export const currentConfigurationId = expressionBuilder<Schema, "workspaces">()
 export function currentConfiguration(store: Store, workspaceId: string): Promise<Configuration | undefined> {
   const id = store.query.selectFrom("workspaces").select(currentConfigurationId.as("id")).where("id", "=", workspaceId);
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
+}
+
+/** The commit of each workspace's current configuration, by the workspace's ID. */
+export async function currentCommits(
+  store: Store,
+  workspaceIds: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const ids = store.query
+    .selectFrom("workspaces")
+    .select(currentConfigurationId.as("id"))
+    .where("id", "=", anyOf(workspaceIds));
+  const found = await store.query
+    .selectFrom("configurations")
+    .select((eb) => ["workspaceId", eb.ref("ingress", "->>").key("commit").as("commit")])
+    .where("id", "in", ids)
+    .execute();
+  return new Map(found.map(({ workspaceId, commit }) => [workspaceId, commit ?? ""]));
 }
 
 export async function uploadTime(store: Store, id: string): Promise<Date> {
@@ -92,16 +109,19 @@ function isUnused({ not, exists, selectFrom, and }: ExpressionBuilder<Schema, "c
   return and([not(exists(asCurrent)), not(exists(inRuns))]);
 }
 
+/** `since` is its place among the workspace's configurations, if it is stored later than it has arrived. */
 export function createConfiguration(
   store: Store,
   settings: Omit<Configuration, "id" | "status">,
+  since?: Date,
 ): Promise<Configuration> {
   return store.query
     .insertInto("configurations")
     .values({
       id: newId("cv"),
       ...settings,
-      currentSince: settings.isSpeculative || settings.isProvisional ? null : now,
+      createdAt: since ?? now,
+      currentSince: settings.isSpeculative || settings.isProvisional ? null : (since ?? now),
     })
     .returning(selected)
     .executeTakeFirstOrThrow();

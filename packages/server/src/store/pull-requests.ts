@@ -21,7 +21,10 @@ export interface Pull extends PullKey {
   readonly commentDigest: string | null;
 }
 
-/** What a pull request means for one workspace. With neither a run nor a refusal, it does not affect the workspace. */
+/**
+ * What a pull request means for one workspace. With neither a run nor a refusal, it does not affect the workspace, or its
+ * group has yet to start that run.
+ */
 export interface PullPlan extends PullKey {
   readonly workspaceId: string;
   readonly commitId: string;
@@ -107,13 +110,75 @@ export function listPullPlans(store: Store, key: PullKey): Promise<readonly Pull
     .execute();
 }
 
-export async function savePullPlan(store: Store, plan: Omit<PullPlan, "isShown">): Promise<void> {
+/** A statement takes at most 65,535 parameters. */
+const mostRows = 5000;
+
+/** Replace what a pull request means for these workspaces. */
+export async function savePullPlans(
+  store: Store,
+  key: PullKey,
+  plans: readonly Omit<PullPlan, "isShown" | keyof PullKey>[],
+): Promise<void> {
   await store.query
-    .insertInto("pullPlans")
-    .values(plan)
-    .onConflict((conflict) =>
-      conflict.columns(["repositoryId", "number", "workspaceId"]).doUpdateSet({ ...plan, isShown: false }),
+    .deleteFrom("pullPlans")
+    .where((eb) => eb.and(keyOf(key)))
+    .where("workspaceId", "=", anyOf(plans.map(({ workspaceId }) => workspaceId)))
+    .execute();
+  for (let start = 0; start < plans.length; start += mostRows)
+    await store.query
+      .insertInto("pullPlans")
+      .values(plans.slice(start, start + mostRows).map((plan) => ({ ...keyOf(key), ...plan })))
+      .execute();
+}
+
+/** `reviewFiles` are the texts with the `review` blocks that hold for the merge. */
+export async function updatePullPlan(
+  store: Store,
+  key: PullKey,
+  workspaceId: string,
+  changes: { readonly runId: string } | { readonly reviewFiles: readonly string[] },
+): Promise<void> {
+  await store.query
+    .updateTable("pullPlans")
+    .set(changes)
+    .where((eb) => eb.and({ ...keyOf(key), workspaceId }))
+    .execute();
+}
+
+/** Make the next check decide again wherever a group has yet to plan the workspace for a pull request. */
+export async function forgetWaitingPlans({ query }: Store, workspaceId: string): Promise<void> {
+  await query
+    .deleteFrom("pullPlans")
+    .where("workspaceId", "=", workspaceId)
+    .where("runId", "is", null)
+    .where(({ exists, selectFrom }) =>
+      exists(
+        selectFrom("runGroups")
+          .innerJoin("groupMembers", "groupId", "runGroups.id")
+          .select("groupId")
+          .whereRef("runGroups.repositoryId", "=", "pullPlans.repositoryId")
+          .whereRef("pullNumber", "=", "pullPlans.number")
+          .where("groupMembers.workspaceId", "=", workspaceId)
+          .where("outcome", "is", null),
+      ),
     )
+    .execute();
+}
+
+/** The plans that the pull requests which `commit` has merged have for their last heads. */
+export function plansOfMerge(store: Store, repositoryId: string, commit: string) {
+  return store.query
+    .selectFrom("pullRequests as pull")
+    .innerJoin("pullPlans as plan", (join) =>
+      join
+        .onRef("plan.repositoryId", "=", "pull.repositoryId")
+        .onRef("plan.number", "=", "pull.number")
+        .onRef("plan.commitId", "=", "pull.headCommit"),
+    )
+    .select(["pull.repositoryId", "pull.number", "plan.workspaceId"])
+    .where("pull.repositoryId", "=", repositoryId)
+    .where("pull.mergeCommit", "=", commit)
+    .where("plan.runId", "is not", null)
     .execute();
 }
 
@@ -152,7 +217,7 @@ export function mergedPlans(store: Store, workspaceId: string, commit: string) {
         .onRef("plan.workspaceId", "=", "link.workspaceId")
         .onRef("plan.commitId", "=", "pull.headCommit"),
     )
-    .select(["pull.number", "pull.headCommit", "plan.runId", "plan.isShown"])
+    .select(["pull.number", "pull.headCommit", "plan.runId", "plan.isShown", "plan.reviewFiles"])
     .where("link.workspaceId", "=", workspaceId)
     .where("pull.mergeCommit", "=", commit)
     .execute();

@@ -68,6 +68,19 @@ export async function recordSeen(
   await store.query.updateTable("repositoryLinks").set(seen).where("workspaceId", "=", workspaceId).execute();
 }
 
+/** Record a commit for which these workspaces have no problem. */
+export async function recordSeenByAll(
+  store: Store,
+  workspaceIds: readonly string[],
+  seenCommit: string,
+): Promise<void> {
+  await store.query
+    .updateTable("repositoryLinks")
+    .set({ seenCommit, problem: null })
+    .where("workspaceId", "=", anyOf(workspaceIds))
+    .execute();
+}
+
 export function repositoryUrl(forgeUrl: string, identifier: string): string {
   return `${forgeUrl.replace(/\/+$/, "")}/${identifier}`;
 }

@@ -1,5 +1,6 @@
+import { sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
-import { anyOf, now } from "../database/expressions.js";
+import { anyOf, now, secondsAgo } from "../database/expressions.js";
 import type { GroupKind, Ingress, MemberOutcome } from "../database/schema.js";
 import { newId } from "../ids.js";
 import type { Changes } from "./changes.js";
@@ -34,6 +35,8 @@ export interface MemberKey {
 export interface GroupMember extends MemberKey {
   /** False if it is planned only when outputs that it reads change. */
   readonly isRequired: boolean;
+  /** The commit changes its own files. */
+  readonly hasOwnChanges: boolean;
   /** The IDs of the other workspaces of the group that it reads. These edges have no cycle. */
   readonly waitsFor: readonly string[];
   /** The commit's files. Null if it runs with its current configuration. */
@@ -181,6 +184,31 @@ export function unstartedMembers(
 /** Make a group's workflow read the group again, unless that has ended. */
 export async function wakeGroup(transaction: Transaction, id: string): Promise<void> {
   if ((await findGroup(transaction, id))?.endedAt === null) await transaction.wake(id);
+}
+
+export async function wakeGroupsOf(transaction: Transaction, workspaceId: string): Promise<void> {
+  const groups = await selectGroups(transaction)
+    .where("endedAt", "is", null)
+    .where(
+      "id",
+      "in",
+      transaction.query.selectFrom("groupMembers").select("groupId").where("workspaceId", "=", workspaceId),
+    )
+    .execute();
+  for (const { id } of groups) await transaction.wake(id);
+}
+
+/** Those that have ended, and whose runs have all been deleted. */
+export async function deleteEmptyGroups({ query }: Store): Promise<void> {
+  const withRuns = query
+    .selectFrom("groupMembers")
+    .select("groupId")
+    .where((eb) => eb("runId", "is not", null).or("previewId", "is not", null));
+  await query
+    .deleteFrom("runGroups")
+    .where("endedAt", "<", secondsAgo(7 * 24 * 3600))
+    .where((eb) => eb.not(eb.exists(withRuns.where("groupId", "=", sql.ref<string>("run_groups.id")))))
+    .execute();
 }
 
 /** The files of a commit, which a group keeps until its last member has started. */

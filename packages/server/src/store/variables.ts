@@ -48,6 +48,19 @@ export async function listSetVariables(store: Store, setIds: readonly string[]):
   return Promise.all(rows.map((row) => open(store, row)));
 }
 
+/** The variables of these workspaces, and those of all sets of their organization. */
+export async function listAllVariables(
+  store: Store,
+  organization: string,
+  workspaceIds: readonly string[],
+): Promise<readonly Variable[]> {
+  const sets = store.query.selectFrom("variableSets").select("id").where("organization", "=", organization);
+  const rows = await selectVariables(store)
+    .where((eb) => eb("workspaceId", "=", anyOf(workspaceIds)).or("setId", "in", sets))
+    .execute();
+  return Promise.all(rows.map((row) => open(store, row)));
+}
+
 export async function createVariable(
   store: Store,
   owner: VariableOwner,

@@ -79,6 +79,8 @@ export type WorkspaceChanges = Changes<
   Omit<Workspace, "access" | "stateReaders" | "statusFlags" | "isDriftEnforced"> & {
     nextDriftAt: Date | null;
     readWorkspaces: readonly string[];
+    /** The names, in lower case, of the workspaces that the code of its last run reads. */
+    codeReads: readonly string[];
   }
 >;
 
@@ -199,6 +201,17 @@ export async function workspaceForUpdate(transaction: Transaction, id: string): 
 /** By name. */
 export function findWorkspaces(store: Store, ids: readonly string[]): Promise<readonly Workspace[]> {
   return selectWorkspaces(store).where("id", "=", anyOf(ids)).orderBy("name").execute();
+}
+
+/** Lock the rows of several workspaces. All callers do so in one order, so they cannot deadlock. */
+export async function lockWorkspaces({ query }: Transaction, ids: readonly string[]): Promise<void> {
+  await query
+    .selectFrom("workspaces")
+    .select("id")
+    .where("id", "=", anyOf(ids))
+    .orderBy("id")
+    .forNoKeyUpdate()
+    .execute();
 }
 
 export function selectWorkspaces(store: Store) {

@@ -20,11 +20,12 @@ import { Check, CheckOvertaken } from "./check.js";
 import { followBranch } from "./follow-branch.js";
 import { followTags } from "./follow-tags.js";
 import { describeFailure, openForge } from "./open-forge.js";
+import { planPull } from "./plan-pull.js";
 import { publishTags } from "./publish-modules.js";
 import { reportPulls } from "./report-pulls.js";
 import { reportPush } from "./report-push.js";
 import { reportQueue } from "./report-queue.js";
-import { followUp, planPull, trackPull } from "./track-pulls.js";
+import { followUp, trackPull } from "./track-pulls.js";
 
 /** Resolves to false if `work` fails, and records why. One failure must not hold up the rest of a repository. */
 type Attempt = (subject: string, work: () => Promise<unknown>) => Promise<boolean>;

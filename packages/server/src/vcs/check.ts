@@ -1,5 +1,5 @@
 import { parseShape, shape } from "@landform/diagnostics";
-import type { Forge, Tag } from "@landform/forge";
+import { type Forge, type Tag, wayOut } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { currentConfiguration } from "../store/configurations.js";
@@ -8,6 +8,7 @@ import { holdsRepository, type Repository } from "../store/repositories.js";
 import type { RepositoryLink } from "../store/repository-links.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { findRun } from "../store/runs.js";
+import { listAllVariables, type Variable } from "../store/variables.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Origin } from "./commit-runs.js";
 import { repositoriesOf } from "./open-forge.js";
@@ -43,6 +44,7 @@ export class Check {
   readonly forge: Forge;
   readonly #parts: CheckParts;
   readonly #heads = new Map<string, Promise<string>>();
+  #wayOuts: Promise<readonly Variable[]> | undefined;
   #tags: Promise<readonly Tag[]> | undefined;
   /** Only the last, because each holds an archive. */
   #snapshot: Snapshot | undefined;
@@ -109,11 +111,23 @@ export class Check {
   }
 
   async affects(workspace: Workspace, files: readonly string[] | undefined, snapshot: Snapshot): Promise<boolean> {
-    const values = (await effectiveVariables(this.database, workspace)).map(({ value }) => value);
+    const values = await this.#valuesOf(workspace);
     const index = snapshot.kind === "files" ? snapshot.index : undefined;
     const [triggers, change] = [triggersOf(workspace), { files: withAttributedFiles(files, snapshot), index, values }];
     if (isAffected(triggers, { ...change, downloadsStayInside: true })) return true;
     return isAffected(triggers, change) && !(await downloadsStayInside(this.database, workspace));
+  }
+
+  /** The values of a workspace's variables, unless none can lead out of its directory. One query decides that for all. */
+  async #valuesOf(workspace: Workspace): Promise<readonly string[]> {
+    const { database, repository, followers } = this.#parts;
+    this.#wayOuts ??= listAllVariables(
+      database,
+      repository.organization,
+      followers.map((each) => each.workspace.id),
+    ).then((all) => all.filter(({ value }) => wayOut.test(value)));
+    const mayLeave = (await this.#wayOuts).some(({ workspaceId }) => (workspaceId ?? workspace.id) === workspace.id);
+    return mayLeave ? (await effectiveVariables(database, workspace)).map(({ value }) => value) : [];
   }
 
   /** A transaction that commits only while this worker has the repository. `work` must be idempotent. */

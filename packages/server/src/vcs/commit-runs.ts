@@ -1,12 +1,9 @@
 import type { PullRequest } from "@landform/forge";
 import type { Transaction } from "../database/database.js";
 import type { Ingress } from "../database/schema.js";
-import { RunChange } from "../runs/change-run.js";
-import { createRun, ordinaryPlan } from "../runs/create-run.js";
 import { type Configuration, createConfiguration, saveArchive } from "../store/configurations.js";
 import type { ForgeConnection } from "../store/forge-connections.js";
 import { repositoryUrl } from "../store/repository-links.js";
-import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Snapshot } from "./snapshot.js";
 
@@ -40,39 +37,7 @@ export async function saveCommit(
   return saveArchive(transaction, configuration, snapshot.kind === "files" ? snapshot.archive : Buffer.alloc(0));
 }
 
-/** A commit whose files are refused gets a run that has failed, so that it is seen wherever runs are. */
-export async function startCommitRun(
-  transaction: Transaction,
-  workspace: Workspace,
-  configuration: Configuration,
-  snapshot: Snapshot,
-): Promise<Run> {
-  const { pull, tag, message = "" } = configuration.ingress ?? {};
-  const run = await createRun(transaction, {
-    kind: "apply",
-    source: "tfe-configuration-version",
-    autoApply: workspace.autoApply,
-    message: pull
-      ? `#${pull.number}: ${pull.title}`
-      : `${tag === undefined ? "" : `${tag}: `}${message.split("\n")[0] ?? ""}`,
-    configuration,
-    options: ordinaryPlan,
-    variables: [],
-    token: undefined,
-  });
-  if (snapshot.kind === "refused") {
-    const change = await RunChange.begin(transaction, run.id);
-    await change?.fail(`The commit's files were refused: ${snapshot.reason}`, "Nothing has been planned.");
-    await transaction.query
-      .updateTable("configurations")
-      .set({ status: "archived", archive: null })
-      .where("id", "=", configuration.id)
-      .execute();
-  }
-  return run;
-}
-
-function ingressOf(
+export function ingressOf(
   snapshot: Snapshot,
   { connection, identifier, branch, isDefaultBranch, tag, pull }: Origin,
 ): Ingress {

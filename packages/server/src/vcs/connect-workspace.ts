@@ -1,11 +1,12 @@
 import type { Database, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
+import { startCommitRun } from "../runs/commit-run.js";
 import type { Changes } from "../store/changes.js";
 import { type Configuration, currentConfiguration } from "../store/configurations.js";
 import { hintWorkspace, useRepository } from "../store/repositories.js";
 import { deleteLink, findLink, type RepositoryLink, saveLink } from "../store/repository-links.js";
 import type { Workspace } from "../store/workspaces.js";
-import { type Origin, saveCommit, startCommitRun } from "./commit-runs.js";
+import { type Origin, saveCommit } from "./commit-runs.js";
 import { keyOfTag, matchingTags } from "./follow-tags.js";
 import { type Account, askForge, connectionOf, repositoriesOf } from "./open-forge.js";
 import { type Snapshot, takeSnapshot, usableBy } from "./snapshot.js";

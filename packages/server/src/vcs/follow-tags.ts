@@ -3,8 +3,8 @@ import { RequestError } from "../errors.js";
 import { findLink, type RepositoryLink, recordSeen } from "../store/repository-links.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
 import type { Check } from "./check.js";
-import { startRun } from "./follow-branch.js";
 import { usableBy } from "./snapshot.js";
+import { startRun } from "./take-commit.js";
 
 const byNumbers = new Intl.Collator("en", { numeric: true });
 

@@ -3,13 +3,16 @@ import { firstNames, keepComment, type Report, renderReport, roomOf, type Status
 import { runsOfCommit, startedByCommit } from "../store/commit-runs.js";
 import { listPullPlans, markShown, type Pull, type PullPlan, updatePull } from "../store/pull-requests.js";
 import { findLinks } from "../store/repository-links.js";
+import { groupOfPull, groupsOfCommit } from "../store/run-groups.js";
 import { findRuns } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import type { Workspace } from "../store/workspaces.js";
 import { type Check, CheckOvertaken } from "./check.js";
+import { CommitGroups, readerParagraphs } from "./group-standings.js";
+import { isCurrent } from "./plan-pull.js";
 import { hasResult } from "./run-entry.js";
-import { namesBehind, reportOf, type Standing } from "./standings.js";
-import { commentDigestOf, isCurrent } from "./track-pulls.js";
+import { haveResults, namesBehind, reportOf, type Standing } from "./standings.js";
+import { commentDigestOf } from "./track-pulls.js";
 import { triggerParagraphs } from "./triggered-runs.js";
 import { unreadParagraphs } from "./unread-files.js";
 import { setWorkspaceStatuses } from "./workspace-statuses.js";
@@ -42,12 +45,14 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
   const serverUrl = await publishedUrl(check.database);
   const subjects: Subject[] = [];
   for (const pull of pulls) {
-    const standings = await standingsOf(check, pull);
+    const groups = await groupsOf(check, pull);
+    const standings = await standingsOf(check, pull, groups);
+    const readers = await readerParagraphs(check.database, serverUrl, groups.urlOf(serverUrl, standings), standings);
     const behind = await behindParagraphs(check, pull, standings);
     subjects.push({
       pull,
       standings,
-      paragraphs: [...behind, ...(await triggerParagraphs(check.database, standings))],
+      paragraphs: [...readers, ...behind, ...(await triggerParagraphs(check.database, standings))],
     });
   }
   const reportDigest = digestOf(serverUrl, subjects);
@@ -59,7 +64,7 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
   try {
     if (isOutdated) await publish(check, subjects, serverUrl);
     for (const { pull, standings } of subjects.filter((each) => isOutdated || each.pull.mergeCommit !== null)) {
-      const isSettled = pull.mergeCommit !== null && standings.every(({ run }) => run === undefined || hasResult(run));
+      const isSettled = pull.mergeCommit !== null && haveResults(standings);
       await check.write((store) => updatePull(store, pull, { reportDigest, isSettled }));
     }
   } catch (error) {
@@ -70,10 +75,17 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
   }
 }
 
-async function standingsOf(check: Check, pull: Pull): Promise<readonly Standing[]> {
+async function groupsOf({ database }: Check, { repositoryId, number, mergeCommit }: Pull): Promise<CommitGroups> {
+  if (mergeCommit !== null)
+    return CommitGroups.load(database, await groupsOfCommit(database, repositoryId, mergeCommit));
+  const group = await groupOfPull(database, repositoryId, number);
+  return CommitGroups.load(database, group ? [group] : []);
+}
+
+async function standingsOf(check: Check, pull: Pull, groups: CommitGroups): Promise<readonly Standing[]> {
   const plans = new Map((await listPullPlans(check.database, pull)).map((plan) => [plan.workspaceId, plan]));
   const workspaces = check.followersOf(pull.baseBranch).map(({ workspace }) => workspace);
-  if (pull.mergeCommit !== null) return mergedStandings(check, workspaces, pull.mergeCommit, plans);
+  if (pull.mergeCommit !== null) return mergedStandings(check, workspaces, pull.mergeCommit, plans, groups);
   const runs = await findRuns(
     check.database,
     [...plans.values()].flatMap(({ runId }) => runId ?? []),
@@ -81,6 +93,8 @@ async function standingsOf(check: Check, pull: Pull): Promise<readonly Standing[
   return workspaces.flatMap((workspace): readonly Standing[] => {
     const [plan, run] = [plans.get(workspace.id), runs.find(({ workspaceId }) => workspaceId === workspace.id)];
     if (!isCurrent(plan, pull, workspace)) return [{ workspace }];
+    const inGroup = groups.standingOf({ workspace });
+    if (inGroup !== undefined) return inGroup;
     if (run !== undefined) return [{ workspace, run }];
     return isAffected(plan) ? [{ workspace, ...(plan?.refusal && { refusal: plan.refusal }) }] : [];
   });
@@ -92,12 +106,15 @@ async function mergedStandings(
   workspaces: readonly Workspace[],
   commit: string,
   plans: ReadonlyMap<string, PullPlan>,
+  groups: CommitGroups,
 ): Promise<readonly Standing[]> {
   const ids = workspaces.map(({ id }) => id);
   const [runs, started] = [await runsOfCommit(database, ids, commit), await startedByCommit(database, ids, commit)];
   const links = new Map((await findLinks(database, ids)).map((link) => [link.workspaceId, link]));
   return workspaces.flatMap((workspace): readonly Standing[] => {
     const [link, run] = [links.get(workspace.id), runs.find(({ workspaceId }) => workspaceId === workspace.id)];
+    const inGroup = groups.standingOf({ workspace, ...(run && { run }) });
+    if (inGroup !== undefined) return inGroup;
     const isRefused = link?.seenCommit === commit && link.problem !== null;
     if (!isAffected(plans.get(workspace.id)) && !started.includes(workspace.id) && !isRefused) return [];
     return [run ? { workspace, run } : { workspace, refusal: link?.problem ?? noRunOfItsOwn }];
@@ -168,7 +185,8 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
 
 /** A plan that reaches the comment only after the merge has not been reviewed. */
 async function recordShown(check: Check, { pull, standings }: Subject, { entries }: Report): Promise<void> {
-  const ids = standings.flatMap(({ run }, index) => (run && entries[index]?.outcome === "planned" ? run.id : []));
+  const isShown = (index: number): boolean => ["planned", "waiting"].includes(entries[index]?.outcome ?? "");
+  const ids = standings.flatMap(({ run }, index) => (run && isShown(index) ? run.id : []));
   if (ids.length > 0 && (await check.forge.pullRequest(pull.number)).state === "open")
     await check.write((transaction) => markShown(transaction, ids, true));
 }

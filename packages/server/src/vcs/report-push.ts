@@ -1,9 +1,11 @@
 import { ForgeError, renderReport, roomOf } from "@landform/forge";
 import { runsOfCommit } from "../store/commit-runs.js";
 import { branchesMergedBy } from "../store/pull-requests.js";
+import { groupsOfCommit } from "../store/run-groups.js";
 import { publishedUrl } from "../store/settings.js";
 import { addUnreported, removeUnreported } from "../store/unreported-commits.js";
 import { type Check, CheckOvertaken } from "./check.js";
+import { CommitGroups } from "./group-standings.js";
 import { namesBehind, reportOf, type Standing } from "./standings.js";
 
 /** Bring the status of a commit up to date, for the branches that it has reached without a pull request. */
@@ -26,7 +28,7 @@ async function publish(check: Check, commit: string): Promise<void> {
   const { database, forge, repository } = check;
   const merged = await branchesMergedBy(database, repository.id, commit);
   const pushed = check.branches.filter((branch) => !merged.includes(branch));
-  const standings = await standingsOf(check, commit, pushed);
+  const standings = pushed.length === 0 ? [] : await standingsOf(check, commit, pushed);
   if (standings.length === 0) return;
   // The status of a pull request's merge commit must not be replaced.
   const context = `${check.context}/${merged.length === 0 ? "apply" : "push"}`;
@@ -52,9 +54,15 @@ async function publish(check: Check, commit: string): Promise<void> {
 async function standingsOf(check: Check, commit: string, branches: readonly string[]): Promise<readonly Standing[]> {
   const followers = branches.flatMap((branch) => check.followersOf(branch));
   const ids = followers.map(({ workspace }) => workspace.id);
+  const groups = await CommitGroups.load(
+    check.database,
+    await groupsOfCommit(check.database, check.repository.id, commit),
+  );
   const runs = new Map((await runsOfCommit(check.database, ids, commit)).map((run) => [run.workspaceId, run]));
   return followers.flatMap(({ workspace, link }): readonly Standing[] => {
     const run = runs.get(workspace.id);
+    const inGroup = groups.standingOf({ workspace, ...(run && { run }) });
+    if (inGroup !== undefined) return inGroup;
     if (run !== undefined) return [{ workspace, run }];
     return link.seenCommit === commit && link.problem !== null ? [{ workspace, refusal: link.problem }] : [];
   });

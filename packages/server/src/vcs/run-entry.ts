@@ -40,7 +40,8 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   }
   if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");
   if (status === "planned") return entry("pending", "This run waits for a person.", ...linesOf(holdReason));
-  return entry(kind === "speculative" ? "planned" : "applied");
+  if (kind !== "speculative") return entry("applied");
+  return entry(plan.document.deferred_changes?.length ? "waiting" : "planned");
 }
 
 export async function readReview(store: Store, runId: string): Promise<StoredReview | undefined> {

@@ -11,6 +11,8 @@ export interface Standing {
   readonly workspace: Workspace;
   readonly run?: Run;
   readonly refusal?: string;
+  /** The IDs of the workspaces that come before it in its group. */
+  readonly above?: readonly string[];
 }
 
 export function haveResults(standings: readonly Standing[]): boolean {
@@ -48,14 +50,17 @@ export async function reportOf(
   const entries: ReportEntry[] = [];
   for (const { workspace, run, refusal } of standings) {
     const { name } = workspace;
-    if (run !== undefined)
-      entries.push({ name, url: serverUrl + runPath(workspace, run.id), ...(await runEntry(database, run)) });
-    else if (refusal !== undefined) entries.push({ name, outcome: "skipped", notes: [refusal], diagnostics: [] });
+    const url = run && serverUrl + runPath(workspace, run.id);
+    if (refusal !== undefined) entries.push({ name, url, outcome: "skipped", notes: [refusal], diagnostics: [] });
+    else if (run !== undefined) entries.push({ name, url, ...(await runEntry(database, run)) });
     else entries.push({ name, outcome: "pending", diagnostics: [] });
   }
   const waits =
     standings.some(({ run }) => run?.status === "planned") &&
     !entries.some(({ outcome }) => outcome === "failed" || outcome === "denied");
+  const advice = standings.some(({ above = [] }) => above.length > 0)
+    ? "Approve or discard all plans at once on the page of their group, or each by the link of its workspace."
+    : "Follow the link of each pending workspace, and approve or discard its plan there.";
   return {
     commit,
     entries,
@@ -63,7 +68,7 @@ export async function reportOf(
     paragraphs,
     ...(waits && {
       verdict: { state: "pending", title: "Waiting for a person" },
-      paragraphs: ["Follow the link of each pending workspace, and approve or discard its plan there.", ...paragraphs],
+      paragraphs: [advice, ...paragraphs],
     }),
   };
 }

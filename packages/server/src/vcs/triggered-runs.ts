@@ -10,6 +10,10 @@ export async function triggerParagraphs(store: Store, standings: readonly Standi
   // The loop also visits what it adds.
   for (const source of sources) {
     for (const { sourceName, workspaceId, workspaceName } of await listRunTriggers(store, "sourceId", source)) {
+      const isInGroup = standings.some(
+        ({ workspace, above }) => workspace.id === workspaceId && above?.includes(source),
+      );
+      if (isInGroup) continue;
       sources.add(workspaceId);
       const applies = (await findWorkspace(store, workspaceId))?.autoAppliesTriggered;
       paragraphs.push(

@@ -1,6 +1,6 @@
 import type { StoredChanges } from "@landform/forge";
 import type { Transaction } from "../database/database.js";
-import { forgetPullPlan, mergedPlans, unmergedPlanRuns } from "../store/pull-requests.js";
+import { forgetPullPlan, forgetWaitingPlans, mergedPlans, unmergedPlanRuns } from "../store/pull-requests.js";
 import { readArtifact, saveArtifact, sealArtifact } from "../store/run-artifacts.js";
 import type { Check } from "./check.js";
 import { changedFiles } from "./pull-files.js";
@@ -28,6 +28,7 @@ export async function outdatePlans(
   workspaceId: string,
   later: readonly string[],
 ): Promise<void> {
+  await forgetWaitingPlans(transaction, workspaceId);
   for (const runId of await unmergedPlanRuns(transaction, workspaceId, later)) {
     const stored = await readArtifact(transaction, runId, "changes");
     if (stored === undefined) await forgetPullPlan(transaction, runId);

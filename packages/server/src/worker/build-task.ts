@@ -12,6 +12,7 @@ import { findConfiguration } from "../store/configurations.js";
 import { listPolicies } from "../store/policies.js";
 import { findProject } from "../store/projects.js";
 import { findLink } from "../store/repository-links.js";
+import { memberOfRun } from "../store/run-groups.js";
 import { readRunVariables } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import { readSshKey } from "../store/ssh-keys.js";
@@ -55,11 +56,14 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   const isStructured = workspace.hasStructuredLogs && !run.options.needsTextLog && ["plan", "apply"].includes(action);
   // A variable may have been marked as sensitive since the run was created.
   const sensitive = [...own, ...present].filter(({ isSensitive }) => isSensitive);
+  const isCompared = Boolean(ingress) || (await memberOfRun(store, run.id)) !== undefined;
   return {
     action,
     isUnlocked: workspace.lockRunId !== run.id,
     keepsPlan: run.kind === "apply" || run.kind === "saved",
-    keepsReview: Boolean(ingress) && run.kind !== "drift",
+    keepsReview: isCompared && run.kind !== "drift",
+    host,
+    organization: workspace.organization,
     workspace: workspace.name,
     workingDirectory: workspace.workingDirectory,
     options: withArguments(claim, planArguments),
@@ -75,7 +79,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
       ...identities.map((each) => each.token),
       ...new Set(sensitive.flatMap(secretsIn)),
     ],
-    ...(ingress && {
+    ...(isCompared && {
       secretVariables: sensitive.flatMap(inputsSetBy),
       secretOutputs: await sharedSecretOutputs(store, workspace),
     }),

@@ -2,6 +2,7 @@ import type { Database } from "../database/database.js";
 import { anyOf, secondsAgo } from "../database/expressions.js";
 import { archiveUnused } from "../store/configurations.js";
 import { summarizeOldStates } from "../store/dependencies.js";
+import { deleteEmptyGroups } from "../store/run-groups.js";
 import { publishedSetting } from "../store/settings.js";
 
 const daySeconds = 24 * 3600;
@@ -11,6 +12,7 @@ export async function cleanUp(database: Database): Promise<void> {
   const { query } = database;
   const keptDays = Number(await publishedSetting(database, "kept-run-days"));
   if (keptDays > 0) while ((await deleteOldRuns(database, keptDays)) > 0);
+  await deleteEmptyGroups(database);
   await summarizeOldStates(database);
   await archiveUnused(database)
     .where("createdAt", "<", secondsAgo(7 * daySeconds))

@@ -14,6 +14,7 @@ import {
 import { formatSize, limits } from "../limits.js";
 import { type Claim, isClaimCurrent } from "../runs/claim.js";
 import type { JobResult } from "../runs/conclude.js";
+import { supplyOutputs } from "../runs/group/supply-outputs.js";
 import { replaceState } from "../runs/states.js";
 import { currentPhase } from "../runs/status.js";
 import { readArchive } from "../store/configurations.js";
@@ -36,6 +37,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
   request: z.union([
     z.object({ kind: z.enum(["log", "readConfiguration", "readState", "writeState", "confirmLock", "listJournal"]) }),
     z.object({ kind: z.literal("readMarks") }),
+    z.object({ kind: z.literal("readOutputs"), names: z.array(z.string()).max(10_000) }),
     z.object({
       kind: z.enum(["readJournal", "writeJournal", "deleteJournal"]),
       name: z.string().regex(/^[a-z0-9-]{1,63}$/),
@@ -46,12 +48,13 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
     z.object({
       kind: z.literal("finish"),
       outcome: z.union([
-        z.object({ kind: z.enum(["applied", "failed", "stopped"]) }),
+        z.object({ kind: z.enum(["applied", "failed", "stopped", "paused"]) }),
         z.object({
           kind: z.literal("planned"),
           hasChanges: z.boolean(),
           summary: z.object({ add: count, change: count, destroy: count, import: count, forget: count }),
           changedAddresses: z.array(z.string().max(10_000)).max(100),
+          changedOutputs: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(100),
           failedChecks: z.array(z.string().max(10_000)).max(100),
           holdReason: z.string().max(100_000).optional(),
           namesTool: z.boolean().optional(),
@@ -117,6 +120,8 @@ export class JobSession {
         return this.#withLock((store) => readJournalEntry(store, workspace.id, request.name));
       case "readMarks":
         return database.retryTransaction((store) => readJournalEntry(store, workspace.id, marksName));
+      case "readOutputs":
+        return Buffer.from(JSON.stringify(await supplyOutputs(database, this.#claim, request.names)));
       case "writeJournal":
         return this.#withLock((store) => writeJournalEntry(store, workspace.id, request.name, body));
       case "deleteJournal":

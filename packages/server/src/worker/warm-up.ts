@@ -19,6 +19,8 @@ const task: Omit<Task, "action"> = {
   isUnlocked: false,
   keepsPlan: true,
   keepsReview: false,
+  host: "",
+  organization: "",
   workspace: "warm-up",
   workingDirectory: "",
   options: { mode: "normal", refresh: true, targets: [], replace: [] },

@@ -12,6 +12,7 @@ import {
 } from "../database/workflows.js";
 import { advanceRun, type NextStep } from "../runs/advance.js";
 import { startDueDriftChecks } from "../runs/drift.js";
+import { advanceGroup } from "../runs/group/advance-group.js";
 import { cleanUp } from "./clean-up.js";
 import { deliverWebhook } from "./deliver-webhook.js";
 import type { JobRunner, WorkerParts } from "./job-runner.js";
@@ -26,6 +27,7 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
   const { id, poolId, database, settings, log } = worker;
   const own = new OwnWorkflows(worker);
   registerRunWorkflows(worker, own, jobs);
+  registerGroupWorkflow(worker, own);
   registerWebhookWorkflow(worker, own);
   const schedules = [
     schedule("drift-checks", "* * * * *", () => startDueDriftChecks(database)),
@@ -39,7 +41,7 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
     systemDatabaseIdleTransactionTimeoutMs: idleTransactionMs,
     runMigrations: false,
     // A pool's network may not reach the addresses of notifications.
-    listenQueues: [queueOf.run, jobQueue(poolId), ...(poolId === null ? [queueOf.webhook] : [])],
+    listenQueues: [queueOf.run, queueOf.group, jobQueue(poolId), ...(poolId === null ? [queueOf.webhook] : [])],
     logger: dbosLogger(log),
   });
   await DBOS.launch();
@@ -50,6 +52,7 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
     minPollingIntervalMs,
     workerConcurrency: settings.concurrency,
   });
+  await DBOS.registerQueue(queueOf.group, { onConflict });
   await DBOS.registerQueue(queueOf.webhook, { onConflict });
   await DBOS.applySchedules(schedules);
   void own.watch();
@@ -81,6 +84,24 @@ function registerRunWorkflows({ database, log }: WorkerParts, own: OwnWorkflows,
         await DBOS.startWorkflow(job, { queueName: jobQueue(next.poolId), enqueueOptions })(runId, workflowId);
         while ((await DBOS.recv(topics.jobEnded, day)) === null);
       } else await DBOS.recv(topics.changed, next.kind === "retry" ? { timeoutSeconds: 10 } : day);
+    }
+  });
+}
+
+/** Like a run's, this workflow keeps nothing itself. Each change of one of its runs wakes it. */
+function registerGroupWorkflow({ database, log }: WorkerParts, own: OwnWorkflows): void {
+  const advance = (groupId: string): Promise<"wait" | "end" | "retry"> =>
+    database
+      .retryTransaction((transaction) => advanceGroup(transaction, groupId))
+      .catch((error: unknown) => {
+        log(`${groupId}: ${messageOf(error)}`);
+        return "retry";
+      });
+  register(own, "group", async (groupId) => {
+    for (;;) {
+      const next = await DBOS.runStep(() => advance(groupId), { name: "advance" });
+      if (next === "end") return;
+      await DBOS.recv(topics.changed, next === "retry" ? { timeoutSeconds: 10 } : day);
     }
   });
 }

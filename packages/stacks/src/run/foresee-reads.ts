@@ -26,10 +26,14 @@ export interface Foresight {
   readonly postponed: string[];
 }
 
+interface Reader extends Pick<LinkedRoot, "name" | "project" | "inputs" | "dependsOn" | "reads"> {
+  readonly settings: Pick<LinkedRoot["settings"], "ignored">;
+}
+
 /** Answers a data source that reads another root with the planned outputs, and postpones those whose answer may change. */
 export function foreseeReads(
-  root: LinkedRoot,
-  { rootAt, selected }: SelectedRoots,
+  root: Reader,
+  { rootAt, selected }: Pick<SelectedRoots, "rootAt" | "selected">,
   { upstreams, postponesLookups, links, postponed }: Foresight,
   diags: DiagnosticSink,
 ): NonNullable<OperationContext["foreseeRead"]> {

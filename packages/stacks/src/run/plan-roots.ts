@@ -1,7 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
-import { isWhollyKnown } from "@landform/cty";
-import { abridge, type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
-import { type DeferredChange, hasEffect } from "@landform/plan";
+import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import {
   noPolicies,
   type PlanningOptions,
@@ -13,7 +10,7 @@ import {
 } from "@landform/project";
 import { withDeferringProviders } from "../deferring-providers.js";
 import type { LinkedRoot } from "../link/link-roots.js";
-import { changesObjects, replacesObjects } from "../link/lookups.js";
+import { changesObjects } from "../link/lookups.js";
 import { plannedUpstream, variableLinks, wiredInputs } from "../link/upstream.js";
 import { FormerStates } from "../moves/former-states.js";
 import { likelyRenames } from "../moves/likely-renames.js";
@@ -31,6 +28,7 @@ import { withPolicyResult } from "./check-roots.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
 import { withKeptObjectsChecked } from "./kept-objects.js";
 import { withKnownInputs } from "./known-inputs.js";
+import { attemptPlan, deferAll, meetsUnknowns, roundNotes } from "./plan-dependent.js";
 import { withRemovalOrder } from "./removal-order.js";
 import { remainsOf } from "./removal-remains.js";
 import { rootHooks, rootSettings } from "./run-root.js";
@@ -207,7 +205,14 @@ async function planRoot(loaded: LinkedRoot, before: readonly RootPlan[], plannin
   run.report(name, unread.items, root.project.lookup);
   if (unread.hasErrors) return failedPlan(name, unread.items, []);
   const changing = [...new Set(before.flatMap((each) => planning.changing.get(each.name) ?? []))];
-  const { attempt, awaited, policies } = await attemptPlan(root, before, { upstreams, changing }, planning);
+  const above = {
+    all: before.map((each) => each.name),
+    blocking: before.filter((each) => blocksDependents(each, planning)).map((each) => each.name),
+    changing,
+  };
+  const { attempt, awaited } = await attemptPlan(above, ({ postponesLookups, isPreview }) =>
+    startRun(root, { upstreams, postponesLookups }, isPreview ? { ...planning, policies: noPolicies } : planning),
+  );
   const { project, diags, result, postponed, links } = attempt;
   const { plan } = result;
   const warnings = diags.items;
@@ -219,13 +224,11 @@ async function planRoot(loaded: LinkedRoot, before: readonly RootPlan[], plannin
     planning.upstreams.setPlanned(name, { ...plannedUpstream(plan), ...(isRenamed && { isChanging: true }) });
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
-  const notes = leftOutNotes(root, plan, planning);
+  const notes = [...roundNotes(plan, awaited, postponed), ...leftOutNotes(root, plan, planning)];
   if (awaited.length > 0) {
-    const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;
     const preview = { project, plan: deferAll(plan) };
-    return { name, status: "waiting", links, findings: [], warnings, shown: preview, notes: [note, ...notes] };
+    return { name, status: "waiting", links, findings: [], warnings, shown: preview, notes };
   }
-  const lookups = `These could see changes in the roots above, so they are read during the apply: ${listed(postponed.toSorted())}.`;
   const planned = {
     name,
     status: plan.deferred.length === 0 ? "planned" : "partial",
@@ -234,48 +237,9 @@ async function planRoot(loaded: LinkedRoot, before: readonly RootPlan[], plannin
     warnings,
     content: { project, plan },
     shown: { project, plan },
-    notes: [...(postponed.length > 0 ? [lookups] : []), ...deferralNotes(plan), ...notes],
+    notes,
   } as const;
-  return withPolicyResult(planned, attempt, policies, run);
-}
-
-/** The preview of a root that waits for the next round. */
-function deferAll(plan: ProjectPlan): ProjectPlan {
-  const deferred = plan.changes.filter(hasEffect).map(
-    (change): DeferredChange => ({
-      reason: "deferred_prereq",
-      address: formatAbsResourceInstance(change.address),
-      change,
-    }),
-  );
-  const changes = plan.changes.filter((change) => !hasEffect(change));
-  return { ...plan, changes, deferred: [...plan.deferred, ...deferred], outputChanges: [], invocations: [] };
-}
-
-/** Plan a root, and find the roots for which it has to wait. `changing` are its dependencies that change objects. */
-async function attemptPlan(
-  root: LinkedRoot,
-  before: readonly RootPlan[],
-  { upstreams, changing }: Pick<Foresight, "upstreams"> & { readonly changing: readonly string[] },
-  planning: Planning,
-) {
-  const awaited = before.filter((each) => blocksDependents(each, planning)).map((each) => each.name);
-  // The plan of a root that waits is only a preview, so policies check it in the round that applies it.
-  const preview = { ...planning, policies: noPolicies };
-  const first = awaited.length > 0 ? preview : planning;
-  const attempt = await startRun(root, { upstreams, postponesLookups: changing.length > 0 }, first);
-  const { plan } = attempt.result;
-  if (attempt.postponed.length === 0 || plan === undefined || plan.errored || !replacesObjects(plan))
-    return { attempt, awaited, policies: first.policies };
-  // The postponed data sources are unknown, which may be what forces the replacements. So the root waits for the next
-  // round. Its preview reads them now, unless that fails.
-  const current = await startRun(root, { upstreams, postponesLookups: false }, preview);
-  const causes = changing.length > 0 ? changing : before.map(({ name }) => name);
-  return {
-    attempt: current.diags.hasErrors ? attempt : current,
-    awaited: [...new Set([...awaited, ...causes])],
-    policies: noPolicies,
-  };
+  return withPolicyResult(planned, attempt, planning.policies, run);
 }
 
 /** A refresh-only plan cannot postpone a read until its apply, so dependents wait until changed outputs are stored. */
@@ -287,16 +251,6 @@ function blocksDependents(root: RootPlan, { mode }: Planning): boolean {
 
 function changesOutputs({ outputChanges }: ProjectPlan): boolean {
   return outputChanges.some(({ action }) => action !== "no-op");
-}
-
-function deferralNotes({ deferred }: ProjectPlan): readonly string[] {
-  if (deferred.length === 0) return [];
-  const addresses = listed(deferred.map(({ address }) => address));
-  return [`These need values that are known only after apply, and wait for the next round: ${addresses}.`];
-}
-
-function listed(names: readonly string[]): string {
-  return abridge(names, 5).join(", ");
 }
 
 interface Attempt extends Foresight {
@@ -320,13 +274,10 @@ async function startRun(
 ): Promise<Attempt> {
   const links = variableLinks(root, upstreams);
   const foresight: Foresight = { upstreams, postponesLookups, links, postponed: [] };
-  const hasUnknowns = [...upstreams.values()].some(
-    ({ outputs, isChanging }) =>
-      isChanging &&
-      (root.settings.dependsOn.length > 0 || [...outputs.values()].some(({ value }) => !isWhollyKnown(value))),
-  );
   const linked = withOtherStates(root.project, links);
-  const project = hasUnknowns || postponesLookups ? withDeferringProviders(linked) : linked;
+  const project = meetsUnknowns(foresight, root.settings.dependsOn.length > 0)
+    ? withDeferringProviders(linked)
+    : linked;
   const [diags, findings] = [new DiagnosticList(), new DiagnosticList()];
   const isDestroy = mode === "destroy";
   diags.addAll(root.inputs.diagnostics);

@@ -20,8 +20,8 @@ import { originOf, receivedSecrets, secretVariable } from "./received-secrets.js
  * The project with what `links` say about the values of other roots. Their secrets get the mark "concealed", which follows
  * them through every expression but reaches no state. A run adds to `links` as it reads data sources.
  */
-export function withOtherStates(project: Project, links: RootLink[]): Project {
-  return { ...project, otherStates: otherStatesOf(links, project.stateReads) };
+export function withOtherStates(project: Project, links: RootLink[], given?: GivenSecrets): Project {
+  return { ...project, otherStates: otherStatesOf(links, project.stateReads, given) };
 }
 
 /** The same with the links in a plan that one root of many has saved by itself. */
@@ -41,7 +41,7 @@ export function linkedOptions(links: RootLink[], given?: GivenSecrets): Pick<Pro
 type OfOtherStates = { readonly otherStates: OtherStates };
 
 /** The secrets that a caller knows, although no configuration or state marks them. */
-interface GivenSecrets {
+export interface GivenSecrets {
   readonly variables: readonly string[];
   /** Names of outputs in any other state. */
   readonly outputs: readonly string[];

@@ -1,0 +1,65 @@
+import { z } from "zod";
+import type { GroupView, MemberView } from "../groups/describe-group.js";
+import { inGroup } from "../http/finders.js";
+import { type Route, route } from "../http/route.js";
+import { decideGroup, groupDecisions } from "../runs/group/decide-group.js";
+import { readDocument } from "./read-document.js";
+import type { Resource } from "./resource.js";
+import { send, sendNothing } from "./send.js";
+
+/** With the `version` that a person has seen, an approval is refused if a plan has been replaced since. */
+const decisionDocument = z.object({ comment: z.string().max(1000).nullish(), version: z.string().optional() });
+
+/** Not in HCP Terraform. */
+export const groupRoutes: readonly Route[] = [
+  route("GET /run-groups/:group", "read", inGroup, (request) => send(request, groupResource(request.view))),
+  // `decideGroup` asks for more, in each workspace.
+  ...groupDecisions.map((decision) =>
+    route(`POST /run-groups/:group/actions/${decision}`, "plan", inGroup, async (request) => {
+      const { database, view, token } = request;
+      const { comment, version: seenVersion } = await readDocument(request, decisionDocument);
+      await decideGroup(database, view.group.id, { decision, token, comment: comment ?? "", seenVersion });
+      return sendNothing(request, 202);
+    }),
+  ),
+];
+
+function groupResource({ group, status, version, members, hiddenCount, mayApprove }: GroupView): Resource {
+  const attributes = {
+    kind: group.kind,
+    status,
+    message: group.message,
+    version,
+    "commit-sha": group.commitId,
+    "pull-request-number": group.pullNumber,
+    "created-at": group.createdAt,
+    "created-by-name": group.createdBy,
+    "hidden-count": hiddenCount,
+    members: members.map(memberAttributes),
+    actions: {
+      "is-confirmable": status === "needs_approval",
+      "is-discardable": members.some(({ run }) => run?.status === "planned"),
+    },
+    permissions: { "can-apply": mayApprove },
+  };
+  return { type: "run-groups", id: group.id, attributes };
+}
+
+function memberAttributes({ workspace, state, reason, run, preview, shown, reads, causes }: MemberView): object {
+  return {
+    "workspace-id": workspace.id,
+    "workspace-name": workspace.name,
+    state,
+    reason: reason ?? null,
+    "run-id": run?.id ?? null,
+    "preview-id": preview?.id ?? null,
+    status: shown?.status ?? null,
+    summary: shown?.summary ?? null,
+    reads,
+    causes: causes.map((cause) => ({
+      "workspace-id": cause.workspace.id,
+      "run-id": cause.runId,
+      outputs: cause.outputs,
+    })),
+  };
+}

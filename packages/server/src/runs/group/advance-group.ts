@@ -1,0 +1,124 @@
+import { unreachable } from "@landform/diagnostics";
+import type { Transaction } from "../../database/database.js";
+import { RequestError } from "../../errors.js";
+import { loadGroup } from "../../groups/load-group.js";
+import type { Progress } from "../../groups/progress.js";
+import { updatePullPlan } from "../../store/pull-requests.js";
+import { hintRepository } from "../../store/repositories.js";
+import {
+  endGroup,
+  groupForUpdate,
+  type RunGroup,
+  unstartedMembers,
+  updateMember,
+  wakeGroup,
+} from "../../store/run-groups.js";
+import { lockWorkspaces } from "../../store/workspaces.js";
+import { cancelRun, RunChange } from "../change-run.js";
+import { triggerRun } from "../trigger-runs.js";
+import { startMemberRun } from "./member-runs.js";
+import { type MemberStep, nextStep } from "./next-step.js";
+
+/** Move a group as far as it goes without a job or a person. Repeating the call is harmless. */
+export async function advanceGroup(transaction: Transaction, id: string): Promise<"wait" | "end"> {
+  const group = await groupForUpdate(transaction, id);
+  if (group === undefined || group.endedAt !== null) return "end";
+  const laterGroups = new Set<string>();
+  for (let hasActed = false; ; hasActed = true) {
+    const { members, workspaces } = await loadGroup(transaction, group);
+    const unstarted = group.kind === "apply" ? await unstartedMembers(transaction, [...workspaces.keys()]) : [];
+    const taken = new Set(
+      unstarted.flatMap(({ workspaceId, position }) => (position < group.position ? workspaceId : [])),
+    );
+    const steps = members.flatMap((progress) => {
+      const step = nextStep(group.kind, progress, !taken.has(progress.member.workspaceId));
+      return step === undefined ? [] : { step, progress };
+    });
+    if (steps.length === 0) {
+      const hasEnded = members.every(({ isDone, hasFailed }) => isDone || hasFailed);
+      if (hasEnded) await finish(transaction, group, members);
+      for (const later of laterGroups) await wakeGroup(transaction, later);
+      if (hasActed && group.repositoryId !== null)
+        await hintRepository(transaction, group.repositoryId, group.commitId ?? undefined);
+      return hasEnded ? "end" : "wait";
+    }
+    const ids = new Set(steps.map(({ progress }) => progress.member.workspaceId));
+    // With these locks, a group that is being created either sees what happens here, or is seen by it.
+    await lockWorkspaces(transaction, [...ids]);
+    for (const { step, progress } of steps) await perform(transaction, group, step, progress);
+    for (const { groupId, position } of group.kind === "apply" ? await unstartedMembers(transaction, [...ids]) : [])
+      if (position > group.position) laterGroups.add(groupId);
+  }
+}
+
+async function finish(transaction: Transaction, group: RunGroup, members: readonly Progress[]): Promise<void> {
+  for (const { preview } of members)
+    if (preview?.endedAt === null) await cancelRun(transaction, preview.id, "Its group has ended.");
+  await endGroup(transaction, group.id);
+}
+
+async function perform(transaction: Transaction, group: RunGroup, step: MemberStep, progress: Progress): Promise<void> {
+  const { member } = progress;
+  switch (step) {
+    case "skip":
+      return skip(transaction, progress);
+    case "hold":
+      return hold(transaction, group, progress);
+    case "resume":
+      await updateMember(transaction, member, { pausedRunId: null });
+      // The ID of a run is that of its first workflow.
+      return transaction.wake(member.pausedRunId ?? "");
+    case "run":
+    case "preview":
+      return start(transaction, group, step, progress);
+    default:
+      return unreachable(step);
+  }
+}
+
+async function skip(transaction: Transaction, { member, name }: Progress): Promise<void> {
+  await cancelRun(transaction, member.previewId, "The outputs that it reads stay the same.");
+  const { triggerRunId } = await updateMember(transaction, member, { outcome: "unchanged" });
+  const source = triggerRunId === null ? undefined : await RunChange.begin(transaction, triggerRunId);
+  if (source !== undefined) await triggerRun(source, member.workspaceId, name);
+}
+
+/** A commit that is not applied gets a run which has been canceled, so that the workspace shows it, and it can be retried. */
+async function hold(transaction: Transaction, group: RunGroup, progress: Progress): Promise<void> {
+  const { member, blocker } = progress;
+  const reason = `Held back, because ${blocker} did not finish.`;
+  const needsRun = group.kind === "apply" && member.runId === null && member.isRequired && member.filesId !== null;
+  const started = needsRun ? await attempt(() => startMemberRun(transaction, group, member, "run")) : undefined;
+  const runId = typeof started === "object" ? started.id : member.runId;
+  for (const id of [runId, member.previewId]) await cancelRun(transaction, id, reason);
+  await updateMember(transaction, member, { runId, outcome: "held", reason });
+}
+
+async function start(
+  transaction: Transaction,
+  group: RunGroup,
+  purpose: "run" | "preview",
+  { member, basis }: Progress,
+): Promise<void> {
+  await cancelRun(transaction, member.previewId, "The workspace is planned again.");
+  const run = await attempt(() => startMemberRun(transaction, group, member, purpose));
+  if (typeof run === "string") {
+    await cancelRun(transaction, member.runId, run);
+    await updateMember(transaction, member, { outcome: "refused", reason: run });
+    return;
+  }
+  const unapproved = { approvedBy: null, approverTokenId: null };
+  const changes = purpose === "run" ? { runId: run.id } : { previewId: run.id, previewBasis: basis, ...unapproved };
+  await updateMember(transaction, member, changes);
+  const { repositoryId, pullNumber: number } = group;
+  if (repositoryId !== null && number !== null)
+    await updatePullPlan(transaction, { repositoryId, number }, member.workspaceId, { runId: run.id });
+}
+
+/** Resolves to the reason if the workspace allows no such run. */
+function attempt<T extends object>(work: () => Promise<T>): Promise<T | string> {
+  return work().catch((error: unknown) => {
+    if (error instanceof RequestError) return error.message;
+    throw error;
+  });
+}

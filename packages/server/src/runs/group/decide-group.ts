@@ -1,0 +1,49 @@
+import type { Database } from "../../database/database.js";
+import { RequestError } from "../../errors.js";
+import { coveredMembers, mayApprove, versionOf } from "../../groups/describe-group.js";
+import { loadGroup } from "../../groups/load-group.js";
+import { awaitsApproval } from "../../groups/progress.js";
+import { groupForUpdate, updateMember } from "../../store/run-groups.js";
+import type { Token } from "../../store/tokens.js";
+import { lockWorkspaces } from "../../store/workspaces.js";
+import { decideIn } from "../decisions.js";
+
+export const groupDecisions = ["apply", "discard"] as const;
+
+export interface GroupDecision {
+  readonly decision: (typeof groupDecisions)[number];
+  readonly token: Token;
+  readonly comment: string;
+  /** The group's version when the person looked at it. */
+  readonly seenVersion: string | undefined;
+}
+
+/** Approve or discard the runs that wait for a person. An approval also covers the previews of the members below them. */
+export function decideGroup(database: Database, id: string, request: GroupDecision): Promise<void> {
+  const { decision, token, comment, seenVersion } = request;
+  return database.transaction(async (transaction) => {
+    const group = await groupForUpdate(transaction, id);
+    if (group === undefined) throw new RequestError(404, "The group has been deleted.");
+    await lockWorkspaces(transaction, [...(await loadGroup(transaction, group)).workspaces.keys()]);
+    const loaded = await loadGroup(transaction, group);
+    const waiting = loaded.members.flatMap(({ run }) => (run?.status === "planned" ? run : []));
+    if (waiting.length === 0) throw new RequestError(409, "No run of this group waits for a person.");
+    if (decision === "apply") {
+      if (!mayApprove(token, loaded))
+        throw new RequestError(
+          403,
+          'To approve a group, a token needs the role "apply" in all of its workspaces that are still to be applied.',
+        );
+      if (!awaitsApproval(loaded.members))
+        throw new RequestError(
+          409,
+          "Some workspaces of this group are not planned yet. Wait for them, or approve each run by itself.",
+        );
+      if (seenVersion !== undefined && seenVersion !== versionOf(loaded))
+        throw new RequestError(409, "The group has new plans since you opened this page. Review those first.");
+      for (const { member, hasBegun } of coveredMembers(loaded))
+        if (!hasBegun) await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });
+    }
+    for (const run of waiting) await decideIn(transaction, run.id, { decision, token, comment });
+  });
+}

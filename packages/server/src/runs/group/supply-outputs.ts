@@ -1,0 +1,125 @@
+import type { WorkspaceAbove } from "landform/internal";
+import { z } from "zod";
+import type { Database, Transaction } from "../../database/database.js";
+import { type LoadedGroup, loadGroup } from "../../groups/load-group.js";
+import { allAbove, type Progress } from "../../groups/progress.js";
+import type { OutputsReply, StoredOutputs } from "../../job/protocol.js";
+import { isSharedWithRuns } from "../../security/access.js";
+import { readArtifact } from "../../store/run-artifacts.js";
+import { groupForUpdate, memberOfRun, updateMember, wakeGroup } from "../../store/run-groups.js";
+import { findRun } from "../../store/runs.js";
+import { parseJson } from "../../store/state-file.js";
+import { updateWorkspace } from "../../store/workspaces.js";
+import { type Claim, isClaimCurrent } from "../claim.js";
+
+const nothing: OutputsReply = { kind: "ready", above: [] };
+
+/**
+ * Answer a job whose code reads the workspaces `names`, and record those edges. The job is not trusted: it gets planned
+ * outputs only from its own group, and only of states that are shared with its workspace.
+ */
+export async function supplyOutputs(database: Database, claim: Claim, given: readonly string[]): Promise<OutputsReply> {
+  const { run, workspace } = claim;
+  const names = given.filter((name) => /^[\w.-]{1,200}$/.test(name));
+  const isCurrent = async (transaction: Transaction) => isClaimCurrent(claim, await findRun(transaction, run.id));
+  if (run.kind === "apply")
+    await database.retryTransaction(async (transaction) => {
+      if (await isCurrent(transaction)) await updateWorkspace(transaction, workspace, { codeReads: names });
+    });
+  if (names.length === 0) return nothing;
+  return database.retryTransaction(async (transaction) => {
+    // A pull request's group can be replaced by one that adopts the run, while this waits for the lock.
+    for (;;) {
+      const member = await memberOfRun(transaction, run.id);
+      if (member === undefined) return nothing;
+      const group = await groupForUpdate(transaction, member.groupId);
+      if (group === undefined) continue;
+      return (await isCurrent(transaction))
+        ? answer(transaction, await loadGroup(transaction, group), claim, names)
+        : nothing;
+    }
+  });
+}
+
+async function answer(
+  transaction: Transaction,
+  before: LoadedGroup,
+  { run, workspace }: Claim,
+  names: readonly string[],
+): Promise<OutputsReply> {
+  const isRead = ({ member }: Progress): boolean => {
+    const source = before.workspaces.get(member.workspaceId);
+    return source !== undefined && names.includes(source.name.toLowerCase()) && isSharedWithRuns(source, workspace);
+  };
+  const ownIn = ({ members }: LoadedGroup) => members.find(({ member }) => member.workspaceId === workspace.id);
+  let loaded = before;
+  for (const { member } of before.members.filter(isRead)) {
+    const [own, source] = [
+      ownIn(loaded),
+      loaded.members.find((each) => each.member.workspaceId === member.workspaceId),
+    ];
+    if (own && source && (await addEdge(transaction, loaded, own, source)))
+      loaded = await loadGroup(transaction, loaded.group);
+  }
+  if (loaded !== before) await wakeGroup(transaction, loaded.group.id);
+  const own = ownIn(loaded);
+  if (own === undefined) return nothing;
+  const sources = own.above.filter(isRead);
+  const isPreview = own.member.previewId === run.id;
+  // The member has room for one paused run, so the preview of such a run makes do with what there is.
+  const mayPause = !(isPreview && own.run);
+  if (mayPause && !(isPreview ? own.canPreview : own.isClear)) {
+    await updateMember(transaction, own.member, { pausedRunId: run.id });
+    return { kind: "early", awaited: sources.map(({ name }) => name) };
+  }
+  if (own.member.pausedRunId === run.id) await updateMember(transaction, own.member, { pausedRunId: null });
+  const above: WorkspaceAbove[] = [];
+  for (const source of sources)
+    above.push({ name: source.name, planned: isPreview ? await plannedBy(transaction, source) : undefined });
+  return { kind: "ready", above };
+}
+
+/** False if the edge exists, or would close a cycle. The reader then gets the stored outputs. */
+async function addEdge(
+  transaction: Transaction,
+  { group }: LoadedGroup,
+  own: Progress,
+  source: Progress,
+): Promise<boolean> {
+  const { workspaceId, waitsFor } = own.member;
+  const isStartedByHand = group.creatorTokenId !== null && waitsFor.length === 0;
+  if (source === own || own.above.includes(source) || isStartedByHand) return false;
+  if (allAbove(source).includes(own)) {
+    // The commit may turn an edge around, which the source's state still has. Its own job will say so.
+    const isOnlyDirect = source.above.every((each) => each === own || !allAbove(each).includes(own));
+    const { isRequired, runId, previewId } = source.member;
+    if (!isOnlyDirect || !isRequired || (runId ?? previewId) !== null) return false;
+    await updateMember(transaction, source.member, {
+      waitsFor: source.member.waitsFor.filter((id) => id !== workspaceId),
+    });
+  }
+  await updateMember(transaction, own.member, { waitsFor: [...waitsFor, source.member.workspaceId] });
+  return true;
+}
+
+const storedOutputs: z.ZodType<StoredOutputs> = z.object({
+  version: z.literal(1),
+  outputs: z.array(z.object({ name: z.string(), value: z.string(), sensitive: z.boolean(), concealed: z.boolean() })),
+  changedOutputs: z.array(z.string()),
+  changesObjects: z.boolean(),
+  isUnfinished: z.boolean(),
+});
+
+/** What is still to happen in `source`. Its flags include the members above it, whose names the reader does not learn. */
+async function plannedBy(transaction: Transaction, source: Progress): Promise<StoredOutputs | undefined> {
+  const read = async ({ planned, member }: Progress): Promise<StoredOutputs | undefined> => {
+    const isPending = planned !== undefined && planned.status !== "applied" && member.outcome === null;
+    const content = isPending ? await readArtifact(transaction, planned.id, "outputs") : undefined;
+    return content && storedOutputs.safeParse(parseJson(content)).data;
+  };
+  const own = await read(source);
+  if (own === undefined) return undefined;
+  let { changesObjects } = own;
+  for (const each of allAbove(source)) changesObjects ||= (await read(each))?.changesObjects === true;
+  return { ...own, changesObjects };
+}

@@ -1,0 +1,177 @@
+import type { PullRequest } from "@landform/forge";
+import type { Store, Transaction } from "../database/database.js";
+import { RequestError } from "../errors.js";
+import { cancelRun } from "../runs/change-run.js";
+import { startCommitRun } from "../runs/commit-run.js";
+import { type FoundMember, findMembers } from "../runs/group/find-members.js";
+import { findOrganization } from "../store/organizations.js";
+import { listPullPlans, type Pull, type PullKey, type PullPlan, savePullPlans } from "../store/pull-requests.js";
+import { listLinks } from "../store/repository-links.js";
+import {
+  deleteGroup,
+  type GroupMember,
+  groupForUpdate,
+  groupOfPull,
+  listMembers,
+  wakeGroup,
+} from "../store/run-groups.js";
+import { lockWorkspaces, type Workspace } from "../store/workspaces.js";
+import type { Check, Follower } from "./check.js";
+import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
+import { saveCommit } from "./commit-runs.js";
+import { changedFiles, pullSnapshot } from "./pull-files.js";
+import { type Snapshot, usableBy } from "./snapshot.js";
+import { triggersOf } from "./triggers.js";
+
+interface Subject extends Follower {
+  /** The pull request's files, as this workspace gets them. */
+  readonly snapshot: Snapshot;
+  /** Undefined if that has been decided before. */
+  readonly isAffected: boolean | undefined;
+}
+
+/** Whether the decision was made for this commit and the workspace's present settings. */
+export function isCurrent(plan: PullPlan | undefined, pull: Pick<Pull, "headCommit">, workspace: Workspace): boolean {
+  return plan?.commitId === pull.headCommit && plan.settings === settingsOf(workspace);
+}
+
+/** Decide for each workspace whether an open pull request affects it, and start the plans. Those that read each other form a group. */
+export async function planPull(check: Check, pull: PullRequest): Promise<void> {
+  const key = { repositoryId: check.repository.id, number: pull.number };
+  const plans = await plansOf(check.database, key);
+  const followers = check.followersOf(pull.baseBranch);
+  const isDecided = ({ workspace }: Follower): boolean => isCurrent(plans.get(workspace.id), pull, workspace);
+  if (followers.every(isDecided)) return;
+  const base = await check.headOf(pull.baseBranch);
+  const files = await changedFiles(check, base, pull.headCommit);
+  const merged = await pullSnapshot(check, pull, base, files);
+  const subjects: Subject[] = [];
+  for (const follower of followers) {
+    const snapshot = await check.filesFor(follower.link, merged);
+    const isAffected = isDecided(follower) ? undefined : await check.affects(follower.workspace, files, snapshot);
+    subjects.push({ ...follower, snapshot, isAffected });
+  }
+  await check.write(async (transaction) => {
+    const links = new Map((await listLinks(transaction, key.repositoryId)).map((link) => [link.workspaceId, link]));
+    const linked = subjects.filter(({ link }) => links.get(link.workspaceId)?.branch === link.branch);
+    const now = await plansOf(transaction, key);
+    const isRepeated = linked.every(({ workspace }) => isCurrent(now.get(workspace.id), pull, workspace));
+    if (!isRepeated) await startPlans(transaction, check, pull, linked);
+  });
+}
+
+/** A workspace keeps its plan unless it is undecided, or comes after one that is. */
+async function startPlans(
+  transaction: Transaction,
+  check: Check,
+  pull: PullRequest,
+  subjects: readonly Subject[],
+): Promise<void> {
+  const key = { repositoryId: check.repository.id, number: pull.number };
+  const earlier = await dropGroup(transaction, key);
+  const before = new Map(earlier.map((member) => [member.workspaceId, member]));
+  const plans = await plansOf(transaction, key);
+  const byId = new Map(subjects.map((subject) => [subject.workspace.id, subject]));
+  const isRequired = ({ workspace, isAffected }: Subject): boolean =>
+    isAffected ?? before.get(workspace.id)?.isRequired ?? Boolean(plans.get(workspace.id)?.runId);
+  const admits = (workspace: Workspace): boolean =>
+    byId.has(workspace.id) && !pull.fromFork && plansPullRequests(workspace);
+  const required = subjects
+    .filter(isRequired)
+    .map(({ workspace }) => workspace)
+    .filter(admits);
+  const found = await findMembers(transaction, { required, admits, earlier });
+  const members = new Map((found.length > 1 ? found : []).map((member) => [member.workspaceId, member]));
+  const renewed = renewedOf(subjects, members, before);
+  const withRuns = [...renewed].filter((id) => plans.get(id)?.runId || byId.get(id)?.isAffected);
+  await lockWorkspaces(transaction, [...members.keys(), ...withRuns]);
+  const { notes } = (await findOrganization(transaction, check.repository.organization)) ?? {};
+  const rows: Parameters<typeof savePullPlans>[2][number][] = [];
+  for (const subject of subjects.filter(({ workspace }) => renewed.has(workspace.id))) {
+    const { workspace, snapshot } = subject;
+    const { runId = null } = plans.get(workspace.id) ?? {};
+    // Nothing would resume a paused plan.
+    if (notes?.["speculative-plan-management-enabled"] !== false || before.get(workspace.id)?.pausedRunId)
+      await cancelRun(transaction, runId, "The pull request is planned again.");
+    const startsAlone = isRequired(subject) && !members.has(workspace.id);
+    const decision = startsAlone
+      ? await startPlan(transaction, check, workspace, pull, usableBy(workspace, snapshot))
+      : {};
+    const facts = { workspaceId: workspace.id, commitId: pull.headCommit, settings: settingsOf(workspace) };
+    rows.push({ ...facts, runId: null, refusal: null, ...decision });
+  }
+  await savePullPlans(transaction, key, rows);
+  if (members.size === 0) return;
+  const requests = [...members].flatMap(([id, member]) => {
+    const kept = { previewId: plans.get(id)?.runId ?? null, pausedRunId: before.get(id)?.pausedRunId ?? null };
+    const { snapshot } = byId.get(id) ?? {};
+    return snapshot ? { ...member, snapshot, ...(!renewed.has(id) && kept) } : [];
+  });
+  await startCommitGroup(transaction, check, { ...check.originOf(pull.headBranch), pull }, requests);
+}
+
+/** The IDs of the workspaces whose plans do not stand. `members` are in their order. */
+function renewedOf(
+  subjects: readonly Subject[],
+  members: ReadonlyMap<string, FoundMember>,
+  before: ReadonlyMap<string, GroupMember>,
+): ReadonlySet<string> {
+  const renewed = new Set(
+    subjects.flatMap(({ workspace, isAffected }) => (isAffected === undefined ? [] : workspace.id)),
+  );
+  for (const id of before.keys()) if (!members.has(id)) renewed.add(id);
+  for (const [id, { waitsFor }] of members) {
+    const sources = [...waitsFor, ...(before.get(id)?.waitsFor ?? [])];
+    if (sources.some((source) => renewed.has(source))) renewed.add(id);
+  }
+  return renewed;
+}
+
+/** Delete the group of a pull request, so that it starts no more plans. Resolves to its members. */
+export async function dropGroup(
+  transaction: Transaction,
+  { repositoryId, number }: PullKey,
+): Promise<readonly GroupMember[]> {
+  const group = await groupOfPull(transaction, repositoryId, number);
+  if (group === undefined) return [];
+  await groupForUpdate(transaction, group.id);
+  const members = await listMembers(transaction, group.id);
+  await wakeGroup(transaction, group.id);
+  await deleteGroup(transaction, group.id);
+  return members;
+}
+
+async function plansOf(store: Store, key: PullKey): Promise<ReadonlyMap<string, PullPlan>> {
+  return new Map((await listPullPlans(store, key)).map((plan) => [plan.workspaceId, plan]));
+}
+
+async function startPlan(
+  transaction: Transaction,
+  check: Check,
+  workspace: Workspace,
+  pull: PullRequest,
+  snapshot: Snapshot,
+): Promise<{ readonly runId: string } | { readonly refusal: string }> {
+  if (pull.fromFork)
+    return {
+      refusal:
+        "A pull request from a fork is not planned, because its code would get the workspace's credentials. Review it, and push it to a branch of this repository.",
+    };
+  if (!triggersOf(workspace)["speculative-enabled"])
+    return { refusal: "This workspace plans no pull requests, because its speculative-enabled is off." };
+  const configuration = await saveCommit(transaction, workspace, snapshot, {
+    ...check.originOf(pull.headBranch),
+    pull,
+  });
+  try {
+    return { runId: (await startCommitRun(transaction, workspace, configuration, snapshot)).id };
+  } catch (error) {
+    if (error instanceof RequestError) return { refusal: error.message };
+    throw error;
+  }
+}
+
+function settingsOf(workspace: Workspace): string {
+  const { executionMode, terraformVersion, dialect } = workspace;
+  return JSON.stringify([triggersOf(workspace), executionMode, terraformVersion, dialect]);
+}

@@ -1,0 +1,165 @@
+import { ForgeError, isSettingsFile } from "@landform/forge";
+import type { Transaction } from "../database/database.js";
+import { RequestError } from "../errors.js";
+import { startCommitRun } from "../runs/commit-run.js";
+import { findMembers } from "../runs/group/find-members.js";
+import { hasApplyRun } from "../store/commit-runs.js";
+import { type PullKey, plansOfMerge, updatePullPlan } from "../store/pull-requests.js";
+import { hintRepository } from "../store/repositories.js";
+import { listLinks, recordSeen, recordSeenByAll } from "../store/repository-links.js";
+import { type GroupMember, groupOfPull, listMembers, unstartedMembers } from "../store/run-groups.js";
+import { lockWorkspaces, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import type { Check, Follower } from "./check.js";
+import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
+import { type Origin, saveCommit } from "./commit-runs.js";
+import { type Snapshot, takeSnapshot, usableBy } from "./snapshot.js";
+import { triggersOf } from "./triggers.js";
+import { outdatePlans, unshownFiles } from "./unshown-files.js";
+
+/** A commit as it reaches one workspace. */
+export interface Arrival extends Follower {
+  /** The commit that the workspace has seen last. */
+  readonly from: string;
+  readonly snapshot: Snapshot;
+  /** What has changed since then. Undefined if the forge cannot list it. */
+  readonly files: readonly string[] | undefined;
+}
+
+interface Place {
+  readonly commit: string;
+  readonly branch: string;
+  /** The commit, and those after it on the branch. */
+  readonly remaining: readonly string[];
+}
+
+interface Decision extends Arrival {
+  readonly hasOwnChanges: boolean;
+  /** The merged pull request that has a plan for the workspace. */
+  readonly pull: PullKey | undefined;
+  /** Files that it reads have changed without such a plan. */
+  readonly isUnshown: boolean;
+  readonly reviewFiles: readonly string[];
+}
+
+/** Start the runs that a commit needs in the workspaces of its branch, all or none. Those that read each other form a group. */
+export async function takeCommit(check: Check, place: Place, arrivals: readonly Arrival[]): Promise<void> {
+  const decisions = await decide(check, place, arrivals);
+  await check.write(async (transaction) => {
+    const links = new Map((await listLinks(transaction, check.repository.id)).map((link) => [link.workspaceId, link]));
+    const current = decisions.filter(({ link, from }) => {
+      const now = links.get(link.workspaceId);
+      return now?.seenCommit === from && now.branch === link.branch && now.tagsRegex === "";
+    });
+    const alone = await startTogether(transaction, check, place, current);
+    for (const { workspace, pull, isUnshown, reviewFiles } of current) {
+      if (isUnshown) await outdatePlans(transaction, workspace.id, place.remaining);
+      if (pull && reviewFiles.length > 0) await updatePullPlan(transaction, pull, workspace.id, { reviewFiles });
+    }
+    await recordSeenByAll(
+      transaction,
+      current.map(({ workspace }) => workspace.id),
+      place.commit,
+    );
+    for (const { workspace: known, snapshot } of alone) {
+      const workspace = await workspaceForUpdate(transaction, known.id);
+      const problem = await startRun(
+        transaction,
+        workspace,
+        usableBy(workspace, snapshot),
+        check.originOf(place.branch),
+      );
+      if (problem === null) continue;
+      await recordSeen(transaction, workspace.id, { problem });
+      // There is no run whose hint would have the commit's status set.
+      await hintRepository(transaction, check.repository.id, place.commit);
+    }
+  });
+}
+
+async function decide(check: Check, { commit }: Place, arrivals: readonly Arrival[]): Promise<readonly Decision[]> {
+  const plans = await plansOfMerge(check.database, check.repository.id, commit);
+  const pulls = new Map(plans.map(({ workspaceId, ...pull }) => [workspaceId, pull]));
+  const earlierSnapshots = new Map<string, Snapshot | undefined>();
+  /** As in `landform ci`, the `review` blocks are those from before the merge, unless that has changed nothing else. */
+  const rulesOf = async ({ workspace, from, files, snapshot }: Arrival): Promise<readonly string[]> => {
+    const needsEarlier = files === undefined || (files.some(isSettingsFile) && !files.every(isSettingsFile));
+    if (needsEarlier && !earlierSnapshots.has(from)) earlierSnapshots.set(from, await snapshotIfAny(check, from));
+    const source = needsEarlier ? earlierSnapshots.get(from) : snapshot;
+    return source?.kind === "files" ? source.index.reviewFilesOf(triggersOf(workspace).directory) : [];
+  };
+  const decisions: Decision[] = [];
+  for (const arrival of arrivals) {
+    const { workspace, from, files, snapshot } = arrival;
+    const [pull, hasOwnChanges] = [pulls.get(workspace.id), await check.affects(workspace, files, snapshot)];
+    const unshown = pull || hasOwnChanges ? await unshownFiles(check, workspace.id, { from, commit }, files) : [];
+    const isUnshown = unshown?.length !== 0 && (await check.affects(workspace, unshown, snapshot));
+    decisions.push({ ...arrival, pull, hasOwnChanges, isUnshown, reviewFiles: pull ? await rulesOf(arrival) : [] });
+  }
+  return decisions;
+}
+
+/** A forced push may have dropped the commit. */
+function snapshotIfAny({ forge }: Check, commit: string): Promise<Snapshot | undefined> {
+  return takeSnapshot(forge, commit).catch((error: unknown) => {
+    if (error instanceof ForgeError && error.reason === "not-found") return undefined;
+    throw error;
+  });
+}
+
+/** Start the commit's group if it needs one, and resolve to the workspaces whose runs are not part of it. */
+async function startTogether(
+  transaction: Transaction,
+  check: Check,
+  { branch }: Place,
+  decisions: readonly Decision[],
+): Promise<readonly Decision[]> {
+  const byId = new Map(decisions.map((decision) => [decision.workspace.id, decision]));
+  const affected = decisions.filter(({ pull, hasOwnChanges }) => pull !== undefined || hasOwnChanges);
+  const takesRuns = async (workspace: Workspace): Promise<boolean> =>
+    workspace.executionMode !== "local" && !(await awaitsFirstRun(transaction, workspace));
+  const required: Workspace[] = [];
+  for (const { workspace } of affected) if (await takesRuns(workspace)) required.push(workspace);
+  const found = await findMembers(transaction, {
+    required,
+    admits: (reader) => byId.has(reader.id) && plansPullRequests(reader) && takesRuns(reader),
+    earlier: await membersOfPull(transaction, affected.find(({ pull }) => pull)?.pull),
+  });
+  const ids = found.map(({ workspaceId }) => workspaceId);
+  await lockWorkspaces(transaction, [...ids, ...affected.map(({ workspace }) => workspace.id)]);
+  // Even a single run must not get ahead of an earlier commit that still waits in a group.
+  if (found.length <= 1 && (await unstartedMembers(transaction, ids)).length === 0) return affected;
+  const members = found.flatMap((member) => {
+    const decision = byId.get(member.workspaceId);
+    return decision ? { ...member, snapshot: decision.snapshot, hasOwnChanges: decision.hasOwnChanges } : [];
+  });
+  await startCommitGroup(transaction, check, check.originOf(branch), members);
+  return affected.filter(({ workspace }) => !required.includes(workspace));
+}
+
+async function membersOfPull(transaction: Transaction, pull: PullKey | undefined): Promise<readonly GroupMember[]> {
+  const group = pull && (await groupOfPull(transaction, pull.repositoryId, pull.number));
+  return group ? listMembers(transaction, group.id) : [];
+}
+
+async function awaitsFirstRun(transaction: Transaction, workspace: Workspace): Promise<boolean> {
+  return triggersOf(workspace)["queue-all-runs"] === false && !(await hasApplyRun(transaction, workspace.id));
+}
+
+/** Resolves to the reason if there can be no run. */
+export async function startRun(
+  transaction: Transaction,
+  workspace: Workspace,
+  snapshot: Snapshot,
+  origin: Origin,
+): Promise<string | null> {
+  if (await awaitsFirstRun(transaction, workspace))
+    return `${workspace.name} has queue-all-runs turned off, so its first run must be started by hand.`;
+  const configuration = await saveCommit(transaction, workspace, snapshot, origin);
+  try {
+    await startCommitRun(transaction, workspace, configuration, snapshot);
+    return null;
+  } catch (error) {
+    if (error instanceof RequestError) return error.message;
+    throw error;
+  }
+}

@@ -1,0 +1,184 @@
+import type { StateLocation } from "@landform/backends";
+import { DiagnosticList } from "@landform/diagnostics";
+import {
+  noPolicies,
+  type PlanRequest,
+  type Project,
+  type ProjectPlan,
+  type RunHooks,
+  type RunResult,
+  runPlan,
+} from "@landform/project";
+import { withDeferringProviders } from "../deferring-providers.js";
+import { changesObjects } from "../link/lookups.js";
+import { decodeUpstream, encodeOutputs, type PlannedOutput } from "../link/planned-outputs.js";
+import { readsState, remoteStatesOf } from "../link/remote-states.js";
+import type { Upstream } from "../link/upstream.js";
+import { rootError } from "../root.js";
+import { type GivenSecrets, withOtherStates } from "../secrets/other-states.js";
+import { secretVariable } from "../secrets/received-secrets.js";
+import { type Foresight, foreseeReads } from "./foresee-reads.js";
+import { attemptPlan, deferAll, type Manner, meetsUnknowns, roundNotes } from "./plan-dependent.js";
+
+/** What the plan of a workspace means for those that read it. */
+export interface PlannedWorkspace {
+  readonly outputs: readonly PlannedOutput[];
+  readonly changedOutputs: readonly string[];
+  readonly changesObjects: boolean;
+  /** Some of its changes are deferred. */
+  readonly isUnfinished: boolean;
+}
+
+/** A workspace that is applied before the one being planned. Without `planned`, its state is up to date. */
+export interface WorkspaceAbove {
+  readonly name: string;
+  readonly planned?: PlannedWorkspace | undefined;
+}
+
+/** The server on which a workspace is one of many, each with a process of its own. */
+export interface OtherWorkspaces {
+  readonly host: string;
+  readonly organization: string;
+  readonly secrets: GivenSecrets;
+  /** Gets the names, in lower case, of all workspaces that the code is known to read so far. A rejection ends the plan. */
+  readonly above: (names: readonly string[]) => Promise<readonly WorkspaceAbove[]>;
+  /** Called for a plan without errors. `notes` say what it leaves to the apply or to a later plan. */
+  readonly onPlanned: (planned: PlannedWorkspace, notes: readonly string[]) => void;
+}
+
+export interface WorkspaceRun {
+  readonly result: RunResult;
+  /** The project that conceals the secrets among the outputs. */
+  readonly project: Project;
+}
+
+/** `runPlan` with the planned outputs of other workspaces, as `planRoots` plans one root with those of other roots. */
+export async function planWorkspace(
+  request: PlanRequest,
+  hooks: RunHooks,
+  others: OtherWorkspaces,
+): Promise<WorkspaceRun> {
+  const { project, variables } = request;
+  const finish = (plan: ProjectPlan, awaited: readonly string[], postponed: readonly string[]): void => {
+    const planned = {
+      outputs: encodeOutputs(plan, request.secrets ?? []),
+      changedOutputs: plan.outputChanges.flatMap(({ name, action }) => (action === "no-op" ? [] : name)),
+      changesObjects: changesObjects(plan, project.root),
+      isUnfinished: awaited.length + plan.deferred.length > 0,
+    };
+    others.onPlanned(planned, roundNotes(plan, awaited, postponed));
+  };
+  if (!readsState(project.root)) {
+    await others.above([]);
+    const result = await runPlan(request, hooks);
+    if (result.kind === "paused") finish(result.plan, [], []);
+    return { result, project };
+  }
+  const read = new Set(
+    remoteStatesOf(project, variables).flatMap(({ location }) => workspaceAt(location, others) ?? []),
+  );
+  for (let above = await others.above([...read]); ; ) {
+    const upstreams = upstreamsOf(above);
+    if (upstreams === undefined) {
+      hooks.report(
+        [rootError("Damaged outputs", "The planned outputs of a workspace cannot be read. Plan again.")],
+        "plan",
+      );
+      return { result: { kind: "failed" }, project };
+    }
+    const namesWith = (flag: "isUnfinished" | "changesObjects") =>
+      above.flatMap(({ name, planned }) => (planned?.[flag] ? name : []));
+    const roots = {
+      all: [...upstreams.keys()],
+      blocking: namesWith("isUnfinished"),
+      changing: namesWith("changesObjects"),
+    };
+    const knownCount = read.size;
+    const { attempt, awaited } = await attemptPlan(roots, (manner) =>
+      startRun(request, hooks, { others, upstreams, read }, manner),
+    );
+    // A name that only the plan reveals, such as one from another data source, may be that of a changing workspace.
+    const now = read.size > knownCount ? await others.above([...read]) : above;
+    if (now.length > above.length) {
+      above = now;
+      continue;
+    }
+    const { result } = attempt;
+    const shown = (plan: ProjectPlan): ProjectPlan => (awaited.length > 0 ? deferAll(plan) : plan);
+    for (const call of attempt.heldCalls) await call(shown);
+    if (result.kind !== "paused" || attempt.diags.hasErrors) return { result, project: attempt.project };
+    finish(result.plan, awaited, attempt.postponed);
+    return { result: { ...result, plan: shown(result.plan) }, project: attempt.project };
+  }
+}
+
+/** The name of the organization's workspace at `location`, in lower case. */
+function workspaceAt(location: StateLocation | undefined, { host, organization }: OtherWorkspaces): string | undefined {
+  if (location === undefined || !["", host].includes(location.server.toLowerCase())) return undefined;
+  const [kind, owner, name]: readonly unknown[] = JSON.parse(location.key.toLowerCase());
+  return kind === "remote" && owner === organization.toLowerCase() && typeof name === "string" ? name : undefined;
+}
+
+function upstreamsOf(above: readonly WorkspaceAbove[]): ReadonlyMap<string, Upstream> | undefined {
+  const upstreams = new Map<string, Upstream>();
+  for (const { name, planned } of above) {
+    if (planned === undefined) continue;
+    const upstream = decodeUpstream(planned.outputs, planned.changedOutputs.length > 0);
+    if (upstream === undefined) return undefined;
+    upstreams.set(name, upstream);
+  }
+  return upstreams;
+}
+
+interface Setting extends Pick<Foresight, "upstreams"> {
+  readonly others: OtherWorkspaces;
+  /** Receives the names of the workspaces that the plan reads. */
+  readonly read: Set<string>;
+}
+
+/** A call of a hook, which is made only if its attempt is the one that counts. */
+type HeldCall = (shown: (plan: ProjectPlan) => ProjectPlan) => Promise<void> | void;
+
+async function startRun(
+  request: PlanRequest,
+  hooks: RunHooks,
+  { others, upstreams, read }: Setting,
+  { postponesLookups, isPreview }: Manner,
+) {
+  const links = others.secrets.variables.map((name) => secretVariable(name));
+  const foresight: Foresight = { upstreams, postponesLookups, links, postponed: [] };
+  const linked = upstreams.size > 0 ? withOtherStates(request.project, links, others.secrets) : request.project;
+  // A real run has no rounds, so only what the workspaces above leave unknown may be deferred.
+  const defers = meetsUnknowns(foresight, false);
+  const project = defers ? withDeferringProviders(linked) : linked;
+  const exactNames = new Map([...upstreams.keys()].map((name) => [name.toLowerCase(), name]));
+  const rootAt = (location: StateLocation): string | undefined => {
+    const name = workspaceAt(location, others);
+    if (name !== undefined) read.add(name);
+    return exactNames.get(name ?? "");
+  };
+  const inputs = { value: request.variables, diagnostics: [] };
+  const reader = { name: "", project, inputs, dependsOn: [], reads: [], settings: {} };
+  const diags = new DiagnosticList();
+  const heldCalls: HeldCall[] = [];
+  const result = await runPlan(
+    {
+      ...request,
+      project,
+      options: { ...request.options, ...(defers && { allowDeferral: true }) },
+      policies: isPreview ? noPolicies : request.policies,
+      foreseeRead: foreseeReads(reader, { rootAt, selected: [] }, foresight, diags),
+    },
+    {
+      ...hooks,
+      report(found, step) {
+        if (step !== "policies") diags.addAll(found);
+        heldCalls.push(() => hooks.report(found, step));
+      },
+      async showPlan(planned, findings) {
+        heldCalls.push((shown) => hooks.showPlan?.({ ...planned, plan: shown(planned.plan) }, findings));
+      },
+    },
+  );
+  return { postponed: foresight.postponed, project, result, diags, heldCalls };
+}
