@@ -78,6 +78,7 @@ const table = `
   read   workspace     GET /state-versions/:version
   read   workspace     GET /configuration-versions/:configuration
   read   workspace     GET /runs/:run
+  read   workspace     GET /run-groups/:group
   read   workspace     GET /runs/:run/run-events
   read   workspace     GET /runs/:run/task-stages
   read   workspace     GET /runs/:run/policy-checks
@@ -126,6 +127,8 @@ const table = `
   plan   workspace     POST /runs/:run/comments
   plan   workspace     POST /runs/:run/actions/plan-again
   plan   workspace     GET /configuration-versions/:configuration/download
+  apply  workspace     POST /run-groups/:group/actions/apply
+  apply  workspace     POST /run-groups/:group/actions/discard
   apply  workspace     POST /runs/:run/actions/apply
   apply  workspace     POST /runs/:run/actions/discard
   apply  workspace     POST /runs/:run/actions/cancel

@@ -13,9 +13,9 @@ const decisionDocument = z.object({ comment: z.string().max(1000).nullish(), ver
 /** Not in HCP Terraform. */
 export const groupRoutes: readonly Route[] = [
   route("GET /run-groups/:group", "read", inGroup, (request) => send(request, groupResource(request.view))),
-  // `decideGroup` asks for more, in each workspace.
+  // `decideGroup` asks for the same in each other workspace.
   ...groupDecisions.map((decision) =>
-    route(`POST /run-groups/:group/actions/${decision}`, "plan", inGroup, async (request) => {
+    route(`POST /run-groups/:group/actions/${decision}`, "apply", inGroup, async (request) => {
       const { database, view, token } = request;
       const { comment, version: seenVersion } = await readDocument(request, decisionDocument);
       await decideGroup(database, view.group.id, { decision, token, comment: comment ?? "", seenVersion });

@@ -49,11 +49,11 @@ export async function inRun(request: AuthenticatedRequest, id = param(request, "
   return run && withWorkspace(request, run.workspaceId, { run });
 }
 
-/** The view has only the workspaces that the token may read. The scope is one of them, if possible one in which it may plan. */
+/** The view has only the workspaces that the token may read. The scope is one of them, if possible one in which it may apply. */
 export async function inGroup(request: AuthenticatedRequest) {
   const view = await describeGroup(request.database, param(request, "group"), request.token);
   const workspaces = view?.members.map(({ workspace }) => workspace) ?? [];
-  const workspace = workspaces.find((each) => may(request.token, "plan", { workspace: each })) ?? workspaces[0];
+  const workspace = workspaces.find((each) => may(request.token, "apply", { workspace: each })) ?? workspaces[0];
   return view && workspace && { view, workspace };
 }
 

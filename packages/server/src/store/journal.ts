@@ -1,4 +1,5 @@
 import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
 
 // The side objects in which the library journals an apply (docs/guides/recovery.md). They outlive the worker that wrote them.
 // The marks of the state's secrets are one too.
@@ -44,4 +45,21 @@ export async function deleteJournalEntry(store: Store, workspaceId: string, name
     .where("workspaceId", "=", workspaceId)
     .where("name", "=", name)
     .execute();
+}
+
+/** The entry of this name in each of the workspaces that has one. */
+export async function readJournalEntries(
+  store: Store,
+  workspaceIds: readonly string[],
+  name: string,
+): Promise<readonly Buffer[]> {
+  const rows = await store.query
+    .selectFrom("journalEntries")
+    .select(["workspaceId", "content"])
+    .where("workspaceId", "=", anyOf(workspaceIds))
+    .where("name", "=", name)
+    .execute();
+  return Promise.all(
+    rows.map(({ workspaceId, content }) => store.keys.open(`journal ${workspaceId} ${name}`, content)),
+  );
 }

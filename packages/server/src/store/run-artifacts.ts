@@ -1,6 +1,8 @@
 import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
 import type { StoredArtifactName } from "../database/schema.js";
 import type { Keyring } from "../security/keyring.js";
+import { currentConfigurationId } from "./configurations.js";
 
 export interface SealedArtifact {
   readonly runId: string;
@@ -35,6 +37,28 @@ export async function readArtifact(store: Store, runId: string, name: StoredArti
     .where("name", "=", name)
     .executeTakeFirst();
   return row && store.keys.open(`artifact ${runId} ${name}`, row.content);
+}
+
+/** An artifact of each workspace's newest run, if that has its current configuration. By the workspace's ID. */
+export async function readCurrentArtifacts(
+  store: Store,
+  workspaceIds: readonly string[],
+  name: StoredArtifactName,
+): Promise<ReadonlyMap<string, Buffer>> {
+  const rows = await store.query
+    .selectFrom("workspaces")
+    .innerJoin("runs", "runs.id", "latestRunId")
+    .innerJoin("runArtifacts", "runArtifacts.runId", "runs.id")
+    .select(["workspaceId", "runId", "content"])
+    .where("workspaces.id", "=", anyOf(workspaceIds))
+    .where("configurationId", "=", currentConfigurationId)
+    .where("runArtifacts.name", "=", name)
+    .execute();
+  const opened = rows.map(
+    async ({ workspaceId, runId, content }) =>
+      [workspaceId, await store.keys.open(`artifact ${runId} ${name}`, content)] as const,
+  );
+  return new Map(await Promise.all(opened));
 }
 
 /** The views of the plan stay. */

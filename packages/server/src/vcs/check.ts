@@ -2,12 +2,10 @@ import { parseShape, shape } from "@landform/diagnostics";
 import { type Forge, type Tag, wayOut } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
-import { currentConfiguration } from "../store/configurations.js";
 import { type ForgeConnection, findConnection } from "../store/forge-connections.js";
 import { holdsRepository, type Repository } from "../store/repositories.js";
 import type { RepositoryLink } from "../store/repository-links.js";
-import { readArtifact } from "../store/run-artifacts.js";
-import { findRun } from "../store/runs.js";
+import { readCurrentArtifacts } from "../store/run-artifacts.js";
 import { listAllVariables, type Variable } from "../store/variables.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Origin } from "./commit-runs.js";
@@ -45,6 +43,8 @@ export class Check {
   readonly #parts: CheckParts;
   readonly #heads = new Map<string, Promise<string>>();
   #wayOuts: Promise<readonly Variable[]> | undefined;
+  /** Until the next write, which can start runs. */
+  #withDownloadsInside: Promise<ReadonlySet<string>> | undefined;
   #tags: Promise<readonly Tag[]> | undefined;
   /** Only the last, because each holds an archive. */
   #snapshot: Snapshot | undefined;
@@ -115,7 +115,12 @@ export class Check {
     const index = snapshot.kind === "files" ? snapshot.index : undefined;
     const [triggers, change] = [triggersOf(workspace), { files: withAttributedFiles(files, snapshot), index, values }];
     if (isAffected(triggers, { ...change, downloadsStayInside: true })) return true;
-    return isAffected(triggers, change) && !(await downloadsStayInside(this.database, workspace));
+    if (!isAffected(triggers, change)) return false;
+    this.#withDownloadsInside ??= withDownloadsInside(
+      this.database,
+      this.#parts.followers.map((each) => each.workspace),
+    );
+    return !(await this.#withDownloadsInside).has(workspace.id);
   }
 
   /** The values of a workspace's variables, unless none can lead out of its directory. One query decides that for all. */
@@ -132,6 +137,7 @@ export class Check {
 
   /** A transaction that commits only while this worker has the repository. `work` must be idempotent. */
   write<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    this.#withDownloadsInside = undefined;
     return this.database.retryTransaction(async (transaction) => {
       if (!(await holdsRepository(transaction, this.repository))) throw new CheckOvertaken();
       return work(transaction);
@@ -139,15 +145,19 @@ export class Check {
   }
 }
 
-/** False unless the newest run has been planned with the workspace's present configuration and directory. */
-async function downloadsStayInside(database: Database, workspace: Workspace): Promise<boolean> {
-  const run = await findRun(database, workspace.latestRunId);
-  if (run === undefined || run.configurationId !== (await currentConfiguration(database, workspace.id))?.id)
-    return false;
-  const stored = await readArtifact(database, run.id, "reach");
-  const staysInside = shape.object({
-    workingDirectory: shape.oneOf(workspace.workingDirectory),
-    downloadsMayLeave: shape.oneOf(false),
-  });
-  return parseShape(stored?.toString() ?? "", staysInside) !== undefined;
+/** The IDs of those whose newest run has been planned with their present configuration and directory, and has shown that. */
+async function withDownloadsInside(database: Database, workspaces: readonly Workspace[]): Promise<ReadonlySet<string>> {
+  const stored = await readCurrentArtifacts(
+    database,
+    workspaces.map(({ id }) => id),
+    "reach",
+  );
+  const staysInside = ({ id, workingDirectory }: Workspace): boolean => {
+    const expected = shape.object({
+      workingDirectory: shape.oneOf(workingDirectory),
+      downloadsMayLeave: shape.oneOf(false),
+    });
+    return parseShape(stored.get(id)?.toString() ?? "", expected) !== undefined;
+  };
+  return new Set(workspaces.filter(staysInside).map(({ id }) => id));
 }

@@ -1,6 +1,8 @@
 import type { Store } from "../database/database.js";
 import { marksName } from "../job/protocol.js";
-import { readMarks } from "../store/stored-marks.js";
+import { readJournalEntries } from "../store/journal.js";
+import { parseJson } from "../store/state-file.js";
+import { decodeMarks } from "../store/stored-marks.js";
 import { visibleTo } from "../store/workspace-list.js";
 import type { Workspace } from "../store/workspaces.js";
 
@@ -16,7 +18,10 @@ export async function sharedSecretOutputs(store: Store, reader: Workspace): Prom
     .where("id", "in", store.query.selectFrom("journalEntries").select("workspaceId").where("name", "=", marksName))
     .where((eb) => eb.and(visibleTo(holder, organization)))
     .execute();
-  const names: (readonly string[])[] = [];
-  for (const owner of owners) names.push((await readMarks(store, owner.id)).outputs);
-  return [...new Set(names.flat())];
+  const marks = await readJournalEntries(
+    store,
+    owners.map((owner) => owner.id),
+    marksName,
+  );
+  return [...new Set(marks.flatMap((content) => decodeMarks(parseJson(content)).outputs))];
 }
