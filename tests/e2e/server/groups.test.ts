@@ -1,6 +1,7 @@
 // @module-tag long
 
 import { rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../support/gitea.js";
@@ -20,7 +21,8 @@ describe.skipIf(!havePostgres || !haveGitea)("groups of runs (skipped without Po
   config  = { hostname = "${server.env.TF_CLOUD_HOSTNAME}", organization = "default", workspaces = { name = "${name}" } }
 }
 locals { ${name} = data.terraform_remote_state.${name}.outputs }\n`;
-  const breaker = () => path.join(server.directory, "broken");
+  /** While this file exists, a new database fails. A job cannot look into the server's directory. */
+  const breaker = () => path.join(tmpdir(), `${path.basename(server.directory)}-broken`);
   const network = (cidr: string, rest = "") => `variable "password" {}
 output "cidr" { value = "${cidr}" }
 output "login" { value = upper("\${var.password}-${cidr}") }
@@ -28,13 +30,16 @@ output "key" {
   value     = "key-of-${cidr}"
   sensitive = true
 }\n${rest}`;
+  const zone = `resource "terraform_data" "vpc" {}
+output "vpc" { value = terraform_data.vpc.id }
+output "zone" { value = "north" }`;
   const db = () => `${reads("network")}resource "terraform_data" "db" {
   triggers_replace = local.network.cidr
   input            = { login = lower(local.network.login), key = upper(local.network.key) }
   provisioner "local-exec" { command = "test ! -e ${breaker()}" }
 }
 output "id" { value = terraform_data.db.id }\n`;
-  const service = () => `${reads("db")}resource "terraform_data" "service" { for_each = toset([local.db.id]) }\n`;
+  const service = () => `${reads("db")}resource "terraform_data" "service" { input = local.db.id }\n`;
   const rule = () => `${reads("network")}resource "terraform_data" "rule" { input = "allow \${local.network.cidr}" }\n`;
 
   const forge = (route: string) => gitea.admin.api("GET", repository.route + route);
@@ -130,11 +135,18 @@ output "id" { value = terraform_data.db.id }\n`;
   it("plans the readers of a pull request without its secrets, names the others, and applies what it has shown", async () => {
     const before = runCounts();
     const { pull, comment } = await propose("cidr", {
-      "network/main.tf": network("10.1.0.0/16", 'output "zone" { value = "north" }'),
-      "late/main.tf": `${reads("network")}resource "terraform_data" "late" { input = "in \${local.network.zone}" }`,
+      "network/main.tf": network("10.1.0.0/16", zone),
+      "late/main.tf": `${reads("network")}resource "terraform_data" "late" { input = "in \${local.network.zone}" }
+resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     });
     expect(comment).toContain("## Planned up to the next round");
-    for (const shown of ["allow 10.1.0.0/16", "in north", "terraform_data.db", "terraform_data.service"])
+    for (const shown of [
+      "allow 10.1.0.0/16",
+      "in north",
+      "terraform_data.db",
+      "terraform_data.service",
+      "terraform_data.subnet",
+    ])
       expect(comment).toContain(shown);
     expect(comment).toMatch(
       /Not planned with the new outputs,\*\* although they read them: \[`closed`\]\S+, \[`foreign`\]/,
@@ -152,8 +164,7 @@ output "id" { value = terraform_data.db.id }\n`;
     expect(runsSince(before)).toBe("db 2, firewall 2, late 2, network 2, service 2");
     expect((await attributesOf("firewall", "rule")).input.value).toBe("allow 10.1.0.0/16");
     expect((await attributesOf("closed", "rule")).input.value).toBe("allow 10.0.0.0/16");
-    const { instances } = (await server.state(workspaces.service)).resources.find(({ mode }) => mode === "managed");
-    expect(instances.map((each) => each.index_key)).toEqual([(await attributesOf("db", "db")).id]);
+    expect((await attributesOf("service", "service")).input.value).toBe((await attributesOf("db", "db")).id);
   });
 
   it("plans no reader whose inputs stay the same, and still triggers its run", async () => {
@@ -186,7 +197,7 @@ output "id" { value = terraform_data.db.id }\n`;
   it("takes one approval, holds back only what depends on a failure, and retries that", async () => {
     for (const name of ["network", "db", "service"]) await update(name, { "auto-apply": false });
     const { pull } = await propose("again", {
-      "network/main.tf": network("10.2.0.0/16", 'output "zone" { value = "north" }'),
+      "network/main.tf": network("10.2.0.0/16", zone),
     });
     await merge(pull, "Waiting for a person");
     const id = groupOf((await runsOf("network"))[0]);
@@ -236,8 +247,7 @@ output "id" { value = terraform_data.db.id }\n`;
     await update("service", { "auto-apply": true });
     const runs = await Promise.all([1, 2].map(() => start({ ...replace, "auto-apply": true })));
     for (const run of runs) await groupWith(groupOf(run), "finished");
-    const { instances } = (await server.state(workspaces.service)).resources.find(({ mode }) => mode === "managed");
-    expect(instances.map((each) => each.index_key)).toEqual([(await attributesOf("db", "db")).id]);
+    expect((await attributesOf("service", "service")).input.value).toBe((await attributesOf("db", "db")).id);
   });
 
   it("compares a merge by the review blocks that the branch had before it", async () => {
