@@ -254,7 +254,7 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     const rules = 'review "terraform_data.stamp" {\n  ignore = [input]\n}\n';
     const stamp = (name: string) => `resource "terraform_data" "stamp" { input = "${name} \${plantimestamp()}" }`;
     const first = await propose("stamp", { "landform.hcl": rules, "late/main.tf": stamp("a") });
-    expect(await merge(first.pull, "Waiting for a person")).toContain("terraform_data.stamp (input)");
+    expect(await merge(first.pull, "Waiting for a person")).toMatch(/changes differ.*stamp.*input/);
     await server.api("POST", `/runs/${(await runsOf("late"))[0].id}/actions/discard`);
     const second = await propose("stamp-again", { "late/main.tf": stamp("b") });
     expect(await merge(second.pull)).toContain("## Applied");
