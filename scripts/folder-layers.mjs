@@ -21,6 +21,7 @@ export const folderLayers = {
   engine: {
     // The context of an operation names the settings of providers, and the code that starts providers takes that context.
     typeImports: [
+      { from: "operation.ts", to: "graph/shared-graphs.ts" },
       { from: "operation.ts", to: "providers/limits/resource-limit.ts" },
       { from: "operation.ts", to: "providers/mocks/mocks.ts" },
       { from: "operation.ts", to: "providers/provider-inputs.ts" },

@@ -10,6 +10,7 @@ import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { ApplyJournal, State } from "@landform/state";
 import type { ApplyGuard } from "./apply-guard.js";
+import type { SharedGraphs } from "./graph/shared-graphs.js";
 import type { ResourceLimit } from "./providers/limits/resource-limit.js";
 import type { Mocks } from "./providers/mocks/mocks.js";
 import type { ProviderInputs } from "./providers/provider-inputs.js";
@@ -68,6 +69,9 @@ export interface TestSetting {
   readonly outputsOf: (instance: ModuleInstance) => ReadonlyMap<string, Value> | undefined;
   /** The scope for a provider configuration declared in the test file. */
   readonly providerScope: (config: ProviderConfig) => Scope | undefined;
+  readonly graphs: SharedGraphs;
+  /** What validation has reported to earlier runs, by their configuration. Absent if this run's result may differ. */
+  readonly validations?: WeakMap<ModuleNode, Promise<readonly Diagnostic[]>> | undefined;
 }
 
 /** Access to a module's values at the end of an operation, while provider functions can still be called. */

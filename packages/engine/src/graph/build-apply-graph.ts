@@ -14,6 +14,7 @@ import { type InstanceActions, indexInstanceActions } from "./index-invocations.
 import { parseInvoke } from "./parse-invoke.js";
 import { resourceFacts } from "./resource-facts.js";
 import { parseSelection } from "./selection.js";
+import { buildSharedGraph } from "./shared-graphs.js";
 import { disconnectImports } from "./transforms/disconnect-imports.js";
 import { keepSelected } from "./transforms/keep-selected.js";
 import type { Vertex } from "./vertex.js";
@@ -27,7 +28,7 @@ export interface BuiltApplyGraph {
 
 /** The graph that carries out `plan`, with what it was made from. `undefined` after an error, such as a cycle. */
 export function buildApplyGraph(
-  { config, dialect, log }: Pick<OperationContext, "config" | "dialect" | "log">,
+  { config, dialect, log, test }: Pick<OperationContext, "config" | "dialect" | "log" | "test">,
   plan: Plan,
   schemas: Schemas,
   diags: DiagnosticSink,
@@ -40,7 +41,7 @@ export function buildApplyGraph(
     dialect,
     ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, dialect, diags), invokesTriggers: true }),
   };
-  const asPlanned = buildGraph(wholeGraph, input, diags, log);
+  const asPlanned = buildSharedGraph({ test, log }, wholeGraph, input, diags);
   const derive = (steps: typeof configGraph.steps) =>
     asPlanned && buildGraph({ ...configGraph, start: asPlanned, steps }, input, diags, log);
   // The plan has done the importing. What `import` blocks refer to only tells what else a target has selected.

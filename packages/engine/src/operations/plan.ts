@@ -15,6 +15,7 @@ import { parseInvoke } from "../graph/parse-invoke.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
 import { parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
+import { buildSharedGraph } from "../graph/shared-graphs.js";
 import type { ConfigVertex } from "../graph/vertex.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
@@ -188,12 +189,8 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   const { context, schemas, request, moves, selection } = planning;
   const { config, dialect } = context;
   const input = { config, state: indexState(moves.state), schemas, dialect, selection, invoke: planning.invoke };
-  const graph = buildGraph(
-    request.mode === "refresh-only" ? graphWithoutImports : configGraph,
-    input,
-    diags,
-    context.log,
-  );
+  const recipe = request.mode === "refresh-only" ? graphWithoutImports : configGraph;
+  const graph = buildSharedGraph(context, recipe, input, diags);
   if (graph === undefined || diags.hasErrors) return undefined;
   const created = createPlanRun(
     planning,

@@ -1,4 +1,4 @@
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { emptyState } from "@landform/state";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
@@ -41,6 +41,26 @@ export async function validateConfig(
   schemas: Schemas,
   diags: DiagnosticSink,
   constants: ConstantLocals = new ConstantLocals(),
+): Promise<void> {
+  const validations = context.test?.validations;
+  const earlier = validations?.get(context.config);
+  let diagnostics = earlier && (await earlier);
+  // An error may be that of a provider's process, and is not repeated to another run.
+  if (diagnostics === undefined || hasErrors(diagnostics)) {
+    const found = new DiagnosticList();
+    const validation = walkValidation(context, providers, schemas, found, constants).then(() => found.items);
+    validations?.set(context.config, validation);
+    diagnostics = await validation;
+  }
+  for (const diagnostic of diagnostics) diags.add(diagnostic);
+}
+
+async function walkValidation(
+  context: OperationContext,
+  providers: ProviderInstances,
+  schemas: Schemas,
+  diags: DiagnosticSink,
+  constants: ConstantLocals,
 ): Promise<void> {
   const { config, dialect } = context;
   const input = { config, state: indexState(emptyState), schemas, dialect, isValidation: true };

@@ -9,6 +9,7 @@ import type { OperationContext } from "../operation.js";
 import { idleOverrides } from "./check-overrides.js";
 import { runOrder, stateKey } from "./run-order.js";
 import { destroyTested, type RunInput, type RunOutcome, runTest } from "./run-test.js";
+import { SharedWork } from "./shared-work.js";
 import { type TestEvent, type TestedState, type TestFileResult, type TestRunResult, worstOf } from "./test-results.js";
 
 /** What all files of a suite share. */
@@ -44,14 +45,15 @@ interface FileProgress {
   readonly results: Map<TestRun, TestRunResult>;
   /** Errors outside the runs. */
   readonly errors: Diagnostic[];
+  readonly shared: SharedWork;
 }
 
 /** Do the runs of a file, each with the state that earlier runs of its module left, then destroy all of it. */
 export async function runTestFile(name: string, file: TestFile, suite: SuiteInput): Promise<TestFileResult> {
   suite.emit({ kind: "fileStart", file: name });
-  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map(), errors: [] };
+  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map(), errors: [], shared: new SharedWork() };
   await walkGraph(runOrder(file), { visit: (run) => visitRun(run, progress, suite), atOnce: suite.runParallelism });
-  const { states, outputs, errors } = progress;
+  const { states, errors } = progress;
   const results = file.runs.flatMap((run) => progress.results.get(run) ?? []);
   const status = worstOf([errors.length > 0 ? "error" : "pass", ...results.map((each) => each.status)]);
   const configs = [suite.context.config, ...file.runs.flatMap((run) => suite.modules.get(run) ?? [])];
@@ -66,7 +68,7 @@ export async function runTestFile(name: string, file: TestFile, suite: SuiteInpu
   const left = [...states.values()].sort((a, b) => b.index - a.index);
   suite.emit({ kind: "cleanupStart", result, made: left });
   for (const { run, state } of left) {
-    const problems = await cleanUp(name, runInput(name, file, run, state, suite, outputs), suite);
+    const problems = await cleanUp(name, runInput(run, state, progress, suite), suite);
     if (hasFeature(dialect, "failedCleanupFailsTest") && hasErrors(problems)) result = { ...result, status: "error" };
   }
   suite.emit({ kind: "fileDone", result });
@@ -88,7 +90,7 @@ async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput)
     fileErrors = [],
   }: RunOutcome = isSkipped
     ? skipped(run)
-    : await runTest(runInput(name, file, run, states.get(key)?.state ?? emptyState, suite, outputs), onPlan);
+    : await runTest(runInput(run, states.get(key)?.state ?? emptyState, progress, suite), onPlan);
   // Parallel runs find the same errors.
   if (errors.length === 0) errors.push(...fileErrors);
   if (state !== undefined) {
@@ -117,12 +119,10 @@ function plannedOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
 }
 
 function runInput(
-  name: string,
-  file: TestFile,
   run: TestRun,
   state: State,
+  { name, file, outputs, shared }: FileProgress,
   { context, modules, givenTo, loadWith, verbose = false }: SuiteInput,
-  outputs: RunInput["outputs"],
 ): RunInput {
   const config = modules.get(run) ?? context.config;
   return {
@@ -134,6 +134,7 @@ function runInput(
     outputs: new Map(outputs),
     state,
     verbose,
+    shared,
   };
 }
 

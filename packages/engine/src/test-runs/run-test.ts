@@ -13,6 +13,7 @@ import { validate } from "../operations/validate.js";
 import { type Assertions, checkAssertions } from "./check-assertions.js";
 import { expectedAmong, isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
 import type { RunOutputs } from "./resolve-run.js";
+import type { SharedWork } from "./shared-work.js";
 import { testConfig } from "./test-config.js";
 import { type TestRunResult, worstOf } from "./test-results.js";
 import { type TestVariables, testVariables } from "./test-scope.js";
@@ -30,6 +31,7 @@ export interface RunInput {
   readonly outputs: RunOutputs;
   readonly verbose: boolean;
   readonly state: State;
+  readonly shared: SharedWork;
 }
 
 export interface RunOutcome {
@@ -88,7 +90,7 @@ async function withOwnConfig(input: RunInput, diags: DiagnosticList): Promise<Ru
 
 /** `ofFile` takes the problems of the file's variables. */
 function prepare(input: RunInput, diags: DiagnosticList, ofFile = diags): PreparedRun | undefined {
-  const { context, file, run, given, outputs } = input;
+  const { context, file, run, given, outputs, state, shared } = input;
   const { config, dialect } = context;
   diags.addAll(run.problems ?? []);
   if (diags.hasErrors) return undefined;
@@ -96,7 +98,7 @@ function prepare(input: RunInput, diags: DiagnosticList, ofFile = diags): Prepar
   const declared = config.module.variables;
   const variables = testVariables({ file, run, given, declared, outputs, functions, dialect }, diags, ofFile);
   if (diags.hasErrors || ofFile.hasErrors) return undefined;
-  const tested = testConfig(config, { file, run, scope: variables.scope, dialect, state: input.state }, diags);
+  const tested = testConfig(config, { file, run, scope: variables.scope, dialect, state, shared }, diags);
   if (diags.hasErrors) return undefined;
   return {
     ...input,

@@ -4,6 +4,7 @@ import {
   formatModuleInstance,
   type LocalProviderConfig,
 } from "@landform/addrs";
+import { expressionsInBody } from "@landform/analysis";
 import {
   formatOverrideTarget,
   type MockProvider,
@@ -18,7 +19,7 @@ import {
 } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
-import type { Scope } from "@landform/hcl";
+import { type Scope, traversalsIn } from "@landform/hcl";
 import type { State } from "@landform/state";
 import { errorAt, warningAt } from "../diagnostics.js";
 import type { TestSetting } from "../operation.js";
@@ -27,12 +28,10 @@ import { Mocks } from "../providers/mocks/mocks.js";
 import { providerNamed } from "../providers/provider-for.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
 import { outputsGivenTo, withOverriddenModules } from "./override-modules.js";
+import type { RunConfig, SharedWork } from "./shared-work.js";
 
 /** A configuration as a run wants it. */
-export interface TestConfig {
-  readonly config: ModuleNode;
-  /** The same before its modules are overridden. It is `config` itself if none is. */
-  readonly declared: ModuleNode;
+export interface TestConfig extends Pick<RunConfig, "config" | "declared"> {
   readonly setting: TestSetting;
 }
 
@@ -43,12 +42,13 @@ interface TestConfigInput {
   readonly scope: Scope;
   readonly dialect: Dialect;
   readonly state: State;
+  readonly shared: SharedWork;
 }
 
 /** The module under test with the providers of the test file, without what is overridden. */
 export function testConfig(
   root: ModuleNode,
-  { file, run, scope, dialect, state }: TestConfigInput,
+  { file, run, scope, dialect, state, shared }: TestConfigInput,
   diags: DiagnosticSink,
 ): TestConfig {
   const providers = testProviders(file, run, diags);
@@ -68,23 +68,44 @@ export function testConfig(
   const configs = [...providers.configs].filter(([, { name }]) =>
     used.has(providerNamed(root.module, name, dialect).type),
   );
-  const module: Module = {
-    ...root.module,
-    providerConfigs: new Map([...root.module.providerConfigs, ...configs]),
-  };
+  const changes = JSON.stringify([
+    configs.map(([name]) => name),
+    run.providers.map(({ inChild, inParent }) => [inChild, inParent].map(formatLocalProviderConfig)),
+    run.overrides.modules.length > 0 ? file.runs.indexOf(run) : null,
+  ]);
+  const { config, declared, ownProviders } = shared.config(root, changes, () =>
+    runConfig(root, new Map(configs), modules, dialect),
+  );
   const mocks = new Map<string, MockProvider>();
   for (const [{ localName, alias }, mock] of providers.mocks) {
-    const provider = providerNamed(module, localName, dialect);
+    const provider = providerNamed(root.module, localName, dialect);
     mocks.set(formatAbsProviderConfig({ module: [], provider, ...(alias !== undefined && { alias }) }), mock);
   }
-  const own = new Set(providers.configs.values());
   const setting: TestSetting = {
     mocks: new Mocks(run.name, resources, mocks, dialect),
     outputsOf: (instance) => outputsGivenTo(instance, modules),
-    providerScope: (config) => (own.has(config) ? scope : undefined),
+    providerScope: (provider) => (ownProviders.has(provider) ? scope : undefined),
+    graphs: shared.graphs,
+    validations: [...ownProviders].some(hasReferences) ? undefined : shared.validations,
   };
+  return { config, declared, setting };
+}
+
+function runConfig(
+  root: ModuleNode,
+  providers: ReadonlyMap<string, ProviderConfig>,
+  overrides: readonly OverrideModule[],
+  dialect: Dialect,
+): RunConfig {
+  const module: Module = { ...root.module, providerConfigs: new Map([...root.module.providerConfigs, ...providers]) };
   const declared = { ...root, module };
-  return { config: withOverriddenModules(declared, modules, dialect), declared, setting };
+  const config = withOverriddenModules(declared, overrides, dialect);
+  return { config, declared, ownProviders: new Set(providers.values()) };
+}
+
+/** Validation knows no variable of the module, but a provider block of the test file sees the values of the run. */
+function hasReferences({ body }: ProviderConfig): boolean {
+  return expressionsInBody(body).some((expression) => traversalsIn(expression).length > 0);
 }
 
 interface TestProviders {

@@ -1,6 +1,7 @@
 import type { TestFile } from "@landform/config";
 import type { OperationContext } from "../operation.js";
 import { runTestFile, type SuiteInput } from "./run-test-file.js";
+import { SharedProviders } from "./shared-providers.js";
 import { type TestEvent, type TestFileResult, type TestSuiteResult, worstOf } from "./test-results.js";
 
 export interface TestRequest extends Pick<SuiteInput, "givenTo" | "loadWith" | "modules" | "stop" | "verbose"> {
@@ -14,8 +15,9 @@ export interface TestRequest extends Pick<SuiteInput, "givenTo" | "loadWith" | "
 /** Run the tests of a module: make what it describes, look at it, destroy it again. */
 export async function test(context: OperationContext, request: TestRequest): Promise<TestSuiteResult> {
   const { files: tests, givenTo, loadWith, modules, stop, verbose, onEvent, runParallelism = 10 } = request;
+  const providers = new SharedProviders(context.providers);
   const suite: SuiteInput = {
-    context,
+    context: { ...context, providers },
     givenTo,
     loadWith,
     modules,
@@ -25,6 +27,10 @@ export async function test(context: OperationContext, request: TestRequest): Pro
     emit: (event) => onEvent?.(event),
   };
   const files: TestFileResult[] = [];
-  for (const [name, file] of tests) files.push(await runTestFile(name, file, suite));
+  try {
+    for (const [name, file] of tests) files.push(await runTestFile(name, file, suite));
+  } finally {
+    await providers.close();
+  }
   return { status: worstOf(["pass", ...files.map(({ status }) => status)]), files };
 }

@@ -42,7 +42,7 @@ export async function loadFiles(files: Files, dialect: Dialect = tofu): Promise<
   return value.root;
 }
 
-function filesIn(files: Files): ConfigFiles {
+export function filesIn(files: Files): ConfigFiles {
   return {
     list: async (directory) =>
       Object.keys(files).flatMap((path) => {

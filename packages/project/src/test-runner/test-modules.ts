@@ -62,6 +62,7 @@ export async function loadTestModules(
   if (wanted.length === 0) return { value: found, diagnostics: [] };
   const { value: installed } = await readModuleManifest(dataDirectory.modulesManifest, directory);
   const findInstalled = resolveInstalledModules(installed.values(), { dialect });
+  const byDirectory = new Map<string, LoadedConfig>();
   for (const { key, run, module } of wanted) {
     const find = (callPath: Module, call: InstallableCall, parentDirectory: string, sink: DiagnosticSink) => {
       const { sourceAddress } = call;
@@ -74,11 +75,25 @@ export async function loadTestModules(
     if (resolved === undefined) continue;
     const resolveModule: ResolveModule = (request, sink) =>
       find(request.path, request.call, request.parentDirectory, sink);
-    const loaded = await loadFrom(resolved.directory, module, project, { resolveModule });
+    const earlier = byDirectory.get(resolved.directory);
+    const loaded = earlier
+      ? { value: earlier, diagnostics: [] }
+      : await loadFrom(resolved.directory, module, project, { resolveModule });
     diags.addAll(loaded.diagnostics);
     found.set(run, loaded.value);
+    if (loaded.diagnostics.length === 0 && isSameForAllRuns(loaded.value.root))
+      byDirectory.set(resolved.directory, loaded.value);
   }
   return { value: found, diagnostics: diags.items };
+}
+
+/** Each run has its own copy of a remote module, and its own instance of a program. */
+function isSameForAllRuns({ module, children }: ModuleNode): boolean {
+  return (
+    module.program === undefined &&
+    [...module.moduleCalls.values()].every(({ sourceAddress }) => sourceAddress?.kind === "local") &&
+    [...children.values()].every(isSameForAllRuns)
+  );
 }
 
 /** The modules of a project's test runs, as far as they can be loaded. */

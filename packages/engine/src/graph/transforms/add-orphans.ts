@@ -1,9 +1,11 @@
 import {
   type AbsProviderConfig,
+  type ConfigResource,
   configResourceOf,
   formatAbsProviderConfig,
   formatAbsResourceInstance,
 } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { ResourceState } from "@landform/state";
@@ -19,9 +21,8 @@ export function addOrphans(draft: GraphDraft<ConfigVertex>, input: ConfigGraphIn
     const [first] = states;
     if (first === undefined) continue;
     const address = configResourceOf(first);
-    const declaring = moduleAt(input.config, address.module);
-    if (declaring !== undefined && resourceConfig(declaring.module, address.resource) !== undefined) continue;
-    const module = declaring ?? nearestModule(input.config, address.module);
+    if (isDeclared(address, input.config)) continue;
+    const module = moduleAt(input.config, address.module) ?? nearestModule(input.config, address.module);
     for (const { recorded, managed } of byProvider(states)) {
       // The result of a data source is dropped without its provider.
       const provider = address.resource.mode === "managed" ? providerForOrphan(input, recorded) : recorded;
@@ -29,6 +30,18 @@ export function addOrphans(draft: GraphDraft<ConfigVertex>, input: ConfigGraphIn
       else for (const name of managed.flatMap(objectNames)) diags.add(providerNotPresent(name, recorded));
     }
   }
+}
+
+/** Whether `addOrphans` has anything to do. */
+export function hasOrphans({ state, config }: ConfigGraphInput): boolean {
+  return [...state.byConfigResource.values()].some(
+    ([first]) => first !== undefined && !isDeclared(configResourceOf(first), config),
+  );
+}
+
+function isDeclared({ module, resource }: ConfigResource, root: ModuleNode): boolean {
+  const declaring = moduleAt(root, module);
+  return declaring !== undefined && resourceConfig(declaring.module, resource) !== undefined;
 }
 
 /** Instances of a module can have different provider configurations after a targeted apply or `state mv`. */

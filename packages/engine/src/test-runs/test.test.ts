@@ -1,0 +1,142 @@
+import { loadTestFiles } from "@landform/config";
+import { asString, getAttribute } from "@landform/cty";
+import { dialects } from "@landform/dialect";
+import { describe, expect, it } from "vitest";
+import { contextFor, filesIn } from "../testing/engine-fixture.js";
+import { TestCloud, testProvider } from "../testing/test-provider.js";
+import { test } from "./test.js";
+
+const main = `
+variable "name" { default = "a" }
+resource "test_object" "a" { name = var.name }
+resource "test_disk" "unused" {
+  count = 0
+  name  = "unused"
+}
+`;
+const mock = 'mock_provider "test" {}\n';
+const run = (name, ...lines) => `${[`run "${name}" {`, ...lines, "}"].join("\n")}\n`;
+const planRun = (name, ...lines) => run(name, "command = plan", ...lines);
+
+/**
+ * Run test files with a provider that counts its instances. Only validation asks about `test_disk.unused`, and `answer`
+ * gives the diagnostics for each time that it does.
+ */
+async function tested(given, { answer = () => [], dialect = dialects.terraform } = {}) {
+  const files = { "main.tf": main, ...given };
+  const cloud = new TestCloud();
+  const instances = [];
+  let validations = 0;
+  const start = async () => {
+    const provider = await testProvider(cloud)();
+    const seen = { regions: [], closed: 0 };
+    instances.push(seen);
+    const replaced = {
+      configure(request) {
+        const region = getAttribute(request.config, "region");
+        seen.regions.push(region.kind === "null" ? "" : asString(region));
+        return provider.configure(request);
+      },
+      async validateResourceConfig({ typeName }) {
+        expect(seen.closed).toBe(0);
+        return { diagnostics: typeName === "test_disk" ? answer(++validations) : [] };
+      },
+      close: async () => void seen.closed++,
+    };
+    return new Proxy(provider, { get: (_, name) => replaced[name] ?? provider[name]?.bind?.(provider) });
+  };
+  const context = { ...(await contextFor(files, cloud, dialect)), providers: { get: () => start } };
+  const loaded = await loadTestFiles(".", { dialect, files: filesIn(files) });
+  expect(loaded.diagnostics).toEqual([]);
+  const result = await test(context, { files: loaded.value.files, modules: new Map(), givenTo: () => new Map() });
+  expect(instances.map(({ closed }) => closed)).toEqual(instances.map(() => 1));
+  const runs = result.files
+    .flatMap((file) => file.runs)
+    .map(({ status, diagnostics }) => [status, ...diagnostics.map(({ summary }) => summary)].join(": "));
+  return { runs, validations, instances: instances.map(({ regions }) => regions.join()), log: cloud.log };
+}
+
+describe("what the runs of a test share", () => {
+  it("starts a mocked provider once, and validates once for each file", async () => {
+    const source = mock + planRun("a") + run("b", 'variables { name = "b" }') + run("c");
+    expect(await tested({ "a.tftest.hcl": source, "b.tftest.hcl": source })).toEqual({
+      runs: Array(6).fill("pass"),
+      validations: 2,
+      instances: [""],
+      log: [],
+    });
+  });
+
+  it("gives parallel runs one instance and one validation", async () => {
+    const runs = ["a", "b", "c"].map((name) => planRun(name, `state_key = "${name}"`, "parallel = true"));
+    const dialect = { ...dialects.terraform, version: "1.15.0" };
+    expect(await tested({ "a.tftest.hcl": mock + runs.join("") }, { dialect })).toMatchObject({
+      runs: ["pass", "pass", "pass"],
+      validations: 1,
+      instances: [""],
+    });
+  });
+
+  it("repeats the warnings of validation for each run", async () => {
+    const answer = () => [{ severity: "warning", summary: "Old", detail: "" }];
+    const { runs } = await tested({ "a.tftest.hcl": mock + planRun("a") + planRun("b") }, { answer });
+    expect(runs).toEqual(["pass: Old", "pass: Old"]);
+  });
+
+  it("starts another instance after an error", async () => {
+    const answer = (count) => (count === 1 ? [{ severity: "error", summary: "Crashed", detail: "" }] : []);
+    const source = mock + planRun("a") + planRun("b");
+    expect(await tested({ "a.tftest.hcl": source, "b.tftest.hcl": source }, { answer })).toMatchObject({
+      runs: ["error: Crashed", "skip", "pass", "pass"],
+      instances: ["", ""],
+    });
+  });
+
+  it("validates again where a provider block sees the run's variables, and never configures an instance twice", async () => {
+    const provider = 'variables { name = "x" }\nprovider "test" { region = var.name }\n';
+    expect(await tested({ "a.tftest.hcl": provider + planRun("a") + planRun("b") })).toMatchObject({
+      runs: ["pass", "pass"],
+      validations: 2,
+      instances: ["x", "x"],
+    });
+  });
+
+  it("gives each configuration an instance of its own", async () => {
+    const files = {
+      "other.tf": 'provider "test" { alias = "b" }\nresource "test_object" "b" { provider = test.b }\n',
+      "a.tftest.hcl": `provider "test" { region = "x" }\nprovider "test" {\nalias = "b"\nregion = "y"\n}\n${planRun("a")}${planRun("b")}`,
+    };
+    const { runs, instances } = await tested(files);
+    expect([runs, instances.sort()]).toEqual([
+      ["pass", "pass"],
+      ["x", "x", "y", "y"],
+    ]);
+  });
+
+  it("follows the providers that each run chooses", async () => {
+    const providers = 'mock_provider "test" { alias = "fake" }\nprovider "test" {\nalias = "real"\nregion = "x"\n}\n';
+    const runs = ["fake", "real", "fake"].map((alias, at) => planRun(`r${at}`, `providers = { test = test.${alias} }`));
+    expect(await tested({ "a.tftest.hcl": providers + runs.join("") })).toMatchObject({
+      runs: ["pass", "pass", "pass"],
+      validations: 2,
+      log: ["configure x"],
+    });
+  });
+
+  it("keeps a run's override of a module from the other runs", async () => {
+    const expects = (text) => `assert {\ncondition = module.m.word == "${text}"\nerror_message = "No."\n}`;
+    const override = (text) => `override_module {\ntarget = module.m\noutputs = { word = "${text}" }\n}`;
+    const runs = [
+      planRun("a", expects("own")),
+      planRun("b", override("b"), expects("b")),
+      planRun("c", override("c"), expects("c")),
+      planRun("d", expects("own")),
+    ];
+    const files = {
+      "call.tf": 'module "m" { source = "./m" }',
+      "m/main.tf": 'output "word" { value = "own" }',
+      "a.tftest.hcl": mock + runs.join(""),
+    };
+    expect((await tested(files)).runs).toEqual(Array(4).fill("pass"));
+  });
+});
