@@ -51,7 +51,15 @@ interface FileProgress {
 /** Do the runs of a file, each with the state that earlier runs of its module left, then destroy all of it. */
 export async function runTestFile(name: string, file: TestFile, suite: SuiteInput): Promise<TestFileResult> {
   suite.emit({ kind: "fileStart", file: name });
-  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map(), errors: [], shared: new SharedWork() };
+  const progress: FileProgress = {
+    name,
+    file,
+    states: new Map(),
+    outputs: new Map(),
+    results: new Map(),
+    errors: [],
+    shared: new SharedWork(),
+  };
   await walkGraph(runOrder(file), { visit: (run) => visitRun(run, progress, suite), atOnce: suite.runParallelism });
   const { states, errors } = progress;
   const results = file.runs.flatMap((run) => progress.results.get(run) ?? []);
