@@ -11,9 +11,11 @@ export function escapeControls(text: string): string {
   return text.replace(controls, (character) => quoted(character).slice(1, -1));
 }
 
+const printableAscii = /^[ -~]*$/;
+
 /** Like `escapeControls`, for text inside one line of output: line feeds are escaped too. */
 export function escapeLine(text: string): string {
-  return escapeControls(text).replaceAll("\n", "\\n");
+  return printableAscii.test(text) ? text : escapeControls(text).replaceAll("\n", "\\n");
 }
 
 /** Like `escapeControls`, for a message from another program, whose lines may end in CR LF. */

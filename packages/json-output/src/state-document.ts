@@ -1,5 +1,4 @@
 import {
-  type AbsResource,
   compareAbsResources,
   compareInstanceKeys,
   formatAbsResource,
@@ -105,6 +104,7 @@ function addResource(
     return;
   }
   const { version } = found.schema;
+  const names = { address: formatAbsResource(state), provider: formatProvider(provider.provider) };
   for (const [key, instance] of [...state.instances].sort(([a], [b]) => compareInstanceKeys(a, b))) {
     const storedVersion = instance.current?.schemaVersion ?? version;
     if (storedVersion !== version) {
@@ -114,7 +114,7 @@ function addResource(
       continue;
     }
     for (const [deposedKey, object] of objectsOf(instance)) {
-      const values = objectDocument({ state, key, deposedKey, object }, found, writer);
+      const values = objectDocument({ state, names, key, deposedKey, object }, found, writer);
       if (typeof values === "string") fail(values);
       else into.push(values);
     }
@@ -123,12 +123,15 @@ function addResource(
 
 /** The current object first, then the deposed ones by key. */
 function objectsOf({ current, deposed }: InstanceState): readonly (readonly [string | undefined, StoredObject])[] {
+  if (current !== undefined && deposed.size === 0) return [[undefined, current]];
   const rest = [...deposed].sort(([a], [b]) => compareStrings(a, b));
   return current === undefined ? rest : [[undefined, current], ...rest];
 }
 
 interface ObjectInState {
   readonly state: ResourceState;
+  /** Of the resource and its provider, formatted once for all instances. */
+  readonly names: { readonly address: string; readonly provider: string };
   readonly key: InstanceKey;
   readonly deposedKey: string | undefined;
   readonly object: StoredObject;
@@ -136,7 +139,7 @@ interface ObjectInState {
 
 /** A string tells why there is none. */
 function objectDocument(
-  { state, key, deposedKey, object }: ObjectInState,
+  { state, names, key, deposedKey, object }: ObjectInState,
   schemas: ObjectSchemas,
   writer: Writer,
 ): ResourceValues | string {
@@ -154,12 +157,12 @@ function objectDocument(
   const { mode, type, name } = state.resource;
   const values = valueJson(decoded.value);
   return {
-    address: addressOf(state, key),
+    address: names.address + formatInstanceKey(key),
     mode: mode === "data" ? "data" : "managed",
     type,
     name,
     ...(key !== undefined && { index: key }),
-    provider_name: formatProvider(state.provider.provider),
+    provider_name: names.provider,
     // The reference tools don't tell it for deposed objects.
     schema_version: deposedKey === undefined ? object.schemaVersion : 0,
     ...(isJsonObject(values) && { values }),
@@ -169,10 +172,6 @@ function objectDocument(
     ...(deposedKey !== undefined && { deposed_key: deposedKey }),
     ...identityMembers(object),
   };
-}
-
-function addressOf(resource: AbsResource, key: InstanceKey): string {
-  return formatAbsResource(resource) + formatInstanceKey(key);
 }
 
 function identityMembers({ identityJson, identitySchemaVersion = 0 }: StoredObject): Partial<ResourceValues> {

@@ -1,5 +1,5 @@
 import type { Path } from "@landform/cty";
-import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { DiagnosticList, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Body, partialContentOf } from "@landform/hcl";
 import { type Part, partAt } from "./part-at.js";
 import { selectorOf } from "./selector.js";
@@ -8,14 +8,7 @@ import { selectorOf } from "./selector.js";
 export function writtenAt(body: Body, path: Path): { readonly range: SourceRange; readonly part?: Part } | undefined {
   const [first, ...inner] = path;
   if (first?.kind !== "attribute") return undefined;
-  const schema = {
-    attributes: [{ name: first.name }],
-    blocks: [
-      { type: first.name, labels: [] },
-      { type: "dynamic", labels: ["type"] },
-    ],
-  };
-  const { attributes, blocks } = partialContentOf(body, schema, new DiagnosticList()).content;
+  const { attributes, blocks } = contentNamed(body, first.name);
   const attribute = attributes.get(first.name);
   if (attribute !== undefined) {
     const part = partAt(attribute.expression, selectorOf(inner));
@@ -30,4 +23,26 @@ export function writtenAt(body: Body, path: Path): { readonly range: SourceRange
   if (typeof index !== "number") return writtenAt(block.body, inner) ?? { range: block.headerRange };
   const element = candidates[index] ?? block;
   return writtenAt(element.body, inner.slice(1)) ?? { range: element.headerRange };
+}
+
+type Content = ReturnType<typeof partialContentOf>["content"];
+
+/** Every instance of a block asks for the same few names. */
+const knownContents = memoize((_: Body) => new Map<string, Content>());
+
+/** The argument or the blocks called `name`, and all `dynamic` blocks. */
+function contentNamed(body: Body, name: string): Content {
+  const known = knownContents(body);
+  const before = known.get(name);
+  if (before !== undefined) return before;
+  const schema = {
+    attributes: [{ name }],
+    blocks: [
+      { type: name, labels: [] },
+      { type: "dynamic", labels: ["type"] },
+    ],
+  };
+  const { content } = partialContentOf(body, schema, new DiagnosticList());
+  known.set(name, content);
+  return content;
 }

@@ -136,8 +136,8 @@ function fromProvider(
 ): AttributeCause | readonly [] | undefined {
   const { schema, change } = explaining;
   const attribute = schema && attributeAtPath(schema, cause.path.slice(0, 1));
-  const others = own.filter((other) => other.cause !== cause);
   if (isSet || isBlank || attribute?.computed !== true) return undefined;
+  const others = own.filter((other) => other.cause !== cause);
   const stepsIn = ({ path }: AttributeCause) => leavesAt(changedLeaves(change.change), path).map(stepsOf);
   const sources = others.flatMap((other) => stepsIn(other.cause));
   const follows = stepsIn(cause).every(([name = "", key]) =>
@@ -162,6 +162,7 @@ function isSecretInSchema(path: Path, { schema }: Explaining): boolean {
 
 /** Is any of it marked, or what it is a part of? */
 function isSecretAt(value: Value, path: Path): boolean {
+  if (deepMarksOf(value).size === 0) return false;
   const isMarked = path.some((_, length) => {
     const outer = valueAt(value, path.slice(0, length));
     return outer !== undefined && hasMark(outer, "sensitive");

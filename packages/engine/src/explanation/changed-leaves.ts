@@ -13,9 +13,8 @@ export const changedLeaves = memoize(({ before, after }: Change): readonly Leaf[
 });
 
 export function leavesAt(leaves: readonly Leaf[], path: Path): readonly Leaf[] {
-  const start = selectorOf(path)
-    .map((step) => `${String(step)}\0`)
-    .join("");
+  let start = "";
+  for (const step of selectorOf(path)) start += `${String(step)}\0`;
   return leaves.filter((leaf) => leaf.path.startsWith(start) || start.startsWith(leaf.path));
 }
 

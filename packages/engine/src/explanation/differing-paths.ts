@@ -1,9 +1,20 @@
-import { asString, attributeStep, elementsOf, type Path, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
+import {
+  asMap,
+  asString,
+  attributeStep,
+  elementsOf,
+  type Path,
+  rawEquals,
+  type Value,
+  withoutMarksDeep,
+} from "@landform/cty";
 
 /** Where two values of one type differ: as deep inside as both have the same parts. Secrets are not looked into. */
 export function differingPaths(before: Value, after: Value, path: Path = []): readonly Path[] {
   if (rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(after).value)) return [];
-  const [left, right] = [partsOf(before), partsOf(after)];
+  if (isOpenObject(before) && isOpenObject(after)) return differingAttributes(before, after, path);
+  const left = partsOf(before);
+  const right = partsOf(after);
   if (left === undefined || right === undefined) return [path];
   if (left.length !== right.length && before.type.kind !== "map") return [path];
   const others = new Map(right.map(({ name, value }) => [name, value]));
@@ -15,6 +26,25 @@ export function differingPaths(before: Value, after: Value, path: Path = []): re
   const added = right.filter(({ name }) => !names.has(name)).map(({ step }) => [...path, step]);
   // With equal parts, it is the type that differs.
   return found.length + added.length === 0 ? [path] : [...found, ...added];
+}
+
+function isOpenObject(value: Value): boolean {
+  return value.kind === "known" && value.marks.size === 0 && value.type.kind === "object";
+}
+
+/** The common case, which needs no list of parts. */
+function differingAttributes(before: Value, after: Value, path: Path): readonly Path[] {
+  const left = asMap(before);
+  const right = asMap(after);
+  if (left.size !== right.size) return [path];
+  const found: Path[] = [];
+  left.forEach((value, name) => {
+    const other = right.get(name);
+    const inner = [...path, attributeStep(name)];
+    for (const each of other === undefined ? [inner] : differingPaths(value, other, inner)) found.push(each);
+  });
+  for (const name of right.keys()) if (!left.has(name)) found.push([...path, attributeStep(name)]);
+  return found.length === 0 ? [path] : found;
 }
 
 interface Part {
@@ -52,8 +82,7 @@ function partsOf(value: Value): readonly Part[] | undefined {
 
 /** Is one the other, or a part of it? */
 export function overlap(a: Path, b: Path): boolean {
-  const length = Math.min(a.length, b.length);
-  return a.slice(0, length).every((step, index) => isSameStep(step, b[index]));
+  return a.every((step, index) => index >= b.length || isSameStep(step, b[index]));
 }
 
 function isSameStep(a: Path[number], b: Path[number] | undefined): boolean {

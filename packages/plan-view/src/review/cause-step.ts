@@ -23,5 +23,11 @@ export interface CauseStep {
 
 /** `steps` and all steps below them, depth first. */
 export function allSteps(steps: readonly CauseStep[] = []): readonly CauseStep[] {
-  return steps.flatMap((step) => [step, ...allSteps(step.steps)]);
+  const all: CauseStep[] = [];
+  const add = (step: CauseStep): void => {
+    all.push(step);
+    step.steps?.forEach(add);
+  };
+  steps.forEach(add);
+  return all;
 }

@@ -42,8 +42,10 @@ export function readResourceChange(
     return undefined;
   }
   const address = readAddress(addressText, "resource instance address", problems);
-  const previousAddress =
-    previousText === "" ? address : readAddress(previousText, "resource instance previous run address", problems);
+  const isUnmoved = previousText === "" || (previousText === addressText && address !== undefined);
+  const previousAddress = isUnmoved
+    ? address
+    : readAddress(previousText, "resource instance previous run address", problems);
   const provider = readProvider(providerText, dialect, problems);
   if (address === undefined || previousAddress === undefined || provider === undefined) return undefined;
   const name = formatAbsResourceInstance(address);
