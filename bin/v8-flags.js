@@ -19,6 +19,8 @@ const tunedCommands = new Set(["apply", "destroy", "drift", "import", "lint", "p
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
+  // Converting a state to JSON is a few small loops, which end sooner if they are optimized early.
+  if (command === "show" && argv.some((word) => /^--?json$/.test(word))) return false;
   return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
 }
 
