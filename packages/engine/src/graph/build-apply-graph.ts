@@ -28,11 +28,12 @@ export interface BuiltApplyGraph {
 
 /** The graph that carries out `plan`, with what it was made from. `undefined` after an error, such as a cycle. */
 export function buildApplyGraph(
-  { config, dialect, log, test }: Pick<OperationContext, "config" | "dialect" | "log" | "test">,
+  context: Pick<OperationContext, "config" | "dialect" | "log" | "test">,
   plan: Plan,
   schemas: Schemas,
   diags: DiagnosticSink,
 ): BuiltApplyGraph | undefined {
+  const { config, dialect, log } = context;
   const selection = parseSelection(plan, { config, states: [plan.previousRunState, plan.priorState] }, diags);
   const input: ConfigGraphInput = {
     config,
@@ -41,7 +42,7 @@ export function buildApplyGraph(
     dialect,
     ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, dialect, diags), invokesTriggers: true }),
   };
-  const asPlanned = buildSharedGraph({ test, log }, wholeGraph, input, diags);
+  const asPlanned = buildSharedGraph(context, wholeGraph, input, diags);
   const derive = (steps: typeof configGraph.steps) =>
     asPlanned && buildGraph({ ...configGraph, start: asPlanned, steps }, input, diags, log);
   // The plan has done the importing. What `import` blocks refer to only tells what else a target has selected.
