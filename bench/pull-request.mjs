@@ -1,58 +1,23 @@
 // Times `ci plan` for a pull request that touches one of many roots, against planning that root and its dependents by name.
 // Usage: node bench/pull-request.mjs [ROOTS=200] [RUNS=3]. Needs `gitea` and `git` on the PATH.
 // Each `ci plan` starts in a new shallow clone, so it also initializes. The other plan runs in a clone that is initialized.
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
-import { tmpdir, userInfo } from "node:os";
+import { tmpdir } from "node:os";
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { startGitea } from "./gitea.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 200, runs = 3] = process.argv.slice(2).map(Number);
 const base = mkdtempSync(path.join(tmpdir(), "landform-pull-"));
-const env = { ...process.env, HOME: base, GITEA_WORK_DIR: base, NODE_EXTRA_CA_CERTS: undefined };
+const env = { ...process.env, HOME: base, NODE_EXTRA_CA_CERTS: undefined };
 const run = (cwd, program, ...args) => execFileSync(program, args, { cwd, env, encoding: "utf8", stdio: "pipe" });
 const git = (cwd, ...args) => run(cwd, "git", "-c", "user.name=Bench", "-c", "user.email=bench@example.test", ...args);
 
-const probe = createServer().listen(0, "127.0.0.1");
-await once(probe, "listening");
-const { port } = probe.address();
-probe.close();
-const url = `http://127.0.0.1:${port}`;
-const configuration = path.join(base, "app.ini");
-writeFileSync(
-  configuration,
-  `RUN_USER = ${userInfo().username}
-I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
-[server]
-HTTP_ADDR = 127.0.0.1
-HTTP_PORT = ${port}
-ROOT_URL = ${url}/
-DISABLE_SSH = true
-OFFLINE_MODE = true
-[database]
-DB_TYPE = sqlite3
-SQLITE_JOURNAL_MODE = WAL
-[security]
-INSTALL_LOCK = true
-[cron.update_checker]
-ENABLED = false
-`,
-);
-
-/** Gitea takes in a push in the background, so a call is repeated for a while. */
-async function api(route, body) {
-  const headers = { authorization: `token ${env.LANDFORM_FORGE_TOKEN}`, "content-type": "application/json" };
-  const request = body && { method: "POST", headers, body: JSON.stringify(body) };
-  for (let attempt = 0; attempt < 240; attempt++) {
-    if ((await fetch(`${url}/api${route}`, request).catch(() => undefined))?.ok) return;
-    await sleep(500);
-  }
-  throw new Error(`Gitea does not accept ${route}.`);
-}
+process.once("exit", () => rmSync(base, { recursive: true, force: true, maxRetries: 5 }));
+const { url, token, api, createRepository } = await startGitea(path.join(base, "gitea"));
+env.LANDFORM_FORGE_TOKEN = token;
 
 /** Roots in groups of four: three read the first. Each has twenty resources. */
 function rootFiles(index, asUnit, value = "1") {
@@ -93,8 +58,7 @@ async function measure(name, asUnit) {
       writeFileSync(path.join(work, `r${index}`, file), text);
   };
   for (let index = 0; index < count; index++) write(index);
-  await api("/v1/user/repos", { name });
-  const remote = `${url.replace("//", `//bench:${env.LANDFORM_FORGE_TOKEN}@`)}/bench/${name}.git`;
+  const remote = await createRepository(name);
   git(work, "init", "--initial-branch=main");
   git(work, "add", "--all");
   git(work, "commit", "--message=Add roots");
@@ -105,7 +69,7 @@ async function measure(name, asUnit) {
   write(0, "2");
   git(work, "commit", "--all", "--message=Change one root");
   git(work, "push", remote, "main", "change");
-  await api(`/v1/repos/bench/${name}/pulls`, { head: "change", base: "main", title: "Change one root" });
+  await api(`/repos/bench/${name}/pulls`, { head: "change", base: "main", title: "Change one root" });
   const pairs = Array.from({ length: runs }, (_, index) => {
     const clone = path.join(base, `${name}-${index}`);
     git(base, "clone", "--depth=1", "--branch=change", remote, clone);
@@ -121,27 +85,5 @@ async function measure(name, asUnit) {
   }
 }
 
-const gitea = spawn("gitea", ["-c", configuration, "web"], { env, stdio: "ignore" });
-try {
-  await api("/healthz");
-  const account = ["--username=bench", "--password=bench-password", "--email=bench@example.test"];
-  const created = run(
-    base,
-    "gitea",
-    "-c",
-    configuration,
-    "admin",
-    "user",
-    "create",
-    ...account,
-    "--must-change-password=false",
-    "--access-token",
-  );
-  env.LANDFORM_FORGE_TOKEN = /\b[\da-f]{40}\b/.exec(created)?.[0];
-  await measure("roots", false);
-  await measure("units", true);
-} finally {
-  gitea.kill("SIGKILL");
-  await once(gitea, "exit");
-  rmSync(base, { recursive: true, force: true, maxRetries: 5 });
-}
+await measure("roots", false);
+await measure("units", true);

@@ -4,18 +4,19 @@ import { execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
-import { createServer } from "node:net";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { pipeline } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
+import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
 import pg from "pg";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const isRoot = process.getuid() === 0;
-/** The address of a proxy that does not exist. Requests go to the server's own port. */
-const publicUrl = "https://localhost";
+const testFile = (name) => fs.readFileSync(new URL(`../tests/support/testdata/${name}`, import.meta.url));
 
 export const organization = "bench";
 
@@ -32,19 +33,28 @@ export class Deployment {
   directory = fs.mkdtempSync(path.join(tmpdir(), "landform-bench-"));
   /** The output of all processes. */
   logFile = path.join(this.directory, "log");
+  /** The host of the proxy, which need not exist. This script's requests go to the server's own port. */
+  host = "localhost";
+  #certificate;
   #keys = randomBytes(32).toString("hex");
   #children = new Set();
   #postgresPort;
   #pool;
-  #origin;
+  #port;
   #token;
 
-  /** Start PostgreSQL and a server. Everything is stopped and deleted when this process exits. */
-  static async start() {
+  /**
+   * Start PostgreSQL and a server. Everything is stopped and deleted when this process exits.
+   * `withProxy` lets runs and forges reach the server, through this process.
+   */
+  static async start({ withProxy = false } = {}) {
     const deployment = new Deployment();
     process.once("exit", () => deployment.#remove());
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
     await deployment.#createDatabase();
+    await deployment.#createToken();
+    deployment.#port = await freePort();
+    if (withProxy) await deployment.#startProxy();
     await deployment.#startServer();
     return deployment;
   }
@@ -64,6 +74,11 @@ export class Deployment {
     await this.#startPostgres();
   }
 
+  async restartServer() {
+    await stop(this.server, "SIGKILL");
+    await this.#startServer();
+  }
+
   /** Waits for the database if it is restarting. */
   async rows(text, ...values) {
     for (; ; await sleep(250)) {
@@ -79,9 +94,22 @@ export class Deployment {
     return Number((await this.rows(`SELECT count(*) FROM ${source}`, ...values))[0].count);
   }
 
+  /** Resolves to a function whose SQL adds `count` copies of a table's rows. `changes` has expressions of `n`, the copy's number. */
+  async copier() {
+    const columns = await this.rows(
+      "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = 'public' AND is_generated = 'NEVER'",
+    );
+    return (table, count, changes, where = "true") => {
+      const names = columns.filter(({ table_name }) => table_name === table).map(({ column_name }) => column_name);
+      return `INSERT INTO ${table} (${names}) OVERRIDING SYSTEM VALUE
+        SELECT ${names.map((name) => changes[name] ?? name)} FROM ${table}, generate_series(1, ${count}) n WHERE ${where};`;
+    };
+  }
+
   /** `url` is a path, or a URL that the server has issued. Resolves to the response, with its body as `content`. */
   async request(url, { headers, ...options } = {}) {
-    const response = await fetch(this.#origin + url.replace(publicUrl, ""), {
+    const publicUrl = `https://${this.host}`;
+    const response = await fetch(`http://127.0.0.1:${this.#port}${url.replace(publicUrl, "")}`, {
       redirect: "manual",
       headers: { Authorization: `Bearer ${this.#token}`, Origin: publicUrl, ...headers },
       ...options,
@@ -162,12 +190,26 @@ export class Deployment {
     await lineOf(this.postgres, /ready to accept connections/);
   }
 
-  async #startServer() {
+  async #createToken() {
     const creator = this.#landform("server", "-create-token=bench", `-organization=${organization}`);
     this.#token = (await creator.stdout.toArray()).join("").trim();
-    const address = `127.0.0.1:${await freePort()}`;
-    this.#origin = `http://${address}`;
-    this.server = this.#landform("server", `-listen=${address}`, `-url=${publicUrl}`, "-rate-limit=1000000");
+  }
+
+  async #startProxy() {
+    const cert = testFile("localhost.pem");
+    const proxy = createTlsServer({ cert, key: testFile("localhost.key") }, (client) =>
+      pipeline(client, connect(this.#port, "127.0.0.1"), client, () => {}),
+    );
+    await once(proxy.listen(0, "127.0.0.1"), "listening");
+    this.host = `localhost:${proxy.address().port}`;
+    // The users of the jobs must be able to read it.
+    this.#certificate = path.join(this.directory, "localhost.pem");
+    fs.writeFileSync(this.#certificate, cert);
+  }
+
+  async #startServer() {
+    const place = [`-listen=127.0.0.1:${this.#port}`, `-url=https://${this.host}`];
+    this.server = this.#landform("server", ...place, "-rate-limit=1000000");
     await lineOf(this.server, /Serving/);
   }
 
@@ -177,7 +219,7 @@ export class Deployment {
 
   #landform(command, ...flags) {
     const secrets = { LANDFORM_DATABASE_URL: this.#databaseUrl(command), LANDFORM_SERVER_KEYS: this.#keys };
-    const env = { PATH: process.env.PATH, ...secrets };
+    const env = { PATH: process.env.PATH, SSL_CERT_FILE: this.#certificate, ...secrets };
     return this.#spawn(command, process.execPath, [landform, command, ...flags], { env });
   }
 
@@ -236,7 +278,7 @@ function postgresUser() {
   return isRoot ? { uid: 65534, gid: 65534 } : {};
 }
 
-async function freePort() {
+export async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address();

@@ -104,14 +104,7 @@ async function createSite(workspaces, runs, teams) {
 
 /** One workspace in 20 has drifted, one in 20 has a run that waits for approval, and one in 50 has failed. */
 async function seed(deployment, workspaces, runs) {
-  const columns = await deployment.rows(
-    "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = 'public' AND is_generated = 'NEVER'",
-  );
-  const copy = (table, count, changes) => {
-    const names = columns.filter(({ table_name }) => table_name === table).map(({ column_name }) => column_name);
-    return `INSERT INTO ${table} (${names}) OVERRIDING SYSTEM VALUE
-      SELECT ${names.map((name) => changes[name] ?? name)} FROM ${table}, generate_series(1, ${count}) n;`;
-  };
+  const copy = await deployment.copier();
   const choice = (words) => `('{${words}}'::text[])[1 + n % ${words.split(",").length}]`;
   const team = choice("billing,search,network,data,identity,mobile,payments,storage,web,reports");
   const env = choice("production,staging,test,development");
