@@ -84,6 +84,8 @@ function recordedIn(body: string): string[] {
 
 interface Host {
   readonly options: JobOptions;
+  /** It can merge an edit of a file with a rename of its directory. Gitea calls that a conflict. */
+  readonly followsRenames: boolean;
   readonly open: (pull: number, isBot: boolean) => Promise<void>;
   readonly merge: (pull: number, style: Style) => Promise<void>;
   readonly pushed: () => void;
@@ -93,6 +95,7 @@ type Repository = ReturnType<typeof repository>;
 async function inMemory(repo: Repository): Promise<Host> {
   return {
     options: {},
+    followsRenames: true,
     async open(pull, isBot) {
       if (isBot) repo.state.pulls[pull - 1] = { ...repo.pullRequest(pull), author: "dependabot[bot]" };
     },
@@ -111,6 +114,7 @@ async function onGitea(repo: Repository): Promise<Host> {
   const settings = hosted.settings();
   return {
     options: { settings, forge: await connectForge(settings, { env: {} }) },
+    followsRenames: false,
     async open(pull) {
       push(`pull-${pull}`);
       expect(await hosted.openPull(`pull-${pull}`)).toBe(pull);
@@ -332,7 +336,7 @@ async function month(
   };
 
   // Two changes to one file would be a conflict. Git carries an edit into a renamed directory, but no new or deleted file.
-  const isEdit = (sizes: Sizes, name: string): boolean => Boolean(main[name] && sizes[name]);
+  const isEdit = (sizes: Sizes, name: string): boolean => host.followsRenames && Boolean(main[name] && sizes[name]);
   const isFree = (sizes: Sizes): boolean =>
     Object.keys(sizes).every(
       (name) =>
@@ -452,7 +456,7 @@ describe("a month of pull requests", () => {
 
   describe.skipIf(length === 0)("at full length (needs LANDFORM_CASES)", { timeout: 7_200_000 }, () => {
     const check = async (connect: (repo: Repository) => Promise<Host>) => {
-      const totals = await month(length, connect, seed);
+      const totals = await month(length, connect, seed, ["rename", "destroy", "rename"]);
       console.log(totals);
       expect(totals).toMatchObject({ unreviewed: 0, untrue: 0 });
       expect(totals.needless).toBeLessThanOrEqual(length / 50);
