@@ -26,6 +26,7 @@ export interface CommandContext extends ViewContext {
     | "otherStates"
     | "stateReads"
     | "secretVariables"
+    | "environmentPlaces"
     | "lockDirectory"
     | "disk"
     | "fileAccess"

@@ -6,7 +6,7 @@ import type { Diagnostic, DiagnosticSink, Log } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { Expression, Scope } from "@landform/hcl";
 import type { FunctionOptions } from "@landform/lang";
-import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
+import type { Action, InvocationEvent, Plan, PlanMode, VariablePlace } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { ApplyJournal, State } from "@landform/state";
 import type { ApplyGuard } from "./apply-guard.js";
@@ -104,6 +104,8 @@ export interface PlanRequest {
   readonly mode: PlanMode;
   readonly priorState: State;
   readonly variables: InputValues;
+  /** The lines from which the variables of the environment were made. */
+  readonly environmentPlaces?: ReadonlyMap<string, VariablePlace> | undefined;
   readonly refresh: boolean;
   /** Refresh only the instances whose stored objects would change. Needs `refresh`, and a mode that plans changes. */
   readonly minimalRefresh?: boolean;

@@ -81,4 +81,4 @@ export {
 export { createSecretMasker, type SecretMasker } from "./secrets/secret-masker.js";
 export { textOf, textsIn } from "./secrets/value-texts.js";
 export { unreadNote } from "./unread-note.js";
-export type { VariableSource } from "./variable-source.js";
+export type { VariablePlace, VariableSource } from "./variable-source.js";

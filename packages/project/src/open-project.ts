@@ -132,6 +132,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     workspace,
     instance: options.instance,
     lockDirectory: options.lockDirectory,
+    environmentPlaces: options.environmentPlaces,
     dataDirectory,
     lockFile: locks,
     files,

@@ -7,6 +7,7 @@ import type { FindEncryption } from "@landform/encryption";
 import type { AskProviderArgument } from "@landform/engine";
 import type { CliConfig, EmbeddedProvider, LockFile, ModuleInstaller, ModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
+import type { VariablePlace } from "@landform/plan";
 import type { InlineProgram } from "@landform/program";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
@@ -66,6 +67,8 @@ export interface ProjectOptions {
   readonly knownVariables?: ReadonlyMap<string, Value>;
   /** Root variables that get a secret of another root. `known` refuses them. */
   readonly secretVariables?: ReadonlySet<string>;
+  /** For the causes of changes: the lines from which `TF_VAR_` variables were made, by the names of the root variables. */
+  readonly environmentPlaces?: ReadonlyMap<string, VariablePlace>;
   /** The locks in that saved plan. */
   readonly plannedLocks?: PlannedLocks;
   /** A program of the root module, besides its `*.tf.ts` files. */

@@ -86,6 +86,7 @@ export interface ProjectEnvironment {
   readonly workspace: string;
   readonly instance?: ProjectOptions["instance"];
   readonly lockDirectory?: ProjectOptions["lockDirectory"];
+  readonly environmentPlaces?: ProjectOptions["environmentPlaces"];
   readonly dataDirectory: DataDirectory;
   /** The environment variables of the run. */
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -111,6 +111,7 @@ export async function planProject(
       mode,
       priorState: translateProviders(project, withRecordedMarks(priorState, project)),
       variables: options.variables,
+      environmentPlaces: project.environmentPlaces,
       refresh: options.refresh ?? true,
       targets: options.targets ?? [],
       excludes: options.excludes ?? [],

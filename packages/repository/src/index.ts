@@ -30,6 +30,7 @@ export { rootValues } from "./reads/root-values.js";
 export { type RootSettings, rootError, someNames, type WiredInput } from "./root.js";
 export type { MoveEnd, RootMove, RootRemoval, RootRename } from "./root-move.js";
 export { copyFilter } from "./units/copy-filter.js";
+export { inputPlaces } from "./units/input-places.js";
 export {
   ambiguousFiles,
   extraArguments,

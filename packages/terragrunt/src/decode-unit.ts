@@ -62,6 +62,7 @@ export function decodeUnit(
     source,
     dependencies: [...new Map([...waitsFor, ...scope.dependencies].map((each) => [each.file, each])).values()],
     inputs: inputs === undefined ? new Map() : membersOf(inputs),
+    inputExpressions: scope.inputExpressions(),
     settings: hasKnownSettings(config) ? decodeSettings(config, env, diags) : undefined,
     rendered: () => scope.rendered(config),
     exclusion:

@@ -34,7 +34,7 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
     dependencies: scope.dependencies,
     inputs: merged ?? ownInputs(scope) ?? new Map(),
     hasUnknownInputs: merged === undefined,
-    inputExpressions: scope.mergedFiles().flatMap(({ top }) => top.attributes.get("inputs")?.expression ?? []),
+    inputExpressions: scope.inputExpressions(),
     generated: [...generated.map(({ file }) => file), backendFile].filter((file) => file !== undefined),
     generatesUnknownFiles: lacksInclude || isIncomplete(/\.(?:tf|tofu)(?:\.json)?$/),
     extraArguments: blocks.filter((section) => isSettled(section)).map((section) => decodeArguments(section, ignored)),

@@ -88,6 +88,7 @@ export function refusedOptions(env: Environment, isForMany: boolean): readonly D
     const option = /^(?:TG|TERRAGRUNT)_(\w+)$/.exec(name)?.[1];
     if (option === undefined || !value) return [];
     if (option === "EXPERIMENT" && value.split(",").every((each) => completedExperiments.test(each))) return [];
+    if (option === "CONFIG" && /^(?:\.\/)?terragrunt\.hcl$/.test(value)) return [];
     const rule = isOptionSet(value) ? rules.find(([pattern]) => pattern.test(option)) : undefined;
     const present = renamed[name];
     const successor = present && !env[present] ? present : replaced[name];

@@ -257,6 +257,8 @@ describe("reading a unit", () => {
 
   it.each([
     ["TG_AUTH_PROVIDER_CMD", "x", 1],
+    ["TG_CONFIG", "terragrunt.hcl", 0],
+    ["TG_CONFIG", "other.hcl", 1],
     ["TG_EXPERIMENT", "stacks", 0],
     ["TG_EXPERIMENT", "stacks,cas", 1],
     ["TG_OUT_DIR", "plans", 0],

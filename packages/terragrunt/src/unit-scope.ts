@@ -11,7 +11,7 @@ import {
   type Value,
 } from "@landform/cty";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
-import { evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
+import { type Expression, evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
 import { resolveAsStored } from "@landform/system";
 import { languageRelease } from "./built-ins.js";
 import { type BlockSyntax, type Config, type ConfigFile, evaluateConfig, evaluateSection } from "./config-file.js";
@@ -116,6 +116,11 @@ export class UnitScope {
       if (loaded.top.type === "stack_file") return stackValue(other.config(), all(other.#locals(loaded)));
       return other.#valueOf(other.config(), loaded, other.mergedFiles());
     });
+  }
+
+  /** The `inputs` arguments of the merged files, in rising precedence. */
+  inputExpressions(): readonly Expression[] {
+    return this.mergedFiles().flatMap(({ top }) => top.attributes.get("inputs")?.expression ?? []);
   }
 
   /** The merged `config` as `render` shows it. */

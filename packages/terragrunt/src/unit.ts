@@ -13,6 +13,8 @@ export interface Unit {
    * The inputs, which keep the marks of the outputs that they come from. Undefined while even their names are unknown.
    */
   readonly inputs: ReadonlyMap<string, Value> | undefined;
+  /** The `inputs` arguments of the merged files, in rising precedence. */
+  readonly inputExpressions: readonly Expression[];
   /** Undefined while any setting depends on an unknown output. */
   readonly settings: UnitSettings | undefined;
   /** Set if `skip` or an `exclude` block applies to the command. */
@@ -38,12 +40,10 @@ export interface UnitOutline extends Pick<Unit, "dependencies" | "filesRead"> {
 }
 
 /** All that the files alone say about how a unit runs its module. What has an error counts as unknown. */
-export interface UnitDraft extends UnitOutline, Pick<Unit, "directory"> {
+export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputExpressions"> {
   readonly inputs: ReadonlyMap<string, Value>;
   /** There may be further inputs, whose names are unknown. */
   readonly hasUnknownInputs: boolean;
-  /** The `inputs` arguments of the merged files, in rising precedence. */
-  readonly inputExpressions: readonly Expression[];
   /** The generated files. In configuration, `unknownVariable` stands for the unknown parts of a text. */
   readonly generated: readonly GeneratedFile[];
   /** It may generate configuration that `generated` lacks. */

@@ -37,6 +37,18 @@ describe("apply -all", () => {
   });
 });
 
+it("names the line of an input as the cause of a change, unless the environment overrides it", async () => {
+  const module = 'variable "v" {}\nresource "terraform_data" "r" { input = var.v }';
+  const inputs = (value) => `inputs = {\nother = 1\nv = "${value}"\n}`;
+  const box = sandbox(unit("a", inputs("one"), module));
+  await (await openAll({ directory: box.directory })).apply();
+  box.write({ "a/terragrunt.hcl": inputs("two") });
+  const summary = async (args, env) => (await box.run([...args, "-summary", "-no-color"], { env })).stdout;
+  expect(await summary(["plan", "-all"])).toContain("terragrunt.hcl:3  sets v");
+  expect(await summary(["-chdir=a", "plan"])).toContain("terragrunt.hcl:3  sets v");
+  expect(await summary(["plan", "-all"], { TF_VAR_v: "three" })).toContain("TF_VAR_v sets v");
+});
+
 const after = (name) => `dependencies { paths = ["../${name}"] }`;
 const chain = { ...unit("a"), ...unit("b", `${after("a")}\nprevent_destroy = true`), ...unit("c", after("b")) };
 

@@ -169,7 +169,9 @@ function applyCommand(name: "apply" | "destroy"): Command {
         { policies, onPlan, onProgress, reviewers, ...(replan && { replan }) },
         run,
       );
-      showRootsResult(job, result, first.mode === "destroy");
+      // A command spelled out here would lack the selection and the variables, and so could change much more.
+      const advice = fresh ? "Run the same command again" : "Create and apply a new plan with the same options";
+      showRootsResult(job, result, first.mode === "destroy", advice);
       if (result.status === "refused" && result.roots.length === 0) say("\nNothing was changed.\n");
       return { complete: 0, waiting: 2, failed: 1, refused: 1 }[result.status];
     },

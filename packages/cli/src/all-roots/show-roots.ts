@@ -92,13 +92,8 @@ export function explanationsText(explanations: readonly RootExplanation[]): stri
 }
 
 /** Print what happened to the roots, with the failures last, and what remains. */
-export function showRootsResult(
-  job: Job,
-  { status, roots }: RootsResult,
-  isDestroy: boolean,
-  ownAdvice?: string,
-): void {
-  const { context, say, args, run } = job;
+export function showRootsResult(job: Job, { status, roots }: RootsResult, isDestroy: boolean, advice: string): void {
+  const { context, say, run } = job;
   if (roots.length === 0) return;
   run.showRepeats();
   const isIdle = (root: RootOutcome): boolean => root.status === "applied" && outcomeText(root) === nothingDone;
@@ -118,9 +113,7 @@ export function showRootsResult(
   const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
   say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}`);
   const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
-  // A command spelled out here would lack the selection and the variables, and so could change much more.
-  const advice = args.length === 0 ? "Run the same command again" : "Create and apply a new plan with the same options";
-  if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${ownAdvice ?? advice} to continue.\n`);
+  if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${advice} to continue.\n`);
 }
 
 const nothingDone = "0 added, 0 changed, 0 destroyed";

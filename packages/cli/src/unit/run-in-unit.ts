@@ -75,7 +75,7 @@ async function runAsUnit(
   report(aside, opening.diagnostics, { sources });
   if (unit === undefined) return opening.isExcluded ? 0 : 1;
 
-  const { directory, dialect, otherStates, stateReads, secretVariables } = unit.options;
+  const { directory, dialect, otherStates, stateReads, secretVariables, environmentPlaces } = unit.options;
   const writesToCopy =
     command === "moves" && takeSwitch(args, "write").value === true && directory !== path.dirname(file);
   if (writesToCopy && report(aside, [writingToCopy])) return 1;
@@ -102,6 +102,7 @@ async function runAsUnit(
       ...(otherStates && { otherStates }),
       ...(stateReads && { stateReads }),
       ...(secretVariables && { secretVariables }),
+      ...(environmentPlaces && { environmentPlaces }),
     },
     originalDirectory: directory,
     unitDirectory: path.dirname(file),

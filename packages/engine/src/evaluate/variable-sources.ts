@@ -1,6 +1,6 @@
 import type { InputValue, VariableConfig } from "@landform/config";
 import { type Expression, staticList, staticMap } from "@landform/hcl";
-import type { VariableSource } from "@landform/plan";
+import type { VariablePlace, VariableSource } from "@landform/plan";
 import { keyName } from "./range-at-path.js";
 import { keyOf, type Selector } from "./selector.js";
 
@@ -8,10 +8,13 @@ import { keyOf, type Selector } from "./selector.js";
 export function variableSources(
   given: ReadonlyMap<string, InputValue>,
   declared: ReadonlyMap<string, VariableConfig>,
+  environmentPlaces?: ReadonlyMap<string, VariablePlace>,
 ): ReadonlyMap<string, VariableSource> {
   const sources = new Map<string, VariableSource>();
   for (const [name, { source, expression }] of given) {
-    if (source === "environment" || source === "command-line") sources.set(name, { kind: source });
+    const place = environmentPlaces?.get(name);
+    if (source === "environment") sources.set(name, { kind: source, ...(place && { place }) });
+    if (source === "command-line") sources.set(name, { kind: source });
     // The library passes its caller's values as a file that does not exist, with a name in angle brackets.
     if (expression === undefined || expression.range.filename.startsWith("<")) continue;
     const { filename, start } = expression.range;

@@ -18,16 +18,18 @@ const ordinaryWord = /^[\p{L}\p{N}]+(?:[',-][\p{L}\p{N}]+)*$/u;
 /** Code hosts link `GH-12`, the keys of issue trackers and the IDs of commits. */
 const reference = /[A-Z]-\d|^gh-\d|^[\da-f]{7,}$/;
 
+/** A command of ours in quotes is one token. */
+const tokens = /"landform [^"\n]*"[).,;:]{0,3}(?!\S)|\S+/g;
+const quotedCommand = /^"(landform .*)"$/;
+
 /** `text` as one line of prose. Anything but an ordinary word becomes a code span: escapes would not stop an `@mention`. */
 export function prose(text: string): string {
-  return text
-    .trim()
-    .split(/\s+/)
+  return (text.match(tokens) ?? [])
     .map((token) => {
       const [, opening = "", word = "", closing = ""] = /^(\(?)(.*?)([).,;:]{0,3})$/s.exec(token) ?? [];
       return word === "" || (ordinaryWord.test(word) && !reference.test(word))
         ? token
-        : `${opening}${code(word)}${closing}`;
+        : `${opening}${code(word.replace(quotedCommand, "$1"))}${closing}`;
     })
     .join(" ");
 }

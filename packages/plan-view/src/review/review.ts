@@ -11,6 +11,8 @@ export interface ReviewedPlan {
   readonly notes: readonly string[];
   /** Policy results and errors. `address` ties one to a change. Views show its location, but never quote the source. */
   readonly findings: readonly Diagnostic[];
+  /** It stands for a root that no longer exists, so nothing is wrong if it has no plan. */
+  readonly isRemoved?: boolean;
   /** Absent if there is no plan. A note or a finding should say why. */
   readonly details?: PlanDetails;
 }

@@ -20,7 +20,7 @@ export function totalsOf(plans: readonly ReviewedPlan[]): string {
     ...(counts.forget > 0 ? [`${formatCount(counts.forget)} to forget`] : []),
     ...(invoked > 0 ? [`${formatCount(invoked)} to invoke`] : []),
   ];
-  const missing = plans.filter(({ details }) => !details || details.document.errored).length;
+  const missing = plans.filter(({ details, isRemoved }) => (details ? details.document.errored : !isRemoved)).length;
   return `${parts.join(", ")}.${plans.length > 1 && missing > 0 ? ` ${formatCount(missing)} not planned.` : ""}`;
 }
 

@@ -228,7 +228,9 @@ function settingStep(name: string, setBy: NonNullable<Origin["setBy"]>, declarat
     case "command-line":
       return setting(`-var sets ${variable}`);
     case "environment":
-      return setting(`TF_VAR_${variable} sets ${variable}`);
+      return setBy.place
+        ? setting(`sets ${variable}`, setBy.place.filename, setBy.place.line)
+        : setting(`TF_VAR_${variable} sets ${variable}`);
   }
 }
 

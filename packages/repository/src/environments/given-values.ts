@@ -81,7 +81,7 @@ export function objectSource(
 }
 
 /** The members that are written out in an object, or in the objects that `merge` joins. */
-function membersWritten(expression: Expression): readonly (readonly [string, Place])[] {
+export function membersWritten(expression: Expression): readonly (readonly [string, Place])[] {
   if (expression.kind === "parentheses") return membersWritten(expression.inner);
   if (expression.kind === "call" && expression.name === "merge") return expression.args.flatMap(membersWritten);
   return (expression.kind === "object" ? expression.items : []).flatMap(({ key, value }) => {

@@ -40,7 +40,8 @@ export async function remainsOf(
       state?.kind === "held" && state.readers.length > 0
         ? ` Its state is still read by ${someNames(state.readers)}.`
         : "";
-    if (block) return settled(`Its removed block forgets what does not move to another root of ${objects}.${readers}`);
+    if (block)
+      return settled(`As its removed block says, nothing is destroyed. Its state stays, with ${objects}.${readers}`);
     const isRenamed = plans.some(({ likelyRename }) => likelyRename?.from === name);
     return {
       name,

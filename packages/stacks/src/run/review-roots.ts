@@ -45,7 +45,7 @@ export async function reviewedRoots(
   }
   const noteOf = (name: string): string =>
     remains.find((each) => each.name === name)?.note ?? `This root has been removed. ${removalNote}`;
-  return [...reviewed, ...removed.map((name) => ({ name, notes: [noteOf(name)], findings: [] }))];
+  return [...reviewed, ...removed.map((name) => ({ name, notes: [noteOf(name)], findings: [], isRemoved: true }))];
 }
 
 /** The causes of one change or output. */

@@ -27,7 +27,7 @@ import {
   type ProjectOptions,
   settingsInUse,
 } from "@landform/project";
-import { unitEnvironment, unitOptions } from "@landform/repository";
+import { inputPlaces, unitEnvironment, unitOptions } from "@landform/repository";
 import { type Environment, mergeEnvironments } from "@landform/system";
 import {
   type AssumedCredentials,
@@ -168,6 +168,7 @@ export class UnitRunner {
           env,
           workspace,
           secretVariables,
+          environmentPlaces: inputPlaces(unit, env),
         },
       };
     });

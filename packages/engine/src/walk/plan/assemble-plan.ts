@@ -31,7 +31,7 @@ export function assemblePlan(parts: PlanParts): Plan {
   const { context, request, results, schemas, startedAt, functionResults, rules, errored } = parts;
   const { variables, ephemeralVariables } = givenVariables(context, request);
   const { config, dialect } = context;
-  const sources = variableSources(request.variables, config.module.variables);
+  const sources = variableSources(request.variables, config.module.variables, request.environmentPlaces);
   const { moduleOutputs } = results;
   const planned = {
     changes: results.changes.toSorted(byAddress),
