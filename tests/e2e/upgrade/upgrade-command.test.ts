@@ -132,11 +132,15 @@ describe("landform upgrade NAME", () => {
     await box.run(["modules", "lock"], { env });
     expect(await json("-write", "module.app")).toMatchObject({ code: 0, files: [".landform.lock.hcl", "main.tf"] });
     expect(box.read(".landform.lock.hcl")).toMatch(/version *= "3.0.0"/);
+    const [upgraded, locked] = [box.read("main.tf"), box.read(".landform.lock.hcl")];
+    box.write({ "main.tf": upgraded.replace("3.0.0", "2.0.0") });
+    const stale = { code: 4, verdict: "needs_edits", files: [".landform.lock.hcl"] };
+    expect(await json("module.app=2.0.0")).toMatchObject(stale);
+    box.write({ "main.tf": upgraded });
     repository.release("v3.0.0", { "main.tf": object("another") });
-    const before = [box.read("main.tf"), box.read(".landform.lock.hcl")];
     const moved = await box.run(["upgrade", "-write", "module.other"], { env });
     expect(moved).toMatchObject({ code: 1, stderr: expect.stringContaining("Module tag has moved") });
-    expect([box.read("main.tf"), box.read(".landform.lock.hcl")]).toEqual(before);
+    expect([box.read("main.tf"), box.read(".landform.lock.hcl")]).toEqual([upgraded, locked]);
   });
 
   it("compares a branch that has the new version with its base, and calls it harmless only with the edits", async () => {

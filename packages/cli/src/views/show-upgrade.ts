@@ -133,7 +133,8 @@ function settingsIn(steps: readonly CauseStep[] = []): readonly CauseStep[] {
 /** Every object at risk is named. */
 function pendingLines(changes: readonly UpgradeChange[]): readonly string[] {
   const others = changes.filter((change) => !isLoss(change));
-  return [...changes.filter(isLoss).map(headingOf), ...(others.length === 0 ? [] : [counted(others.length, "change")])];
+  const named = others.length > mostNames ? [counted(others.length, "change")] : others.map(headingOf);
+  return [...changes.filter(isLoss).map(headingOf), ...named];
 }
 
 function verdictText({ verdict, repairs, changes, pendingChanges }: Upgrade): string {

@@ -47,6 +47,7 @@ export async function planUpgrade(upgrade: UpgradeToPlan, sides: Sides): Promise
     project,
     plan,
     diagnostics,
+    sources: side.sources,
     losses: baseline.newLosses(plan),
   };
   const kept = await keepObjects(first, {
@@ -59,7 +60,7 @@ export async function planUpgrade(upgrade: UpgradeToPlan, sides: Sides): Promise
     signal,
   });
   if (signal?.aborted) return undefined;
-  sides.report(kept.trial.diagnostics, side);
+  sides.report(kept.trial.diagnostics, { sources: kept.trial.sources, shownName: (file) => side.shownName(file) });
   return { kind: "planned", baseline, ...kept };
 }
 

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { formatMoveEndpoint } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
-import { SharedDownloads, withTemporaryDirectory } from "@landform/installer";
+import { moduleLocksName, SharedDownloads, withTemporaryDirectory } from "@landform/installer";
 import { hideKeys, operationCanceled } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Draft } from "../files/draft.js";
@@ -85,7 +85,8 @@ async function tryAside(
   // Files that have the new versions can be merged as they are, and then would not get the plan that has these edits.
   const isInFiles =
     since !== undefined || !raised.isRaised || modules.some((each) => each.installedVersion !== undefined);
-  const hasEdits = [raised.listed, selections, outcome.keptArguments, outcome.movedBlocks].some(
+  const moduleLocks = files.filter((file) => path.basename(file) === moduleLocksName);
+  const hasEdits = [raised.listed, selections, moduleLocks, outcome.keptArguments, outcome.movedBlocks].some(
     ({ length }) => length > 0,
   );
   const upgrade: Upgrade = {

@@ -1,5 +1,5 @@
 import { formatAbsResourceInstance, formatMoveEndpoint } from "@landform/addrs";
-import { type Diagnostic, groupBy, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import { findProjectMoves, movedBlocksText, type Project, type ProjectPlan, StateSession } from "@landform/project";
@@ -21,6 +21,8 @@ export interface Trial {
   readonly project: Project;
   readonly plan: ProjectPlan;
   readonly diagnostics: readonly Diagnostic[];
+  /** The texts that `diagnostics` refer to. */
+  readonly sources: SourceLookup;
   /** The objects that only the upgrade destroys or replaces. */
   readonly losses: readonly ResourceInstanceChange[];
 }
@@ -64,7 +66,8 @@ export async function planTrial(
   );
   const inputs = new Map(candidates.flatMap(({ header, name, value }) => (header ? [] : [[name, value]])));
   const { project, plan, diagnostics = [] } = (await side.plan(draft.files, inputs)) ?? {};
-  return project && plan && { ...edits, draft, project, plan, diagnostics, losses: baseline.newLosses(plan) };
+  const { sources } = side;
+  return project && plan && { ...edits, draft, project, plan, diagnostics, sources, losses: baseline.newLosses(plan) };
 }
 
 /** `trial` must be the last one that was planned. It is returned as it is unless further moves keep objects. */

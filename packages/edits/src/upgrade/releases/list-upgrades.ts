@@ -122,9 +122,10 @@ function upgradeOf(root: string, dependency: Dependency, standing: Standing, { d
   return [{ root, kind, name, address, ...versions, heldBy } satisfies AvailableUpgrade];
 }
 
-/** One error for each place, with the first of its reasons. */
+/** One error for the modules of each place, and one for its providers, with the first of its reasons. */
 function unlistedErrors(unlisted: readonly (Unlisted & { readonly dependency: Dependency })[]): readonly Diagnostic[] {
-  return [...groupBy(unlisted, ({ place }) => place).values()].map((group) => {
+  const groups = groupBy(unlisted, ({ place, dependency }) => `${dependency.kind === "provider"} ${place}`);
+  return [...groups.values()].map((group) => {
     const names = abridge([...new Set(group.map(({ dependency }) => dependency.address))], 5).join(", ");
     const detail = `The releases of ${names} are not known: ${group[0]?.reason.trim().replace(/\.$/, "")}.\n\nCheck the address and your access to it, and run the command again.`;
     return { severity: "error", summary: "Failed to list releases", detail };

@@ -1,4 +1,4 @@
-import { bool, listOf, mapOf, number, string } from "@landform/cty";
+import { bool, boolValue, listOf, mapOf, number, string } from "@landform/cty";
 import { expect, it } from "vitest";
 import { likelyName } from "./likely-name.js";
 
@@ -19,4 +19,9 @@ it.each([
   [{ name: "fifo", constraint: bool }, undefined],
 ])("$0.name", (gone, want) => {
   expect(likelyName(gone, candidates)).toBe(want);
+});
+
+it("prefers the switch that has the same default", () => {
+  const flag = (name, value) => ({ name, constraint: bool, default: boolValue(value) });
+  expect(likelyName(flag("make_log_group", true), [flag("make_log", false), flag("make", true)])).toBe("make");
 });

@@ -15,7 +15,10 @@ const leastLikeness = 0.35;
 export function likelyName(gone: Named, candidates: readonly Named[]): string | undefined {
   const [best, second] = candidates
     .filter((candidate) => new Set([gone, candidate].flatMap((each) => shapeOf(each) ?? [])).size < 2)
-    .map((candidate) => ({ name: candidate.name, likeness: likenessOf(gone, candidate) }))
+    .map((candidate) => ({
+      name: candidate.name,
+      likeness: likenessOf(gone, candidate) * (isOpposite(gone, candidate) ? 0.5 : 1),
+    }))
     .sort((a, b) => b.likeness - a.likeness);
   const standsOut = best !== undefined && best.likeness >= leastLikeness && best.likeness > (second?.likeness ?? 0);
   return standsOut ? best.name : undefined;
@@ -27,6 +30,11 @@ function shapeOf({ constraint, default: value }: Named): "switch" | "single" | "
   if (kind === undefined || kind === "dynamic") return undefined;
   if (kind === "bool") return "switch";
   return kind === "string" || kind === "number" ? "single" : "many";
+}
+
+/** A switch that is renamed seldom gets the other default too. */
+function isOpposite({ default: one }: Named, { default: other }: Named): boolean {
+  return one?.kind === "bool" && other?.kind === "bool" && one.value !== other.value;
 }
 
 function likenessOf(gone: Named, candidate: Named): number {
