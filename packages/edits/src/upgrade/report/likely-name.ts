@@ -33,8 +33,9 @@ function shapeOf({ constraint, default: value }: Named): "switch" | "single" | "
 }
 
 /** A switch that is renamed seldom gets the other default too. */
-function isOpposite({ default: one }: Named, { default: other }: Named): boolean {
-  return one?.kind === "bool" && other?.kind === "bool" && one.value !== other.value;
+function isOpposite(gone: Named, candidate: Named): boolean {
+  const defaults = [gone, candidate].map(({ default: value }) => (value?.kind === "known" ? value.raw : undefined));
+  return defaults.includes(true) && defaults.includes(false);
 }
 
 function likenessOf(gone: Named, candidate: Named): number {
