@@ -1,10 +1,11 @@
-import { type GivenValue, keyName, type SourceFile, variablesIn } from "@landform/analysis";
+import { type GivenValue, type SourceFile, variablesIn } from "@landform/analysis";
 import { isAutoVariablesFile } from "@landform/config";
 import { dynamicUnknown, stringValue, type Value } from "@landform/cty";
 import { addToGroup, DiagnosticList, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Expression, evaluate } from "@landform/hcl";
 import type { Environment as ProcessEnvironment } from "@landform/system";
 import type { FileReader } from "../file-reader.js";
+import { membersWritten, type Place } from "../units/input-places.js";
 import { spellRange } from "./run.js";
 
 /** The values that one source, such as a variable file, gives. */
@@ -53,8 +54,6 @@ export function unplaced(value: Value): GivenValue {
   return { value, nameRange: undefined, range: undefined };
 }
 
-type Place = Pick<GivenValue, "nameRange" | "range">;
-
 /**
  * The source for an object such as `inputs`, which is merged from `expressions`. `given` has the merged values, so the
  * places that a later one overrides have an unknown value. With `isOpen`, `given` may lack some members.
@@ -78,16 +77,6 @@ export function objectSource(
     ),
   );
   return { values, isOpen };
-}
-
-/** The members that are written out in an object, or in the objects that `merge` joins. */
-export function membersWritten(expression: Expression): readonly (readonly [string, Place])[] {
-  if (expression.kind === "parentheses") return membersWritten(expression.inner);
-  if (expression.kind === "call" && expression.name === "merge") return expression.args.flatMap(membersWritten);
-  return (expression.kind === "object" ? expression.items : []).flatMap(({ key, value }) => {
-    const name = keyName(key);
-    return name === undefined ? [] : [[name, { nameRange: key.range, range: value.range }] as const];
-  });
 }
 
 /** Those of a directory's `names` that a plan reads without being asked, in rising precedence. */

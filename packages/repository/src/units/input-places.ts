@@ -1,10 +1,13 @@
 import path from "node:path";
+import { type GivenValue, keyName } from "@landform/analysis";
 import { isWhollyKnown } from "@landform/cty";
+import type { Expression } from "@landform/hcl";
 import { type Environment, withSlashes } from "@landform/system";
 import { inputText, type Unit } from "@landform/terragrunt";
-import { membersWritten } from "../environments/given-values.js";
 
-interface Place {
+export type Place = Pick<GivenValue, "nameRange" | "range">;
+
+interface Line {
   readonly filename: string;
   readonly line: number;
 }
@@ -13,9 +16,9 @@ interface Place {
 export function inputPlaces(
   { inputs, inputExpressions, directory }: Unit,
   env: Environment,
-): ReadonlyMap<string, Place> {
+): ReadonlyMap<string, Line> {
   const written = new Map(inputExpressions.flatMap(membersWritten));
-  const places = new Map<string, Place>();
+  const places = new Map<string, Line>();
   for (const [name, value] of inputs ?? []) {
     const range = written.get(name)?.range ?? inputExpressions.at(-1)?.range;
     const isPassed = isWhollyKnown(value) && env[`TF_VAR_${name}`] === inputText(value);
@@ -23,4 +26,14 @@ export function inputPlaces(
     places.set(name, { filename: withSlashes(path.relative(directory, range.filename)), line: range.start.line });
   }
   return places;
+}
+
+/** The members that are written out in an object, or in the objects that `merge` joins. */
+export function membersWritten(expression: Expression): readonly (readonly [string, Place])[] {
+  if (expression.kind === "parentheses") return membersWritten(expression.inner);
+  if (expression.kind === "call" && expression.name === "merge") return expression.args.flatMap(membersWritten);
+  return (expression.kind === "object" ? expression.items : []).flatMap(({ key, value }) => {
+    const name = keyName(key);
+    return name === undefined ? [] : [[name, { nameRange: key.range, range: value.range }] as const];
+  });
 }
