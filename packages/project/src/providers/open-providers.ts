@@ -40,6 +40,8 @@ export function openProviders(options: OpenOptions): ProviderSource {
   const { resolve, packages, schemaDirectory, log } = options;
   const withLog = log === undefined ? {} : { log };
   const known = new KnownSchemas();
+  /** By package hash. A later process then finds the schemas that are still being written. */
+  const diskStores = new Map<string, SchemaStore>();
   const start = (provider: Provider, directory: string, schemaStore: SchemaStore): ProviderFactory => {
     return async () => {
       const name = formatProvider(provider);
@@ -51,6 +53,7 @@ export function openProviders(options: OpenOptions): ProviderSource {
         env: programEnvironment(options.env),
         name,
         schemaStore,
+        isFirst: known.get(provider) === undefined,
         ...withLog,
       })();
       return known.remembering(provider, started);
@@ -60,7 +63,9 @@ export function openProviders(options: OpenOptions): ProviderSource {
     // The hash of a wrapper script does not cover the program that it starts.
     if (lock.hashes.length === 0 || (await isScript(directory, lock.provider))) return createMemorySchemaStore();
     const hash = await packages.hasher.hashOf({ kind: "directory", path: directory });
-    return createDiskSchemaStore(schemaDirectory, hash, programEnvironment(options.env));
+    const store = diskStores.get(hash) ?? createDiskSchemaStore(schemaDirectory, hash, programEnvironment(options.env));
+    diskStores.set(hash, store);
+    return store;
   };
   const startSelected = (lock: ProviderLock): ProviderFactory => {
     return async () => {

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from "node:crypto";
+import { createHash, randomUUID, subtle } from "node:crypto";
 import { open, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { makeDirectory } from "@landform/diagnostics/node";
@@ -15,27 +15,33 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /**
  * Caches schemas in a file of `directory`. `key` identifies the content of the provider's package, such as its hash.
  * An entry is valid only for the environment `env` of the provider: the Go SDK reports a required argument as optional
- * while the variable with its default is set. Errors count as cache misses.
+ * while the variable with its default is set. Errors count as cache misses. Reads wait for a pending save.
  */
 export function createDiskSchemaStore(directory: string, key: string, env: Environment = process.env): SchemaStore {
   const file = fileOf(directory, key);
   const prefix = Buffer.concat([magic, environmentDigest(env)]);
+  let saving = Promise.resolve();
+  const write = async (schemas: EncodedSchemas): Promise<void> => {
+    const unfinished = `${file}.${randomUUID()}`;
+    try {
+      await makeDirectory(directory);
+      await writeInPlace(unfinished, Buffer.concat([prefix, ...(await formatSchemas(schemas))]));
+      await rename(unfinished, file);
+    } catch {
+      await rm(unfinished, { force: true }).catch(() => {});
+    }
+  };
   return {
     async load() {
+      await saving;
       const content = await readFile(file).catch(() => undefined);
       if (!content?.subarray(0, prefix.length).equals(prefix)) return undefined;
       return parseSchemas(content.subarray(prefix.length));
     },
-    isFilled: () => startsWith(file, prefix).catch(() => false),
-    async save(schemas) {
-      const unfinished = `${file}.${randomUUID()}`;
-      try {
-        await makeDirectory(directory);
-        await writeInPlace(unfinished, Buffer.concat([prefix, ...formatSchemas(schemas)]));
-        await rename(unfinished, file);
-      } catch {
-        await rm(unfinished, { force: true }).catch(() => {});
-      }
+    isFilled: () => saving.then(() => startsWith(file, prefix)).catch(() => false),
+    save(schemas) {
+      saving = write(schemas);
+      return saving;
     },
   };
 }
@@ -88,12 +94,13 @@ async function startsWith(file: string, prefix: Buffer): Promise<boolean> {
 }
 
 /** A checksum, the lengths of both responses, and the responses. */
-function formatSchemas({ schemas, identities }: EncodedSchemas): readonly Buffer[] {
+async function formatSchemas({ schemas, identities }: EncodedSchemas): Promise<readonly Buffer[]> {
   const header = Buffer.alloc(headerLength);
   header.writeUInt32LE(schemas.length, 0);
   header.writeUInt32LE(identities?.length ?? noIdentities, 4);
   const body = Buffer.concat([header, schemas, ...(identities === undefined ? [] : [identities])]);
-  return [sha256(body), body];
+  // Unlike `createHash`, this leaves the main thread to the command.
+  return [Buffer.from(await subtle.digest("SHA-256", body)), body];
 }
 
 /** Undefined if the content is truncated or corrupt. */

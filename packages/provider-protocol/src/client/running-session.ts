@@ -30,6 +30,7 @@ export interface SessionOptions {
 export class RunningSession implements ProviderSession {
   readonly #options: SessionOptions;
   #schemas: Promise<ProviderSchemas> | undefined;
+  #saving = Promise.resolve();
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -38,6 +39,11 @@ export class RunningSession implements ProviderSession {
   schemas(): Promise<ProviderSchemas> {
     this.#schemas ??= this.#loadSchemas();
     return this.#schemas;
+  }
+
+  /** Resolves once the store has the schemas. No call waits for that. */
+  saved(): Promise<void> {
+    return this.#saving;
   }
 
   async functions(): Promise<FunctionsResponse> {
@@ -147,7 +153,7 @@ export class RunningSession implements ProviderSession {
     const problems = await this.#identityProblems(identities);
     if (hasErrors(problems)) return { ...result, identitiesProblem: this.#schemaProblem(problems) };
     const isConstant = result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true;
-    if (isConstant || schemaStore.savesAll === true) await schemaStore.save(fresh);
+    if (isConstant || schemaStore.savesAll === true) this.#saving = schemaStore.save(fresh).catch(() => {});
     return result;
   }
 

@@ -1,9 +1,14 @@
+type Environment = Readonly<Record<string, string | undefined>>;
+
 /**
- * A large provider spends a third of its time on collecting garbage. One that will not be asked for its schemas keeps so
- * much less in memory that it may let more of it gather: the variable is what Go's own runtime reads.
+ * A large provider spends a third of its time on collecting garbage, and Go's runtime reads from `GOGC` how much of it may
+ * gather. A process that will not be asked for its schemas keeps so much less in memory that it may gather more. Of the
+ * others only the first one may, which the whole command waits for: the extra memory would add up over many aliases.
  */
 export function withLazyCollector(
-  env: Readonly<Record<string, string | undefined>>,
-): Readonly<Record<string, string | undefined>> {
-  return { ...env, GOGC: env.GOGC ?? "300" };
+  env: Environment,
+  { hasCachedSchemas, isFirst }: { readonly hasCachedSchemas: boolean; readonly isFirst: boolean },
+): Environment {
+  if (hasCachedSchemas) return { ...env, GOGC: env.GOGC ?? "300" };
+  return isFirst ? { ...env, GOGC: env.GOGC ?? "200" } : env;
 }

@@ -12,12 +12,16 @@ import { createUnavailableProvider } from "./unavailable-provider.js";
 /** Start a provider binary and connect to it. */
 export async function openPlugin(options: PluginOptions, schemaStore: SchemaStore): Promise<Provider> {
   const { name, env = process.env } = options;
-  const launching = launchPlugin({ ...options, env: (await schemaStore.isFilled()) ? withLazyCollector(env) : env });
+  const role = { hasCachedSchemas: await schemaStore.isFilled(), isFirst: options.isFirst === true };
+  const launching = launchPlugin({ ...options, env: withLazyCollector(env, role) });
   // Cached schemas are read while the plugin starts.
   const stored = storedResponses(schemaStore);
   const plugin = await launching;
   if (plugin.kind === "startFailure") return createUnavailableProvider(name, plugin.message);
   const { protocolVersion, channel, crashReport, close } = plugin;
   const protocol = protocolVersion === 6 ? protocol6 : protocol5;
-  return createProviderClient(new RunningSession({ name, protocol, channel, schemaStore, stored, crashReport }), close);
+  const session = new RunningSession({ name, protocol, channel, schemaStore, stored, crashReport });
+  return createProviderClient(session, async () => {
+    await Promise.all([close(), session.saved()]);
+  });
 }

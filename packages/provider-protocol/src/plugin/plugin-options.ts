@@ -16,6 +16,8 @@ export interface PluginOptions {
   readonly log?: PluginLog;
   /** Keeps schemas from one process of this binary to the next; by default while the factory lives. */
   readonly schemaStore?: SchemaStore;
+  /** No earlier process of this provider has answered with its schemas. */
+  readonly isFirst?: boolean;
   /** How long the plugin may take for its handshake, and again for its first answer. One minute by default. */
   readonly startTimeoutMs?: number;
 }
