@@ -1,3 +1,4 @@
+import path from "node:path";
 import { directoryFromRoot } from "@landform/config";
 import { codeOf, type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { joinablePath, located, readWhole } from "@landform/system";
@@ -83,6 +84,21 @@ export function formatModuleManifest(records: readonly ModuleRecord[]): string {
 /** As Go's encoder does, for browsers. */
 function escaped(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
+
+/**
+ * Drop the records of the package at `directory`, and of the modules that it calls, from the manifest beside it. Otherwise
+ * a command that ends after replacing the package would leave the new code recorded as the old version.
+ */
+export async function unrecordPackage(directory: string): Promise<void> {
+  const file = path.join(path.dirname(directory), "modules.json");
+  const records = await readWhole(file)
+    .then((content) => decodeManifest(JSON.parse(content.toString())))
+    .catch(() => []);
+  const isInPackage = ({ key }: ModuleRecord): boolean => `${key}.`.startsWith(`${path.basename(directory)}.`);
+  if (!records.some(isInPackage)) return;
+  const others = records.filter((record) => record.key !== "" && !isInPackage(record));
+  await writeFileAtomically(file, formatModuleManifest(others));
 }
 
 export async function writeModuleManifest(

@@ -7,12 +7,14 @@ import { makeDirectory } from "@landform/diagnostics/node";
 import { copyPackage } from "./copy-package.js";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import { type ListedPackage, linkPackage, listPackage } from "./link-package.js";
+import { unrecordPackage } from "./module-manifest.js";
 
 const atOnce = 8;
 
 /** Puts packages in place, several at a time. One that several calls use is fetched once in a run, then copied. */
 export class PackageStore {
   readonly #limiter = new Limiter(atOnce);
+  readonly #manifestEdits = new Limiter(1);
   /** By address: where it was put first. */
   readonly #placed = new Map<string, Promise<string | FetchProblem>>();
   readonly #shared: Map<string, ListedPackage> | undefined;
@@ -44,7 +46,7 @@ export class PackageStore {
     if (typeof first !== "string") return first;
     const listed = this.#shared?.get(address);
     const copy = (staging: string) => (listed ? linkPackage(listed, staging, false) : copyPackage(first, staging));
-    return this.#limiter.run(() => placeDirectory(target, (staging) => copied(first, staging, copy)));
+    return this.#limiter.run(() => this.#placeDirectory(target, (staging) => copied(first, staging, copy)));
   }
 
   async #placeFirst(
@@ -55,32 +57,34 @@ export class PackageStore {
     const listed = this.#shared?.get(address);
     const link = listed && ((staging: string) => linkPackage(listed, staging, true).then(() => undefined));
     // The other root's package may be gone by now.
-    if (link !== undefined && (await placeDirectory(target, link)) === undefined) return undefined;
-    const problem = await placeDirectory(target, fetch);
+    if (link !== undefined && (await this.#placeDirectory(target, link)) === undefined) return undefined;
+    const problem = await this.#placeDirectory(target, fetch);
     if (problem !== undefined || this.#shared === undefined) return problem;
     const fetched = await listPackage(path.resolve(target)).catch(() => undefined);
     if (fetched !== undefined) this.#shared.set(address, fetched);
     return undefined;
   }
-}
 
-async function placeDirectory(
-  target: string,
-  fetch: (target: string) => Promise<FetchProblem | undefined>,
-): Promise<FetchProblem | undefined> {
-  const staging = path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
-  const made = path.join(staging, "package");
-  try {
-    await makeDirectory(staging);
-    const problem = await fetch(made);
-    if (problem !== undefined) return { ...problem, message: problem.message.replaceAll(made, () => target) };
-    await rm(target, { recursive: true, force: true });
-    await rename(made, target);
-    return undefined;
-  } catch (error) {
-    return fetchProblem(fileProblem(error));
-  } finally {
-    await rm(staging, { recursive: true, force: true });
+  async #placeDirectory(
+    target: string,
+    fetch: (target: string) => Promise<FetchProblem | undefined>,
+  ): Promise<FetchProblem | undefined> {
+    const staging = path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
+    const made = path.join(staging, "package");
+    try {
+      await makeDirectory(staging);
+      const problem = await fetch(made);
+      if (problem !== undefined) return { ...problem, message: problem.message.replaceAll(made, () => target) };
+      await this.#manifestEdits.run(() => unrecordPackage(target));
+      // Half of an old package would pass for installed, so it is moved aside. In a container image's layer it cannot be.
+      await rename(target, path.join(staging, "old")).catch(() => rm(target, { recursive: true, force: true }));
+      await rename(made, target);
+      return undefined;
+    } catch (error) {
+      return fetchProblem(fileProblem(error));
+    } finally {
+      await rm(staging, { recursive: true, force: true });
+    }
   }
 }
 
