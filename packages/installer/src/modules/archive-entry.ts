@@ -7,6 +7,16 @@ export interface ArchiveEntry {
   readonly linkTarget?: string;
   /** Permission bits; 0 where the archive has none. */
   readonly mode: number;
+  /** Set for an entry of a zip archive that is deflated and not encrypted. */
+  readonly deflated?: DeflatedEntry;
   /** The content, or whatever the format stores for a link. Valid only until the next entry is requested. */
   read(): AsyncIterable<Buffer>;
+}
+
+/** What the index of a zip archive says about an entry. */
+export interface DeflatedEntry {
+  readonly headerOffset: number;
+  readonly packedBytes: number;
+  readonly sizeBytes: number;
+  readonly crc32: number;
 }

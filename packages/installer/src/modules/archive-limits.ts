@@ -1,5 +1,5 @@
 const maxEntries = 500_000;
-const maxBytes = 4 * 1024 ** 3;
+export const maxArchiveBytes = 4 * 1024 ** 3;
 
 /** Adds up the sizes that an archive declares. The readers never produce more bytes than were declared. */
 export class ArchiveLimits {
@@ -11,7 +11,7 @@ export class ArchiveLimits {
     this.#entries++;
     this.#bytes += declaredBytes;
     if (this.#entries > maxEntries) throw new Error(`archive contains too many files: the limit is ${maxEntries}`);
-    if (this.#bytes > maxBytes) {
+    if (this.#bytes > maxArchiveBytes) {
       throw new Error(`archive larger than limit: it declares at least ${this.#bytes} bytes, and the limit is 4 GiB`);
     }
   }

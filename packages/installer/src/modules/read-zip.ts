@@ -18,7 +18,8 @@ export async function* readZip(file: string): AsyncGenerator<ArchiveEntry> {
       limits.add(entry.uncompressedSize);
       entries.push(entry);
     }
-    for (const entry of entries) yield { ...describe(entry), read: () => contentOf(archive, entry) };
+    for (const entry of entries)
+      yield { ...describe(entry), ...deflation(entry), read: () => contentOf(archive, entry) };
   } finally {
     archive.close();
   }
@@ -38,6 +39,20 @@ function describe({ fileNameRaw, versionMadeBy, externalFileAttributes }: Entry)
   const isDirectory = name.at(-1) === slash || type === 0o040000 || (!isUnix && (externalFileAttributes & 0x10) !== 0);
   const fileKind = type === 0o120000 ? "link" : "file";
   return { name, mode: mode & 0o777, kind: isDirectory ? "directory" : fileKind };
+}
+
+const deflateMethod = 8;
+
+function deflation(entry: Entry): Pick<ArchiveEntry, "deflated"> {
+  if (entry.compressionMethod !== deflateMethod || entry.isEncrypted()) return {};
+  return {
+    deflated: {
+      headerOffset: entry.relativeOffsetOfLocalHeader,
+      packedBytes: entry.compressedSize,
+      sizeBytes: entry.uncompressedSize,
+      crc32: entry.crc32,
+    },
+  };
 }
 
 async function* contentOf(archive: ZipFile, entry: Entry): AsyncGenerator<Buffer> {

@@ -9,7 +9,7 @@ import { type Authentication, authenticateArchive } from "./authenticity/authent
 import { unauthenticated } from "./authenticity/authenticity.js";
 import { isWrongPackage } from "./authenticity/wrong-package.js";
 import type { PackageHasher } from "./package-hasher.js";
-import type { HttpArchive, PackageLocation, ProviderPackage } from "./provider-package.js";
+import type { HttpArchive, PackageLocation, ProviderPackage, RemoteArchive } from "./provider-package.js";
 
 export interface FetchOptions {
   readonly http: HttpClient;
@@ -20,6 +20,8 @@ export interface FetchOptions {
   readonly directory: string;
   readonly onDownload?: DownloadListener | undefined;
 }
+
+type DownloadOptions = Omit<FetchOptions, "hasher" | "directory">;
 
 export interface FetchedPackage extends Authentication {
   readonly location: PackageLocation;
@@ -33,21 +35,31 @@ export async function fetchPackage(found: ProviderPackage, options: FetchOptions
   const { location, provider, platform } = found;
   if (location.kind !== "remote") return { location, authenticity: unauthenticated, verified: [], believed: [] };
   const archive = { kind: "archive", path: path.join(options.directory, "package.zip") } as const;
-  try {
-    await ("url" in location ? download(provider, location, archive.path, options) : location.download(archive.path));
-  } catch (error) {
-    throw isWrongPackage(error) ? error : new DownloadFailure(fileProblem(error), { cause: error });
-  }
+  await downloadArchive(provider, location, archive.path, options);
   const { check } = location;
   const authentication = await authenticateArchive({ provider, platform, archive, check, ...options });
   return { ...authentication, location: archive };
+}
+
+/** Write an archive to the new `file`. It is not authenticated yet. */
+export async function downloadArchive(
+  provider: Provider,
+  location: RemoteArchive,
+  file: string,
+  options: DownloadOptions,
+): Promise<void> {
+  try {
+    await ("url" in location ? download(provider, location, file, options) : location.download(file));
+  } catch (error) {
+    throw isWrongPackage(error) ? error : new DownloadFailure(fileProblem(error), { cause: error });
+  }
 }
 
 async function download(
   provider: Provider,
   { url, path: target, retries }: HttpArchive,
   file: string,
-  { http, dialect, env, onDownload }: FetchOptions,
+  { http, dialect, env, onDownload }: DownloadOptions,
 ): Promise<void> {
   const { headers, note } = await netrcLogin(url, env);
   const answer = await http.send({ url, ...(target !== undefined && { path: target }), headers, retries });

@@ -4,8 +4,9 @@ import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
 import { substituteRegistry } from "../services/host-aliases.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";
-import type { Authentication } from "./authenticity/authenticate-archive.js";
-import { DownloadFailure, fetchPackage } from "./fetch-package.js";
+import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";
+import { unauthenticated } from "./authenticity/authenticity.js";
+import { DownloadFailure, downloadArchive } from "./fetch-package.js";
 import type { InstallRequest } from "./install-request.js";
 import { matchesHashes } from "./matches-hashes.js";
 import { archiveFileHash } from "./package-hash.js";
@@ -13,10 +14,11 @@ import { placePackage } from "./place-package.js";
 import { mayUseCached } from "./plugin-cache.js";
 import { findExecutable } from "./provider-executable.js";
 import type { ProviderLock } from "./provider-lock.js";
-import { type PackageLocation, type ProviderPackage, packagePath } from "./provider-package.js";
+import { type ArchiveCheck, type PackageLocation, type ProviderPackage, packagePath } from "./provider-package.js";
 import { type ChosenRelease, installProblem, releaseProblem } from "./release-problem.js";
 import type { ProviderSources } from "./sources/provider-sources.js";
 import { sourceProblemText } from "./sources/source-problem.js";
+import { type StagedArchive, withStagedArchive } from "./staging/staged-archive.js";
 
 /** A version that was chosen. */
 export interface Release extends ChosenRelease {
@@ -106,20 +108,37 @@ async function fetchInto(
   release: Release,
   request: InstallRequest,
 ): Promise<Authentication> {
+  const { provider, platform, location } = source;
   const { dialect, hasher, env, hosts, onDownload } = request;
-  const fetchAndPlace = async (directory: string): Promise<Authentication> => {
-    const fetched = await fetchPackage(source, { http: hosts.http, dialect, hasher, env, directory, onDownload });
-    await checkAgainstLock(fetched.location, release, request);
-    await placePackage(fetched.location, place);
-    hasher.forget(place);
-    if (fetched.location.kind === "archive")
-      request.downloads?.providers.set(place, {
-        authentication: fetched,
-        hashes: [await archiveFileHash(fetched.location.path), await hasher.hashOf({ kind: "directory", path: place })],
-      });
-    return fetched;
+  const checkAndPlace = async (staged: StagedArchive, check?: ArchiveCheck): Promise<Authentication> => {
+    const archive = staged.location;
+    const authentication = await authenticateArchive({ provider, platform, archive, check, dialect, hasher, env });
+    await checkAgainstLock(archive, release, request);
+    await staged.place(hasher);
+    request.downloads?.providers.set(place, {
+      authentication,
+      hashes: [await archiveFileHash(archive), await hasher.hashOf({ kind: "directory", path: place })],
+    });
+    return authentication;
   };
-  return source.location.kind === "remote" ? withTemporaryDirectory(fetchAndPlace) : fetchAndPlace("");
+  switch (location.kind) {
+    case "directory":
+      await checkAgainstLock(location, release, request);
+      await placePackage(location, place);
+      hasher.forget(place);
+      return { authenticity: unauthenticated, verified: [], believed: [] };
+    case "archive":
+      return withStagedArchive({ file: location.path, target: place }, checkAndPlace);
+    case "remote":
+      return withTemporaryDirectory((directory) => {
+        const file = path.join(directory, "package.zip");
+        const download = downloadArchive(provider, location, file, { http: hosts.http, dialect, env, onDownload });
+        return withStagedArchive({ file, download, target: place }, async (staged) => {
+          await download;
+          return checkAndPlace(staged, location.check);
+        });
+      });
+  }
 }
 
 async function isIntact(directory: string, hashes: readonly string[], { hasher }: InstallRequest): Promise<boolean> {

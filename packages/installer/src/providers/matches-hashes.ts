@@ -13,6 +13,7 @@ export async function matchesHashes(
 ): Promise<boolean> {
   const known = new Set(hashes);
   const has = (scheme: string): boolean => hashes.some((hash) => hash.startsWith(scheme));
-  if (has("zh:") && location.kind === "archive" && known.has(await archiveFileHash(location.path))) return true;
-  return has("h1:") && known.has(await hasher.hashOf(location));
+  // An installation computes the h1: hash anyway.
+  if (has("h1:") && known.has(await hasher.hashOf(location))) return true;
+  return has("zh:") && location.kind === "archive" && known.has(await archiveFileHash(location));
 }

@@ -3,7 +3,7 @@ import { open, readdir, realpath, stat } from "node:fs/promises";
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
 import { archivedFiles } from "./archive.js";
-import type { PackageLocation } from "./provider-package.js";
+import type { ArchiveLocation, PackageLocation } from "./provider-package.js";
 
 /** One file of a package: its name relative to the package, with slashes, and the SHA-256 of its content in hex. */
 export interface FileDigest {
@@ -29,7 +29,7 @@ export async function filesOf(directory: string): Promise<readonly string[]> {
  * The `h1:` hash of a package: over the names and contents of its files, so that it is the same for a directory and for
  * an archive of it (state-and-plan formats: "hash scheme 1" of Go's dirhash).
  */
-function hashOfFiles(files: readonly FileDigest[]): string {
+export function hashOfFiles(files: readonly FileDigest[]): string {
   const summary = createHash("sha256");
   for (const { name, sha256 } of [...files].sort((a, b) => compareStrings(a.name, b.name)))
     summary.update(`${sha256}  ${name}\n`);
@@ -38,7 +38,8 @@ function hashOfFiles(files: readonly FileDigest[]): string {
 
 /** Reads all of the package. Rejects when it cannot be read. */
 export async function packageHash(location: PackageLocation): Promise<string> {
-  return location.kind === "directory" ? directoryHash(location.path) : archiveContentHash(location.path);
+  if (location.kind === "directory") return directoryHash(location.path);
+  return location.hashes?.ofContent() ?? archiveContentHash(location.path);
 }
 
 async function directoryHash(directory: string): Promise<string> {
@@ -60,8 +61,8 @@ async function archiveContentHash(file: string): Promise<string> {
 }
 
 /** The `zh:` hash of an archive: of the file itself. */
-export async function archiveFileHash(file: string): Promise<string> {
-  return `zh:${await fileSha256(file)}`;
+export async function archiveFileHash(archive: ArchiveLocation): Promise<string> {
+  return archive.hashes?.ofFile() ?? `zh:${await fileSha256(archive.path)}`;
 }
 
 const chunkBytes = 1024 * 1024;

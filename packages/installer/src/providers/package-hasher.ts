@@ -1,9 +1,16 @@
 import { createHash } from "node:crypto";
-import { realpath, stat } from "node:fs/promises";
+import { realpath, stat, utimes } from "node:fs/promises";
 import path from "node:path";
 import { readFileIfExists, writeFileAtomically } from "../write-file.js";
-import { filesOf, packageHash } from "./package-hash.js";
+import { type FileDigest, filesOf, hashOfFiles, packageHash } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
+
+/** A package that this process has just written into a directory of its own. */
+export interface WrittenPackage {
+  readonly staging: string;
+  readonly files: readonly FileDigest[];
+  readonly target: string;
+}
 
 /**
  * Knows the `h1:` hash of packages. A provider has hundreds of megabytes and every command needs its hash, so it is kept
@@ -13,6 +20,8 @@ export class PackageHasher {
   readonly #directory: string | undefined;
   readonly #now: () => number;
   readonly #known = new Map<string, Promise<string>>();
+  /** Of the packages that were adopted, by their real path. */
+  readonly #adopted = new Map<string, HashRecord>();
 
   /** `directory` keeps the hashes, a file for each package; without one they are known in this process only. */
   constructor(directory?: string, now: () => number = Date.now) {
@@ -33,17 +42,36 @@ export class PackageHasher {
     this.#known.delete(directory);
   }
 
+  /** Record the hash of a package that `move` renames to its target, so that no command has to read it. */
+  async adopt({ staging, files, target }: WrittenPackage, move: () => Promise<void>): Promise<void> {
+    const root = path.join(await realpath(path.dirname(target)), path.basename(target));
+    const sealed = await seal(staging, files, root).catch(() => undefined);
+    await move();
+    this.forget(target);
+    // An identical package may have been kept instead.
+    const placed = await fingerprint(root).catch(() => undefined);
+    if (sealed === undefined || placed?.text !== sealed) return;
+    const record = { fingerprint: sealed, hash: hashOfFiles(files) };
+    this.#adopted.set(root, record);
+    await this.#save(root, record);
+  }
+
   async #directoryHash(directory: string): Promise<string> {
     const root = await realpath(directory);
-    const record = this.#recordOf(root);
+    const file = this.#recordOf(root);
     const before = await fingerprint(root);
-    const kept = record === undefined ? undefined : await readRecord(record);
+    const kept = this.#adopted.get(root) ?? (file === undefined ? undefined : await readRecord(file));
     if (kept?.fingerprint === before.text) return kept.hash;
     const hash = await packageHash({ kind: "directory", path: root });
     const settled = before.newestMs + clockGranularityMs < this.#now();
-    if (record !== undefined && settled && (await fingerprint(root)).text === before.text)
-      await writeFileAtomically(record, JSON.stringify({ fingerprint: before.text, hash })).catch(() => undefined);
+    if (file !== undefined && settled && (await fingerprint(root)).text === before.text)
+      await this.#save(root, { fingerprint: before.text, hash });
     return hash;
+  }
+
+  async #save(root: string, record: HashRecord): Promise<void> {
+    const file = this.#recordOf(root);
+    if (file !== undefined) await writeFileAtomically(file, JSON.stringify(record)).catch(() => undefined);
   }
 
   #recordOf(root: string): string | undefined {
@@ -55,23 +83,43 @@ export class PackageHasher {
 /** Two changes within one tick of a file system's clock cannot be told apart: such a young file is hashed again. */
 const clockGranularityMs = 2000;
 
+interface HashRecord {
+  readonly fingerprint: string;
+  readonly hash: string;
+}
+
+/**
+ * The fingerprint that the files in `staging` will have at `root`. They are dated back by more than a tick, so that even
+ * an immediate change alters it. Undefined if the file system has other names for them, since names are part of the hash.
+ */
+async function seal(staging: string, files: readonly FileDigest[], root: string): Promise<string | undefined> {
+  const names = new Set(await filesOf(staging));
+  if (names.size !== files.length || !files.every(({ name }) => names.has(name))) return undefined;
+  for (const name of names) {
+    const file = path.join(staging, name);
+    const { atime, mtimeMs } = await stat(file);
+    await utimes(file, atime, new Date(mtimeMs - 2 * clockGranularityMs));
+  }
+  return (await fingerprint(staging, root)).text;
+}
+
 interface Fingerprint {
   readonly text: string;
   readonly newestMs: number;
 }
 
-async function fingerprint(root: string): Promise<Fingerprint> {
+async function fingerprint(directory: string, root = directory): Promise<Fingerprint> {
   const lines: string[] = [root];
   let newestMs = 0;
-  for (const name of await filesOf(root)) {
-    const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = await stat(path.join(root, name), { bigint: true });
+  for (const name of await filesOf(directory)) {
+    const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = await stat(path.join(directory, name), { bigint: true });
     lines.push(`${dev} ${ino} ${size} ${mtimeNs} ${ctimeNs} ${name}`);
     newestMs = Math.max(newestMs, Number(ctimeMs));
   }
   return { text: createHash("sha256").update(lines.join("\n")).digest("hex"), newestMs };
 }
 
-async function readRecord(file: string): Promise<{ readonly fingerprint: string; readonly hash: string } | undefined> {
+async function readRecord(file: string): Promise<HashRecord | undefined> {
   try {
     const record: unknown = JSON.parse((await readFileIfExists(file)) ?? "null");
     return isCachedHash(record) ? record : undefined;
@@ -80,7 +128,7 @@ async function readRecord(file: string): Promise<{ readonly fingerprint: string;
   }
 }
 
-function isCachedHash(json: unknown): json is { readonly fingerprint: string; readonly hash: string } {
+function isCachedHash(json: unknown): json is HashRecord {
   return (
     typeof json === "object" &&
     json !== null &&

@@ -1,13 +1,14 @@
-import { randomUUID } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { constants, createWriteStream, existsSync, renameSync } from "node:fs";
-import { chmod, cp, lstat, realpath, rm, stat, symlink } from "node:fs/promises";
+import { chmod, cp, lstat, realpath, rename, rm, stat, symlink } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { makeDirectory } from "@landform/diagnostics/node";
 import { removingAtExit } from "../temporary-directory.js";
-import { archivedFiles } from "./archive.js";
-import { filesOf, packageHash } from "./package-hash.js";
+import { type ArchivedFile, archivedFiles } from "./archive.js";
+import { type FileDigest, filesOf, packageHash } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
+import type { InflatedFile } from "./staging/inflate-to-file.js";
 
 /**
  * Put a package at `target` in place of what is there: a directory as a link to it, or a copy where links cannot be
@@ -21,22 +22,27 @@ export async function placePackage(
 ): Promise<void> {
   if (source.kind === "directory" && (await isSamePlace(source.path, target))) return;
   await makeDirectory(path.dirname(target));
-  const staging = path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
+  const staging = stagingFor(target);
   try {
     await removingAtExit(staging, async () => {
       if (source.kind === "archive") await unpackArchive(source.path, staging);
       else await linkOrCopy(path.resolve(source.path), staging, isRelative);
-      await replace(target, staging);
+      await moveIntoPlace(staging, target);
     });
   } finally {
     await remove(staging);
   }
 }
 
+/** A new hidden name beside `target`, on the same file system. */
+export function stagingFor(target: string): string {
+  return path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
+}
+
 const mostTries = 10;
 
 /** In a shared cache, other processes may be installing or running the same package, so an identical one is kept. */
-async function replace(target: string, staging: string): Promise<void> {
+export async function moveIntoPlace(staging: string, target: string): Promise<void> {
   for (let tries = 1; tries < mostTries; tries++) {
     if (tryRename(staging, target) || (await isCopyOf(staging, target).catch(() => false))) return;
     if (await swap(target, staging)) return;
@@ -98,15 +104,45 @@ async function linkOrCopy(source: string, target: string, isRelative: boolean): 
 
 /**
  * Unpack a zip archive into a new directory. As in Terraform and OpenTofu, a link becomes a plain file that holds the
- * name of its target, and of two entries with one name the later one counts.
+ * name of its target, and of two entries with one name the later one counts. `inflated` gives the contents that are on
+ * disk already, by the offset of their header. Those that agree with the archive's index are moved instead of read again.
  */
-export async function unpackArchive(file: string, directory: string): Promise<void> {
+export async function unpackArchive(
+  file: string,
+  directory: string,
+  inflated?: () => Promise<Map<number, InflatedFile>>,
+): Promise<readonly FileDigest[]> {
   await makeDirectory(directory);
+  const digests = new Map<string, FileDigest>();
   for await (const entry of archivedFiles(file)) {
     const target = path.join(directory, entry.name);
     await makeDirectory(path.dirname(target));
     await rm(target, { force: true });
-    await pipeline(entry.read(), createWriteStream(target, { flags: "wx" }));
+    const ready = takeInflated(entry, await inflated?.());
+    if (ready !== undefined) await rename(ready.path, target);
+    digests.set(entry.name, { name: entry.name, sha256: ready?.sha256 ?? (await writeEntry(entry, target)) });
     if (entry.mode !== 0) await chmod(target, entry.mode);
   }
+  return [...digests.values()];
+}
+
+function takeInflated({ deflated }: ArchivedFile, files?: Map<number, InflatedFile>): InflatedFile | undefined {
+  const file = deflated && files?.get(deflated.headerOffset);
+  if (deflated === undefined || file === undefined) return undefined;
+  files?.delete(deflated.headerOffset);
+  const hasSameSizes = file.packedBytes === deflated.packedBytes && file.sizeBytes === deflated.sizeBytes;
+  return hasSameSizes && file.crc32 === deflated.crc32 ? file : undefined;
+}
+
+/** Returns the SHA-256 of the content, in hex. */
+async function writeEntry(entry: ArchivedFile, target: string): Promise<string> {
+  const digest = createHash("sha256");
+  async function* hashed(): AsyncGenerator<Buffer> {
+    for await (const chunk of entry.read()) {
+      digest.update(chunk);
+      yield chunk;
+    }
+  }
+  await pipeline(hashed, createWriteStream(target, { flags: "wx" }));
+  return digest.digest("hex");
 }

@@ -15,9 +15,14 @@ export interface LocalPackage extends ProviderPackage {
 }
 
 /** Where a package is on disk: a directory with its files, or a zip archive of them. */
-export type PackageLocation =
-  | { readonly kind: "directory"; readonly path: string }
-  | { readonly kind: "archive"; readonly path: string };
+export type PackageLocation = { readonly kind: "directory"; readonly path: string } | ArchiveLocation;
+
+export interface ArchiveLocation {
+  readonly kind: "archive";
+  readonly path: string;
+  /** Set while the archive is being installed: its `zh:` and `h1:` hashes, without another pass over it. */
+  readonly hashes?: { ofFile(): Promise<string>; ofContent(): Promise<string> };
+}
 
 /** An archive that is yet to be downloaded. */
 export type RemoteArchive = HttpArchive | SourceArchive;

@@ -4,7 +4,7 @@ import { type Dialect, dialects, hasFeature } from "@landform/dialect";
 import { archiveFileHash } from "../package-hash.js";
 import type { PackageHasher } from "../package-hasher.js";
 import type { Platform } from "../platform.js";
-import type { ArchiveCheck, PackageLocation, SignedSums } from "../provider-package.js";
+import type { ArchiveCheck, ArchiveLocation, SignedSums } from "../provider-package.js";
 import { type Authenticity, unauthenticated } from "./authenticity.js";
 import { verifySignature } from "./verify-signature.js";
 import { WrongPackage } from "./wrong-package.js";
@@ -12,7 +12,7 @@ import { WrongPackage } from "./wrong-package.js";
 export interface AuthenticationRequest {
   readonly provider: Provider;
   readonly platform: Platform;
-  readonly archive: PackageLocation & { readonly kind: "archive" };
+  readonly archive: ArchiveLocation;
   readonly check: ArchiveCheck | undefined;
   readonly dialect: Dialect;
   readonly hasher: PackageHasher;
@@ -48,7 +48,7 @@ async function checkHashes(
   if (usable.length === 0)
     throw new WrongPackage("the provider's checksums are all in formats that landform cannot verify");
   const verified: string[] = [];
-  if (usable.some((hash) => hash.startsWith("zh:"))) verified.push(await archiveFileHash(archive.path));
+  if (usable.some((hash) => hash.startsWith("zh:"))) verified.push(await archiveFileHash(archive));
   if (usable.some((hash) => hash.startsWith("h1:"))) verified.push(await hasher.hashOf(archive));
   const right = verified.filter((hash) => usable.includes(hash));
   if (right.length > 0)
@@ -68,7 +68,7 @@ async function checkSums(check: SignedSums, request: AuthenticationRequest): Pro
   if (sum === undefined) throw new WrongPackage(`checksum list has no SHA-256 hash for "${check.filename}"`);
   if (sum !== check.sha256)
     throw new WrongPackage(`checksum list has unexpected SHA-256 hash ${sum} (expected ${check.sha256})`);
-  const hash = await archiveFileHash(archive.path);
+  const hash = await archiveFileHash(archive);
   if (hash !== `zh:${check.sha256}`)
     throw new WrongPackage(`archive has incorrect checksum ${hash} (expected zh:${check.sha256})`);
   const believed = [...reported, ...[...listed.values()].map((one) => `zh:${one}`)];

@@ -1,0 +1,83 @@
+import { createHash } from "node:crypto";
+import { on } from "node:events";
+import { type FileHandle, open } from "node:fs/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { crc32, createInflateRaw, type InflateRaw } from "node:zlib";
+
+export interface InflatedFile {
+  readonly path: string;
+  /** The length of the deflate stream. */
+  readonly packedBytes: number;
+  readonly sizeBytes: number;
+  readonly crc32: number;
+  /** In hex. */
+  readonly sha256: string;
+}
+
+const chunkBytes = 1024 * 1024;
+/** Inflating pauses when more chunks than this wait to be written. */
+const queuedChunks = 2;
+
+/**
+ * Write the content of the deflate stream that `packed` starts with to the new file `path`. Node's thread pool inflates one
+ * chunk and writes the one before, while this thread hashes. Rejects if the stream is damaged or exceeds `limitBytes`.
+ */
+export async function inflateToFile(
+  packed: AsyncIterable<Buffer>,
+  path: string,
+  limitBytes: number,
+): Promise<InflatedFile> {
+  const file = await open(path, "wx");
+  const inflate = createInflateRaw({ chunkSize: chunkBytes });
+  const digest = createHash("sha256");
+  let checksum = 0;
+  let sizeBytes = 0;
+  try {
+    // Iterating over the stream itself would copy the waiting chunks into one.
+    const chunks: AsyncIterable<Buffer[]> = on(inflate, "data", { close: ["end"], highWaterMark: queuedChunks });
+    // An error can still arrive after the loop has ended.
+    inflate.on("error", () => {});
+    feed(packed, inflate).catch((error: Error) => inflate.destroy(error));
+    const hash = async (chunk: Buffer): Promise<void> => {
+      // Hashing blocks this thread, so zlib gets its next piece of work first.
+      await nextTurn();
+      digest.update(chunk);
+      checksum = crc32(chunk, checksum);
+    };
+    for await (const [chunk = Buffer.alloc(0)] of chunks) {
+      sizeBytes += chunk.length;
+      if (sizeBytes > limitBytes) throw new Error(`the content is larger than ${limitBytes} bytes`);
+      await Promise.all([writeAll(file, chunk), hash(chunk)]);
+      freeIfFull(chunk);
+    }
+    return { path, packedBytes: inflate.bytesWritten, sizeBytes, crc32: checksum, sha256: digest.digest("hex") };
+  } finally {
+    inflate.destroy();
+    await file.close();
+  }
+}
+
+/** Stops at the end of the deflate stream, which zlib shows by leaving input unused. */
+async function feed(packed: AsyncIterable<Buffer>, inflate: InflateRaw): Promise<void> {
+  let fedBytes = 0;
+  for await (const chunk of packed) {
+    await new Promise((resolve) => inflate.write(chunk, resolve));
+    fedBytes += chunk.length;
+    if (inflate.destroyed || inflate.bytesWritten < fedBytes) return;
+  }
+  inflate.end();
+}
+
+/** A write stops short, without an error, when it fills the disk. */
+async function writeAll(file: FileHandle, chunk: Buffer): Promise<void> {
+  for (let written = 0; written < chunk.length; ) written += (await file.write(chunk, written)).bytesWritten;
+}
+
+/**
+ * The chunks are slices of buffers that zlib allocates, and a buffer is unused after its last slice. The garbage collector
+ * would let 60 MB of them gather. Node 20 has no `transfer`, and leaves them to it.
+ */
+function freeIfFull({ buffer, byteOffset, length }: Buffer): void {
+  const isLastSlice = buffer.byteLength === chunkBytes && byteOffset + length === chunkBytes;
+  if (isLastSlice && "transfer" in buffer && typeof buffer.transfer === "function") buffer.transfer(0);
+}
