@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { on } from "node:events";
 import { type FileHandle, open } from "node:fs/promises";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { crc32, createInflateRaw, type InflateRaw } from "node:zlib";
 
 export interface InflatedFile {
@@ -15,12 +14,17 @@ export interface InflatedFile {
 }
 
 const chunkBytes = 1024 * 1024;
+/**
+ * How much is written and hashed at a time. Between two pieces zlib gets its next task. Linux also maps a file in parts as
+ * large as the writes that made it, so whole chunks would double the resident size of the running provider.
+ */
+const pieceBytes = 128 * 1024;
 /** Inflating pauses when more chunks than this wait to be written. */
-const queuedChunks = 2;
+const queuedChunks = 1;
 
 /**
- * Write the content of the deflate stream that `packed` starts with to the new file `path`. Node's thread pool inflates one
- * chunk and writes the one before, while this thread hashes. Rejects if the stream is damaged or exceeds `limitBytes`.
+ * Write the content of the deflate stream that `packed` starts with to the new file `path`. Node's thread pool inflates and
+ * writes while this thread hashes. Rejects if the stream is damaged or exceeds `limitBytes`.
  */
 export async function inflateToFile(
   packed: AsyncIterable<Buffer>,
@@ -38,16 +42,16 @@ export async function inflateToFile(
     // An error can still arrive after the loop has ended.
     inflate.on("error", () => {});
     feed(packed, inflate).catch((error: Error) => inflate.destroy(error));
-    const hash = async (chunk: Buffer): Promise<void> => {
-      // Hashing blocks this thread, so zlib gets its next piece of work first.
-      await nextTurn();
-      digest.update(chunk);
-      checksum = crc32(chunk, checksum);
-    };
     for await (const [chunk = Buffer.alloc(0)] of chunks) {
       sizeBytes += chunk.length;
       if (sizeBytes > limitBytes) throw new Error(`the content is larger than ${limitBytes} bytes`);
-      await Promise.all([writeAll(file, chunk), hash(chunk)]);
+      for (let start = 0; start < chunk.length; start += pieceBytes) {
+        const piece = chunk.subarray(start, start + pieceBytes);
+        const writing = writeAll(file, piece);
+        digest.update(piece);
+        checksum = crc32(piece, checksum);
+        await writing;
+      }
       freeIfFull(chunk);
     }
     return { path, packedBytes: inflate.bytesWritten, sizeBytes, crc32: checksum, sha256: digest.digest("hex") };
@@ -69,8 +73,9 @@ async function feed(packed: AsyncIterable<Buffer>, inflate: InflateRaw): Promise
 }
 
 /** A write stops short, without an error, when it fills the disk. */
-async function writeAll(file: FileHandle, chunk: Buffer): Promise<void> {
-  for (let written = 0; written < chunk.length; ) written += (await file.write(chunk, written)).bytesWritten;
+async function writeAll(file: FileHandle, bytes: Buffer): Promise<void> {
+  let written = 0;
+  while (written < bytes.length) written += (await file.write(bytes, written)).bytesWritten;
 }
 
 /**
