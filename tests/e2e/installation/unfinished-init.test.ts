@@ -101,7 +101,7 @@ describe.skipIf(process.platform === "win32")("an init that does not finish", ()
       if (name !== "stalls") response.end(zipOf([{ name: "main.tf", content: `# ${name}\n` }]));
     });
     const url = `http://127.0.0.1:${await listen(server)}`;
-    onTestFinished(() => void server.close().closeAllConnections());
+    onTestFinished(() => server.close().closeAllConnections());
     const calls = (a: string, b: string) => ({
       "main.tf": `module "a" { source = "${url}/${a}.zip" }\nmodule "b" { source = "${url}/${b}.zip" }\n`,
     });
