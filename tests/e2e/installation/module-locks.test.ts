@@ -209,7 +209,6 @@ describe("modules lock", { tags: ["long"] }, () => {
     const locks = () => ["a", "b", "git", "registry", "nested"].map((name) => box.read(`${name}/${lockName}`));
     const locked = locks();
     publish("1.1.0");
-    publish("1.0.0", says("moved"));
     for (const name of ["a/.terraform", "b/.terraform", "git/.terragrunt-cache", "nested/.terragrunt-cache"])
       remove(name);
     await succeeds("init", "-all", "-lockfile=readonly");
@@ -218,7 +217,7 @@ describe("modules lock", { tags: ["long"] }, () => {
 
     rewrite();
     remove("git/.terragrunt-cache");
-    expect((await run("-chdir=git", "plan")).stderr).toContain("Error: Module content has changed");
+    expect((await run("-chdir=git", "plan")).stderr).toContain("Error: Module tag has moved");
     expect(locks()).toEqual(locked);
     await succeeds("-chdir=git", "init", "-upgrade");
     expect(await succeeds("-chdir=git", "plan")).toContain('says = "rewritten"');
