@@ -211,6 +211,8 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     // modules.test.ts has a GitHub App, and a run with a repository.
     if (scope === "run" || (route.endsWith(":installation") && own !== "state")) return "404";
     if (holds === "stranger" && !["self", "server"].includes(scope)) return "404";
+    // A group exists only for those who may read one of its runs.
+    if (route.includes("/run-groups/") && own === "state") return "404";
     if (holds === "sibling" && scope === "workspace") return "404";
     if (isTeam && scope === "project" && ["workspace", "sibling"].includes(holds)) return "404";
     // A team cannot make tokens that have a role, and HCP Terraform's levels draw two lines elsewhere than the roles.
