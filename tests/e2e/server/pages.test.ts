@@ -295,6 +295,27 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     expect(await approver.shown("a.name")).toBe("Fix drift Grow");
   });
 
+  it("shows a group without what belongs to workspaces that the visitor may not read", async () => {
+    const [above, below] = [(await workspace("network")).id, (await workspace("app")).id];
+    const failed = server.sql("SELECT id FROM runs WHERE message = 'Grow' AND status = 'errored'");
+    server.sql(`
+      INSERT INTO run_groups (id, organization, kind, message, created_by, auto_apply, ended_at)
+        VALUES ('grp-1', 'default', 'apply', 'Grow', 'erin', false, now());
+      INSERT INTO group_members (group_id, workspace_id, is_required, waits_for, run_id, outcome, reason) VALUES
+        ('grp-1', '${above}', true, '{}', '${failed}', NULL, NULL),
+        ('grp-1', '${below}', false, '{${above}}', NULL, 'held', 'Held back, because network did not finish.')`);
+    await approver.open("default/@runs?status=failed");
+    await approver.follow("a.tag");
+    expect(await approver.shown("h1")).toBe("Grow Incomplete");
+    expect(await approver.shown(".box")).toBe("network Failed app Held back");
+    expect(await approver.shown(".members")).toContain("because network did not finish");
+
+    const headers = { Cookie: await server.signIn(await server.createToken("read", `/workspaces/${below}`)) };
+    const { text } = await server.send("GET", "/app/default/run-groups/grp-1", { headers });
+    expect(text).toContain("1 more workspace that you may not read");
+    expect(["network", "Grow", "erin", above, failed].filter((each) => text.includes(each))).toEqual([]);
+  });
+
   it("uploads, edits and removes a policy", async () => {
     const source =
       'import { definePolicy } from "landform/policy";\nexport default definePolicy({ name: "any", check() {} });';
