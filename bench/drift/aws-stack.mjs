@@ -29,7 +29,6 @@ const table = {
   tags,
 };
 const role = {
-  description: ["Runs jobs", "Runs jobs at night", undefined],
   max_session_duration: [undefined, 7200, 14400],
   inline_policy_permissions: [
     statement(["s3:GetObject"]),
@@ -53,7 +52,6 @@ const vpc = {
 };
 const registry = {
   repository_image_tag_mutability: [undefined, "MUTABLE"],
-  repository_image_scan_on_push: [undefined, false],
   repository_read_access_arns: [[arn("a")], [arn("a"), arn("b")], [arn("c")]],
   tags,
 };
