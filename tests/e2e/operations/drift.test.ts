@@ -1,6 +1,7 @@
 // @module-tag long
 
-import { existsSync, symlinkSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
@@ -123,6 +124,7 @@ Changed outside, and left for you:
     kind: "disk-x" → "disk-y"
       main.tf:8: An edit here would also change dev.tfvars.
       To ignore it, add to main.tf:5: lifecycle { ignore_changes = [kind] }
+      That also applies to dev.tfvars.
 
 Add -write to edit 1 file and keep 1 change. 1 change is left.
 `,
@@ -140,6 +142,27 @@ Add -write to edit 1 file and keep 1 change. 1 change is left.
     expect(box.read("prod.tfvars")).toBe('name  = "prod"\ntoken = "hunter22"\nsize  = 5 # at night\n');
     expect(box.read("terraform.tfstate")).toBe(state);
     expect((await box.run("drift -refresh=false")).stderr).toContain("Cannot use -refresh=false with drift");
+  });
+
+  it("says that Git ignores an edited file, and gives an object one list of ignored values", async () => {
+    const item = (name, body) => `resource "acme_item" "${name}" {\n  name = "${name}"\n${body}\n}\n`;
+    const computed = '  size = length("x")\n  kind = md5("x")\n  lifecycle {\n    prevent_destroy = true\n  }';
+    const box = repository({
+      "main.tf": `${item("a", computed)}${item("b", "  size = var.size")}variable "size" {}\n`,
+      "terraform.tfvars": "size = 1\n",
+      ".gitignore": "*.tfvars\n",
+    });
+    rmSync(path.join(box.directory, ".git"), { recursive: true });
+    execFileSync("git", ["init", "--quiet"], { cwd: box.directory });
+    await box.succeed("apply -auto-approve");
+    box.change("a", { size: 5, kind: "y" });
+    box.change("b", { size: 5 });
+    const lines = (await box.succeed("drift")).split("\n").filter((line) => line.includes("ignore"));
+    expect(lines).toEqual([
+      "Git ignores terraform.tfvars, so other checkouts will not get its edits.",
+      "      To ignore it, add to the lifecycle block at main.tf:5: ignore_changes = [kind]",
+      "      To ignore it too, add to the same list: size",
+    ]);
   });
 
   it("edits a roots file, and a shared file only if all its readers have drifted alike", async () => {

@@ -1,6 +1,13 @@
 import path from "node:path";
-import { escapeControls, escapeLine, groupBy } from "@landform/diagnostics";
-import { type DriftChange, type DriftFile, type DriftPlace, type KeptDrift, writeDraft } from "@landform/edits/drift";
+import { abridge, escapeControls, escapeLine, groupBy } from "@landform/diagnostics";
+import {
+  type DriftChange,
+  type DriftFile,
+  type DriftPlace,
+  type IgnoreRule,
+  type KeptDrift,
+  writeDraft,
+} from "@landform/edits/drift";
 import { formatDocument } from "@landform/json-output";
 import { withSlashes } from "@landform/system";
 import { report } from "./report.js";
@@ -48,7 +55,11 @@ function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): strin
     place: placed(place),
     left: left ? { ...left, ignore: placed(left.ignore) } : null,
   }));
-  const edits = files.map((file) => ({ file: relative(file.path), diff: diffOf(file) }));
+  const edits = files.map((file) => ({
+    file: relative(file.path),
+    diff: diffOf(file),
+    ignored: file.isIgnored === true,
+  }));
   return formatDocument({ format_version: "1.0", changes: entries, edits, written: isWritten });
 }
 
@@ -60,6 +71,9 @@ function driftText({ terminal: { style } }: ViewContext, { changes, files }: Kep
   const coloured = (line: string): string =>
     /^(?:---|\+\+\+|[^+-])|^$/.test(line) ? line : (line.startsWith("+") ? style.green : style.red)(line);
   const diffs = files.map((file) => diffOf(file).split(/\r?\n/).map(escapeControls).map(coloured).join("\n"));
+  const ignored = files.flatMap(({ path: file, isIgnored }) =>
+    isIgnored ? `Git ignores ${escapeLine(relative(file))}, so other checkouts will not get its edits.\n` : [],
+  );
   const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;
   const edits = isWritten
     ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}.`
@@ -68,6 +82,7 @@ function driftText({ terminal: { style } }: ViewContext, { changes, files }: Kep
   return [
     ...section("Changed outside, and kept by these edits:", kept),
     ...diffs,
+    ...ignored,
     ...section("Changed outside, and left for you:", left),
     `${style.bold([...(kept.length > 0 ? [edits] : []), ...rest].join(" "))}\n`,
   ].join("\n");
@@ -78,14 +93,31 @@ function objectLines(changes: readonly DriftChange[]): readonly string[] {
   return [...objects].flatMap(([name, own]) => [`  ${name}`, ...own.flatMap(changeLines)]).map(escapeLine);
 }
 
-function changeLines({ attribute, summary, place, left }: DriftChange): readonly string[] {
+/** `all` are the changes of one object. */
+function changeLines(
+  { attribute, summary, place, left }: DriftChange,
+  index: number,
+  all: readonly DriftChange[],
+): readonly string[] {
   const value = `    ${attribute === undefined ? "" : `${attribute}: `}${summary}`;
   if (left === undefined) return [place ? `${value}  (${placeText(place)})` : value];
   const { detail, ignore } = left;
+  const followsRule = all.slice(0, index).some((other) => other.left?.ignore !== undefined);
   return [
     value,
     `      ${place ? `${placeText(place)}: ` : ""}${detail}`,
-    ...(ignore ? [`      To ignore it, add to ${placeText(ignore)}: ${ignore.rule}`] : []),
+    ...(ignore ? adviceLines(ignore, followsRule).map((line) => `      ${line}`) : []),
+  ];
+}
+
+/** An object's second rule would be a second block or list, which is an error. */
+function adviceLines(ignore: IgnoreRule, followsRule: boolean): readonly string[] {
+  const { rule, entry, into, shared } = ignore;
+  if (followsRule) return [`To ignore it too, add to the same list: ${entry}`];
+  const part = into && { lifecycle: "the lifecycle block at ", ignore_changes: "the ignore_changes list at " }[into];
+  return [
+    `To ignore it, add to ${part ?? ""}${placeText(ignore)}: ${rule}`,
+    ...(shared ? [`That also applies to ${abridge(shared, 3).join(", ")}.`] : []),
   ];
 }
 

@@ -33,7 +33,7 @@ export async function nextCandidates(roots: readonly DriftedRoot[], draft: Draft
       .leavesOf(root.current)
       .filter(({ change, outside }) => outside.fate === "undone" && !root.secrets.forbids("write", change, outside));
     if (open.length === 0) continue;
-    const tracer = await PlanTracer.open(root.current, root.schemas, draft);
+    const tracer = await PlanTracer.open(root, draft);
     for (const { id, change, outside } of open) {
       const progress = root.progress.get(id);
       if (progress === undefined || progress.tried.size >= mostTrials) continue;

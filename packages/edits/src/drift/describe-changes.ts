@@ -1,26 +1,31 @@
-import path from "node:path";
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { isWhollyKnown, objectValue, type Path, plainKey, tupleValue, type Value } from "@landform/cty";
+import { isWhollyKnown, objectValue, tupleValue, type Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
-import { isValidIdentifier, quoteText } from "@landform/hcl";
 import { isSameValue, undoneDrift } from "@landform/plan";
-import { hideKeys } from "@landform/project";
+import { explainPlan, hideKeys } from "@landform/project";
 import type { Draft } from "../files/draft.js";
 import { attributeText, type DriftedRoot, type Leaf, type Progress, type Refusal } from "./drifted-root.js";
-import { directoryOf } from "./planned.js";
-import type { DriftChange, DriftPlace, LeftDrift } from "./result.js";
+import { ignoreRule } from "./ignore-rule.js";
+import type { OtherEnvironments } from "./proof/other-environments.js";
+import type { DriftChange, DriftPlace } from "./result.js";
+import { secretPlace } from "./secret-place.js";
 import { inlineLiteral } from "./text/literal.js";
 import { PlanTracer } from "./trace/plan-tracer.js";
 import type { Stop } from "./trace/site.js";
-import { isMirror } from "./values/mirrors.js";
 import { decodedJson, isZero, listOf, membersOf, partAt } from "./values/parts.js";
 import { wishesBetween } from "./values/wish.js";
 
 /** The outcome for each value of a root. `draft` has all edits that were kept. */
-export async function describeChanges(root: DriftedRoot, draft: Draft): Promise<readonly DriftChange[]> {
+export async function describeChanges(
+  root: DriftedRoot,
+  draft: Draft,
+  environments: OtherEnvironments<DriftedRoot>,
+): Promise<readonly DriftChange[]> {
   const { name, current, first, secrets } = root;
   const hide = (text: string): string => hideKeys(text, first.project);
-  const tracer = await PlanTracer.open(current, root.schemas, draft);
+  const tracer = await PlanTracer.open(root, draft);
+  const explainer = await explainPlan(current.project, current.plan, root.schemas);
+  const whereSet = (leaf: Leaf): DriftPlace | undefined => secretPlace(leaf, explainer, current.project, tracer.code);
   const open = new Map(root.leavesOf(current).map((leaf) => [leaf.id, leaf]));
   const inRoot = name === undefined ? {} : { root: name };
   const deleted = undoneDrift(first.plan)
@@ -35,14 +40,16 @@ export async function describeChanges(root: DriftedRoot, draft: Draft): Promise<
         left,
       };
     });
-  const changed = Array.from(root.progress.values(), (progress): DriftChange => {
+  const changed: DriftChange[] = [];
+  for (const progress of root.progress.values()) {
     const { change, outside, id } = progress.leaf;
     const remaining = open.get(id);
-    const refusal = remaining && refusalOf(root, remaining, progress, tracer);
+    const refusal = remaining && refusalOf(root, remaining, progress, tracer, whereSet);
+    const ignore = refusal && (await ignoreRule(root, progress.leaf, tracer, environments));
     const isSecret = refusal?.reason === "secret" || secrets.forbids("show", change, outside);
     const place = refusal ? refusal.place : progress.editedAt;
     const { planned, found } = outside;
-    return {
+    changed.push({
       ...inRoot,
       address: hide(formatAbsResourceInstance(change.address)),
       attribute: attributeText(outside.path),
@@ -51,15 +58,9 @@ export async function describeChanges(root: DriftedRoot, draft: Draft): Promise<
       ...(!isSecret && planned && isWhollyKnown(planned) && { planned: asJson(planned) }),
       ...(!isSecret && found && { found: asJson(found) }),
       ...(place && { place }),
-      ...(refusal && {
-        left: {
-          reason: refusal.reason,
-          detail: hide(refusal.detail),
-          ...ignoreRule(root, progress.leaf, tracer, hide),
-        },
-      }),
-    };
-  });
+      ...(refusal && { left: { reason: refusal.reason, detail: hide(refusal.detail), ...(ignore && { ignore }) } }),
+    });
+  }
   const order = ({ address, attribute = "" }: DriftChange): string => `${address} ${attribute}`;
   return [...changed, ...deleted].sort((a, b) => (order(a) < order(b) ? -1 : 1));
 }
@@ -93,7 +94,14 @@ function shown(value: Value | undefined): string {
   return value === undefined || value.kind === "null" ? "(none)" : inlineLiteral(withoutZeros(value), "hcl");
 }
 
-function refusalOf(root: DriftedRoot, { change, outside }: Leaf, { refusals }: Progress, tracer: PlanTracer): Refusal {
+function refusalOf(
+  root: DriftedRoot,
+  leaf: Leaf,
+  { refusals }: Progress,
+  tracer: PlanTracer,
+  whereSet: (secret: Leaf) => DriftPlace | undefined,
+): Refusal {
+  const { change, outside } = leaf;
   const placeOf = ({ filename, start }: SourceRange): DriftPlace => ({
     file: tracer.code.origin(filename),
     line: start.line,
@@ -102,7 +110,9 @@ function refusalOf(root: DriftedRoot, { change, outside }: Leaf, { refusals }: P
   const stops = ways.filter((way): way is Stop => way.kind === "stop" && way.range.filename !== "");
   const stop = stopOrder.flatMap((reason) => stops.filter((each) => each.reason === reason))[0];
   const [edit] = ways.flatMap((way) => (way.kind === "edits" ? way.edits : []));
-  const place = edit ? { file: edit.file, line: edit.line } : stop && placeOf(stop.range);
+  const isSecret = outside.isSecret || stop?.reason === "secret";
+  const end = (isSecret ? whereSet(leaf) : undefined) ?? (stop && placeOf(stop.range));
+  const place = edit ? { file: edit.file, line: edit.line } : end;
   if (outside.isSecret) return { reason: "secret", detail: stopDetail({ reason: "secret" }), place };
   if (root.secrets.forbids("write", change, outside))
     return { reason: "secret", detail: "The value has the text of a sensitive value, or looks like a secret.", place };
@@ -117,8 +127,7 @@ function refusalOf(root: DriftedRoot, { change, outside }: Leaf, { refusals }: P
   const shared = refusals.find(({ reason }) => reason !== "unproved");
   const isTelling =
     stop !== undefined && (refusals.length === 0 || ["secret", "given", "reference"].includes(stop.reason));
-  if (!shared && stop && isTelling)
-    return { reason: stop.reason, detail: stopDetail(stop), place: placeOf(stop.range) };
+  if (!shared && stop && isTelling) return { reason: stop.reason, detail: stopDetail(stop), place: end };
   return shared ?? refusals[0] ?? { reason: "computed", detail: stopDetail({ reason: "computed" }), place };
 }
 
@@ -143,33 +152,4 @@ function stopDetail({ reason, name }: Pick<Stop, "reason" | "name">): string {
     downloaded: "The value is written in a downloaded module.",
     computed: "The value is computed in a way that cannot be reversed.",
   }[reason];
-}
-
-/** For the resource's own block if the user can edit it, and otherwise for `landform.hcl`. */
-function ignoreRule(
-  root: DriftedRoot,
-  { change, outside }: Leaf,
-  tracer: PlanTracer,
-  hide: (text: string) => string,
-): Pick<LeftDrift, "ignore"> {
-  const [attribute = ""] = outside.path.map(plainKey);
-  const schema = root.schemas.blockOf(change.provider.provider, change.address.resource);
-  // The provider plans a mirror from its argument, whatever a rule says.
-  if (isMirror(schema?.attributes.get(String(attribute)))) return {};
-  const setting = `ignore_changes = [${ignoredPath(outside.path)}]`;
-  const range = tracer.blockOf(change)?.range;
-  const ownership = range && tracer.code.ownership(range.filename);
-  if (range && ownership && "file" in ownership && !ownership.file.endsWith(".json"))
-    return { ignore: { rule: `lifecycle { ${setting} }`, file: ownership.file, line: range.start.line } };
-  const rule = `lifecycle "${quoteText(hide(formatAbsResourceInstance(change.address)))}" { ${setting} }`;
-  return { ignore: { rule, file: path.join(directoryOf(root.first), "landform.hcl") } };
-}
-
-function ignoredPath(steps: Path): string {
-  const texts = steps.map((step) => {
-    const key = plainKey(step) ?? "";
-    if (typeof key === "number") return `[${key}]`;
-    return step.kind === "attribute" && isValidIdentifier(key) ? `.${key}` : `["${quoteText(key)}"]`;
-  });
-  return texts.join("").slice(1);
 }

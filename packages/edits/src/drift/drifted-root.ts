@@ -6,10 +6,12 @@ import { planSchemas, type SchemaCatalog } from "@landform/project";
 import type { PlanWatch } from "@landform/project/watch";
 import { attributeAtPath } from "@landform/schema";
 import type { DriftFilter } from "./drift-options.js";
+import { ignoredFiles } from "./ignored-files.js";
 import type { Planned } from "./planned.js";
 import { otherWorkspaces } from "./proof/sibling-runs.js";
 import type { DriftPlace, LeftReason } from "./result.js";
 import { Secrets } from "./secrets.js";
+import { settingFiles } from "./trace/root-variables.js";
 import { isReadOnly } from "./values/arguments.js";
 
 /** A value that the plan would undo or overwrite. */
@@ -45,6 +47,8 @@ export class DriftedRoot {
   readonly schemas: SchemaCatalog;
   readonly secrets: Secrets;
   readonly filter: DriftFilter;
+  /** The files for its variables that Git ignores. */
+  readonly ignored: ReadonlySet<string>;
   readonly progress = new Map<string, Progress>();
   /** The plan with the edits that have been kept. */
   current: Planned;
@@ -56,6 +60,7 @@ export class DriftedRoot {
     first: Planned,
     schemas: SchemaCatalog,
     filter: DriftFilter,
+    ignored: ReadonlySet<string>,
   ) {
     this.name = name;
     this.watch = watch;
@@ -63,6 +68,7 @@ export class DriftedRoot {
     this.current = first;
     this.schemas = schemas;
     this.filter = filter;
+    this.ignored = ignored;
     this.secrets = new Secrets(first, schemas);
     this.advance(first);
   }
@@ -73,7 +79,8 @@ export class DriftedRoot {
     first: Planned,
     filter: DriftFilter,
   ): Promise<DriftedRoot> {
-    return new DriftedRoot(name, watch, first, await planSchemas(first.project, first.plan), filter);
+    const ignored = await ignoredFiles(settingFiles(first), first.project.env);
+    return new DriftedRoot(name, watch, first, await planSchemas(first.project, first.plan), filter, ignored);
   }
 
   /** Workspaces that cannot be listed count as one whose name is not known. */

@@ -1,3 +1,5 @@
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
 import path from "node:path";
 import { toValue } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
@@ -400,20 +402,41 @@ const guarded = [
     },
     "environment prod/main.tf:4",
   ],
-  ["a sensitive attribute", { password: "s3cr3t-new" }, {}, item('  password = "old"'), "secret main.tf:1"],
+  ["a sensitive attribute", { password: "s3cr3t-new" }, {}, item('  password = "old"'), "secret main.tf:4"],
   [
     "a sensitive variable",
     { kind: "s3cr3t-new" },
     {},
     `variable "v" {\n  default = "old"\n  sensitive = true\n}\n${item("  kind = var.v")}`,
-    "secret main.tf:8",
+    "secret main.tf:1",
   ],
   [
     "one that is made nonsensitive",
     { kind: "s3cr3t-new" },
     {},
     `variable "v" {\n  default = "old"\n  sensitive = true\n}\n${item("  kind = nonsensitive(var.v)")}`,
-    "secret main.tf:8",
+    "secret main.tf:1",
+  ],
+  [
+    "a secret from a variable file, through a module",
+    { password: "s3cr3t-new" },
+    {},
+    {
+      "main.tf": `variable "pin" {}\n${call("  pin = var.pin\n")}`,
+      "m/main.tf": `variable "pin" { sensitive = true }\n${item("  password = var.pin")}`,
+      "terraform.tfvars": '# mine\npin = "s3cr3t-old"\n',
+    },
+    "secret terraform.tfvars:2",
+  ],
+  [
+    "a secret beside a public variable",
+    { kind: "me:s3cr3t-new" },
+    {},
+    {
+      "main.tf": `variable "user" {}\nvariable "pin" { sensitive = true }\n${item('  kind = "${var.user}:${var.pin}"')}`,
+      "terraform.tfvars": 'user = "me"\npin = "s3cr3t-old"\n',
+    },
+    "secret terraform.tfvars:2",
   ],
   [
     "the copy of a secret",
@@ -517,5 +540,104 @@ describe("drift and its limits", () => {
       before: "pin = (sensitive value)\n",
       after: "pin = (sensitive value)\nreplicas = 2\n",
     });
+  });
+});
+
+const placeIn = (world, { file, line }) => `${path.relative(world.top, file).replaceAll(path.sep, "/")}:${line}`;
+
+describe("files that Git ignores", () => {
+  const main = (value) => variable("n", value) + variable("env", '""') + item("  size = var.n");
+  // The last columns are the reason why the change is left, and the edited files that are reported as ignored.
+  it.each([
+    ["get no new variable", {}, { "main.tf": main("«2¦5»"), "terraform.tfvars": "" }, undefined, []],
+    [
+      "give way to an earlier file",
+      { given: ["tracked.tfvars", "own.tfvars"] },
+      { "main.tf": main(2), "tracked.tfvars": "«¦n = 5\n»", "own.tfvars": "" },
+      undefined,
+      [],
+    ],
+    ["leave a default that others use", prod, { "main.tf": main(2), ...twoFiles }, "environment", []],
+    [
+      "are edited where they have the value",
+      {},
+      { "main.tf": main(1), "terraform.tfvars": "n = «2¦5»\n" },
+      undefined,
+      ["terraform.tfvars"],
+    ],
+  ])("%s", async (_, run, files, reason, ignored) => {
+    const world = cloud({ ...sides(files, 0), ".gitignore": "*.tfvars\n" });
+    rmSync(path.join(world.top, ".git"), { recursive: true });
+    execFileSync("git", ["init", "--quiet"], { cwd: world.top });
+    if ("tracked.tfvars" in files) execFileSync("git", ["add", "--force", "tracked.tfvars"], { cwd: world.top });
+    await world.apply(run);
+    world.change({ a: { size: 5 } });
+    const result = await world.drift(run);
+    expect(result.changes.map(({ left }) => left?.reason)).toEqual([reason]);
+    expect(result.files.flatMap((file) => (file.isIgnored ? path.basename(file.path) : []))).toEqual(ignored);
+    expect(Object.fromEntries(Object.keys(files).map((name) => [name, world.read(name)]))).toEqual(sides(files, 1));
+  });
+});
+
+describe("the rule that ignores a value", () => {
+  const size = '  size = length("x")';
+  const rule = "lifecycle { ignore_changes = [size] }";
+  it.each([
+    ["is a new block", {}, { "main.tf": item(size) }, ["main.tf:1", rule, undefined, undefined]],
+    [
+      "goes into the block that there is",
+      {},
+      { "main.tf": item(`${size}\n  lifecycle {\n    prevent_destroy = true\n  }`) },
+      ["main.tf:5", "ignore_changes = [size]", "lifecycle", undefined],
+    ],
+    [
+      "goes into the list that there is",
+      {},
+      { "main.tf": item(`${size}\n  lifecycle {\n    ignore_changes = [kind]\n  }`) },
+      ["main.tf:6", "size", "ignore_changes", undefined],
+    ],
+    ["names other roots", { directory: "prod" }, twoRoots(item(size)), ["m/main.tf:1", rule, undefined, ["dev"]]],
+    [
+      "names other variable files",
+      prod,
+      { ...twoFiles, "main.tf": inEnv(size) },
+      ["main.tf:2", rule, undefined, ["dev.tfvars"]],
+    ],
+    [
+      "names other objects",
+      {},
+      {
+        "main.tf": call('  name = "a"\n') + call('  name = "b"\n').replace('"m"', '"n"'),
+        "m/main.tf": `resource "acme_item" "a" {\n  name = var.name\n${size}\n}\nvariable "name" {}\n`,
+      },
+      ["m/main.tf:1", rule, undefined, ["module.n.acme_item.a"]],
+    ],
+  ])("%s", async (_, run, files, want) => {
+    const world = cloud(files);
+    await world.apply(run);
+    world.change({ a: { size: 5 } });
+    const [
+      {
+        left: { ignore },
+      },
+    ] = (await world.drift(run)).changes;
+    expect([placeIn(world, ignore), ignore.rule, ignore.into, ignore.shared]).toEqual(want);
+  });
+});
+
+describe("the place of an edit", () => {
+  const main = variable("kind", '"x"') + variable("size", 2) + item("  kind = var.kind\n  size = var.size");
+  it.each([
+    ["a variable file", { "main.tf": main, "terraform.tfvars": "# one\n# two\n" }, "terraform.tfvars", [3, 4]],
+    ["one without a last line end", { "main.tf": main, "terraform.tfvars": "size = 2" }, "terraform.tfvars", [2, 1]],
+    ["an empty one in JSON", { "main.tf": main, "terraform.tfvars.json": "{}\n" }, "terraform.tfvars.json", [2, 3]],
+    ["a module's call", { "main.tf": call(""), "m/main.tf": main }, "main.tf", [3, 4]],
+    ["a line that has moved", { "main.tf": `${item("  size = local.n")}locals {\n  n = 2\n}\n` }, "main.tf", [5, 8]],
+  ])("is its line in the edited file: %s", async (_, files, file, lines) => {
+    const world = cloud(files);
+    await world.apply();
+    world.change({ a: { kind: "y", size: 5 } });
+    const { changes } = await world.drift();
+    expect(changes.map(({ place }) => placeIn(world, place))).toEqual(lines.map((line) => `${file}:${line}`));
   });
 });

@@ -6,8 +6,10 @@ import { Draft } from "../files/draft.js";
 import { describeChanges } from "./describe-changes.js";
 import { type DriftSelection, filterOf, planProblems } from "./drift-options.js";
 import { DriftedRoot } from "./drifted-root.js";
+import { ignoredFiles } from "./ignored-files.js";
 import { maskFile } from "./mask-files.js";
 import { isPlanned } from "./planned.js";
+import { OtherEnvironments } from "./proof/other-environments.js";
 import type { EnvironmentOptions } from "./proof/repository-view.js";
 import { Interrupted, proveEdits } from "./prove-edits.js";
 import type { DriftChange, DriftReport, DriftResult } from "./result.js";
@@ -69,19 +71,26 @@ export async function keepDrift(
         const opened = await Promise.all(next.map((target) => limiter.run(() => openRoot(target, draft, report))));
         group.push(...next.flatMap((target, at) => (opened[at] ? { target, root: opened[at] } : [])));
       }
-      draft = await proveEdits(
-        group.map(({ root }) => root),
-        draft,
-        options,
-      );
+      const roots = group.map(({ root }) => root);
+      const environments = new OtherEnvironments(roots, draft, options);
+      draft = await proveEdits(roots, draft, environments);
       for (const { target, root } of group) {
-        changes.push(...(await describeChanges(root, draft)));
+        changes.push(...(await describeChanges(root, draft, environments)));
         texts.push(...root.secrets.texts);
         for (const [name, source] of root.first.project.sources) sources.set(name, source);
         await end(target, root.first, report);
       }
     }
-    return { changes, files: draft.changes().map((file) => maskFile(file, { texts, sources })), draft, hasFailed };
+    const edited = draft.changes();
+    const ignored = await ignoredFiles(
+      edited.map(({ path }) => path),
+      options.env,
+    );
+    const files = edited.map((file) => ({
+      ...maskFile(file, { texts, sources }),
+      ...(ignored.has(file.path) && { isIgnored: true }),
+    }));
+    return { changes, files, draft, hasFailed };
   } catch (error) {
     if (error instanceof Interrupted) return undefined;
     throw error;

@@ -5,10 +5,10 @@ import { type Candidate, nextCandidates } from "./candidates.js";
 import type { DriftedRoot, Refusal } from "./drifted-root.js";
 import { isPlanned, type Planned } from "./planned.js";
 import { changedOutputs, otherChanges } from "./proof/other-changes.js";
-import { OtherEnvironments } from "./proof/other-environments.js";
-import type { EnvironmentOptions } from "./proof/repository-view.js";
+import type { OtherEnvironments } from "./proof/other-environments.js";
 import type { DriftPlace } from "./result.js";
 import { withEdits } from "./text/apply-edits.js";
+import { editedLines } from "./text/edited-lines.js";
 import { isAlike, pathsWhere } from "./values/parts.js";
 
 interface Success {
@@ -32,9 +32,8 @@ export class Interrupted extends Error {}
 export async function proveEdits(
   roots: readonly DriftedRoot[],
   base: Draft,
-  options: EnvironmentOptions,
+  environments: OtherEnvironments<DriftedRoot>,
 ): Promise<Draft> {
-  const environments = new OtherEnvironments(roots, base, options);
   let draft = base;
   for (;;) {
     const candidates = await nextCandidates(roots, draft);
@@ -49,13 +48,32 @@ export async function proveEdits(
       return "draft" in outcome || { suspects: outcome.suspects ?? [] };
     };
     const { kept } = await keepProved(candidates, holds);
-    for (const candidate of kept)
-      for (const { progress, rank } of candidate.claims) {
-        progress.tried.add(rank);
-        progress.editedAt = placeOf(candidate);
-      }
+    recordKept(roots, start, kept);
     for (const [root, planned] of plans) root.advance(planned);
   }
+}
+
+/** The places are those in the edited files, so those that are already recorded move. */
+function recordKept(roots: readonly DriftedRoot[], start: Draft, kept: readonly Candidate[]): void {
+  const lines = editedLines(
+    start,
+    kept.flatMap(({ edits }) => edits),
+  );
+  const moved = (place: DriftPlace | undefined): DriftPlace | undefined =>
+    place && { ...place, line: lines.moved(place.file, place.line) };
+  for (const progress of roots.flatMap((root) => [...root.progress.values()])) {
+    progress.editedAt = moved(progress.editedAt);
+    for (const [at, refusal] of progress.refusals.entries())
+      progress.refusals[at] = { ...refusal, place: moved(refusal.place) };
+  }
+  for (const {
+    claims,
+    edits: [edit],
+  } of kept)
+    for (const { progress, rank } of claims) {
+      progress.tried.add(rank);
+      progress.editedAt = edit && { file: edit.file, line: lines.of(edit) };
+    }
 }
 
 function placeOf({ edits: [edit] }: Candidate): DriftPlace | undefined {

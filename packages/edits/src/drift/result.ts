@@ -10,6 +10,8 @@ export interface DriftResult {
 }
 
 export interface DriftFile extends FileChange {
+  /** Git ignores the file, so no commit will have the edit. */
+  readonly isIgnored?: boolean;
   /** Set if the file may hold secrets: the texts to show, without them. Show only the lines that differ. */
   readonly masked?: { readonly before: string; readonly after: string };
 }
@@ -27,7 +29,7 @@ export interface DriftChange {
   /** What the code asks for and what was found, as JSON values. Absent for a secret, and where there is no such entry. */
   readonly planned?: unknown;
   readonly found?: unknown;
-  /** Where the edit is, or where the value is written. `file` is absolute. */
+  /** Where the edit is in the edited file, or where the value is written. `file` is absolute. */
   readonly place?: DriftPlace;
   /** Set if no edit keeps it. */
   readonly left?: LeftDrift;
@@ -42,8 +44,20 @@ export interface LeftDrift {
   readonly reason: LeftReason;
   /** The reason as a sentence. */
   readonly detail: string;
-  /** The rule that ignores the value, and where to paste it: into the resource's block, or into `landform.hcl`. */
-  readonly ignore?: { readonly rule: string; readonly file: string; readonly line?: number };
+  readonly ignore?: IgnoreRule;
+}
+
+/** The text that ignores a value, and where to paste it: into the resource's block, or into `landform.hcl`. */
+export interface IgnoreRule {
+  readonly rule: string;
+  /** The part of `rule` that names the value in a list of `ignore_changes`. */
+  readonly entry: string;
+  readonly file: string;
+  readonly line?: number;
+  /** Set if the resource already has this block or list, which is then at `line`. */
+  readonly into?: "lifecycle" | "ignore_changes";
+  /** The other environments and objects that the rule would apply to, if there are any. */
+  readonly shared?: readonly string[];
 }
 
 /**

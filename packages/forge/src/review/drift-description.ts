@@ -1,5 +1,5 @@
-import { formatCount } from "@landform/diagnostics";
-import type { DriftChange } from "@landform/edits/drift";
+import { abridge, formatCount } from "@landform/diagnostics";
+import type { DriftChange, IgnoreRule } from "@landform/edits/drift";
 import { markdownCode as code, markdownProse as prose } from "@landform/plan-view/review";
 import { linesThatFit } from "../report/render-report.js";
 
@@ -34,6 +34,14 @@ function linesOf({ root, address, attribute, summary, place, left }: DriftChange
   return [
     `- ${code(address)}${root === undefined ? "" : ` in ${code(root)}`}: ${value}${where}`,
     ...(left ? [`  - ${prose(left.detail)}`] : []),
-    ...(left?.ignore ? [`  - To ignore it, add ${code(left.ignore.rule)} to ${code(left.ignore.file)}.`] : []),
+    ...(left?.ignore ? [`  - ${adviceOf(left.ignore)}`] : []),
   ];
+}
+
+function adviceOf({ rule, file, line, into, shared }: IgnoreRule): string {
+  const part =
+    into && { lifecycle: "the `lifecycle` block at ", ignore_changes: "the `ignore_changes` list at " }[into];
+  const place = code(line === undefined ? file : `${file}:${line}`);
+  const others = shared ? ` That also applies to ${prose(abridge(shared, 3).join(", "))}.` : "";
+  return `To ignore it, add ${code(rule)} to ${part ?? ""}${place}.${others}`;
 }

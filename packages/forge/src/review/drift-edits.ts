@@ -1,6 +1,6 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import type { DriftChange } from "@landform/edits/drift";
+import type { DriftChange, LeftDrift } from "@landform/edits/drift";
 import { hasChanges, isUnplanned } from "@landform/stacks";
 import type { CiJob } from "./ci-job.js";
 import { type AffectedPlan, credentialsOf, type RecordingRun } from "./plan-affected.js";
@@ -40,15 +40,15 @@ export async function findDriftEdits(
 
   const nameOf = (file: string): string => path.relative(checkout.top, file).replaceAll(path.sep, "/");
   const committed = await checkout.committedFiles();
-  const [files, uncommitted] = [new Map<string, Uint8Array>(), new Set<string>()];
-  for (const { path: file } of kept.files) {
+  const [files, uncommitted] = [new Map<string, Uint8Array>(), new Map<string, LeftDrift>()];
+  for (const { path: file, isIgnored } of kept.files) {
     const [name, content] = [nameOf(await realpath(file).catch(() => file)), kept.draft.files.get(file)];
     if (content !== undefined && committed.has(name)) files.set(name, content);
-    else uncommitted.add(file);
+    else uncommitted.set(file, isIgnored ? ignoredByGit : notCommitted);
   }
   const changes = kept.changes.map((change): DriftChange => {
     const { place } = change;
-    const left = change.left ?? (place && uncommitted.has(place.file) ? notCommitted : undefined);
+    const left = change.left ?? (place && uncommitted.get(place.file));
     const ignore = left?.ignore && { ...left.ignore, file: nameOf(left.ignore.file) };
     return {
       ...change,
@@ -59,8 +59,10 @@ export async function findDriftEdits(
   return { changes, files };
 }
 
+const ignoredByGit: LeftDrift = { reason: "generated", detail: "The value is set in a file that Git ignores." };
+
 /** What a pipeline has written into a file, such as a password, must not reach a commit. */
-const notCommitted: NonNullable<DriftChange["left"]> = {
+const notCommitted: LeftDrift = {
   reason: "generated",
   detail: "The job has this file in another form than the repository, or it is in a submodule.",
 };

@@ -73,6 +73,7 @@ describe("the pull request for drift", () => {
     expect(await drift({ a: 5, b: 7 }, { prepare })).toMatchObject({ result: "drifted" });
     expect(git("diff", "--name-only", "main", "landform-drift")).toBe("a/thing.tf");
     expect(repo.state.pulls[0]?.body).toMatch(/### Not kept\n\n- `cloud_thing.t` in `b`/);
+    expect(repo.state.pulls[0]?.body).toContain("The value is set in a file that Git ignores.");
     expect([repo.status("landform-drift"), repo.comment(1).body]).toEqual([
       "success",
       expect.stringContaining("No changes."),
@@ -80,6 +81,16 @@ describe("the pull request for drift", () => {
     cloud.sizes.set("b/t", 1);
     repo.merge(1);
     expect([(await repo.apply(options)).result, cloud.sizes.get("a/t")]).toEqual([true, 5]);
+  });
+
+  it("edits a default, although the job has a variable file that Git ignores", async () => {
+    const { drift, added } = await applied({
+      ...thing("b", "var.size"),
+      "b/size.tf": "variable size {\n  default = 1\n}\n",
+      ".gitignore": "*.tfvars",
+    });
+    await drift({ b: 7 }, { prepare: (clone) => writeFileSync(path.join(clone, "b/job.auto.tfvars"), "") });
+    expect(added("landform-drift")).toEqual(["+  default = 7"]);
   });
 
   it.skipIf(!haveGitea)("works on Gitea (needs gitea on the PATH)", async () => {

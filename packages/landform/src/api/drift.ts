@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { DriftChange, FileChange, KeptDrift } from "@landform/edits/drift";
+import type { DriftChange, DriftFile, KeptDrift } from "@landform/edits/drift";
 import { addressProblems, declaredOptions, type PlanningOptions } from "@landform/project";
 import type { Call } from "./call.js";
 import { fromEngineEvent } from "./events.js";
@@ -20,7 +20,7 @@ export interface DriftOutcome {
   /** What was changed outside and would be undone. Those without `left` are kept by the edits. */
   readonly changes: readonly DriftChange[];
   /** The whole text of each edited file, before and after, with any secrets that the file already had. */
-  readonly edits: readonly FileChange[];
+  readonly edits: readonly Omit<DriftFile, "masked">[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -63,7 +63,7 @@ export async function driftOutcome(
   { write }: DriftSelection,
 ): Promise<DriftOutcome> {
   call.checkSignal();
-  const { changes, draft } = call.take({ value: kept, diagnostics: [] });
+  const { changes, files, draft } = call.take({ value: kept, diagnostics: [] });
   if (write) call.check(await (await import("@landform/edits/drift")).writeDraft(draft));
-  return { changes, edits: draft.changes(), warnings: call.warnings };
+  return { changes, edits: files.map(({ masked: _masked, ...file }) => file), warnings: call.warnings };
 }

@@ -9,6 +9,8 @@ import { type OtherRun, siblingsOf } from "./sibling-runs.js";
 
 /** A root that the command plans. */
 export interface OwnRun {
+  /** Set for one of many roots. */
+  readonly name: string | undefined;
   readonly first: Planned;
   /** The other workspaces of its backend. */
   readonly workspaces: () => Promise<readonly string[]>;
@@ -27,6 +29,7 @@ export class OtherEnvironments<Run extends OwnRun> {
   readonly #base: Draft;
   readonly #options: EnvironmentOptions;
   readonly #views = new Map<string, Readonly<Record<"before" | "after", RepositoryView>>>();
+  readonly #sharing = new Map<string, readonly string[]>();
 
   constructor(runs: readonly Run[], base: Draft, options: EnvironmentOptions) {
     this.#runs = runs;
@@ -36,24 +39,14 @@ export class OtherEnvironments<Run extends OwnRun> {
 
   /** `files` have been edited for the sake of `owners`, which are planned in any case. At most `most` names are found. */
   async reachedBy(draft: Draft, files: readonly string[], owners: readonly Run[], most: number): Promise<Reached<Run>> {
-    const places = [...owners.map(({ first }) => directoryOf(first)), ...files.map((file) => path.dirname(file))];
-    const top = this.#topOf(places, owners);
+    const top = this.#topOfFiles(files, owners);
     const dialect = owners[0]?.first.project.dialect;
     if (top === undefined || dialect === undefined) return { names: ["its readers outside this repository"], runs: [] };
     const { before, after } = this.#viewsOf(top);
     after.show(draft);
-    const readers = await before.readersOf(files);
-    const others = new Map(
-      readers.map(({ name, workspace }): [string, OtherRun] => [name, { name, base: name, workspace }]),
-    );
-    const [names, runs, siblings]: [string[], Run[], OtherRun[]] = [[], [], []];
-    for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
-      const found = await siblingsOf(run.first, await run.workspaces(), before.repository);
-      const readsFile = found.covered.filter((name) => others.delete(name)).length > 0;
-      if (readsFile && !owners.includes(run)) runs.push(run);
-      if (readsFile || owners.includes(run)) siblings.push(...found.others);
-    }
-    for (const other of [...siblings, ...others.values()]) {
+    const { others, runs } = await this.#readersOf(files, owners, top);
+    const names: string[] = [];
+    for (const other of others) {
       if (names.length >= most) break;
       const differs = (await before.digestOf(other, dialect)) !== (await after.digestOf(other, dialect));
       if (differs || (await after.hidesChange(other, files))) names.push(other.name);
@@ -61,11 +54,44 @@ export class OtherEnvironments<Run extends OwnRun> {
     return { names: [...new Set(names)], runs };
   }
 
+  /** The names of the other environments that read a file of `owner`. */
+  async sharing(file: string, owner: Run): Promise<readonly string[]> {
+    const key = `${this.#runs.indexOf(owner)} ${file}`;
+    const top = this.#topOfFiles([file], [owner]);
+    if (top !== undefined && !this.#sharing.has(key)) {
+      const { others, runs } = await this.#readersOf([file], [owner], top);
+      this.#sharing.set(key, [...new Set([...runs, ...others].flatMap(({ name }) => name ?? []))]);
+    }
+    return this.#sharing.get(key) ?? [];
+  }
+
   /** The files of other roots that may read one of these outputs. */
   readersOfOutputs(run: Run, outputs: readonly string[]): Promise<readonly string[]> {
     const directory = directoryOf(run.first);
     const top = this.#topOf([directory], [run]) ?? directory;
     return this.#viewsOf(top).before.mentionsOf(outputs, directory);
+  }
+
+  /** The readers of `files` besides `owners`: the further runs of the command, and the environments that it does not plan. */
+  async #readersOf(files: readonly string[], owners: readonly Run[], top: string) {
+    const { before } = this.#viewsOf(top);
+    const readers = await before.readersOf(files);
+    const others = new Map(
+      readers.map(({ name, workspace }): [string, OtherRun] => [name, { name, base: name, workspace }]),
+    );
+    const [runs, siblings]: [Run[], OtherRun[]] = [[], []];
+    for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
+      const found = await siblingsOf(run.first, await run.workspaces(), before.repository);
+      const readsFile = found.covered.filter((name) => others.delete(name)).length > 0;
+      if (readsFile && !owners.includes(run)) runs.push(run);
+      if (readsFile || owners.includes(run)) siblings.push(...found.others);
+    }
+    return { runs, others: [...siblings, ...others.values()] };
+  }
+
+  #topOfFiles(files: readonly string[], owners: readonly Run[]): string | undefined {
+    const places = [...owners.map(({ first }) => directoryOf(first)), ...files.map((file) => path.dirname(file))];
+    return this.#topOf(places, owners);
   }
 
   /** Without a checkout, the search also covers the runs' variable files, beside which those of other environments are. */

@@ -78,7 +78,7 @@ export function cloud(files: Files) {
   const optionsOf = ({ directory = ".", workspace = "default", given = [] }: Run) => ({
     directory: path.join(top, directory),
     dialect: dialects.terraform,
-    env: { HOME: path.join(top, ".home"), TF_WORKSPACE: workspace },
+    env: { HOME: path.join(top, ".home"), PATH: process.env.PATH, TF_WORKSPACE: workspace },
     providers: [{ type: "acme", version: "1.0.0", create: async () => acme.open() }],
     variables: given.map((each): VariableOption => {
       const [name = "", text] = each.split("=");

@@ -11,12 +11,24 @@ import { SourceText, type Splice } from "./source-text.js";
 
 /** The draft with these edits, which all refer to its texts. Undefined if two of them overlap. */
 export function withEdits(draft: Draft, edits: readonly Edit[]): Draft | undefined {
+  return draft.edit(
+    [...splicesByFile(draft, edits)].flatMap(([filename, { splices }]) =>
+      splices.map(({ start, end, text }): TextEdit => ({ filename, start, end, text })),
+    ),
+  );
+}
+
+/** What the edits do to the text of each file. */
+export function splicesByFile(
+  draft: Draft,
+  edits: readonly Edit[],
+): ReadonlyMap<string, { readonly source: SourceText; readonly splices: readonly Splice[] }> {
   const distinct = new Map(edits.map((edit) => [editId(edit), edit]));
   const byFile = groupBy(distinct.values(), ({ file }) => file);
-  return draft.edit(
-    [...byFile].flatMap(([filename, own]): readonly TextEdit[] => {
-      const source = new SourceText(draft.source(filename) ?? new Uint8Array());
-      return splicesOf(own, source).map((splice) => ({ filename, ...splice }));
+  return new Map(
+    Array.from(byFile, ([file, own]) => {
+      const source = new SourceText(draft.source(file) ?? new Uint8Array());
+      return [file, { source, splices: splicesOf(own, source) }];
     }),
   );
 }
@@ -27,19 +39,20 @@ export function editId(edit: Edit): string {
   return slot.kind === "removal" ? slotId(edit) : `${slotId(edit)} ${inlineLiteral(granted(base, wish), "json")}`;
 }
 
-function slotId({ file, slot, wish }: Edit): string {
+/** Equal for edits of the same place. */
+export function slotId({ file, slot, wish }: Edit): string {
   if (slot.kind === "value" || slot.kind === "text") return `${file} ${slot.start}`;
   const place = `${file} ${slot.container.start} ${slot.container.kind} ${slot.kind}`;
   if (slot.kind === "member") return `${place} ${slot.name}`;
   return `${place} ${slot.index} ${slot.kind === "removal" ? "" : inlineLiteral(granted(undefined, wish), "json")}`;
 }
 
-type Merged = Edit & { readonly value: Value };
+type Merged = Edit & { readonly id: string; readonly value: Value };
 
 function splicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[] {
-  const merged = [...groupBy(edits, slotId).values()].flatMap(([first, ...rest]): readonly Merged[] =>
+  const merged = [...groupBy(edits, slotId)].flatMap(([id, [first, ...rest]]): readonly Merged[] =>
     first
-      ? [{ ...first, value: rest.reduce((sum, { wish }) => granted(sum, wish), granted(first.base, first.wish)) }]
+      ? [{ ...first, id, value: rest.reduce((sum, { wish }) => granted(sum, wish), granted(first.base, first.wish)) }]
       : [],
   );
   const replaced = merged.flatMap(({ slot, value, syntax }): readonly Splice[] => {
@@ -48,8 +61,8 @@ function splicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[
     if (slot.kind === "value") return [{ start, end, text: replacement(value, slot, syntax, source) }];
     return [{ start, end, text: (slot.isQuoted ? quoteText : withoutSequences)(primitiveText(value) ?? "") }];
   });
-  const inContainers = merged.flatMap(({ slot, value, syntax }) =>
-    "container" in slot ? { ...slot, value, syntax } : [],
+  const inContainers = merged.flatMap(({ slot, id, value, syntax }) =>
+    "container" in slot ? { ...slot, id, value, syntax } : [],
   );
   const groups = groupBy(inContainers, ({ container }) => `${container.start} ${container.kind}`);
   const reshaped = [...groups.values()].flatMap((own) => {

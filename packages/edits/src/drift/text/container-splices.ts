@@ -2,7 +2,7 @@ import type { Value } from "@landform/cty";
 import { membersOf } from "../values/parts.js";
 import type { Container, NewItem, Span, Syntax } from "./edit.js";
 import { blockLines, elementLines, inlineLiteral, keyPrefix, memberLines, withSuffix } from "./literal.js";
-import type { SourceText, Splice } from "./source-text.js";
+import { countLineEnds, type SourceText, type Splice } from "./source-text.js";
 
 /** All that comes and goes in one container. Its commas depend on the whole. */
 export interface ItemChanges {
@@ -12,7 +12,7 @@ export interface ItemChanges {
   readonly added: readonly AddedItem[];
 }
 
-type AddedItem = NewItem & { readonly value: Value };
+type AddedItem = NewItem & { readonly id: string; readonly value: Value };
 
 export function containerSplices(changes: ItemChanges, source: SourceText): readonly Splice[] {
   const { container, syntax, added } = changes;
@@ -50,6 +50,17 @@ function joined(lines: readonly string[], indent: string): string {
   return lines.map((line) => `${line && indent}${line}\n`).join("");
 }
 
+/** A splice whose text ends with the lines of `added`. */
+function adding(span: Span, text: string, added: readonly AddedItem[], syntax: Syntax): Splice {
+  let linesAbove = countLineEnds(text);
+  const items = added.toReversed().map((item) => {
+    const lines = linesOf(item, syntax);
+    linesAbove -= countLineEnds(joined(lines, ""));
+    return { id: item.id, linesAbove: linesAbove + lines.findIndex((line) => line !== "") };
+  });
+  return { ...span, text, items };
+}
+
 /** Each item has lines of its own. */
 function lineSplices(changes: ItemChanges, source: SourceText, hasBrackets: boolean): readonly Splice[] {
   const { container, syntax, removed, added } = changes;
@@ -71,7 +82,7 @@ function lineSplices(changes: ItemChanges, source: SourceText, hasBrackets: bool
       const at = insertionPoint(item, source);
       const lacksLineEnd = at > 0 && source.slice(at - 1, at) !== "\n" && item === added[0];
       const text = (lacksLineEnd ? "\n" : "") + joined(wantsComma ? withSuffix(lines, ",") : lines, indent);
-      return [{ start: at, end: at, text }];
+      return [adding({ start: at, end: at }, text, [item], syntax)];
     }
     const comma = source.commaAfter(item);
     if (!needsCommas || wantsComma === (comma !== undefined)) return [];
@@ -109,12 +120,14 @@ function openedSplices({ container, syntax, removed, added }: ItemChanges, sourc
   const lines = added.flatMap((item, index) => withSuffix(linesOf(item, syntax), hasComma(index) ? "," : ""));
   const closing = `\n${joined(lines, `${outer}  `)}${outer}`;
   const inside = source.slice(start + 1, end - 1);
-  if (removed.size > 0 || inside.trim() === "")
-    return [{ start: start + 1, end: end - 1, text: added.length === 0 ? "" : closing.replace(/^\n+/, "\n") }];
+  if (removed.size > 0 || inside.trim() === "") {
+    const text = added.length === 0 ? "" : closing.replace(/^\n+/, "\n");
+    return [adding({ start: start + 1, end: end - 1 }, text, added, syntax)];
+  }
   const [from, to] = [end - 1 - inside.trimStart().length, start + 1 + inside.trimEnd().length];
   return [
     { start: start + 1, end: from, text: `\n${outer}  ` },
-    { start: to, end: end - 1, text: closing },
+    adding({ start: to, end: end - 1 }, closing, added, syntax),
   ];
 }
 

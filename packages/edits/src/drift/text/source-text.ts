@@ -2,6 +2,12 @@ import type { Span } from "./edit.js";
 
 export interface Splice extends Span {
   readonly text: string;
+  /** The new items that have lines of their own in `text`. */
+  readonly items?: readonly { readonly id: string; readonly linesAbove: number }[];
+}
+
+export function countLineEnds(text: string): number {
+  return text.split("\n").length - 1;
 }
 
 /** The layout of a file. It has one character for each byte, so that its offsets are those of spans. */
@@ -14,6 +20,11 @@ export class SourceText {
 
   slice(start: number, end?: number): string {
     return this.#text.slice(start, end);
+  }
+
+  /** From 1. */
+  lineAt(offset: number): number {
+    return countLineEnds(this.slice(0, offset)) + 1;
   }
 
   lineStart(offset: number): number {

@@ -17,6 +17,11 @@ import { OwnCode } from "./own-code.js";
 import { followRootVariable, type RootSetting } from "./root-variables.js";
 import { type Site, siteIn, stop, together, type Ways } from "./site.js";
 
+interface TracedRoot extends Pick<RootSetting, "ignored"> {
+  readonly current: Planned;
+  readonly schemas: SchemaCatalog;
+}
+
 const mostSteps = 5000;
 
 /** Finds the edits that might keep what one plan would undo. */
@@ -37,15 +42,15 @@ export class PlanTracer {
     });
   }
 
-  /** `planned` is the plan of `draft`. */
-  static async open(planned: Planned, schemas: SchemaCatalog, draft: Draft): Promise<PlanTracer> {
+  /** `current` is the plan of `draft`. */
+  static async open({ current: planned, schemas, ignored }: TracedRoot, draft: Draft): Promise<PlanTracer> {
     const { unitFile, project } = planned;
     const unsaved = new UnsavedContents(draft.files);
-    if (unitFile === undefined) return new PlanTracer({ planned, unsaved, unit: undefined }, schemas, draft);
+    if (unitFile === undefined) return new PlanTracer({ planned, unsaved, ignored, unit: undefined }, schemas, draft);
     const { UnitReader } = await import("@landform/terragrunt");
     const readFile = unsavedReader(unsaved).read;
     const reader = new UnitReader({ env: project.env, dialect: dialects.tofu, command: "plan", args: [], readFile });
-    return new PlanTracer({ planned, unsaved, unit: await reader.syntax(unitFile) }, schemas, draft);
+    return new PlanTracer({ planned, unsaved, ignored, unit: await reader.syntax(unitFile) }, schemas, draft);
   }
 
   blockOf({ address: { module, resource } }: ResourceInstanceChange): ResourceConfig | undefined {

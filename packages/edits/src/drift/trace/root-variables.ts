@@ -11,18 +11,22 @@ import { isEmpty, partAt } from "../values/parts.js";
 import { setTo, under, type Wish } from "../values/wish.js";
 import { followArgument } from "./follow-body.js";
 import { constants } from "./follow-text.js";
+import { realPath } from "./own-code.js";
 import { followInputs, rootsFileVariables, unitFrame } from "./settings-frames.js";
-import { evaluated, type Site, siteIn, stop, together, type Ways } from "./site.js";
+import { evaluated, type Site, siteIn, stop, together, type Way, type Ways } from "./site.js";
 
 export interface RootSetting {
   readonly planned: Planned;
   readonly unit: UnitFileSyntax | undefined;
   readonly unsaved: UnsavedContents;
+  /** Those of `settingFiles` that Git ignores, by their real paths. */
+  readonly ignored: ReadonlySet<string>;
 }
 
 /**
  * Follow a wish to where the variable is set. Further ways set it for this environment alone, and change its default.
- * A part of a shared value is not overridden, since that would copy all the rest.
+ * A part of a shared value is not overridden, since that would copy all the rest. A variable is never newly set in a
+ * file that Git ignores, since other checkouts would lack it.
  */
 export function followRootVariable(
   setting: RootSetting,
@@ -39,7 +43,9 @@ export function followRootVariable(
   if (whereSet.some((way) => way.kind === "stop" && (way.reason === "given" || way.reason === "secret")))
     return whereSet;
   const isWhole = wish.path.length === 0 && wish.kind !== "add";
-  const own = !isSet || isWhole ? setInEnvironment(setting, name, wish, current, from) : [];
+  const isCommitted = (way: Way): boolean =>
+    way.kind === "stop" || !way.edits.some(({ file }) => setting.ignored.has(file));
+  const own = !isSet || isWhole ? setInEnvironment(setting, name, wish, current, from).filter(isCommitted) : [];
   const block = blocksOf(from.code.parsed(range.filename)?.body, "variable", 1).find(
     ({ labels }) => labels[0] === name,
   );
@@ -70,9 +76,9 @@ function followSource(
   );
 }
 
-/** Add the variable to the unit's inputs, to the last variable file, or to the root's `variables`. */
+/** Add the variable to the unit's inputs, to the last variable file that Git does not ignore, or to the root's `variables`. */
 function setInEnvironment(
-  { planned, unit, unsaved }: RootSetting,
+  { planned, unit, unsaved, ignored }: RootSetting,
   name: string,
   wish: Wish,
   current: Value,
@@ -88,13 +94,24 @@ function setInEnvironment(
   }
   const [listed] = rootsDirectory === undefined ? [] : rootsFileVariables(rootsDirectory, project, unsaved, from);
   const inRootsFile = listed ? together(wishes.map((each) => from.follow(listed.expression, each, listed.site))) : [];
-  const file = namedFiles(planned).at(-1) ?? automaticFile(project.directory);
+  const file = variableFiles(planned).find((each) => !ignored.has(realPath(each) ?? each));
   const body = file === undefined ? undefined : from.code.parsed(file)?.body;
   return [...(body ? followArgument(body, name, wish, siteIn(constants, from), current) : []), ...inRootsFile];
 }
 
-function automaticFile(directory: string): string | undefined {
+/** The files in which a variable may be newly set. */
+export function settingFiles(planned: Planned): readonly string[] {
+  const { unitFile, rootsDirectory } = planned;
+  if (unitFile !== undefined) return [unitFile];
+  const rootsFile = rootsDirectory === undefined ? [] : [path.resolve(rootsDirectory, rootsFileName)];
+  return [...variableFiles(planned), ...rootsFile];
+}
+
+/** The best for a new variable first: the named files from the last, `terraform.tfvars`, and the other automatic ones. */
+function variableFiles(planned: Planned): readonly string[] {
+  const { directory } = planned.project;
   const names = readdirSync(directory).sort();
-  const name = names.find((each) => /^terraform\.tfvars(?:\.json)?$/.test(each)) ?? names.findLast(isAutoVariablesFile);
-  return name && path.join(directory, name);
+  const usual = names.filter((each) => /^terraform\.tfvars(?:\.json)?$/.test(each));
+  const automatic = [...usual, ...names.filter(isAutoVariablesFile).toReversed()];
+  return [...namedFiles(planned).toReversed(), ...automatic.map((name) => path.join(directory, name))];
 }

@@ -1,0 +1,76 @@
+import path from "node:path";
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { argumentOf, blocksOf } from "@landform/analysis";
+import type { ResourceConfig } from "@landform/config";
+import { type Path, plainKey } from "@landform/cty";
+import { isValidIdentifier, quoteText } from "@landform/hcl";
+import type { ResourceInstanceChange } from "@landform/plan";
+import { hideKeys } from "@landform/project";
+import type { DriftedRoot, Leaf } from "./drifted-root.js";
+import { directoryOf } from "./planned.js";
+import type { OtherEnvironments } from "./proof/other-environments.js";
+import type { IgnoreRule } from "./result.js";
+import type { PlanTracer } from "./trace/plan-tracer.js";
+import { isMirror } from "./values/mirrors.js";
+
+/** For the resource's own block if the user can edit it, and otherwise for `landform.hcl`. */
+export async function ignoreRule(
+  root: DriftedRoot,
+  { change, outside }: Leaf,
+  tracer: PlanTracer,
+  environments: OtherEnvironments<DriftedRoot>,
+): Promise<IgnoreRule | undefined> {
+  const [attribute = ""] = outside.path.map(plainKey);
+  const schema = root.schemas.blockOf(change.provider.provider, change.address.resource);
+  // The provider plans a mirror from its argument, whatever a rule says.
+  if (isMirror(schema?.attributes.get(String(attribute)))) return undefined;
+  const nameOf = ({ address }: ResourceInstanceChange): string =>
+    hideKeys(formatAbsResourceInstance(address), root.first.project);
+  const entry = ignoredPath(outside.path);
+  const block = tracer.blockOf(change);
+  const ownership = block && tracer.code.ownership(block.range.filename);
+  if (!block || !ownership || "reason" in ownership || ownership.file.endsWith(".json")) {
+    const rule = `lifecycle "${quoteText(nameOf(change))}" { ignore_changes = [${entry}] }`;
+    return { rule, entry, file: path.join(directoryOf(root.first), "landform.hcl") };
+  }
+  const { file } = ownership;
+  const objects = objectsOf(block, root, tracer).map(nameOf);
+  const shared = [...(await environments.sharing(file, root)), ...objects.filter((name) => name !== nameOf(change))];
+  return { ...additionTo(block, entry, tracer), entry, file, ...(shared.length > 0 && { shared }) };
+}
+
+/** A resource can have only one `lifecycle` block, and that only one list. */
+function additionTo(
+  { type, name, range }: ResourceConfig,
+  entry: string,
+  { code }: PlanTracer,
+): Pick<IgnoreRule, "rule" | "into" | "line"> {
+  const written = blocksOf(code.parsed(range.filename)?.body, "resource", 2).find(
+    ({ labels }) => labels[0] === type && labels[1] === name,
+  );
+  const [lifecycle] = blocksOf(written?.body, "lifecycle", 0);
+  const list = argumentOf(lifecycle?.body, "ignore_changes");
+  if (list) return { rule: entry, into: "ignore_changes", line: list.range.start.line };
+  const setting = `ignore_changes = [${entry}]`;
+  if (lifecycle) return { rule: setting, into: "lifecycle", line: lifecycle.headerRange.start.line };
+  return { rule: `lifecycle { ${setting} }`, line: range.start.line };
+}
+
+/** The instances of a block, in all calls of its module. */
+function objectsOf(block: ResourceConfig, root: DriftedRoot, tracer: PlanTracer): readonly ResourceInstanceChange[] {
+  const fileOf = (own: ResourceConfig | undefined) => own && tracer.code.origin(own.range.filename);
+  return root.current.plan.changes.filter((each) => {
+    const { mode, type, name } = each.address.resource;
+    const isAlike = mode === "managed" && type === block.type && name === block.name;
+    return isAlike && each.change.action !== "delete" && fileOf(tracer.blockOf(each)) === fileOf(block);
+  });
+}
+
+function ignoredPath(steps: Path): string {
+  const texts = steps.map((step) => {
+    const key = plainKey(step) ?? "";
+    if (typeof key === "number") return `[${key}]`;
+    return step.kind === "attribute" && isValidIdentifier(key) ? `.${key}` : `["${quoteText(key)}"]`;
+  });
+  return texts.join("").slice(1);
+}

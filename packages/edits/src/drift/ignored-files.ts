@@ -1,0 +1,14 @@
+import path from "node:path";
+import { type Environment, runGit } from "@landform/system";
+import { realPath } from "./trace/own-code.js";
+
+/** Those of `files` that Git ignores, by their real paths. It ignores no tracked file, and none outside a checkout. */
+export async function ignoredFiles(files: readonly string[], env: Environment): Promise<ReadonlySet<string>> {
+  const ignored = new Set<string>();
+  for (const file of new Set(files.flatMap((each) => realPath(each) ?? []))) {
+    const args = ["check-ignore", "--quiet", "--", `./${path.basename(file)}`];
+    const result = await runGit(args, { env, directory: path.dirname(file) });
+    if (result.kind === "finished" && result.exitCode === 0) ignored.add(file);
+  }
+  return ignored;
+}

@@ -1,0 +1,42 @@
+import type { Draft } from "../../files/draft.js";
+import { slotId, splicesByFile } from "./apply-edits.js";
+import type { Edit } from "./edit.js";
+import { countLineEnds } from "./source-text.js";
+
+/** Where things are once some edits are made. Lines start at 1. */
+export interface EditedLines {
+  /** Where a line of the old text is. */
+  moved(file: string, line: number): number;
+  /** Where one of the edits is. */
+  of(edit: Edit): number;
+}
+
+/** `edits` refer to the texts of `draft`, and do not overlap. Aligning a file moves no line. */
+export function editedLines(draft: Draft, edits: readonly Edit[]): EditedLines {
+  const files = splicesByFile(draft, edits);
+  const added = new Map<string, number>();
+  /** For each file, from the top down: the old lines from `from` on move down by `by` in all. */
+  const shifts = new Map<string, readonly { readonly from: number; readonly by: number }[]>();
+  for (const [file, { source, splices }] of files) {
+    let by = 0;
+    const inOrder = splices.toSorted((a, b) => a.start - b.start || a.end - b.end);
+    const own = inOrder.map(({ start, end, text, items = [] }) => {
+      for (const { id, linesAbove } of items) added.set(id, source.lineAt(start) + by + linesAbove);
+      by += countLineEnds(text) - countLineEnds(source.slice(start, end));
+      return { from: source.lineAt(end) + (source.lineStart(end) === end ? 0 : 1), by };
+    });
+    shifts.set(file, own);
+  }
+  const moved = (file: string, line: number): number =>
+    line + (shifts.get(file)?.findLast(({ from }) => from <= line)?.by ?? 0);
+  return {
+    moved,
+    of(edit) {
+      const { file, slot, line } = edit;
+      // A new item without lines of its own stands beside the one before it.
+      const previous = "container" in slot && slot.kind !== "removal" && slot.container.items[slot.index - 1];
+      const beside = previous ? files.get(file)?.source.lineAt(previous.end) : undefined;
+      return added.get(slotId(edit)) ?? moved(file, beside ?? line);
+    },
+  };
+}
