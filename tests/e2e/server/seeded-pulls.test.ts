@@ -1,0 +1,21 @@
+// @module-tag long
+import { execFile } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { haveGitea } from "../../support/gitea.js";
+import { havePostgres } from "../../support/postgres-server.js";
+
+const oracle = fileURLToPath(new URL("../../../bench/linked/oracle.mjs", import.meta.url));
+
+it.skipIf(!havePostgres || !haveGitea)(
+  "shows and applies seeded pull requests as -all does (skipped without PostgreSQL and Gitea)",
+  { timeout: 600_000 },
+  async ({ signal }) => {
+    const flags = ["--cases=2", "--workspaces=3", "--kinds=two changed roots,new output with its reader"];
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [oracle, ...flags], { signal }).catch(
+      (failure) => failure,
+    );
+    expect(stdout, stderr).toMatch(/changes in 3 workspaces.*^2 pull requests, .*^0 disagreements$/ms);
+  },
+);
