@@ -265,7 +265,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
       "-target=local_file.routes -replace=local_file.routes -replace=terraform_data.gateway",
     );
     await approver.open("default/@runs?status=approval");
-    expect(await approver.shown("tbody")).toMatch(/^RenewnetworkNeeds approval1 to add 1 to destroy admin[^A-Z]*$/);
+    expect(await approver.shown("tbody")).toMatch(/^Renew networkNeeds approval1 to add 1 to destroy admin[^A-Z]*$/);
     await approver.follow("a.name");
     await approver.submit("Approve and apply");
     await approver.untilShown("h1", "Applied");

@@ -10,7 +10,7 @@ const oracle = fileURLToPath(new URL("../../../bench/linked/oracle.mjs", import.
 
 it.skipIf(!havePostgres || !haveGitea)(
   "shows and applies seeded pull requests as -all does (skipped without PostgreSQL and Gitea)",
-  { timeout: 600_000 },
+  { timeout: 600_000, tags: ["sampled"] },
   async ({ signal }) => {
     const flags = ["--cases=2", "--workspaces=3", "--kinds=two changed roots,new output with its reader"];
     const { stdout, stderr } = await promisify(execFile)(process.execPath, [oracle, ...flags], { signal }).catch(
