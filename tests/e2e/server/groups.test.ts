@@ -202,6 +202,12 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     await merge(pull, "Waiting for a person");
     const id = groupOf((await runsOf("network"))[0]);
     const { version } = await groupWith(id, "needs_approval");
+    const waiting = await until(async () => {
+      const [{ body }] = await forge(`/issues/${pull}/comments`);
+      return body.includes("terraform_data.service") && body;
+    });
+    expect(waiting).toMatch(/^\| \[`network`\].*^\| \[`db`\].*^\| \[`service`\]/ms);
+    expect(waiting).not.toMatch(/correct-horse|key-of/i);
     const approve = async (body, token = server.token, target = id) =>
       (await server.send("POST", `/api/v2/run-groups/${target}/actions/apply`, { body, token })).status;
     const ofNetwork = await server.createToken("apply", `/workspaces/${workspaces.network.id}`);

@@ -37,7 +37,8 @@ export class CommitGroups {
     const above = allAbove(progress).map((each) => each.member.workspaceId);
     if (member.outcome === null) {
       const run = hasBegun ? (newest ?? own) : own;
-      return [{ workspace, above, ...(run && { run }) }];
+      const preview = run === undefined ? progress.planned : undefined;
+      return [{ workspace, above, ...(run && { run }), ...(preview && { preview }) }];
     }
     if (member.outcome === "unchanged" || (member.outcome === "held" && !member.isRequired)) return [];
     // A person has retried it.

@@ -46,7 +46,7 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
   const subjects: Subject[] = [];
   for (const pull of pulls) {
     const groups = await groupsOf(check, pull);
-    const standings = await standingsOf(check, pull, groups);
+    const standings = inOrderOfGroup(await standingsOf(check, pull, groups));
     const readers = await readerParagraphs(check.database, serverUrl, groups.urlOf(serverUrl, standings), standings);
     const behind = await behindParagraphs(check, pull, standings);
     subjects.push({
@@ -73,6 +73,11 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
       for (const pull of pulls) await updatePull(check.database, pull, { reportDigest: null, isSettled: false });
     throw error;
   }
+}
+
+/** A workspace comes after those that it reads, because it has more above it. */
+function inOrderOfGroup(standings: readonly Standing[]): readonly Standing[] {
+  return standings.toSorted((a, b) => (a.above?.length ?? 0) - (b.above?.length ?? 0));
 }
 
 async function groupsOf({ database }: Check, { repositoryId, number, mergeCommit }: Pull): Promise<CommitGroups> {
@@ -140,8 +145,8 @@ const noRunOfItsOwn = "This merge has no run of its own. The workspace's next ru
 function digestOf(serverUrl: string, subjects: readonly Subject[]): string {
   const facts = subjects.map(({ pull, standings, paragraphs }) => [
     [pull.number, pull.headCommit, pull.mergeCommit, ...paragraphs],
-    standings.map(({ workspace: { organization, name }, run, refusal }) => [
-      [organization, name, refusal],
+    standings.map(({ workspace: { organization, name }, run, preview, refusal }) => [
+      [organization, name, refusal, ...(preview ? [preview.id] : [])],
       run && [run.id, hasResult(run) && [run.status, run.attempt]],
     ]),
   ]);

@@ -10,6 +10,8 @@ import { hasResult, runEntry } from "./run-entry.js";
 export interface Standing {
   readonly workspace: Workspace;
   readonly run?: Run;
+  /** Without a run: the finished plan that an approval of its group would cover. */
+  readonly preview?: Run;
   readonly refusal?: string;
   /** The IDs of the workspaces that come before it in its group. */
   readonly above?: readonly string[];
@@ -48,18 +50,21 @@ export async function reportOf(
   paragraphs: readonly string[] = [],
 ): Promise<Report> {
   const entries: ReportEntry[] = [];
-  for (const { workspace, run, refusal } of standings) {
+  for (const { workspace, run, preview, refusal } of standings) {
     const { name } = workspace;
-    const url = run && serverUrl + runPath(workspace, run.id);
+    const shown = run ?? preview;
+    const url = shown && serverUrl + runPath(workspace, shown.id);
     if (refusal !== undefined) entries.push({ name, url, outcome: "skipped", notes: [refusal], diagnostics: [] });
     else if (run !== undefined) entries.push({ name, url, ...(await runEntry(database, run)) });
+    else if (preview !== undefined)
+      entries.push({ name, url, ...(await runEntry(database, preview)), outcome: "pending" });
     else entries.push({ name, outcome: "pending", diagnostics: [] });
   }
   const waits =
     standings.some(({ run }) => run?.status === "planned") &&
     !entries.some(({ outcome }) => outcome === "failed" || outcome === "denied");
   const advice = standings.some(({ above = [] }) => above.length > 0)
-    ? "Approve or discard all plans at once on the page of their group, or each by the link of its workspace."
+    ? "Approve or discard all plans at once on the page of their group."
     : "Follow the link of each pending workspace, and approve or discard its plan there.";
   return {
     commit,
