@@ -137,7 +137,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (skipped without 
     });
     expect(await shown("tbody")).toMatch(/chat ?run:errored/);
     await open("@audit");
-    expect(await shown("tbody")).toMatch(/dana@example.test ?POST \/api\/v2\/team-workspaces ?app tws-/);
+    expect(await shown("tbody")).toMatch(/dana@example.test gave the team .{1,60} access to the workspace app/);
     await screenshot("audit");
   });
 
