@@ -1,4 +1,5 @@
-import { type Forge, ForgeError } from "@landform/forge";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Forge, ForgeError, type PullRequest } from "@landform/forge";
 import { currentCommits } from "../store/configurations.js";
 import { unsettledPulls } from "../store/pull-requests.js";
 import type { Check } from "./check.js";
@@ -7,6 +8,7 @@ import { trackPull } from "./track-pulls.js";
 
 /** How far back merges are looked for. Older ones are part of the first run after them. */
 const mostCommits = 100;
+const mergeDelayMs = 2000;
 
 /**
  * Start the runs for what is new on a branch. Each merge gets its own, in order, so that the outcome does not depend on
@@ -20,7 +22,7 @@ export async function followBranch(check: Check, branch: string): Promise<void> 
   const seen = new Map(behind.map((follower) => [follower, follower.link.seenCommit]));
   const history = await historyOf(forge, head, new Set(seen.values()));
   // A pull request may have been opened and merged between two checks.
-  for (const pull of await forge.mergedPullRequests(head)) await trackPull(check, pull);
+  for (const pull of await pullsMergedAs(check, head, branch)) await trackPull(check, pull);
   const merges = (await unsettledPulls(database, repository.id)).map(({ mergeCommit }) => mergeCommit);
   const changes = new Map<string, readonly string[] | undefined>();
   for (const commit of history.filter((each) => each === head || merges.includes(each))) {
@@ -42,6 +44,22 @@ export async function followBranch(check: Check, branch: string): Promise<void> 
     }
     if (arrivals.length > 0) await takeCommit(check, { commit, branch, remaining: history.slice(position) }, arrivals);
   }
+}
+
+/**
+ * A forge moves the branch just before it marks the pull request as merged. In between, the merge looks like a direct push,
+ * which would outdate the pull request's own plan.
+ */
+async function pullsMergedAs(
+  { database, forge, repository }: Check,
+  head: string,
+  branch: string,
+): Promise<readonly PullRequest[]> {
+  const merged = await forge.mergedPullRequests(head);
+  const pulls = merged.length > 0 ? [] : await unsettledPulls(database, repository.id);
+  if (!pulls.some(({ mergeCommit, baseBranch }) => mergeCommit === null && baseBranch === branch)) return merged;
+  await sleep(mergeDelayMs);
+  return forge.mergedPullRequests(head);
 }
 
 /** The line of first parents that ends in `head`, oldest first. It begins with the oldest of `wanted`, if it has them all. */
