@@ -23,7 +23,8 @@ it("the tutorial works as it is written", async () => {
 });
 
 it("the README shows the output of `why` that the tutorial checks", () => {
-  expect(codeBlocks("docs/getting-started/tutorial.md", "text")).toContain(codeBlocks("README.md", "text").join(""));
+  const [why] = codeBlocks("README.md", "text");
+  expect(codeBlocks("docs/getting-started/tutorial.md", "text")).toContain(why);
 });
 
 it("the examples pass lint", async () => {
