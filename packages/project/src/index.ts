@@ -68,7 +68,7 @@ export { type Move, moveObjects } from "./operations/move-objects.js";
 export { pullState, pushState, readPushedState } from "./operations/push-state.js";
 export { editProblems, type StateAccess, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
 export { deleteWorkspace } from "./operations/workspaces.js";
-export type { AppliedState, OtherStates, StateMarks, StateReads } from "./other-states.js";
+export type { AppliedState, OtherStates, SavedMarks, StateMarks, StateReads } from "./other-states.js";
 export { withRecordedMarks } from "./other-states.js";
 export {
   encodeVariables,

@@ -1,7 +1,7 @@
 import type { ModuleNode } from "@landform/config";
 import type { OperationContext } from "@landform/engine";
-import type { Plan } from "@landform/plan";
 import type { State, StateFile } from "@landform/state";
+import type { ProjectPlan } from "./plan/plan-origin.js";
 
 /** What a root that takes values from other roots knows about them. */
 export interface OtherStates extends NonNullable<OperationContext["otherStates"]> {
@@ -18,6 +18,8 @@ export type StateReads = Map<string, State["outputs"]>;
 export interface StateMarks {
   /** Called whenever the state, or a plan that was made from it, is opened. */
   onRead(text: string | undefined, stored: Pick<StateFile, "lineage" | "serial"> | undefined): void;
+  /** The copy for a saved plan. It adds the secrets that the plan has read, since its apply reads no data source again. */
+  forSavedPlan(origin: SavedMarks): string | undefined;
   /** The text for the snapshot that an apply has left. Undefined if none is needed. */
   afterApply(applied: AppliedState): string | undefined;
   /** The state with `concealed` set on those objects and outputs. */
@@ -28,6 +30,9 @@ export interface StateMarks {
   readonly lacksRecord: boolean;
 }
 
+/** The text that a plan has found, and the snapshot that it was made from. */
+export type SavedMarks = Pick<ProjectPlan["origin"], "marks" | "lineage" | "serial">;
+
 /** `state` with the marks that are stored beside it. */
 export function withRecordedMarks(state: State, { otherStates }: { readonly otherStates?: OtherStates }): State {
   return otherStates?.marks?.conceal(state) ?? state;
@@ -35,7 +40,7 @@ export function withRecordedMarks(state: State, { otherStates }: { readonly othe
 
 export interface AppliedState {
   readonly root: ModuleNode;
-  readonly plan: Plan;
+  readonly plan: ProjectPlan;
   /** The state after the apply. The objects that it has changed say where they are concealed. */
   readonly state: State;
   readonly stored: StateFile;

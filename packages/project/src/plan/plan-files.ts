@@ -66,7 +66,7 @@ export async function encodeProjectPlan(
     lineage: plan.origin.lineage,
     serial: plan.origin.serial,
     recovery: plan.origin.recovery,
-    marks: plan.origin.marks,
+    marks: project.otherStates?.marks?.forSavedPlan(plan.origin) ?? plan.origin.marks,
     rootRecord: plan.origin.rootRecord,
     config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",

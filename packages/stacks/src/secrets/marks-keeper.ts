@@ -2,7 +2,7 @@ import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/a
 import type { ModuleNode } from "@landform/config";
 import { attributeStep, concealedPaths, concealingMarks, type Path } from "@landform/cty";
 import type { Plan } from "@landform/plan";
-import type { AppliedState, StateMarks } from "@landform/project";
+import type { AppliedState, SavedMarks, StateMarks } from "@landform/project";
 import type { InstanceState, State, StateFile, StoredObject } from "@landform/state";
 import type { RootLink } from "../roots-plan.js";
 import { receivedSecrets } from "./received-secrets.js";
@@ -55,8 +55,18 @@ export class MarksKeeper implements StateMarks {
     return this.#placeholders.get(key) ?? key;
   }
 
+  forSavedPlan({ marks: text, ...snapshot }: SavedMarks): string | undefined {
+    const read = [...secretsRead(this.#links)].filter(([, paths]) => paths.length > 0);
+    if (read.length === 0) return text;
+    const marks = decodeMarks(text, snapshot, this.#variables);
+    const objects = new Map(marks.objects);
+    for (const [address, paths] of read) objects.set(digestOf(address), paths);
+    return encodeMarks({ ...marks, objects }, snapshot, this.#variables);
+  }
+
   afterApply({ root, plan, state, stored, hasFailed }: AppliedState): string | undefined {
-    const old = this.#stored;
+    const copy = decodeMarks(plan.origin.marks, plan.origin);
+    const old = { ...this.#stored, objects: new Map([...this.#stored.objects, ...copy.objects]) };
     const isWhole = !hasFailed && coversAll(plan);
     const planned = new Map(
       plan.changes.flatMap((each) => (each.deposedKey ? [] : [[formatAbsResourceInstance(each.address), each]])),
@@ -70,7 +80,7 @@ export class MarksKeeper implements StateMarks {
       // `nonsensitive` can remove a mark.
       const applied = change?.change.action === "no-op" ? [] : (current?.concealed ?? []);
       const marked = [...applied, ...(change ? concealedPaths(change.change.after) : [])];
-      // The apply of a saved plan does not read data sources again, and so has no marks for their results.
+      // The apply of a saved plan does not read data sources again, so their marks come from the plan's copy.
       const isEvaluated = isWhole && (change !== undefined || marked.length > 0);
       const kept = isEvaluated ? [] : markedPaths(old, change?.previousAddress ?? address);
       const paths = [...marked.map(({ path }) => path), ...kept, ...(read.get(text) ?? [])];

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { openAll } from "landform";
+import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
 import { quietEnv, rootsDirectory } from "../testdata/roots-directory.js";
 
@@ -139,6 +139,20 @@ describe("an argument that stops using another root's secret", { timeout: 120_00
     expect(shown).not.toMatch(/hsifdrows/i);
   });
 });
+
+it("writes the record when a root applies its own saved plan, although it uses none of the secrets that it reads", async () => {
+  const sized = (size) => ({ "b/main.tf": `${reads}resource "terraform_data" "x" { input = "${size}" }` });
+  const { directory, write } = rootsDirectory({ ...plainSecret, ...sized("1") });
+  const root = (name) => open({ directory: path.join(directory, name), env: quietEnv, secretVariables: [] });
+  await (await root("a")).apply();
+  for (const size of ["2", "3"]) {
+    const saved = await (await (await root("b")).plan()).bytes();
+    await (await root("b")).apply(saved);
+    write(sized(size));
+    const published = await (await (await root("b")).plan()).markdown();
+    expect(published).toContain(`"${size - 1}" -> "${size}"`);
+  }
+}, 120_000);
 
 describe("what only the state has left of another root's secret", { timeout: 120_000 }, () => {
   it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {
