@@ -303,17 +303,21 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
         VALUES ('grp-1', 'default', 'apply', 'Grow', 'erin', false, now());
       INSERT INTO group_members (group_id, workspace_id, is_required, waits_for, run_id, outcome, reason) VALUES
         ('grp-1', '${above}', true, '{}', '${failed}', NULL, NULL),
-        ('grp-1', '${below}', false, '{${above}}', NULL, 'held', 'Held back, because network did not finish.')`);
+        ('grp-1', '${below}', false, '{${above}}', NULL, 'held', 'Held back, because network was not applied.')`);
     await approver.open("default/@runs?status=failed");
     await approver.follow("a.tag");
     expect(await approver.shown("h1")).toBe("Grow Incomplete");
     expect(await approver.shown(".box")).toBe("network Failed app Held back");
-    expect(await approver.shown(".members")).toContain("because network did not finish");
+    expect(await approver.shown(".members")).toContain("because network was not applied");
 
-    const headers = { Cookie: await server.signIn(await server.createToken("read", `/workspaces/${below}`)) };
-    const { text } = await server.send("GET", "/app/default/run-groups/grp-1", { headers });
-    expect(text).toContain("1 more workspace that you may not read");
-    expect(["network", "Grow", "erin", above, failed].filter((each) => text.includes(each))).toEqual([]);
+    const token = await server.createToken("read", `/workspaces/${below}`);
+    const headers = { Cookie: await server.signIn(token) };
+    const page = await server.send("GET", "/app/default/run-groups/grp-1", { headers });
+    const answer = await server.send("GET", "/api/v2/run-groups/grp-1", { token });
+    expect(page.text).toContain("1 more workspace that you may not read");
+    expect(answer.text).toContain('"hidden-count":1');
+    for (const { text } of [page, answer])
+      expect(["network", "Grow", "erin", above, failed].filter((each) => text.includes(each))).toEqual([]);
   });
 
   it("uploads, edits and removes a policy", async () => {

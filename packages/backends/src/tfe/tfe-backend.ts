@@ -61,8 +61,11 @@ export class TfeBackend implements Backend {
     const { readOnly } = this.#connection.context;
     const workspace = await this.#organization.findWorkspace(name);
     if (isTfeError(workspace)) return failed(`Failed to retrieve workspace ${name}: ${workspace.message}`);
-    if (workspace === undefined)
-      return readOnly ? failed(`Workspace ${name} does not exist, or the token may not read it`) : this.#create(name);
+    if (workspace === undefined && readOnly)
+      return failed(
+        `Workspace ${name} does not exist, or the token may not read it. For a run on the server, its state must be shared with the run's workspace.`,
+      );
+    if (workspace === undefined) return this.#create(name);
     const error = readOnly ? undefined : await this.#organization.addMissingTags(workspace);
     if (error !== undefined) return failed(`Error updating the tags of workspace ${name}: ${error.message}`);
     return { value: workspace, diagnostics: [] };

@@ -16,9 +16,14 @@ export const groupRoutes: readonly Route[] = [
   // `decideGroup` asks for the same in each other workspace.
   ...groupDecisions.map((decision) =>
     route(`POST /run-groups/:group/actions/${decision}`, "apply", inGroup, async (request) => {
-      const { database, view, token } = request;
+      const { database, view, token, trail } = request;
       const { comment, version: seenVersion } = await readDocument(request, decisionDocument);
-      await decideGroup(database, view.group.id, { decision, token, comment: comment ?? "", seenVersion });
+      trail.links = await decideGroup(database, view.group.id, {
+        decision,
+        token,
+        comment: comment ?? "",
+        seenVersion,
+      });
       return sendNothing(request, 202);
     }),
   ),

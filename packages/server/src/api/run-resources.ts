@@ -8,7 +8,7 @@ import { isPossible, mayDecide } from "../runs/decisions.js";
 import { isStartedByCommit, phaseStatus } from "../runs/status.js";
 import { may } from "../security/access.js";
 import { listEvents, type RunEvent } from "../store/run-events.js";
-import { groupIdsOfRuns } from "../store/run-groups.js";
+import { groupsOfRuns } from "../store/run-groups.js";
 import type { Run } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -24,7 +24,7 @@ export async function runResources(
   workspace: Workspace,
 ): Promise<readonly Resource[]> {
   const all = await listEvents(database, ...runs.map(({ id }) => id));
-  const groupIds = await groupIdsOfRuns(
+  const groups = await groupsOfRuns(
     database,
     runs.map(({ id }) => id),
   );
@@ -34,7 +34,7 @@ export async function runResources(
     const onRequest = { "run-events": async () => events.map(eventResource) };
     const relationships = {
       ...relationshipsOf(run, events),
-      "run-group": link("run-groups", groupIds.get(run.id) ?? null),
+      "run-group": link("run-groups", groups.get(run.id)?.id ?? null),
     };
     return { type: "runs", id: run.id, attributes, relationships, onRequest };
   });

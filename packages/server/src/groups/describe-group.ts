@@ -10,6 +10,7 @@ import { awaitsApproval, changesOutputs, type Progress } from "./progress.js";
 
 /** A group as one token may see it. */
 export interface GroupView {
+  /** Its `message` and `createdBy` are empty if they may be those of a run that the token may not read. */
   readonly group: RunGroup;
   readonly status: "running" | "needs_approval" | "finished" | "failed";
   /** Those whose runs the token may read. Each comes after those that it reads. */
@@ -54,11 +55,14 @@ export async function describeGroup(store: Store, id: string, holder: Holder): P
   const visible = new Map([...loaded.workspaces].filter(([, workspace]) => may(holder, "read", { workspace })));
   const members = loaded.members.flatMap((each) => viewOf(each, loaded, visible) ?? []);
   if (members.length === 0) return undefined;
+  const hiddenCount = loaded.members.length - members.length;
+  const ifVisible = (text: "message" | "createdBy"): string =>
+    hiddenCount === 0 || members.some(({ shown }) => shown?.[text] === group[text]) ? group[text] : "";
   return {
-    group,
+    group: { ...group, message: ifVisible("message"), createdBy: ifVisible("createdBy") },
     status: statusOf(loaded),
     members,
-    hiddenCount: loaded.members.length - members.length,
+    hiddenCount,
     version: versionOf(loaded),
     mayApprove: mayApprove(holder, loaded),
   };
@@ -77,10 +81,12 @@ function viewOf(
     const source = visible.get(workspaceId);
     return source && planned ? { workspace: source, runId: planned.id, outputs: planned.changedOutputs } : [];
   });
+  // The stored reason names the workspace that has failed.
+  const hidesReason = member.outcome === "held" && above.some((each) => !visible.has(each.member.workspaceId));
   return {
     workspace,
     state: member.outcome ?? (hasBegun ? "started" : "waiting"),
-    reason: member.reason ?? undefined,
+    reason: hidesReason ? "A workspace before it did not finish." : (member.reason ?? undefined),
     run,
     preview,
     shown: hasBegun && group.kind === "apply" ? run : (preview ?? run),

@@ -118,11 +118,18 @@ export function memberOfRun(store: Store, runId: string): Promise<GroupMember | 
     .executeTakeFirst();
 }
 
-/** The ID of each run's group, by the run's ID. A group in which no workspace reads another is of no interest, and left out. */
-export async function groupIdsOfRuns(store: Store, runIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
+/** A run's place in its group. A preview shows what a later run of the group will apply. */
+export interface GroupOfRun {
+  readonly id: string;
+  readonly isPreview: boolean;
+}
+
+/** By the run's ID. A group in which no workspace reads another is of no interest, and left out. */
+export async function groupsOfRuns(store: Store, runIds: readonly string[]): Promise<ReadonlyMap<string, GroupOfRun>> {
   const members = await store.query
     .selectFrom("groupMembers as own")
-    .select(["groupId", "runId", "previewId"])
+    .innerJoin("runGroups", "runGroups.id", "own.groupId")
+    .select(["groupId", "kind", "runId", "previewId"])
     .where((eb) => eb("runId", "=", anyOf(runIds)).or("previewId", "=", anyOf(runIds)))
     .where(({ exists, selectFrom }) =>
       exists(
@@ -133,11 +140,12 @@ export async function groupIdsOfRuns(store: Store, runIds: readonly string[]): P
       ),
     )
     .execute();
-  return new Map(
-    members.flatMap(({ groupId, runId, previewId }) =>
-      [runId, previewId].flatMap((id) => (id === null ? [] : [[id, groupId] as const])),
-    ),
-  );
+  const groups = new Map<string, GroupOfRun>();
+  for (const { groupId: id, kind, runId, previewId } of members) {
+    if (runId !== null) groups.set(runId, { id, isPreview: false });
+    if (previewId !== null) groups.set(previewId, { id, isPreview: kind === "apply" });
+  }
+  return groups;
 }
 
 /** A statement takes at most 65,535 parameters. */

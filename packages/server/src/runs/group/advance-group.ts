@@ -86,7 +86,7 @@ async function skip(transaction: Transaction, { member, name }: Progress): Promi
 /** A commit that is not applied gets a run which has been canceled, so that the workspace shows it, and it can be retried. */
 async function hold(transaction: Transaction, group: RunGroup, progress: Progress): Promise<void> {
   const { member, blocker } = progress;
-  const reason = `Held back, because ${blocker} did not finish.`;
+  const reason = `Held back, because ${blocker} was not ${group.kind === "apply" ? "applied" : "planned"}.`;
   const needsRun = group.kind === "apply" && member.runId === null && member.isRequired && member.filesId !== null;
   const started = needsRun ? await attempt(() => startMemberRun(transaction, group, member, "run")) : undefined;
   const runId = typeof started === "object" ? started.id : member.runId;

@@ -18,8 +18,11 @@ export interface GroupDecision {
   readonly seenVersion: string | undefined;
 }
 
-/** Approve or discard the runs that wait for a person. An approval also covers the previews of the members below them. */
-export function decideGroup(database: Database, id: string, request: GroupDecision): Promise<void> {
+/**
+ * Approve or discard the runs that wait for a person. An approval also covers the previews of the members below them.
+ * Resolves to the IDs of the workspaces that the decision covers.
+ */
+export function decideGroup(database: Database, id: string, request: GroupDecision): Promise<readonly string[]> {
   const { decision, token, comment, seenVersion } = request;
   return database.transaction(async (transaction) => {
     const group = await groupForUpdate(transaction, id);
@@ -45,5 +48,6 @@ export function decideGroup(database: Database, id: string, request: GroupDecisi
         if (!hasBegun) await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });
     }
     for (const run of waiting) await decideIn(transaction, run.id, { decision, token, comment });
+    return coveredMembers(loaded).map(({ member }) => member.workspaceId);
   });
 }

@@ -28,6 +28,8 @@ const table = `
     retried the run <Grow> in the workspace <net>
   POST /api/v2/runs/run-3/actions/cancel | net | 202
     canceled the run <run-3> in the workspace <net>
+  POST /api/v2/run-groups/grp-1/actions/apply | net ws-1 ws-2 | 202
+    approved the group of runs <grp-1> in the workspaces <net> and <app>
   PUT /signed/uploads/cv-1 | net | 200
     uploaded a configuration to the workspace <net>
   POST /api/v2/workspaces/ws-1/vars | net var-1 size | 201

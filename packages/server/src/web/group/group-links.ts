@@ -2,7 +2,7 @@ import { html } from "hono/html";
 import { describeGroup } from "../../groups/describe-group.js";
 import type { AuthenticatedRequest } from "../../http/route.js";
 import { groupPath } from "../../runs/notify.js";
-import { groupIdsOfRuns } from "../../store/run-groups.js";
+import { groupsOfRuns } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
 import { type Html, notice } from "../layout.js";
 import { causeTexts } from "./describe-member.js";
@@ -13,14 +13,14 @@ export async function groupTags(
   organization: string,
   runs: readonly Run[],
 ): Promise<ReadonlyMap<string, Html>> {
-  const groups = await groupIdsOfRuns(
+  const groups = await groupsOfRuns(
     database,
     runs.map(({ id }) => id),
   );
   return new Map(
-    Array.from(groups, ([runId, id]) => [
+    Array.from(groups, ([runId, { id, isPreview }]) => [
       runId,
-      html`<a class="tag" href="${groupPath({ organization, id })}">Group</a>`,
+      html`<a class="tag" href="${groupPath({ organization, id })}">${isPreview ? "Preview for a group" : "Group"}</a>`,
     ]),
   );
 }
@@ -31,11 +31,10 @@ export async function groupNotice({
   token,
   run,
 }: AuthenticatedRequest & { readonly run: Run }): Promise<Html | false> {
-  const id = (await groupIdsOfRuns(database, [run.id])).get(run.id);
+  const { id, isPreview } = (await groupsOfRuns(database, [run.id])).get(run.id) ?? {};
   const view = id === undefined ? undefined : await describeGroup(database, id, token);
   const member = view?.members.find(({ workspace }) => workspace.id === run.workspaceId);
   if (view === undefined || member === undefined) return false;
-  const isPreview = view.group.kind === "apply" && member.run?.id !== run.id;
   const link = html`<a href="${groupPath(view.group)}">a group of ${view.members.length + view.hiddenCount} workspaces</a>`;
   const causes = causeTexts(member).map((text) => html` Upstream, ${text}.`);
   const approval = view.status === "needs_approval" && " One approval there covers them all.";

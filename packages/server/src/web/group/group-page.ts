@@ -1,6 +1,8 @@
 import { html } from "hono/html";
-import { describeGroup, type GroupView, type MemberView } from "../../groups/describe-group.js";
-import { type AuthenticatedRequest, param, type Route, route } from "../../http/route.js";
+import type { RunStatus } from "../../database/schema.js";
+import type { GroupView, MemberView } from "../../groups/describe-group.js";
+import { inGroup } from "../../http/finders.js";
+import { type AuthenticatedRequest, type Route, route } from "../../http/route.js";
 import { runPath } from "../../runs/notify.js";
 import { findConfiguration } from "../../store/configurations.js";
 import { countProgress, type ProgressCounts } from "../../store/run-progress.js";
@@ -22,13 +24,6 @@ const statuses: Readonly<Record<GroupView["status"], readonly [Tone, string]>> =
   failed: ["bad", "Incomplete"],
 };
 
-/** Whoever may read one of a group's workspaces sees the group, without the others. */
-async function inGroup(request: AuthenticatedRequest) {
-  const view = await describeGroup(request.database, param(request, "group"), request.token);
-  const workspace = view?.members[0]?.workspace;
-  return view && workspace && { view, workspace };
-}
-
 export const groupPage: Route = route("GET /app/:organization/run-groups/:group", "read", inGroup, async (request) => {
   const { database, view } = request;
   const { group, status, members, hiddenCount, version } = view;
@@ -39,11 +34,11 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
   // The page loads itself again when this changes, so that an approval always names the plans that are shown.
   const revision = status === "needs_approval" ? version : status;
   const live = group.endedAt === null && html`data-live="${revision}"`;
-  const { title, author } = originOf(view);
+  const [title, author] = [group.message || "Group of runs", group.createdBy];
   const rows = members.map((member) => rowOf(member, view, progress));
   const hiddenText = `It has ${hiddenCount} more ${hiddenCount === 1 ? "workspace" : "workspaces"} that you may not read.`;
   const body = html`<div class="heading">
-      <div><h1>${title} ${badge(...statuses[status])}</h1>
+      <div><h1>${title} ${groupBadge(view)}</h1>
         <p class="muted">${group.id} · ${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
       <div class="row" id="totals" ${live}>${totalCounts(members)}</div>
     </div>
@@ -59,14 +54,11 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
   return sendPage(request, { title: `${title} · Group`, trail, body });
 });
 
-/** The message and the author may be those of a run that the visitor may not read. */
-function originOf({ group, members, hiddenCount }: GroupView): { readonly title: string; readonly author: string } {
-  const isVisible = (text: "message" | "createdBy"): boolean =>
-    hiddenCount === 0 || members.some(({ shown }) => shown?.[text] === group[text]);
-  return {
-    title: (isVisible("message") && group.message) || "Group of runs",
-    author: isVisible("createdBy") ? group.createdBy : "",
-  };
+/** A group that a person has stopped has not failed. */
+function groupBadge({ status, members }: GroupView): Html {
+  const has = (wanted: RunStatus): boolean => members.some(({ shown }) => shown?.status === wanted);
+  const isDiscarded = status === "failed" && has("discarded") && !has("errored") && !has("applied");
+  return isDiscarded ? badge("neutral", "Discarded") : badge(...statuses[status]);
 }
 
 function totalCounts(members: readonly MemberView[]): Html | false {
@@ -109,7 +101,7 @@ function decisionForm({ http, view: { group, status, version, mayApprove } }: Gr
 function rowOf(member: MemberView, view: GroupView, progress: ReadonlyMap<string, ProgressCounts>): readonly unknown[] {
   const { workspace, run, shown } = member;
   const counts = run && run.status !== "applied" ? progress.get(run.id) : undefined;
-  const reason = reasonOf(member, view);
+  const reason = reasonOf(member);
   return [
     html`<a class="name" href="${memberPath(member)}">${workspace.name}</a>`,
     memberBadge(member, view),
@@ -118,9 +110,7 @@ function rowOf(member: MemberView, view: GroupView, progress: ReadonlyMap<string
   ];
 }
 
-function reasonOf({ state, reason, run }: MemberView, { hiddenCount }: GroupView): string | undefined {
-  // The stored reason names the workspace that has failed, which may be a hidden one.
-  if (state === "held" && hiddenCount > 0) return "A workspace before it did not finish.";
+function reasonOf({ reason, run }: MemberView): string | undefined {
   return reason ?? (run?.status === "planned" ? (run.holdReason ?? undefined) : undefined);
 }
 
