@@ -26,16 +26,7 @@ export type { ProjectEvent } from "./api/events.js";
 export { openAll } from "./api/lazy-roots.js";
 export { memoryBackend } from "./api/memory-backend.js";
 export { open } from "./api/open.js";
-export type {
-  ApplyAllSettings,
-  DriftAllSettings,
-  LandformRoots,
-  OpenAllOptions,
-  PlanAllSettings,
-  RootEvent,
-  RootsOutcome,
-  RootsReviewer,
-} from "./api/open-all.js";
+export type { LandformRoots } from "./api/open-all.js";
 export type {
   ApplySettings,
   CallOptions,
@@ -49,6 +40,15 @@ export type {
 export type { LandformPlan, PlannedChange, PlanSummary, TextOptions } from "./api/plan.js";
 export type { ApplyOutcome } from "./api/plan-and-apply.js";
 export type { LandformProject, PlanSource, TargetedSettings } from "./api/project.js";
+export type {
+  ApplyAllSettings,
+  DriftAllSettings,
+  OpenAllOptions,
+  PlanAllSettings,
+  RootEvent,
+  RootsOutcome,
+  RootsReviewer,
+} from "./api/roots-options.js";
 export type { LandformRootsPlan, PlannedRoot } from "./api/roots-plan.js";
 export type { TestRunOutcome, TestSettings } from "./api/run-tests.js";
 export type { ProjectState, StateResource } from "./api/state.js";

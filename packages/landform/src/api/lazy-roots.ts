@@ -1,4 +1,5 @@
-import type { LandformRoots, OpenAllOptions } from "./open-all.js";
+import type { LandformRoots } from "./open-all.js";
+import type { OpenAllOptions } from "./roots-options.js";
 
 /**
  * Open all root modules below a directory, as `-all` does, and initialize those that need it.

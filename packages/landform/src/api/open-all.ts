@@ -6,18 +6,13 @@ import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@
 import { nameOf } from "@landform/dialect";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import {
-  type ApplyingOptions,
   declaredOptions,
-  type LimitOptions,
   openPolicies,
-  optionDeclarations,
   outputsOf,
-  type PlainObject,
   type PlanningOptions,
   type Policies,
   type PolicySource,
   sharedSignal,
-  type Verdict,
   variablesOption,
 } from "@landform/project";
 import {
@@ -45,64 +40,26 @@ import {
 } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
-import { type DriftOutcome, type DriftSelection, driftKeys, driftOutcome } from "./drift.js";
-import { fromEngineEvent, type ProjectEvent } from "./events.js";
+import { type DriftOutcome, driftKeys, driftOutcome } from "./drift.js";
+import { fromEngineEvent } from "./events.js";
 import { providersOf } from "./open.js";
-import { keysOf, type OpenOptions } from "./options.js";
+import { keysOf } from "./options.js";
+import {
+  type ApplyAllSettings,
+  applyKeys,
+  type DriftAllSettings,
+  type OpenAllOptions,
+  type PlanAllSettings,
+  planKeys,
+  type RootsOutcome,
+  type SelectSettings,
+  selectKeys,
+  sharedKeys,
+  singleRootOptions,
+} from "./roots-options.js";
 import { contentOfRoots, LandformRootsPlan, publicPlan } from "./roots-plan.js";
 import { variableOptionOf } from "./variable-sources.js";
 
-const sharedKeys = [
-  "directory",
-  "dialect",
-  "env",
-  "variables",
-  "variableFiles",
-  "providers",
-  "policies",
-  "lockTimeoutMs",
-  "log",
-] as const;
-
-/** The options of `openAll`. Paths are relative to `directory`, and each root takes the variables that it declares. */
-export interface OpenAllOptions extends Pick<OpenOptions, (typeof sharedKeys)[number]> {
-  /** `false` never initializes. By default the roots that need it are initialized, in `openAll`. */
-  readonly init?: false | undefined;
-  /** How many roots run at once. Defaults to 8. */
-  readonly rootParallelism?: number | undefined;
-  readonly onEvent?: ((event: RootEvent) => void) | undefined;
-}
-
-/** `root` is absent for a warning about the whole set. */
-export type RootEvent = ProjectEvent & { readonly root?: string };
-
-export type RootsReviewer = (plan: LandformRootsPlan, round: number) => Verdict | Promise<Verdict>;
-
-interface SelectSettings extends RootSelection {
-  readonly signal?: AbortSignal | undefined;
-}
-
-/** `targets`, `excludes` and `replace` take `ROOT:ADDRESS`. `invoke` is refused. */
-export interface PlanAllSettings extends SelectSettings, PlanningOptions, LimitOptions {}
-
-export interface DriftAllSettings extends SelectSettings, DriftSelection, LimitOptions {}
-
-export interface ApplyAllSettings extends Pick<SelectSettings, "signal">, LimitOptions, ApplyingOptions {
-  /** Asked once in each round. */
-  readonly review?: RootsReviewer | readonly RootsReviewer[] | undefined;
-}
-
-export interface RootsOutcome {
-  /** The outputs of the roots that are complete, by name. */
-  readonly outputs: Readonly<Record<string, PlainObject>>;
-  /** The roots that need another round. Only the apply of an earlier plan leaves any. */
-  readonly waiting: readonly string[];
-  readonly warnings: readonly Diagnostic[];
-}
-
-const selectKeys = ["signal", "roots", "changedSince", "withDependencies", "withDependents"];
-const planKeys = [...selectKeys, ...keysOf("plan"), ...keysOf("both")];
-const applyKeys = ["signal", "review", ...keysOf("both"), ...keysOf("apply")];
 type EarlierPlan = LandformRootsPlan | string | Uint8Array;
 
 /** The root modules below one directory. Every failure is a `LandformError`, whose diagnostics name their root. */
@@ -384,18 +341,6 @@ async function openSet(call: Call, directory: string, options: OpenAllOptions, c
   if (call.sources === undefined || hasErrors(opened.diagnostics)) call.sources = opened.value.sources;
   call.check(diags.items);
   return call.take(opened);
-}
-
-function singleRootOptions(options: PlanAllSettings & ApplyAllSettings): readonly Diagnostic[] {
-  return optionDeclarations.flatMap(({ name, needsOneRoot }) => {
-    if (needsOneRoot === undefined || options[name] === undefined) return [];
-    return [
-      rootError(
-        "Invalid option",
-        `The option "${name}" cannot be used with openAll. ${needsOneRoot} Use open on that root.`,
-      ),
-    ];
-  });
 }
 
 function plainOutputs(roots: readonly (readonly [string, Outputs | undefined])[]): RootsOutcome["outputs"] {
