@@ -9,7 +9,7 @@ import {
   type Path,
   type Value,
 } from "@landform/cty";
-import { type AttributeCause, type Cause, givenSecret, isRefiled, isReplace, type Leaf } from "@landform/plan";
+import { type AttributeCause, type Cause, givenSecret, isRefiled, isReplace } from "@landform/plan";
 import { attributeAtPath, markSensitive } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
 import { changedLeaves, isBlank, leavesAt, stepsOf } from "./changed-leaves.js";
@@ -66,7 +66,6 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
   const argument = isReadOnly ? undefined : traceArgument(path, comparing(path, explaining));
   const outside =
     changes.outsideOf(change)?.leaves.filter((leaf) => leaf.fate !== "kept" && overlap(path, leaf.path)) ?? [];
-  const leaves = leavesAt(changedLeaves(change.change), path);
   const cause: AttributeCause = {
     kind: "attribute",
     path,
@@ -84,16 +83,19 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
   return {
     cause,
     isSet,
-    isBlank: !isSet && leaves.every(isBlank),
-    isRefiled: leaves.length > 0 && leaves.every((leaf) => isRefiledByRead(leaf, explaining)),
+    isBlank: !isSet && !cause.isUnknown && leavesAt(changedLeaves(change.change), path).every(isBlank),
+    isRefiled: isRefiledByRead(path, explaining),
   };
 }
 
-function isRefiledByRead(leaf: Leaf, { change, changes }: Explaining): boolean {
+function isRefiledByRead(path: Path, { change, changes }: Explaining): boolean {
   const drift = changes.driftOf(change)?.change;
   if (drift === undefined) return false;
-  const path = stepsOf(leaf).map((step, index) => (index === 0 ? attributeStep(step) : indexStep(step)));
-  return isRefiled(path, { stored: drift.before, found: drift.after, planned: change.change.after });
+  const values = { stored: drift.before, found: drift.after, planned: change.change.after };
+  const paths = leavesAt(changedLeaves(change.change), path).map((leaf) =>
+    stepsOf(leaf).map((step, index) => (index === 0 ? attributeStep(step) : indexStep(step))),
+  );
+  return paths.length > 0 && paths.every((each) => isRefiled(each, values));
 }
 
 function comparing(path: Path, explaining: Explaining): Explaining {
@@ -138,6 +140,8 @@ function fromProvider(
   const attribute = schema && attributeAtPath(schema, cause.path.slice(0, 1));
   if (isSet || isBlank || attribute?.computed !== true) return undefined;
   const others = own.filter((other) => other.cause !== cause);
+  const isRecomputed = cause.isUnknown && others.length > 0 && !cause.forcesReplacement;
+  if (isRecomputed) return [];
   const stepsIn = ({ path }: AttributeCause) => leavesAt(changedLeaves(change.change), path).map(stepsOf);
   const sources = others.flatMap((other) => stepsIn(other.cause));
   const follows = stepsIn(cause).every(([name = "", key]) =>
@@ -147,8 +151,7 @@ function fromProvider(
     ),
   );
   if (follows && !cause.forcesReplacement) return [];
-  const isRecomputed = cause.isUnknown && others.length > 0 && !cause.forcesReplacement;
-  const written = isRecomputed ? undefined : traceProviderSetting(cause.path, comparing(cause.path, explaining));
+  const written = traceProviderSetting(cause.path, comparing(cause.path, explaining));
   return written && { ...cause, written, isFromProvider: true };
 }
 

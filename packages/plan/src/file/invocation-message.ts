@@ -12,7 +12,8 @@ import type { InvocationTrigger } from "../action-invocation.js";
 import { triggerEvents } from "./codes.js";
 import { readDynamicValue, readPath, writeDynamicValue, writePath } from "./path-message.js";
 import type { ProblemSink } from "./problem-sink.js";
-import { concealedField, readAddress, readProvider } from "./read-change.js";
+import { readAddress, readProvider } from "./read-address.js";
+import { concealedField } from "./read-change.js";
 import type { StoredInvocation } from "./stored-plan.js";
 import { MessageWriter, readMessage } from "./wire.js";
 

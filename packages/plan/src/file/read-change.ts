@@ -1,18 +1,13 @@
 import { WireType } from "@bufbuild/protobuf/wire";
-import {
-  type AbsProviderConfig,
-  type AbsResourceInstance,
-  formatAbsResourceInstance,
-  parseAbsProviderConfig,
-  parseAbsResourceInstance,
-} from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { concealingMarks, type Path, type PathMarks } from "@landform/cty";
-import { DiagnosticList, memoize, noBytes, quoted } from "@landform/diagnostics";
+import { noBytes, quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isReplace } from "../plan.js";
 import { actionReasons, actions } from "./codes.js";
 import { readDynamicValue, readPath } from "./path-message.js";
 import type { ProblemSink } from "./problem-sink.js";
+import { readAddress, readProvider } from "./read-address.js";
 import type { StoredChange, StoredOutputChange, StoredResourceChange } from "./stored-plan.js";
 import { readMessage } from "./wire.js";
 
@@ -67,29 +62,6 @@ export function readResourceChange(
       private: privateBytes,
     }
   );
-}
-
-export function readAddress(text: string, what: string, problems: ProblemSink): AbsResourceInstance | undefined {
-  const found = new DiagnosticList();
-  const address = parseAbsResourceInstance(text, found);
-  if (address === undefined) problems.add(`invalid ${what} ${quoted(text)}: ${wordsOf(found)}`);
-  return address;
-}
-
-/** Thousands of changes name the same few providers, so each is parsed once. */
-const knownProviders = memoize((_: Dialect) => new Map<string, AbsProviderConfig>());
-
-export function readProvider(text: string, dialect: Dialect, problems: ProblemSink): AbsProviderConfig | undefined {
-  const known = knownProviders(dialect);
-  const found = new DiagnosticList();
-  const provider = known.get(text) ?? parseAbsProviderConfig(text, dialect.registryHost, found);
-  if (provider === undefined) problems.add(wordsOf(found));
-  else known.set(text, provider);
-  return provider;
-}
-
-function wordsOf({ items }: DiagnosticList): string {
-  return items.map(({ summary, detail }) => `${summary}: ${detail}`).join("; ");
 }
 
 /** `OutputChange`. */
