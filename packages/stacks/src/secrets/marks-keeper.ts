@@ -97,7 +97,9 @@ export class MarksKeeper implements StateMarks {
       keys: new Set(keys.map(({ key }) => digestOf(key))),
       outputs: new Set(outputs.map(([name]) => name)),
     };
-    const isNeeded = receivedSecrets(this.#links) !== undefined || hasMarks(old) || hasMarks(marks);
+    // A caller that names secret variables publishes its plans, and would hide old values when a first secret arrives.
+    const mayTakeSecrets = this.#variables !== undefined || receivedSecrets(this.#links) !== undefined;
+    const isNeeded = mayTakeSecrets || hasMarks(old) || hasMarks(marks);
     const isEmpty = state.resources.size + state.outputs.size === 0;
     if (!isNeeded || isEmpty) return undefined;
     const text = encodeMarks(marks, stored, this.#variables);

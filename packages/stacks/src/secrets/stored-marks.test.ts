@@ -154,6 +154,15 @@ it("writes the record when a root applies its own saved plan, although it uses n
   }
 }, 120_000);
 
+it("hides no old value when a root that is opened with secretVariables takes its first secret", async () => {
+  const sized = (size) => `resource "terraform_data" "x" { input = "${size}" }`;
+  const { directory, write } = rootsDirectory({ ...plainSecret, "b/main.tf": sized("small") });
+  const root = (name) => open({ directory: path.join(directory, name), env: quietEnv, secretVariables: [] });
+  for (const name of ["a", "b"]) await (await root(name)).apply();
+  write({ "b/main.tf": reads + sized("large") });
+  expect(await (await (await root("b")).plan()).markdown()).toContain('"small" -> "large"');
+}, 120_000);
+
 describe("what only the state has left of another root's secret", { timeout: 120_000 }, () => {
   it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {
     const { text, shown } = await edited(linked(derived + secretKey), linked(keyed('toset(["new-1"])')));
