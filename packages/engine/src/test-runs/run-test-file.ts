@@ -9,6 +9,7 @@ import type { OperationContext } from "../operation.js";
 import { idleOverrides } from "./check-overrides.js";
 import { runOrder, stateKey } from "./run-order.js";
 import { destroyTested, type RunInput, type RunOutcome, runTest } from "./run-test.js";
+import type { SharedProviders } from "./shared-providers.js";
 import { SharedWork } from "./shared-work.js";
 import { type TestEvent, type TestedState, type TestFileResult, type TestRunResult, worstOf } from "./test-results.js";
 
@@ -16,6 +17,8 @@ import { type TestEvent, type TestedState, type TestFileResult, type TestRunResu
 export interface SuiteInput {
   /** Its `config` is the module under test. */
   readonly context: OperationContext;
+  /** Those of `context`. */
+  readonly providers: SharedProviders;
   /** What is given for variables from outside the test files, to the runs of the file `name`. */
   readonly givenTo: (name: string) => ReadonlyMap<string, RawInput>;
   readonly loadWith?: RunInput["loadWith"];
@@ -130,7 +133,7 @@ function runInput(
   run: TestRun,
   state: State,
   { name, file, outputs, shared }: FileProgress,
-  { context, modules, givenTo, loadWith, verbose = false }: SuiteInput,
+  { context, providers, modules, givenTo, loadWith, verbose = false }: SuiteInput,
 ): RunInput {
   const config = modules.get(run) ?? context.config;
   return {
@@ -143,6 +146,7 @@ function runInput(
     state,
     verbose,
     shared,
+    providers,
   };
 }
 

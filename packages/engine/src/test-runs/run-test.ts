@@ -13,6 +13,7 @@ import { validate } from "../operations/validate.js";
 import { type Assertions, checkAssertions } from "./check-assertions.js";
 import { expectedAmong, isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
 import type { RunOutputs } from "./resolve-run.js";
+import type { SharedProviders } from "./shared-providers.js";
 import type { SharedWork } from "./shared-work.js";
 import { testConfig } from "./test-config.js";
 import { type TestRunResult, worstOf } from "./test-results.js";
@@ -32,6 +33,7 @@ export interface RunInput {
   readonly verbose: boolean;
   readonly state: State;
   readonly shared: SharedWork;
+  readonly providers: SharedProviders;
 }
 
 export interface RunOutcome {
@@ -139,7 +141,7 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   onPlan(planned.value);
   const watched = watch(prepared);
   const request = { plan: planned.value, variables: variables.inputs, inspect: watched.inspect };
-  const { state, diagnostics } = await apply(context, request);
+  const { state, diagnostics } = await prepared.providers.whileApplying(() => apply(context, request));
   // Checks tell again, when all is known, what is wrong.
   const ofPlan = planned.diagnostics.filter(({ extra }) => extra?.kind !== "check" || extra.objectKind !== "check");
   const all = [...ofPlan, ...settleFailures(run.expectFailures, diagnostics)];
@@ -183,7 +185,8 @@ export async function destroyTested(
   if (planned.value === undefined || hasErrors(planned.diagnostics)) {
     return { state: input.state, diagnostics: [...before, ...planned.diagnostics] };
   }
-  const { state, diagnostics } = await apply(context, { plan: planned.value, variables: variables.inputs });
+  const request = { plan: planned.value, variables: variables.inputs };
+  const { state, diagnostics } = await input.providers.whileApplying(() => apply(context, request));
   return { state, diagnostics: [...before, ...planned.diagnostics, ...diagnostics] };
 }
 

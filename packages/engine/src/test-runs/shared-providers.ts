@@ -1,16 +1,18 @@
 import { formatProvider } from "@landform/addrs";
+import { isWhollyKnown, rawEquals } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
-import type { DiagnosticsResponse, Provider, ProviderFactory } from "@landform/provider-protocol";
+import type { ConfigureRequest, DiagnosticsResponse, Provider, ProviderFactory } from "@landform/provider-protocol";
 import type { ProviderSource } from "../operation.js";
 
 /**
- * The providers of a test suite. A mocked provider is never configured, and so one instance of it serves all runs. An
- * instance that is configured serves only that configuration, for one operation, as it does outside tests.
+ * The providers of a test suite, with one kept instance of each. A mocked provider is never configured, and so that
+ * instance serves all runs. Once it is configured, it serves the plans that configure it alike, until something is applied.
  */
 export class SharedProviders implements ProviderSource {
   readonly #source: ProviderSource;
   /** By `formatProvider`. */
-  readonly #unconfigured = new Map<string, Instance>();
+  readonly #kept = new Map<string, Instance>();
+  #applies = 0;
 
   constructor(source: ProviderSource) {
     this.#source = source;
@@ -21,22 +23,39 @@ export class SharedProviders implements ProviderSource {
     if (start === undefined) return undefined;
     return () => {
       const key = formatProvider(address);
-      const known = this.#unconfigured.get(key);
+      const known = this.#kept.get(key);
       const instance = known?.isShared === true ? known : new Instance(start);
-      this.#unconfigured.set(key, instance);
-      return borrow(instance, start);
+      this.#kept.set(key, instance);
+      return borrow(instance, start, () => this.#applies === 0);
     };
   };
 
+  /** An apply can change what a provider has read when it was configured, such as a kubeconfig file. */
+  async whileApplying<T>(apply: () => Promise<T>): Promise<T> {
+    this.#applies++;
+    try {
+      await this.closeConfigured();
+      return await apply();
+    } finally {
+      this.#applies--;
+    }
+  }
+
+  async closeConfigured(): Promise<void> {
+    const configured = [...this.#kept.values()].filter(({ configured }) => configured !== undefined);
+    await Promise.allSettled(configured.map((instance) => instance.stopSharing()));
+  }
+
   /** Close the instances that were kept for later runs. */
   async close(): Promise<void> {
-    await Promise.allSettled(Array.from(this.#unconfigured.values(), (instance) => instance.stopSharing()));
+    await Promise.allSettled(Array.from(this.#kept.values(), (instance) => instance.stopSharing()));
   }
 }
 
 /** A running provider. It is closed once it is neither shared nor in use. */
 class Instance {
   readonly provider: Promise<Provider>;
+  configured: { readonly request: ConfigureRequest; readonly response: Promise<DiagnosticsResponse> } | undefined;
   #users = 0;
   #isShared = true;
   #closing: Promise<void> | undefined;
@@ -51,6 +70,18 @@ class Instance {
 
   get hasOneUser(): boolean {
     return this.#users === 1;
+  }
+
+  /** The provider is configured only by the first call. */
+  configure(request: ConfigureRequest): Promise<DiagnosticsResponse> {
+    const response = async (): Promise<DiagnosticsResponse> => {
+      const provider = await this.provider;
+      // Some plugins serve nothing before they were asked for their schemas.
+      const { diagnostics } = await provider.schemas();
+      return hasErrors(diagnostics) ? { diagnostics } : provider.configure(request);
+    };
+    this.configured ??= { request, response: response() };
+    return this.configured.response;
   }
 
   acquire(): void {
@@ -74,23 +105,31 @@ class Instance {
   }
 }
 
-/** A provider that stands for `shared` until it is configured, and then for an instance that nobody else uses. */
-async function borrow(shared: Instance, start: ProviderFactory): Promise<Provider> {
+/**
+ * A provider that stands for `shared`. If that cannot take its configuration, it then stands for an instance that nobody
+ * else uses. `mayKeep` says whether a configuration may outlast its operation.
+ */
+async function borrow(shared: Instance, start: ProviderFactory, mayKeep: () => boolean): Promise<Provider> {
   let instance = shared;
   instance.acquire();
   let current = await instance.provider;
   const own: Partial<Provider> = {
     async configure(request) {
-      const isAlone = shared.hasOneUser;
-      if (!isAlone) {
+      const earlier = shared.configured?.request;
+      const isKeepable = mayKeep() && isWhollyKnown(request.config) && shared.isShared;
+      const isFree = earlier === undefined && shared.hasOneUser;
+      const isAlike = earlier !== undefined && rawEquals(earlier.config, request.config);
+      if (isKeepable && (isFree || isAlike)) return watched(shared.configure(request));
+      // An instance that nobody else uses is given up, so that two do not run where one is needed.
+      const closing = shared.hasOneUser ? [shared.stopSharing()] : [];
+      if (!isFree) {
         instance = new Instance(start);
         instance.acquire();
+        closing.push(instance.stopSharing(), shared.release());
       }
-      await Promise.all([instance.stopSharing(), isAlone || shared.release()]);
+      await Promise.all(closing);
       current = await instance.provider;
-      // Some plugins serve nothing before they were asked for their schemas.
-      const { diagnostics } = await current.schemas();
-      return hasErrors(diagnostics) ? { diagnostics } : current.configure(request);
+      return instance.configure(request);
     },
     async stop() {
       await Promise.all([instance.stopSharing(), current.stop()]);
@@ -98,7 +137,7 @@ async function borrow(shared: Instance, start: ProviderFactory): Promise<Provide
     close: () => instance.release(),
   };
   // After an error the process may have ended, so the next operation starts another.
-  const watched = async (response: Promise<Response>): Promise<Response> => {
+  const watched = async <Answer extends Response>(response: Promise<Answer>): Promise<Answer> => {
     const answer = await response;
     if (hasFailed(answer)) await shared.stopSharing();
     return answer;

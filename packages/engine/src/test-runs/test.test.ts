@@ -92,13 +92,32 @@ describe("what the runs of a test share", () => {
     });
   });
 
-  it("validates again where a provider block sees the run's variables, and never configures an instance twice", async () => {
+  it("validates again where a provider block sees the run's variables, and configures it once for all plans", async () => {
     const provider = 'variables { name = "x" }\nprovider "test" { region = var.name }\n';
     expect(await tested({ "a.tftest.hcl": provider + planRun("a") + planRun("b") })).toMatchObject({
       runs: ["pass", "pass"],
       validations: 2,
-      instances: ["x", "x"],
+      instances: ["x"],
     });
+  });
+
+  it("starts a real provider anew for an apply, after it, and for the next file", async () => {
+    const provider = 'provider "test" { region = "x" }\n';
+    const { runs, log } = await tested({
+      "a.tftest.hcl": provider + planRun("a") + planRun("b"),
+      "b.tftest.hcl": provider + planRun("a") + run("b") + planRun("c") + planRun("d"),
+    });
+    expect(runs).toEqual(Array(6).fill("pass"));
+    const steps = log
+      .map((line) => line.split(" ")[0])
+      .filter((step) => ["configure", "create", "destroy"].includes(step));
+    expect(steps.join(" ")).toBe("configure configure configure create configure configure destroy");
+  });
+
+  it("configures another instance when a run gives the provider other values", async () => {
+    const runs = ["x", "x", "y"].map((name, at) => planRun(`r${at}`, `variables { name = "${name}" }`));
+    const files = { "other.tf": 'provider "test" { region = var.name }', "a.tftest.hcl": runs.join("") };
+    expect((await tested(files)).instances).toEqual(["x", "y"]);
   });
 
   it("gives each configuration an instance of its own", async () => {
@@ -107,10 +126,7 @@ describe("what the runs of a test share", () => {
       "a.tftest.hcl": `provider "test" { region = "x" }\nprovider "test" {\nalias = "b"\nregion = "y"\n}\n${planRun("a")}${planRun("b")}`,
     };
     const { runs, instances } = await tested(files);
-    expect([runs, instances.sort()]).toEqual([
-      ["pass", "pass"],
-      ["x", "x", "y", "y"],
-    ]);
+    expect([runs, new Set(instances)]).toEqual([["pass", "pass"], new Set(["x", "y"])]);
   });
 
   it("follows the providers that each run chooses", async () => {

@@ -18,6 +18,7 @@ export async function test(context: OperationContext, request: TestRequest): Pro
   const providers = new SharedProviders(context.providers);
   const suite: SuiteInput = {
     context: { ...context, providers },
+    providers,
     givenTo,
     loadWith,
     modules,
@@ -28,7 +29,10 @@ export async function test(context: OperationContext, request: TestRequest): Pro
   };
   const files: TestFileResult[] = [];
   try {
-    for (const [name, file] of tests) files.push(await runTestFile(name, file, suite));
+    for (const [name, file] of tests) {
+      files.push(await runTestFile(name, file, suite));
+      await providers.closeConfigured();
+    }
   } finally {
     await providers.close();
   }
