@@ -1,6 +1,6 @@
 // @module-tag long
 
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { play, required, type Step } from "../../support/installation-play.js";
@@ -262,8 +262,12 @@ describe("providers from a registry", () => {
     expect(readdirSync(path.join(box.directory, selected))).toEqual(["LICENSE.txt", "terraform-provider-alpha_v1.2.0"]);
     expect(readdirSync(temporary)).toEqual([]);
     const asked = registry.requests.length;
+    // As after a passage through a ZIP artifact.
+    const program = path.join(box.directory, selected, "terraform-provider-alpha_v1.2.0");
+    chmodSync(program, 0o644);
     expect(await run(["init", "-lockfile=readonly"])).toMatchObject({ code: 0 });
     expect(registry.requests.length).toBe(asked);
+    expect(statSync(program).mode & 0o777).toBe(0o755);
   });
 
   it("are not asked for when they are embedded, unless another version is needed or locked", async () => {

@@ -12,7 +12,7 @@ import { matchesHashes } from "./matches-hashes.js";
 import { archiveFileHash } from "./package-hash.js";
 import { placePackage } from "./place-package.js";
 import { mayUseCached } from "./plugin-cache.js";
-import { findExecutable } from "./provider-executable.js";
+import { findExecutable, restoreExecutableMode } from "./provider-executable.js";
 import type { ProviderLock } from "./provider-lock.js";
 import { type ArchiveCheck, type PackageLocation, type ProviderPackage, packagePath } from "./provider-package.js";
 import { type ChosenRelease, installProblem, releaseProblem } from "./release-problem.js";
@@ -40,10 +40,13 @@ export interface FailedRelease {
   readonly unavailable?: string;
 }
 
-/** Is the locked version in place already, and what the lock file says it is? */
+/** Is the locked version in place already, and what the lock file says it is? Its program is then made executable. */
 export async function isInstalled({ provider, version, hashes }: ProviderLock, request: InstallRequest) {
   const target = path.join(request.directory, packagePath(provider, version, request.platform));
-  return hashes.length > 0 && (await isIntact(target, hashes, request));
+  if (hashes.length === 0 || !(await isIntact(target, hashes, request))) return false;
+  // If this fails, the provider's start says what is wrong.
+  if (process.platform !== "win32") await restoreExecutableMode(target, provider).catch(() => {});
+  return true;
 }
 
 /** Put a release in place, checked against the lock file. */

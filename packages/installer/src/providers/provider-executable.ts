@@ -1,4 +1,5 @@
-import { readdir } from "node:fs/promises";
+import { constants } from "node:fs";
+import { chmod, lstat, readdir } from "node:fs/promises";
 import path from "node:path";
 import type { Provider } from "@landform/addrs";
 import { fileProblem } from "@landform/diagnostics";
@@ -22,4 +23,12 @@ export async function findExecutable(directory: string, { type }: Provider): Pro
   } catch (error) {
     return { kind: "missing", message: `could not read package directory: ${fileProblem(error)}` };
   }
+}
+
+/** The ZIP files in which pipelines pass a directory between jobs lose its modes. A linked package is not ours to change. */
+export async function restoreExecutableMode(directory: string, provider: Provider): Promise<void> {
+  const executable = await findExecutable(directory, provider);
+  if (executable.kind === "missing" || (await lstat(directory)).isSymbolicLink()) return;
+  const found = await lstat(executable.path);
+  if (found.isFile() && (found.mode & constants.S_IXUSR) === 0) await chmod(executable.path, found.mode | 0o111);
 }
