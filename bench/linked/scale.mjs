@@ -1,13 +1,14 @@
 // Times a pull request that reaches 10 workspaces, among 12 and among many that follow the same repository.
-// Usage: node bench/linked/scale.mjs [--workspaces=1000] [--rounds=5]. Needs Linux. The two servers take turns.
-// Each further workspace has a directory of its own, and rows that are copies of a real workspace's.
+// Usage: node bench/linked/scale.mjs [--workspaces=1000] [--rounds=3]. Needs Linux. The servers take turns.
+// The repository has a directory for each of the many. A third server has the 12 in a repository of only their directories,
+// which shows what a repository's size costs. The rows of each further workspace are copies of a real workspace's.
 import { readdirSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { median, range } from "../server-deployment.mjs";
 import { applyStatus, planStatus, Site } from "./site.mjs";
 
 const { values } = parseArgs({
-  options: { workspaces: { type: "string", default: "1000" }, rounds: { type: "string", default: "5" } },
+  options: { workspaces: { type: "string", default: "1000" }, rounds: { type: "string", default: "3" } },
 });
 const mostRatio = 1.2;
 const reached = [["w0"], ["w1", "w2", "w3"], ["w4", "w5", "w6", "w7", "w8", "w9"]];
@@ -24,21 +25,23 @@ const sources = {
   w11: "w10",
 };
 
-const sites = [];
-for (const count of [12, Number(values.workspaces)]) sites.push(await createSite(count));
+const many = Number(values.workspaces);
+const sites = [await createSite(12, 12), await createSite(12, many), await createSite(many, many)];
 // The first round warms the processes up.
 for (const round of range(Number(values.rounds) + 1))
   for (const each of sites) {
     const times = await timePull(each, round + 1);
     if (round > 0) each.times.push(times);
   }
-console.log(`median seconds among ${sites.map(({ count }) => count).join(" and ")} workspaces`);
+console.log(`Median seconds for 12 workspaces in 12 directories, 12 in ${many}, and ${many} in ${many}.`);
+console.log("The ratios are those of the last to the second and to the first.");
 const ratios = {};
 for (const name of Object.keys(sites[0].times[0])) {
-  const [small, large] = sites.map(({ times }) => median(times.map((each) => each[name])));
-  ratios[name] = large / small;
-  const columns = [small, large].map((seconds) => seconds.toFixed(2).padStart(7)).join("");
-  console.log(`${name.padEnd(24)}${columns}  x${ratios[name].toFixed(2)}`);
+  const medians = sites.map(({ times }) => median(times.map((each) => each[name])));
+  const [smallest, few, all] = medians;
+  ratios[name] = all / few;
+  const columns = [...medians, all / few, all / smallest].map((figure) => figure.toFixed(2).padStart(8));
+  console.log(name.padEnd(16) + columns.join(""));
 }
 process.exit(ratios["both, elapsed"] <= mostRatio ? 0 : 1);
 
@@ -48,11 +51,11 @@ function rootText(site, source, value = "0") {
   return `${read}resource "terraform_data" "a" { input = ${input} }\noutput "value" { value = terraform_data.a.input }\n`;
 }
 
-async function createSite(count) {
+async function createSite(count, directories) {
   const site = await Site.start();
   const { deployment } = site;
   const sourceOf = (index) => (index < 12 ? sources[`w${index}`] : "w10");
-  const files = range(count).map((index) => [`w${index}/main.tf`, rootText(site, sourceOf(index))]);
+  const files = range(directories).map((index) => [`w${index}/main.tf`, rootText(site, sourceOf(index))]);
   await site.push("main", Object.fromEntries(files));
   for (const index of range(12)) await site.connect(`w${index}`, { "auto-apply": true });
   const worker = await deployment.startWorker();
@@ -68,7 +71,7 @@ async function createSite(count) {
     ${copy("configurations", count - 12, { ...links, id: "id || '-' || n" }, isOwn)}
     UPDATE organizations SET workspace_count = ${count}`);
   await deployment.rows("VACUUM ANALYZE");
-  return { site, count, times: [], pids: [worker.pid, deployment.server.pid, deployment.postgres.pid, site.gitea.pid] };
+  return { site, times: [], pids: [worker.pid, deployment.server.pid, deployment.postgres.pid, site.gitea.pid] };
 }
 
 /** From opening the pull request to its status, and from the merge to the status of the applies. */

@@ -1,4 +1,4 @@
-import { lstat, readdir, readFile, readlink } from "node:fs/promises";
+import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
@@ -12,13 +12,13 @@ export async function packDirectory(directory: string, isExcluded: (name: string
   const add = (header: tar.Headers, content: Buffer = Buffer.alloc(0)): Promise<unknown> =>
     new Promise((resolve) => pack.entry(header, content, resolve));
   const addBelow = async (parent: string): Promise<void> => {
-    for (const name of (await readdir(path.join(directory, parent))).map((each) => path.posix.join(parent, each))) {
+    for (const name of readdirSync(path.join(directory, parent)).map((each) => path.posix.join(parent, each))) {
       if (isExcluded(name)) continue;
       const file = path.join(directory, name);
-      const stats = await lstat(file);
-      if (stats.isFile()) await add({ name, mode: stats.mode }, await readFile(file));
+      const stats = lstatSync(file);
+      if (stats.isFile()) await add({ name, mode: stats.mode }, readFileSync(file));
       if (stats.isDirectory()) await add({ name, type: "directory" }).then(() => addBelow(name));
-      const linkname = stats.isSymbolicLink() ? await readlink(file) : undefined;
+      const linkname = stats.isSymbolicLink() ? readlinkSync(file) : undefined;
       if (linkname !== undefined && staysInside(name, linkname)) await add({ name, type: "symlink", linkname });
     }
   };

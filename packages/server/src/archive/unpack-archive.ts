@@ -1,19 +1,33 @@
-import { createWriteStream } from "node:fs";
-import { mkdir, symlink } from "node:fs/promises";
+import { closeSync, mkdirSync, openSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { pipeline } from "node:stream/promises";
 import { readArchiveEntries } from "./read-archive.js";
 
-/** Unpack into a new directory. Links are created last, so nothing is ever written through one. */
+/**
+ * Unpack into a new directory. Links are created last, so nothing is ever written through one. The calls are synchronous,
+ * because a repository has thousands of small files, and the job has nothing else to do.
+ */
 export async function unpackArchive(archive: Buffer, directory: string): Promise<void> {
   const links = new Map<string, string>();
-  await mkdir(directory, { recursive: true });
+  const directories = new Set<string>();
+  const makeDirectory = (name: string): void => {
+    if (!directories.has(name)) mkdirSync(name, { recursive: true });
+    directories.add(name);
+  };
+  makeDirectory(directory);
   for await (const entry of readArchiveEntries(archive)) {
     const file = path.join(directory, entry.name);
-    await mkdir(entry.kind === "directory" ? file : path.dirname(file), { recursive: true });
+    makeDirectory(entry.kind === "directory" ? file : path.dirname(file));
     if (entry.kind === "link") links.set(file, entry.target);
-    if (entry.kind === "file")
-      await pipeline(entry.content, createWriteStream(file, { mode: entry.isExecutable ? 0o755 : 0o644 }));
+    if (entry.kind === "file") await writeContent(file, entry.content, entry.isExecutable ? 0o755 : 0o644);
   }
-  for (const [file, target] of links) await symlink(target, file);
+  for (const [file, target] of links) symlinkSync(target, file);
+}
+
+async function writeContent(file: string, content: AsyncIterable<Buffer>, mode: number): Promise<void> {
+  const descriptor = openSync(file, "w", mode);
+  try {
+    for await (const chunk of content) writeFileSync(descriptor, chunk);
+  } finally {
+    closeSync(descriptor);
+  }
 }
