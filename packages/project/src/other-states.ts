@@ -1,7 +1,7 @@
 import type { ModuleNode } from "@landform/config";
 import type { OperationContext } from "@landform/engine";
+import type { Plan } from "@landform/plan";
 import type { State, StateFile } from "@landform/state";
-import type { ProjectPlan } from "./plan/plan-origin.js";
 
 /** What a root that takes values from other roots knows about them. */
 export interface OtherStates extends NonNullable<OperationContext["otherStates"]> {
@@ -31,7 +31,9 @@ export interface StateMarks {
 }
 
 /** The text that a plan has found, and the snapshot that it was made from. */
-export type SavedMarks = Pick<ProjectPlan["origin"], "marks" | "lineage" | "serial">;
+export interface SavedMarks extends Pick<StateFile, "lineage" | "serial"> {
+  readonly marks?: string | undefined;
+}
 
 /** `state` with the marks that are stored beside it. */
 export function withRecordedMarks(state: State, { otherStates }: { readonly otherStates?: OtherStates }): State {
@@ -40,7 +42,7 @@ export function withRecordedMarks(state: State, { otherStates }: { readonly othe
 
 export interface AppliedState {
   readonly root: ModuleNode;
-  readonly plan: ProjectPlan;
+  readonly plan: Plan & { readonly origin: SavedMarks };
   /** The state after the apply. The objects that it has changed say where they are concealed. */
   readonly state: State;
   readonly stored: StateFile;
