@@ -30,7 +30,7 @@ export interface StateMarks {
   readonly lacksRecord: boolean;
 }
 
-/** The text that a plan has found, and the snapshot that it was made from. */
+/** The record of marks that was stored when a plan was made, and the state's snapshot at that time. */
 export interface SavedMarks extends Pick<StateFile, "lineage" | "serial"> {
   readonly marks?: string | undefined;
 }

@@ -150,20 +150,15 @@ function attributesMissing(wanted: number, given: number): MsgpackError {
   return msgpackError(`the object has ${given} attributes, but its type has ${wanted}`);
 }
 
-/** Dynamic values that follow each other mostly have one type, which is then parsed once. */
-let lastDynamic: { readonly typeJson: string; readonly type: Type } | undefined;
-
 function decodeDynamic(reader: MsgpackReader, code: number): Value | MsgpackError {
   const length = reader.arrayLength();
   if (length === undefined) return msgpackError(`msgpack: invalid code=${code.toString(16)} decoding array length`);
   if (length !== 2) return msgpackError("a dynamic value is a pair of type and value");
   const typeJson = reader.string();
   if (typeJson === undefined) return msgpackError("unexpected EOF");
-  if (lastDynamic?.typeJson === typeJson) return decode(reader, lastDynamic.type);
   const tree = parseJsonTree(typeJson);
   if (tree.kind === "jsonSyntaxError") return msgpackError(tree.message);
   const type = typeFromJson(plainJson(tree));
   if (isTypeJsonError(type)) return msgpackError(type.message);
-  lastDynamic = { typeJson, type: withoutOptionalAttributes(type) };
-  return decode(reader, lastDynamic.type);
+  return decode(reader, withoutOptionalAttributes(type));
 }

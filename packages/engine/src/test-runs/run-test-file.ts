@@ -17,7 +17,7 @@ import { type TestEvent, type TestedState, type TestFileResult, type TestRunResu
 export interface SuiteInput {
   /** Its `config` is the module under test. */
   readonly context: OperationContext;
-  /** Those of `context`. */
+  /** The same object as `context.providers`. Each apply must run inside its `whileApplying`. */
   readonly providers: SharedProviders;
   /** What is given for variables from outside the test files, to the runs of the file `name`. */
   readonly givenTo: (name: string) => ReadonlyMap<string, RawInput>;
