@@ -103,14 +103,14 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     await approve("network");
     await approver.untilShown(".log", "local-exec");
     expect(await approver.shown("h1")).toBe(`${hostile} Applying`);
-    await approver.untilShown("#progress", "2 of 3 done");
-    expect(await approver.shown("#progress tbody tr")).toMatch(
-      /^terraform_data.gatewayCreateCreating.*routesCreateCreated/,
-    );
+    // Progress is reported apart from the log, and may lag behind it.
+    await expect
+      .poll(() => approver.shown("#progress :is(.progress, tbody tr)"))
+      .toMatch(/^2 of 3 done terraform_data.gatewayCreateCreating.*routesCreateCreated/);
     writeFileSync(`${world}/open`, "");
     await approver.untilShown("h1", "Applied");
     await approver.untilShown(".log", "Apply complete!");
-    expect(await approver.shown(".progress")).toBe("3 of 3 done");
+    await approver.untilShown(".progress", "3 of 3 done");
     expect(await approver.shown("tr")).toContain(`Approveddana${hostile}`);
     await approver.follow("summary a[href$=plan]");
     expect(await approver.shown("#entries")).toContain("terraform_data.gateway");
