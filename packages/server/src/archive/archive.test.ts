@@ -1,5 +1,6 @@
 // @module-tag long
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
+import { randomBytes } from "node:crypto";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -63,6 +64,14 @@ it("lets no chain of links lead outside", async () => {
   });
   await expect(unpackArchive(throughLink, `${directory}/second`)).rejects.toThrow("EEXIST");
   expect(readdirSync(directory)).toEqual(["first", "second"]);
+});
+
+it("packs large and small files whole", async () => {
+  const [source, target] = [parent(), parent()];
+  const files = [0, 1, 300_000, 5, 1_000_000, 7].map((size, index) => [String(index), randomBytes(size)]);
+  for (const [name, content] of files) writeFileSync(`${source}/${name}`, content);
+  await unpackArchive(await packDirectory(source, () => false), target);
+  for (const [name, content] of files) expect(readFileSync(`${target}/${name}`).equals(content), name).toBe(true);
 });
 
 it("packs what it unpacks, without excluded files and links that point outside", async () => {

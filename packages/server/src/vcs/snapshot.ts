@@ -1,10 +1,8 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
-import { buffer } from "node:stream/consumers";
-import { createGzip } from "node:zlib";
 import { type Commit, FileIndex, type Forge, isLfsPointer } from "@landform/forge";
-import tar from "tar-stream";
 import { type ArchiveEntry, ArchiveError, checkArchive, readArchiveEntries } from "../archive/read-archive.js";
+import { type AddEntry, writeArchive } from "../archive/write-archive.js";
 import { formatSize, limits } from "../limits.js";
 import type { Workspace } from "../store/workspaces.js";
 import { isAffected, triggersOf } from "./triggers.js";
@@ -162,11 +160,7 @@ export async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): 
   const index = new FileIndex();
   const digests = new Map<string, string>();
   const pointers: string[] = [];
-  const output = tar.pack();
-  const packed = buffer(output.pipe(createGzip()));
-  const add = (header: tar.Headers, content: Buffer = Buffer.alloc(0)): Promise<unknown> =>
-    new Promise((resolve) => output.entry(header, content, resolve));
-  const addEntry = async (entry: ArchiveEntry): Promise<unknown> => {
+  const addEntry = async (entry: ArchiveEntry, add: AddEntry): Promise<unknown> => {
     const { name } = entry;
     if (entry.kind === "directory") return add({ name, type: "directory" });
     if (entry.kind === "link") {
@@ -180,12 +174,9 @@ export async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): 
     digests.set(name, `${mode} ${createHash("sha256").update(content).digest("base64")}`);
     return add({ name, mode }, content);
   };
-  try {
-    for (const source of sources) for await (const entry of source) await addEntry(entry);
-  } finally {
-    output.finalize();
-  }
-  const archive = await packed;
+  const archive = await writeArchive(async (add) => {
+    for (const source of sources) for await (const entry of source) await addEntry(entry, add);
+  });
   // A link that stayed inside the forge's archive may still leave its top directory.
   await checkArchive(archive);
   return { archive, index, digests, pointers };
