@@ -4,7 +4,7 @@ import { parseFile } from "@landform/config";
 import { codeOf, groupBy, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import type { UnsavedFiles } from "@landform/project/watch";
-import { decodeText, encodeLike, fromUtf16, plainUtf8 } from "@landform/system";
+import { decodeText, encodeLike, plainUtf8, withAppendedText, withLineEndsOf } from "@landform/system";
 
 /** What an edit does to one file. */
 export interface FileChange {
@@ -69,14 +69,12 @@ export class Draft {
   replace(file: string, text: string): Draft {
     const saved = this.#saved(file);
     const content = saved?.length ? encodeLike(saved, Buffer.from(withLineEndsOf(saved, text))) : Buffer.from(text);
-    return new Draft(new Map(this.files).set(path.resolve(file), content), this.#originals);
+    return this.#with(file, content);
   }
 
   /** Add blocks to the end of a file, after an empty line. The file is created if it is missing. */
   append(file: string, blocks: string): Draft {
-    const text = decodeText(this.#saved(file) ?? new Uint8Array());
-    const gap = text === "" || /\n\r?\n$/.test(text) ? "" : text.endsWith("\n") ? "\n" : "\n\n";
-    return this.replace(file, text + gap + blocks);
+    return this.#with(file, withAppendedText(this.#saved(file) ?? new Uint8Array(), blocks));
   }
 
   /** The files that differ from their originals, by path. */
@@ -88,6 +86,10 @@ export class Draft {
       })
       .filter(({ before, after }) => before !== after)
       .sort((a, b) => (a.path < b.path ? -1 : 1));
+  }
+
+  #with(file: string, content: Uint8Array): Draft {
+    return new Draft(new Map(this.files).set(path.resolve(file), content), this.#originals);
   }
 
   #saved(file: string): Uint8Array | undefined {
@@ -102,13 +104,6 @@ export function readIfPresent(file: string): Uint8Array | undefined {
     if (codeOf(error) === "ENOENT") return undefined;
     throw error;
   }
-}
-
-/** `text` with CRLF if that is how the first line of `content` ends. */
-function withLineEndsOf(content: Uint8Array, text: string): string {
-  const utf8 = fromUtf16(content);
-  const hasCrLf = utf8[utf8.indexOf(0x0a) - 1] === 0x0d;
-  return hasCrLf ? text.replace(/\r?\n/g, "\r\n") : text;
 }
 
 function isAligned(source: Uint8Array): boolean {

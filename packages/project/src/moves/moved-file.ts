@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { formatMoveEndpoint } from "@landform/addrs";
-import { codeOf, fileProblem, utf16Of, type WithDiagnostics } from "@landform/diagnostics";
+import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
-import { replaceFile } from "@landform/system";
+import { replaceFile, withAppendedText } from "@landform/system";
 import type { Project } from "../project.js";
 
 export function movedBlocksText(blocks: FoundMoves["blocks"]): string {
@@ -34,15 +34,5 @@ export async function appendBlocks(file: string, text: string): Promise<void> {
     if (codeOf(error) !== "ENOENT") throw error;
     return Buffer.alloc(0);
   });
-  await replaceFile(file, appended(before, text));
-}
-
-/** `text` after an empty line, in the encoding and with the line ends that the file has. */
-function appended(before: Buffer, text: string): Buffer {
-  const encoding = utf16Of(before) ?? "utf-8";
-  const old = new TextDecoder(encoding).decode(before);
-  const gap = old === "" || /\n\r?\n$/.test(old) ? "" : old.endsWith("\n") ? "\n" : "\n\n";
-  const added = (gap + text).replaceAll("\n", old.includes("\r\n") ? "\r\n" : "\n");
-  const bytes = Buffer.from(added, encoding === "utf-8" ? "utf8" : "utf16le");
-  return Buffer.concat([before, encoding === "utf-16be" ? bytes.swap16() : bytes]);
+  await replaceFile(file, withAppendedText(before, text));
 }

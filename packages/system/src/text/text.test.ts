@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { expect, it, onTestFinished } from "vitest";
-import { decodeText, firstInvalidByte } from "./decode-text.js";
+import { decodeText, firstInvalidByte, withAppendedText } from "./decode-text.js";
 import { readBounded } from "./read-bounded.js";
 
 it.each([
@@ -10,6 +10,18 @@ it.each([
   { form: "CR line ends", bytes: Buffer.from("é\rb\r") },
 ])("decodes text with $form", ({ bytes }) => {
   expect(decodeText(bytes)).toBe("é\nb\n");
+});
+
+it.each([
+  { before: "", after: "b\nc\n" },
+  { before: "a", after: "a\n\nb\nc\n" },
+  { before: "a\n\n", after: "a\n\nb\nc\n" },
+  { before: "a\r", after: "a\r\rb\rc\r" },
+  { before: "\ufeffa\r\n", after: "\ufeffa\r\n\r\nb\r\nc\r\n" },
+  { before: "\ufeffé\r\n", after: "\ufeffé\r\n\r\nb\r\nc\r\n", encoding: "utf16le" },
+  { before: "# é\n", after: "# é\n\nb\nc\n", encoding: "latin1" },
+])("appends to %j after an empty line, as the file was saved", ({ before, after, encoding }) => {
+  expect(withAppendedText(Buffer.from(before, encoding), "b\nc\n")).toEqual(Buffer.from(after, encoding));
 });
 
 it("finds the first invalid byte", () => {
