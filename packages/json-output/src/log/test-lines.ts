@@ -103,8 +103,8 @@ function includesSchemas({ dialect }: ShownWith): boolean {
 }
 
 function rootFirst(values: StateValues | undefined) {
-  const { root_module, outputs } = values ?? {};
-  return { ...(root_module && { root_module }), ...(outputs && { outputs }) };
+  const { root_module = {}, outputs } = values ?? {};
+  return { root_module, ...(outputs && { outputs }) };
 }
 
 function schemaFields({ providers, dialect }: ShownWith) {
