@@ -43,7 +43,7 @@ function changeForms(request: OrganizationPageRequest, { name, source }: Policy)
 
 /** The script copies the file into the text area, and only that is sent. */
 function sourceFields(source: string): Html {
-  const help = "One that denies or throws fails the run, so try it first with landform plan -policy=FILE.";
+  const help = "A policy that denies or throws fails the run, so try it first with landform plan -policy=FILE.";
   return html`${field("File", html`<input type="file" accept=".ts,.mts,.js,.mjs">`)}
     ${field("TypeScript", textArea("body:", source, 12), help)}`;
 }
