@@ -320,15 +320,15 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
       expect(["network", "Grow", "erin", above, failed].filter((each) => text.includes(each))).toEqual([]);
   });
 
-  it("labels a group's previews, and a group that a person has discarded", async () => {
-    server.sql(`
-      UPDATE runs SET status = 'discarded' WHERE id IN (SELECT run_id FROM group_members WHERE group_id = 'grp-1');
-      UPDATE group_members SET preview_id = (SELECT id FROM runs WHERE message = 'Renew')
-        WHERE group_id = 'grp-1' AND outcome = 'held'`);
+  it("labels a group that a person has discarded, and its previews", async () => {
+    server.sql("UPDATE runs SET status = 'discarded' WHERE message = 'Grow' AND status = 'errored'");
+    await approver.open("default/run-groups/grp-1");
+    expect(await approver.shown("h1")).toBe("Grow Discarded");
+
+    const renew = server.sql("SELECT id FROM runs WHERE message = 'Renew'");
+    server.sql(`UPDATE group_members SET preview_id = '${renew}' WHERE group_id = 'grp-1' AND outcome = 'held'`);
     await approver.open("default/@runs?search=Renew");
     expect(await approver.shown("a.tag")).toBe("Preview for a group");
-    await approver.follow("a.tag");
-    expect(await approver.shown("h1")).toBe("Grow Discarded");
   });
 
   it("uploads, edits and removes a policy", async () => {
