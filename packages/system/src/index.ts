@@ -43,15 +43,8 @@ export { type DetachedProcess, startDetached } from "./programs/start-detached.j
 export type { NotStarted } from "./programs/start-failure.js";
 export { type ProcessUser, type RunningProgram, startProgram } from "./programs/start-program.js";
 export { joinablePath, withSlashes } from "./slashes.js";
-export {
-  decodeText,
-  encodeLike,
-  firstInvalidByte,
-  fromUtf16,
-  plainUtf8,
-  withAppendedText,
-  withLineEndsOf,
-} from "./text/decode-text.js";
+export { decodeText, firstInvalidByte, fromUtf16, plainUtf8 } from "./text/decode-text.js";
+export { encodeLike, withAppendedText, withLineEndsOf } from "./text/encode-text.js";
 export { expandBraces, matchesGlob, matchesName } from "./text/glob.js";
 export { readBounded } from "./text/read-bounded.js";
 export { storedPath } from "./text/stored-path.js";

@@ -2,7 +2,7 @@ import type { Provider } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import type { PlanDocument, StateDocument, StateValues } from "../plan-document.js";
+import type { PlanDocument, StateDocument } from "../plan-document.js";
 import { providerSchemasDocument } from "../provider-schemas-document.js";
 import { diagnosticLine, type LogLine } from "./log-line.js";
 
@@ -64,9 +64,9 @@ export function statusWord(status: TestLineStatus): string {
 /** The state that a run left, for `-verbose`. Terraform tells what its values are with the schemas of `providers`. */
 export function testStateDocumentLine(place: TestPlace, state: StateDocument, shown: ShownWith): LogLine {
   const message = "-verbose flag enabled, printing state";
-  const { values } = state;
+  const { root_module = {}, outputs } = state.values ?? {};
   const payload = includesSchemas(shown)
-    ? { state_format_version: state.format_version, ...rootFirst(values), ...schemaFields(shown) }
+    ? { state_format_version: state.format_version, root_module, ...(outputs && { outputs }), ...schemaFields(shown) }
     : state;
   return { level: "info", message, fields: { type: "test_state", test_state: payload, ...placeFields(place) } };
 }
@@ -100,11 +100,6 @@ export interface ShownWith {
 
 function includesSchemas({ dialect }: ShownWith): boolean {
   return hasFeature(dialect, "testJsonSchemas");
-}
-
-function rootFirst(values: StateValues | undefined) {
-  const { root_module = {}, outputs } = values ?? {};
-  return { root_module, ...(outputs && { outputs }) };
 }
 
 function schemaFields({ providers, dialect }: ShownWith) {

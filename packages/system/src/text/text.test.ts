@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { expect, it, onTestFinished } from "vitest";
-import { decodeText, firstInvalidByte, withAppendedText } from "./decode-text.js";
+import { decodeText, firstInvalidByte } from "./decode-text.js";
+import { withAppendedText } from "./encode-text.js";
 import { readBounded } from "./read-bounded.js";
 
 it.each([
