@@ -1,6 +1,12 @@
 // How the modules of a repository are run, as far as its files say. Start with environments/open-repository.ts.
 
 export {
+  type EnvironmentVariant,
+  environmentsBeside,
+  type Invocation,
+  namedVariableFiles,
+} from "./environments/environments-beside.js";
+export {
   openRepository,
   type Repository,
   type RepositoryOptions,

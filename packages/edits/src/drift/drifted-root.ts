@@ -1,14 +1,12 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { formatPath, type Path, rawEquals, withoutMarksDeep } from "@landform/cty";
-import { hasErrors } from "@landform/diagnostics";
 import { driftedObjects, isSameValue, type OutsideChange, type ResourceInstanceChange } from "@landform/plan";
 import { planSchemas, type SchemaCatalog } from "@landform/project";
 import type { PlanWatch } from "@landform/project/watch";
 import { attributeAtPath } from "@landform/schema";
+import type { Planned } from "../proof/planned.js";
 import type { DriftFilter } from "./drift-options.js";
 import { ignoredFiles } from "./ignored-files.js";
-import type { Planned } from "./planned.js";
-import { otherWorkspaces } from "./proof/sibling-runs.js";
 import type { DriftPlace, LeftReason } from "./result.js";
 import { Secrets } from "./secrets.js";
 import { settingFiles } from "./trace/root-variables.js";
@@ -52,7 +50,6 @@ export class DriftedRoot {
   readonly progress = new Map<string, Progress>();
   /** The plan with the edits that have been kept. */
   current: Planned;
-  #workspaces: Promise<readonly string[]> | undefined;
 
   private constructor(
     name: string | undefined,
@@ -82,14 +79,6 @@ export class DriftedRoot {
     const ignored = await ignoredFiles(settingFiles(first), first.project.env);
     return new DriftedRoot(name, watch, first, await planSchemas(first.project, first.plan), filter, ignored);
   }
-
-  /** Workspaces that cannot be listed count as one whose name is not known. */
-  workspaces = (): Promise<readonly string[]> => {
-    this.#workspaces ??= otherWorkspaces(this.first.project).then(({ value, diagnostics }) =>
-      hasErrors(diagnostics) ? ["(cannot be listed)"] : value,
-    );
-    return this.#workspaces;
-  };
 
   advance(planned: Planned): void {
     this.current = planned;

@@ -3,14 +3,14 @@ import { hasErrors } from "@landform/diagnostics";
 import { driftedObjects } from "@landform/plan";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
 import { Draft } from "../files/draft.js";
+import { OtherEnvironments } from "../proof/other-environments.js";
+import { isPlanned } from "../proof/planned.js";
+import type { EnvironmentOptions } from "../proof/repository-view.js";
 import { describeChanges } from "./describe-changes.js";
 import { type DriftSelection, filterOf, planProblems } from "./drift-options.js";
 import { DriftedRoot } from "./drifted-root.js";
 import { ignoredFiles } from "./ignored-files.js";
 import { maskFile } from "./mask-files.js";
-import { isPlanned } from "./planned.js";
-import { OtherEnvironments } from "./proof/other-environments.js";
-import type { EnvironmentOptions } from "./proof/repository-view.js";
 import { Interrupted, proveEdits } from "./prove-edits.js";
 import type { DriftChange, DriftReport, DriftResult } from "./result.js";
 

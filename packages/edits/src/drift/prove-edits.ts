@@ -1,26 +1,18 @@
 import { abridge } from "@landform/diagnostics";
+import type { WatchedPlan } from "@landform/project/watch";
 import type { Draft } from "../files/draft.js";
-import { keepProved, type Verdict } from "../proof/keep-proved.js";
+import type { OtherEnvironments } from "../proof/other-environments.js";
+import { isPlanned, type Planned } from "../proof/planned.js";
+import { type Objection, prove, type Rejection, type Trial } from "../proof/prove.js";
 import { type Candidate, nextCandidates } from "./candidates.js";
 import type { DriftedRoot, Refusal } from "./drifted-root.js";
-import { isPlanned, type Planned } from "./planned.js";
-import { changedOutputs, otherChanges } from "./proof/other-changes.js";
-import type { OtherEnvironments } from "./proof/other-environments.js";
+import { changedOutputs, otherChanges } from "./other-changes.js";
 import type { DriftPlace } from "./result.js";
 import { withEdits } from "./text/apply-edits.js";
 import { editedLines } from "./text/edited-lines.js";
 import { isAlike, pathsWhere } from "./values/parts.js";
 
-interface Success {
-  readonly draft: Draft;
-  readonly plans: ReadonlyMap<DriftedRoot, Planned>;
-}
-
-interface Failure {
-  /** Absent if the edits overlap, which may not be so in the next round. */
-  readonly refusal?: Omit<Refusal, "place">;
-  readonly suspects?: readonly Candidate[];
-}
+type Failure = Omit<Refusal, "place"> & Objection<Candidate>;
 
 /** The roots' watches have been closed. */
 export class Interrupted extends Error {}
@@ -39,18 +31,30 @@ export async function proveEdits(
     const candidates = await nextCandidates(roots, draft);
     if (candidates.length === 0) return draft;
     const start = draft;
-    let plans: Success["plans"] = new Map();
-    const holds = async (batch: readonly Candidate[], kept: readonly Candidate[]): Promise<Verdict<Candidate>> => {
-      const outcome = await trial(start, batch, kept, environments);
-      if ("draft" in outcome) ({ draft, plans } = outcome);
-      else if (batch.length === 1 && batch[0] && (outcome.refusal || kept.length === 0))
-        drop(batch[0], outcome.refusal);
-      return "draft" in outcome || { suspects: outcome.suspects ?? [] };
-    };
-    const { kept } = await keepProved(candidates, holds);
-    recordKept(roots, start, kept);
-    for (const [root, planned] of plans) root.advance(planned);
+    const proved = await prove({
+      environments,
+      base: start,
+      candidates,
+      draftWith: (chosen) =>
+        withEdits(
+          start,
+          chosen.flatMap(({ edits }) => edits),
+        ),
+      runsOf: ({ claims }) => claims.map(({ root }) => root),
+      plan: planOf,
+      judge: (trial) => judge(trial, environments),
+    });
+    for (const rejection of proved.rejected) recordRejected(rejection);
+    recordKept(roots, start, proved.kept);
+    for (const [root, planned] of proved.plans) if (isPlanned(planned)) root.advance(planned);
+    draft = proved.draft;
   }
+}
+
+async function planOf(root: DriftedRoot, draft: Draft): Promise<WatchedPlan> {
+  const planned = await root.watch.plan(draft.files);
+  if (planned === undefined) throw new Interrupted();
+  return planned;
 }
 
 /** The places are those in the edited files, so those that are already recorded move. */
@@ -80,49 +84,43 @@ function placeOf({ edits: [edit] }: Candidate): DriftPlace | undefined {
   return edit && { file: edit.file, line: edit.line };
 }
 
-function drop(candidate: Candidate, refusal: Failure["refusal"]): void {
+function recordRejected(rejection: Rejection<Candidate, Failure>): void {
+  // An edit that only overlaps a kept one gets another turn in the next round.
+  if (rejection.kind === "overlap") return;
+  const { candidate } = rejection;
+  const refusal = refusalOf(rejection);
   for (const { progress, rank } of candidate.claims) {
     progress.tried.add(rank);
-    if (refusal) progress.refusals.push({ ...refusal, place: placeOf(candidate) });
+    if (refusal) progress.refusals.push({ reason: refusal.reason, detail: refusal.detail, place: placeOf(candidate) });
   }
 }
 
-async function trial(
-  start: Draft,
-  batch: readonly Candidate[],
-  kept: readonly Candidate[],
+function refusalOf(rejection: Rejection<Candidate, Failure>): Failure | undefined {
+  if (rejection.kind !== "tried") return undefined;
+  const { otherEnvironments, objection } = rejection;
+  return otherEnvironments.length > 0 ? { reason: "environment", detail: alsoChanges(otherEnvironments) } : objection;
+}
+
+async function judge(
+  { batch, kept, plans }: Trial<Candidate, DriftedRoot, WatchedPlan>,
   environments: OtherEnvironments<DriftedRoot>,
-): Promise<Success | Failure> {
-  const all = [...kept, ...batch];
-  const edits = all.flatMap((candidate) => candidate.edits);
-  const draft = withEdits(start, edits);
-  if (draft === undefined) return {};
-  const owners = [...new Set(all.flatMap(({ claims }) => claims.map(({ root }) => root)))];
-  const files = [...new Set(edits.map(({ file }) => file))];
-  const reached = await environments.reachedBy(draft, files, owners, batch.length === 1 ? Infinity : 1);
-  if (reached.names.length > 0) return { refusal: { reason: "environment", detail: alsoChanges(reached.names) } };
-  const plans = new Map<DriftedRoot, Planned>();
-  for (const root of [...owners, ...reached.runs]) {
-    const planned = await root.watch.plan(draft.files);
-    if (planned === undefined) throw new Interrupted();
+): Promise<Failure | undefined> {
+  const open = new Map<DriftedRoot, ReadonlySet<string>>();
+  for (const [root, planned] of plans) {
     const errors = [...planned.diagnostics, ...newFindings(root, planned)].filter(
       ({ severity }) => severity === "error",
     );
     if (!isPlanned(planned) || errors.length > 0)
-      return { refusal: { reason: "unproved", detail: `With the edit, the plan fails: ${errors[0]?.summary}.` } };
+      return { reason: "unproved", detail: `With the edit, the plan fails: ${errors[0]?.summary}.` };
     const failure = harmIn(root, planned, batch) ?? (await readersOfOutputs(root, planned, environments));
     if (failure) return failure;
-    plans.set(root, planned);
+    open.set(root, new Set(root.leavesOf(planned).map(({ id }) => id)));
   }
-  const open = new Map(
-    Array.from(plans, ([root, planned]) => [root, new Set(root.leavesOf(planned).map(({ id }) => id))]),
-  );
-  const suspects = all.filter(({ claims }) =>
+  const suspects = [...kept, ...batch].filter(({ claims }) =>
     claims.every(({ root, progress }) => open.get(root)?.has(progress.leaf.id)),
   );
-  if (suspects.length === 0) return { draft, plans };
-  const detail = "With the edit, the plan still changes the value.";
-  return { refusal: { reason: "unproved", detail }, suspects: suspects.filter((each) => batch.includes(each)) };
+  if (suspects.length === 0) return undefined;
+  return { reason: "unproved", detail: "With the edit, the plan still changes the value.", suspects };
 }
 
 function newFindings({ first }: DriftedRoot, { findings }: Pick<Planned, "findings">): Planned["findings"] {
@@ -142,23 +140,19 @@ function harmIn(root: DriftedRoot, planned: Planned, batch: readonly Candidate[]
     ),
   );
   const claims = batch.flatMap((candidate) => candidate.claims).filter((claim) => claim.root === root);
-  if (claims.length === 0)
-    return { refusal: { reason: "environment", detail: alsoChanges([root.name ?? ""]) }, suspects };
+  if (claims.length === 0) return { reason: "environment", detail: alsoChanges([root.name ?? ""]), suspects };
   const isClaimed = (address: string): boolean =>
     claims.some(({ progress }) => progress.leaf.id.startsWith(`${address} `));
   const addresses = others.map(({ address }) => address).filter((address) => !isClaimed(address));
-  if (addresses.length > 0) return { refusal: { reason: "object", detail: alsoChanges(addresses) }, suspects };
-  return {
-    refusal: { reason: "unproved", detail: "With the edit, the plan changes the object in another way." },
-    suspects,
-  };
+  if (addresses.length > 0) return { reason: "object", detail: alsoChanges(addresses), suspects };
+  return { reason: "unproved", detail: "With the edit, the plan changes the object in another way.", suspects };
 }
 
 async function readersOfOutputs(root: DriftedRoot, { plan }: Planned, environments: OtherEnvironments<DriftedRoot>) {
   const outputs = changedOutputs(root.current.plan, plan);
   const names = outputs.length === 0 ? [] : await environments.readersOfOutputs(root, outputs);
   const detail = `An edit here would change an output that is read by ${abridge(names, 3).join(", ")}.`;
-  return names.length === 0 ? undefined : ({ refusal: { reason: "environment", detail } } satisfies Failure);
+  return names.length === 0 ? undefined : ({ reason: "environment", detail } satisfies Failure);
 }
 
 function alsoChanges(names: readonly string[]): string {

@@ -10,8 +10,8 @@ import type { SchemaCatalog } from "@landform/project";
 import { hasSensitive, markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
 import { dataOf, plain } from "../plain/data.js";
+import type { Planned } from "../proof/planned.js";
 import { looksSecret, namedTexts, nameOfMember } from "../secrets/looks-secret.js";
-import type { Planned } from "./planned.js";
 import { partAt, pathsWhere, primitiveText, type Step } from "./values/parts.js";
 
 /** A shorter secret would be found in ordinary names and sizes. */

@@ -88,6 +88,12 @@ export class Draft {
       .sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 
+  /** The files whose content differs from that in another draft of the same origin. */
+  filesChangedSince(other: Draft): readonly string[] {
+    const files = new Set([...this.files.keys(), ...other.files.keys()]);
+    return [...files].filter((file) => !isSameContent(this.#saved(file), other.#saved(file)));
+  }
+
   #with(file: string, content: Uint8Array): Draft {
     return new Draft(new Map(this.files).set(path.resolve(file), content), this.#originals);
   }
@@ -104,6 +110,10 @@ export function readIfPresent(file: string): Uint8Array | undefined {
     if (codeOf(error) === "ENOENT") return undefined;
     throw error;
   }
+}
+
+export function isSameContent(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : Buffer.compare(a, b) === 0;
 }
 
 function isAligned(source: Uint8Array): boolean {

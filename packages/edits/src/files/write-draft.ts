@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { replaceFile } from "@landform/system";
-import { type Draft, readIfPresent } from "./draft.js";
+import { type Draft, isSameContent, readIfPresent } from "./draft.js";
 
 /**
  * Write the changed files of a draft. A kill leaves each file old or new. The edits were proved together, so nothing is
@@ -13,7 +13,7 @@ export async function writeDraft(draft: Draft): Promise<readonly Diagnostic[]> {
   let current = "";
   try {
     for (current of files)
-      if (!isSame(readIfPresent(current), draft.original(current))) return [changedMeanwhile(current)];
+      if (!isSameContent(readIfPresent(current), draft.original(current))) return [changedMeanwhile(current)];
     for (current of files) {
       await replaceFile(current, draft.files.get(current) ?? "");
       written.push(current);
@@ -35,10 +35,6 @@ async function restore(draft: Draft, files: readonly string[]): Promise<readonly
     await (original === undefined ? rm(file) : replaceFile(file, original)).catch(() => left.push(file));
   }
   return left;
-}
-
-function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
-  return a === undefined || b === undefined ? a === b : Buffer.compare(a, b) === 0;
 }
 
 function changedMeanwhile(file: string): Diagnostic {

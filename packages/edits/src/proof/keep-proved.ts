@@ -32,7 +32,8 @@ function split<Candidate>(
   suspects: readonly Candidate[],
 ): readonly (readonly Candidate[])[] {
   const others = batch.filter((candidate) => !suspects.includes(candidate));
-  if (others.length > 0 && others.length < batch.length) return [others, ...suspects.map((suspect) => [suspect])];
+  const alone = batch.filter((candidate) => suspects.includes(candidate)).map((suspect) => [suspect]);
+  if (others.length > 0 && alone.length > 0) return [others, ...alone];
   const middle = Math.ceil(batch.length / 2);
   return [batch.slice(0, middle), batch.slice(middle)];
 }

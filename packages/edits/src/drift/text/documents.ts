@@ -1,41 +1,10 @@
 // JSON and YAML as the objects, tuples and literals of HCL, with their ranges, so that one trace serves all three.
 
 import { boolValue, dynamicNull, numberValue, parseNumber, stringValue, type Value } from "@landform/cty";
-import { DiagnosticList, hasErrors, type SourcePosition, type SourceRange } from "@landform/diagnostics";
-import {
-  type Expression,
-  evaluate,
-  type JsonNode,
-  type ObjectItem,
-  parseJsonExpression,
-  parseTemplate,
-} from "@landform/hcl";
+import { hasErrors, type SourcePosition, type SourceRange } from "@landform/diagnostics";
+import { type Expression, parseJsonExpression } from "@landform/hcl";
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
-
-/** With `hasTemplates`, the parts of a string with interpolations belong to no file, since escapes shift their ranges. */
-export function fromJson(node: JsonNode, hasTemplates: boolean): Expression {
-  const { range } = node;
-  if (node.kind === "array")
-    return {
-      kind: "tuple",
-      range,
-      openRange: range,
-      elements: node.elements.map((each) => fromJson(each, hasTemplates)),
-    };
-  if (node.kind === "object") {
-    const items = node.members.map(({ name, nameRange, value }) =>
-      item(name, nameRange, fromJson(value, hasTemplates)),
-    );
-    return { kind: "object", range, openRange: range, items };
-  }
-  if (node.kind === "string" && hasTemplates && /[$%]\{/.test(node.value))
-    return { ...parseTemplate(node.value, "").value, range };
-  return {
-    kind: "literal",
-    range,
-    value: evaluate({ kind: "json", json: node, range }, undefined, new DiagnosticList()),
-  };
-}
+import { fromJson, objectItem } from "../../plain/json-expression.js";
 
 /** The JSON text that starts at `start` in a file. Undefined if it is no JSON. */
 export function jsonDocument(text: Uint8Array, filename: string, hasTemplates: boolean, start?: SourcePosition) {
@@ -73,14 +42,10 @@ export function yamlDocument(source: Uint8Array, filename: string): Expression |
     if (isAlias(node)) return { kind: "parentheses", range, inner: convert(node.resolve(document)) };
     if (isSeq(node)) return { kind: "tuple", range, openRange: range, elements: node.items.map(convert) };
     if (!isMap(node)) return { kind: "literal", range, value: scalarValue(node) };
-    const items = node.items.map(({ key, value }) => item(String(key), rangeOf(key), convert(value)));
+    const items = node.items.map(({ key, value }) => objectItem(String(key), rangeOf(key), convert(value)));
     return { kind: "object", range, openRange: range, items };
   };
   return convert(document.contents);
-}
-
-function item(name: string, range: SourceRange, value: Expression): ObjectItem {
-  return { key: { literalName: name, range, expression: { kind: "literal", range, value: stringValue(name) } }, value };
 }
 
 /** As `yamldecode` reads the usual scalars. The value only guides the trace. */

@@ -4,7 +4,7 @@
 import { isConstant } from "@landform/analysis";
 import { convert, dynamicNull, isConversionError, isSecret, type Value, withoutMarksDeep } from "@landform/cty";
 import type { Expression, TraversalStep } from "@landform/hcl";
-import { fromJson } from "../text/documents.js";
+import { fromJson } from "../../plain/json-expression.js";
 import { anchored, isAbsent, isAlike, listOf, partAt, primitiveText, type Step } from "../values/parts.js";
 import { setTo, under, type Wish, wishesBetween } from "../values/wish.js";
 import { followCall, followOccurrences } from "./follow-call.js";

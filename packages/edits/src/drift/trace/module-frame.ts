@@ -14,7 +14,7 @@ import type { Plan } from "@landform/plan";
 import type { Project, SchemaCatalog } from "@landform/project";
 import { markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
-import { surroundingsOf } from "../surroundings.js";
+import { surroundingsOf } from "../../proof/surroundings.js";
 import { membersOf, partAt, type Step } from "../values/parts.js";
 import { under, type Wish, within } from "../values/wish.js";
 import { followArgument } from "./follow-body.js";

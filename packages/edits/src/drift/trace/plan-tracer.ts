@@ -6,7 +6,7 @@ import type { SchemaCatalog } from "@landform/project";
 import { UnsavedContents } from "@landform/project/watch";
 import { unsavedReader } from "@landform/repository";
 import type { Draft } from "../../files/draft.js";
-import type { Planned } from "../planned.js";
+import type { Planned } from "../../proof/planned.js";
 import { anchored, partAt, type Step } from "../values/parts.js";
 import { under, type Wish, wishesBetween } from "../values/wish.js";
 import { follow } from "./follow.js";

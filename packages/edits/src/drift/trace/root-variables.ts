@@ -6,7 +6,7 @@ import { objectValue, type Value } from "@landform/cty";
 import type { UnsavedContents } from "@landform/project/watch";
 import { rootsFileName } from "@landform/repository";
 import type { UnitFileSyntax } from "@landform/terragrunt";
-import { namedFiles, type Planned } from "../planned.js";
+import { namedFiles, type Planned } from "../../proof/planned.js";
 import { isEmpty, partAt } from "../values/parts.js";
 import { setTo, under, type Wish } from "../values/wish.js";
 import { followArgument } from "./follow-body.js";

@@ -1,10 +1,17 @@
 import { createHash } from "node:crypto";
 import { childrenOf, contentOf, iteratorOf, type ModuleValues, type Names } from "@landform/analysis";
-import { dynamicUnknown, isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
+import {
+  asMap,
+  asNumber,
+  dynamicUnknown,
+  elementsOf,
+  formatNumber,
+  isWhollyKnown,
+  type Value,
+  withoutMarksDeep,
+} from "@landform/cty";
 import { type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
-import { fromJson } from "../text/documents.js";
-import { inlineLiteral } from "../text/literal.js";
-import { primitiveText } from "../values/parts.js";
+import { fromJson } from "../plain/json-expression.js";
 
 /**
  * A digest of all that a module and those below it give to providers, found without a state. If it is the same for two
@@ -37,8 +44,26 @@ export function digest(data: unknown): string {
   return createHash("sha256").update(JSON.stringify(data)).digest("base64");
 }
 
+/** The same for values that differ only in their marks or in the kind of a collection, such as a list and a tuple. */
 export function valueText(value: Value): string {
-  return inlineLiteral(withoutMarksDeep(value).value, "json");
+  return unmarkedText(withoutMarksDeep(value).value);
+}
+
+function unmarkedText(value: Value): string {
+  if (value.kind !== "known") return value.kind;
+  switch (value.type.kind) {
+    case "number":
+      return formatNumber(asNumber(value));
+    case "map":
+    case "object":
+      return `{${Array.from(asMap(value), ([name, member]) => `${JSON.stringify(name)}:${unmarkedText(member)}`).join()}}`;
+    case "list":
+    case "set":
+    case "tuple":
+      return `[${Array.from(elementsOf(value), ([, element]) => unmarkedText(element)).join()}]`;
+    default:
+      return JSON.stringify(value.raw);
+  }
 }
 
 /** The arguments of module calls and the outputs of modules count by themselves, so only local values are followed. */
@@ -75,8 +100,9 @@ class Forms {
         return [formatTraversal(expression.traversal), valueText(value), source, element];
       }
       case "conditional": {
-        const truth = primitiveText(withoutMarksDeep(this.#values.evaluate(expression.condition, names)).value);
-        return truth === undefined ? ofChildren() : of(truth === "true" ? expression.whenTrue : expression.whenFalse);
+        const condition = this.#values.evaluate(expression.condition, names);
+        if (condition.kind !== "known") return ofChildren();
+        return of(condition.raw === true || condition.raw === "true" ? expression.whenTrue : expression.whenFalse);
       }
       case "object":
         return expression.items.map(({ key, value: member }) => [key.literalName ?? of(key.expression), of(member)]);

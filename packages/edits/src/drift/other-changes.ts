@@ -9,8 +9,8 @@ import {
   restoresStored,
 } from "@landform/plan";
 import type { SchemaCatalog } from "@landform/project";
-import { withMirroredArguments } from "../values/mirrors.js";
-import { listOf, membersOf, type Sides } from "../values/parts.js";
+import { withMirroredArguments } from "./values/mirrors.js";
+import { listOf, membersOf, type Sides } from "./values/parts.js";
 
 /** An object for which edits change the plan in another way than by keeping what was changed outside. */
 export interface OtherChange {

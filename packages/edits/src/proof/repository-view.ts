@@ -13,12 +13,17 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { analyzeDirectory, functionAccess } from "@landform/project";
 import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
-import { listDirectories, openRepository, type Repository } from "@landform/repository";
+import {
+  type EnvironmentVariant,
+  listDirectories,
+  namedVariableFiles,
+  openRepository,
+  type Repository,
+} from "@landform/repository";
 import type { Environment as ProcessEnvironment } from "@landform/system";
-import type { Draft } from "../../files/draft.js";
-import { surroundingsOf } from "../surroundings.js";
+import type { Draft } from "../files/draft.js";
 import { digest, fingerprint, valueText } from "./fingerprint.js";
-import { type OtherRun, ownFiles } from "./sibling-runs.js";
+import { surroundingsOf } from "./surroundings.js";
 
 export interface EnvironmentOptions {
   /** The environment variables of the command, without a unit's inputs. */
@@ -78,7 +83,7 @@ export class RepositoryView {
   }
 
   /** A unit's input that needs a program or an output is unknown with and without an edit of the files that it is made from. */
-  async hidesChange(other: OtherRun, files: readonly string[]): Promise<boolean> {
+  async hidesChange(other: EnvironmentVariant, files: readonly string[]): Promise<boolean> {
     const environment = await this.#environmentOf(other);
     if (environment?.origin !== "unit") return false;
     const readers = await this.readersOf(files.filter((file) => !isConfigurationFile(file) && !isVariablesFile(file)));
@@ -87,18 +92,18 @@ export class RepositoryView {
     return isOpen && readers.includes(environment);
   }
 
-  async digestOf(other: OtherRun, dialect: Dialect): Promise<string> {
+  async digestOf(other: EnvironmentVariant, dialect: Dialect): Promise<string> {
     const key = JSON.stringify([other, dialect.name]);
     const known = this.#digests.get(key) ?? (await this.#digest(other, dialect));
     this.#digests.set(key, known);
     return known;
   }
 
-  async #environmentOf({ base }: OtherRun): Promise<Environment | undefined> {
+  async #environmentOf({ base }: EnvironmentVariant): Promise<Environment | undefined> {
     return (await this.repository.environments()).find(({ name }) => name === base);
   }
 
-  async #digest(other: OtherRun, dialect: Dialect): Promise<string> {
+  async #digest(other: EnvironmentVariant, dialect: Dialect): Promise<string> {
     const environment = await this.#environmentOf(other);
     // What cannot be evaluated counts as changed by any edit.
     if (environment === undefined) return digest(Array.from(this.#files.values(), (bytes) => [...bytes]));
@@ -122,17 +127,15 @@ export class RepositoryView {
     return digest([fingerprint(values), hasUnseenCode && exposed().map(valueText)]);
   }
 
-  async #inputsOf(other: OtherRun, environment: Environment, own: (name: string) => Value | undefined) {
+  async #inputsOf(other: EnvironmentVariant, environment: Environment, own: (name: string) => Value | undefined) {
     const read = async (paths: readonly string[]) => fileInputs(await readSourceFiles(paths, this.repository.files));
     if (other.files === undefined) {
       const shared = await read(environment.origin === "variableFile" ? [] : (this.#options.sharedFiles ?? []));
       return (name: string) => shared(name) ?? own(name);
     }
     const all = environment.variableFiles.map((file) => path.resolve(file.path));
-    const [named, usual] = [
-      await read(other.files),
-      await read(all.filter((file) => !ownFiles(environment).includes(file))),
-    ];
+    const named = await read(other.files);
+    const usual = await read(all.filter((file) => !namedVariableFiles(environment).includes(file)));
     return (name: string) => named(name) ?? (other.unknown?.includes(name) ? dynamicUnknown : usual(name));
   }
 }

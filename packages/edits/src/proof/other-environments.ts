@@ -1,27 +1,22 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { repositoryTop } from "@landform/repository";
+import { memoize } from "@landform/diagnostics";
+import { type EnvironmentVariant, environmentsBeside, repositoryTop } from "@landform/repository";
 import { ancestorsOf, isWithin } from "@landform/system";
-import type { Draft } from "../../files/draft.js";
-import { directoryOf, namedFiles, type Planned } from "../planned.js";
+import type { Draft } from "../files/draft.js";
+import { otherWorkspaces } from "./other-workspaces.js";
+import { directoryOf, invocationOf, namedFiles, type RunSetting } from "./planned.js";
 import { type EnvironmentOptions, RepositoryView } from "./repository-view.js";
-import { type OtherRun, siblingsOf } from "./sibling-runs.js";
 
-/** A root that the command plans. */
+/** An environment that the command plans. */
 export interface OwnRun {
   /** Set for one of many roots. */
   readonly name: string | undefined;
-  readonly first: Planned;
-  /** The other workspaces of its backend. */
-  readonly workspaces: () => Promise<readonly string[]>;
+  /** How it is run without the edits. */
+  readonly first: RunSetting;
 }
 
-export interface Reached<Run> {
-  /** The names of the environments that an edit may change, and that the command does not plan. */
-  readonly names: readonly string[];
-  /** The further runs whose plans may change. */
-  readonly runs: readonly Run[];
-}
+const outsideReaders = "its readers outside this repository";
 
 /** Finds the environments that edits reach, by evaluating the readers of the edited files with and without them. */
 export class OtherEnvironments<Run extends OwnRun> {
@@ -30,6 +25,7 @@ export class OtherEnvironments<Run extends OwnRun> {
   readonly #options: EnvironmentOptions;
   readonly #views = new Map<string, Readonly<Record<"before" | "after", RepositoryView>>>();
   readonly #sharing = new Map<string, readonly string[]>();
+  readonly #workspacesOf = memoize((run: Run) => otherWorkspaces(run.first.project));
 
   constructor(runs: readonly Run[], base: Draft, options: EnvironmentOptions) {
     this.#runs = runs;
@@ -37,21 +33,31 @@ export class OtherEnvironments<Run extends OwnRun> {
     this.#options = options;
   }
 
-  /** `files` have been edited for the sake of `owners`, which are planned in any case. At most `most` names are found. */
-  async reachedBy(draft: Draft, files: readonly string[], owners: readonly Run[], most: number): Promise<Reached<Run>> {
+  /** `owners`, for whose sake `files` are edited, and the further runs of the command that read one of the files. */
+  async runsReading(files: readonly string[], owners: readonly Run[]): Promise<readonly Run[]> {
+    const top = this.#topOfFiles(files, owners);
+    if (top === undefined || owners.length === this.#runs.length) return owners;
+    return [...owners, ...(await this.#readersOf(files, owners, top)).runs];
+  }
+
+  /** The names of at most `most` environments that the command does not plan, and that may differ between two drafts. */
+  async changedBetween(from: Draft, to: Draft, owners: readonly Run[], most = Infinity): Promise<readonly string[]> {
+    const files = to.filesChangedSince(from);
+    if (files.length === 0) return [];
     const top = this.#topOfFiles(files, owners);
     const dialect = owners[0]?.first.project.dialect;
-    if (top === undefined || dialect === undefined) return { names: ["its readers outside this repository"], runs: [] };
+    if (top === undefined || dialect === undefined) return [outsideReaders];
+    const { others } = await this.#readersOf(files, owners, top);
     const { before, after } = this.#viewsOf(top);
-    after.show(draft);
-    const { others, runs } = await this.#readersOf(files, owners, top);
-    const names: string[] = [];
+    before.show(from);
+    after.show(to);
+    const names = new Set<string>();
     for (const other of others) {
-      if (names.length >= most) break;
+      if (names.size >= most) break;
       const differs = (await before.digestOf(other, dialect)) !== (await after.digestOf(other, dialect));
-      if (differs || (await after.hidesChange(other, files))) names.push(other.name);
+      if (differs || (await after.hidesChange(other, files))) names.add(other.name);
     }
-    return { names: [...new Set(names)], runs };
+    return [...names];
   }
 
   /** The names of the other environments that read a file of `owner`. */
@@ -77,11 +83,12 @@ export class OtherEnvironments<Run extends OwnRun> {
     const { before } = this.#viewsOf(top);
     const readers = await before.readersOf(files);
     const others = new Map(
-      readers.map(({ name, workspace }): [string, OtherRun] => [name, { name, base: name, workspace }]),
+      readers.map(({ name, workspace }): [string, EnvironmentVariant] => [name, { name, base: name, workspace }]),
     );
-    const [runs, siblings]: [Run[], OtherRun[]] = [[], []];
+    const runs: Run[] = [];
+    const siblings: EnvironmentVariant[] = [];
     for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
-      const found = await siblingsOf(run.first, await run.workspaces(), before.repository);
+      const found = await environmentsBeside(invocationOf(run.first), await this.#workspacesOf(run), before.repository);
       const readsFile = found.covered.filter((name) => others.delete(name)).length > 0;
       if (readsFile && !owners.includes(run)) runs.push(run);
       if (readsFile || owners.includes(run)) siblings.push(...found.others);
@@ -103,10 +110,9 @@ export class OtherEnvironments<Run extends OwnRun> {
   }
 
   #viewsOf(top: string): Readonly<Record<"before" | "after", RepositoryView>> {
-    const views = this.#views.get(top) ?? {
-      before: new RepositoryView(top, this.#options),
-      after: new RepositoryView(top, this.#options),
-    };
+    const known = this.#views.get(top);
+    if (known !== undefined) return known;
+    const views = { before: new RepositoryView(top, this.#options), after: new RepositoryView(top, this.#options) };
     this.#views.set(top, views);
     views.before.show(this.#base);
     return views;

@@ -1,18 +1,30 @@
-// Which of a directory's environments a run is, and which others there are although no file describes them.
+// Which of a directory's environments a command runs in, and which others there are although no file describes them.
 
+import { realpathSync } from "node:fs";
 import path from "node:path";
 import { type Environment, isVariablesFile, readSourceFiles, variablesIn } from "@landform/analysis";
 import { isAutoVariablesFile } from "@landform/config";
-import type { WithDiagnostics } from "@landform/diagnostics";
-import { openBackend, type Project, StateSession } from "@landform/project";
-import type { Repository } from "@landform/repository";
-import { directoryOf, namedFiles, type Planned } from "../planned.js";
-import { realPath } from "../trace/own-code.js";
+import { withSlashes } from "@landform/system";
+import { attempt } from "../file-reader.js";
+import type { Repository } from "./open-repository.js";
 
-/** An environment that the command does not plan. */
-export interface OtherRun {
+/** How a command was told to run a root. Paths are absolute. */
+export interface Invocation {
+  /** Where the command is typed. For a unit this is its own directory, not its working copy. */
+  readonly directory: string;
+  readonly workspace: string;
+  /** The instance of the roots file, if the command has selected one. */
+  readonly instance: string | undefined;
+  /** The files of `-var-file` and its equivalents, in rising precedence. */
+  readonly variableFiles: readonly string[];
+  /** The variables that get their value in a way that no file shows, such as `-var`. */
+  readonly variablesWithoutFile: readonly string[];
+}
+
+/** One of the repository's environments, or a variant of it with another workspace or other variable files. */
+export interface EnvironmentVariant {
   readonly name: string;
-  /** That of the repository's environment which it is, or which it varies. */
+  /** The name of the repository's environment which it is, or which it varies. */
   readonly base: string;
   readonly workspace: string | undefined;
   /** Its variable files besides the automatic ones, if they are not those of `base`. */
@@ -21,19 +33,22 @@ export interface OtherRun {
   readonly unknown?: readonly string[];
 }
 
-export interface Siblings {
-  /** The names of the repository's environments that the run and `others` stand for. */
+export interface EnvironmentsBeside {
+  /** The names of the repository's environments that the invocation and `others` stand for. */
   readonly covered: readonly string[];
-  readonly others: readonly OtherRun[];
+  readonly others: readonly EnvironmentVariant[];
 }
 
-/** `workspaces` are the other ones of the run's backend. */
-export async function siblingsOf(
-  planned: Planned,
+/**
+ * The further environments of the directory in which a command runs. `workspaces` are the backend's other ones, which only
+ * a caller that has opened the backend knows.
+ */
+export async function environmentsBeside(
+  invocation: Invocation,
   workspaces: readonly string[],
   repository: Repository,
-): Promise<Siblings> {
-  const directory = directoryOf(planned);
+): Promise<EnvironmentsBeside> {
+  const { directory } = invocation;
   const all = await repository.environments();
   const here = all.filter((each) => path.resolve(each.directory) === directory);
   const described = here.filter((each) => each.origin === "unit" || (each.origin === "rootsFile" && isExplicit(each)));
@@ -41,17 +56,19 @@ export async function siblingsOf(
   if (described.length === 0) {
     // A file that the run reads through a link is no environment of its own.
     const automatic = here.flatMap((each) =>
-      each.variableFiles.map((file) => path.resolve(file.path)).filter((file) => !ownFiles(each).includes(file)),
+      each.variableFiles
+        .map((file) => path.resolve(file.path))
+        .filter((file) => !namedVariableFiles(each).includes(file)),
     );
-    const read = [...automatic, ...namedFiles(planned)].map(realPath);
-    const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(ownFiles);
+    const read = [...automatic, ...invocation.variableFiles].map((file) => attempt(() => realpathSync(file)) ?? file);
+    const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
     const files = tied.filter((file) => !read.includes(file));
     return {
       covered: here.map(({ name }) => name),
-      others: await inferred(planned, base, files, workspaces, repository),
+      others: await inferred(invocation, base, files, workspaces, repository),
     };
   }
-  const matching = described.filter((each) => isRunOf(planned, each));
+  const matching = described.filter((each) => isRunOf(invocation, each));
   const [self] = matching.length === 1 ? matching : [];
   const unnamed = workspaces.filter((name) => !described.some(({ workspace }) => workspace === name));
   return {
@@ -61,11 +78,11 @@ export async function siblingsOf(
 }
 
 function isExplicit(environment: Environment): boolean {
-  return environment.root?.name.includes("@") === true || ownFiles(environment).length > 0;
+  return environment.root?.name.includes("@") === true || namedVariableFiles(environment).length > 0;
 }
 
 /** The variable files that are not read automatically. */
-export function ownFiles({ variableFiles, moduleDirectory }: Environment): readonly string[] {
+export function namedVariableFiles({ variableFiles, moduleDirectory }: Environment): readonly string[] {
   const isAutomatic = (file: string): boolean => {
     const name = path.basename(file);
     const hasAutomaticName =
@@ -76,11 +93,11 @@ export function ownFiles({ variableFiles, moduleDirectory }: Environment): reado
 }
 
 /** Without `-all`, a run is the instance that has its variable files and its workspace. */
-function isRunOf(planned: Planned, environment: Environment): boolean {
-  const { instance, workspace } = planned.project;
+function isRunOf(invocation: Invocation, environment: Environment): boolean {
+  const { instance, workspace } = invocation;
   if (environment.origin === "unit") return true;
   if (instance !== undefined) return environment.name.endsWith(`@${instance}`);
-  const hasSameFiles = ownFiles(environment).every((file) => namedFiles(planned).includes(file));
+  const hasSameFiles = namedVariableFiles(environment).every((file) => invocation.variableFiles.includes(file));
   return hasSameFiles && (environment.workspace ?? workspace) === workspace;
 }
 
@@ -93,15 +110,16 @@ function workspaceName(workspace: string): string {
  * that its path names. It takes the place of the run's last file if that is the only one, or sets one of its variables.
  */
 async function inferred(
-  planned: Planned,
+  invocation: Invocation,
   base: string,
   tied: readonly string[],
   workspaces: readonly string[],
   repository: Repository,
-): Promise<readonly OtherRun[]> {
-  const { directory, workspace: current } = planned.project;
-  const own = namedFiles(planned);
-  const [files, last] = [tied.filter((file) => !own.includes(file)), own.at(-1)];
+): Promise<readonly EnvironmentVariant[]> {
+  const { directory, workspace: current } = invocation;
+  const own = invocation.variableFiles;
+  const files = tied.filter((file) => !own.includes(file));
+  const last = own.at(-1);
   const parsed = await readSourceFiles([...files, ...own], repository.files);
   const namesIn = (file: string | undefined): readonly string[] =>
     parsed.flatMap((each) => (each.path === file ? [...variablesIn(each).keys()] : []));
@@ -110,11 +128,11 @@ async function inferred(
       .relative(directory, file)
       .split(/[\\/.]/)
       .includes(workspace);
-  const common = { base, unknown: givenWithoutFile(planned) };
-  const byFile = files.map((file): OtherRun => {
+  const common = { base, unknown: invocation.variablesWithoutFile };
+  const byFile = files.map((file): EnvironmentVariant => {
     const replacesLast = own.length === 1 || namesIn(file).some((name) => namesIn(last).includes(name));
     const workspace = workspaces.length === 0 ? current : workspaces.find((each) => isNamedAfter(file, each));
-    const name = path.relative(directory, file).replaceAll(path.sep, "/");
+    const name = withSlashes(path.relative(directory, file));
     return { ...common, name, workspace, files: [...(replacesLast ? own.slice(0, -1) : own), file] };
   });
   const isLastOwn = last !== undefined && (files.length > 0 || isNamedAfter(last, current));
@@ -127,24 +145,4 @@ async function inferred(
       files: isLastOwn ? own.slice(0, -1) : own,
     }));
   return [...byFile, ...byWorkspace];
-}
-
-function givenWithoutFile({ plan, variables }: Planned): readonly string[] {
-  const inMemory = variables.flatMap((each) => (each.kind === "file" && each.content ? each.path : []));
-  return [...(plan.variableSources ?? [])].flatMap(([name, source]) =>
-    source.kind === "file" && !inMemory.includes(source.filename) ? [] : name,
-  );
-}
-
-/** Every backend lists `default`, so that one counts only if its state has objects. */
-export async function otherWorkspaces(project: Project): Promise<WithDiagnostics<readonly string[]>> {
-  const { value: backend, diagnostics } = await openBackend(project);
-  if (backend?.hasWorkspaces !== true) return { value: [], diagnostics };
-  const listed = await backend.workspaces();
-  const others = listed.value.filter((name) => name !== project.workspace);
-  if (!others.includes("default")) return { ...listed, value: others };
-  const { value: session } = await StateSession.open({ ...project, workspace: "default" }, {});
-  const isUsed = session === undefined || session.manager.state.resources.size > 0;
-  await session?.close();
-  return { ...listed, value: others.filter((name) => isUsed || name !== "default") };
 }

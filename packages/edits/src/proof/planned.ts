@@ -1,0 +1,48 @@
+import path from "node:path";
+import type { Project, ProjectPlan } from "@landform/project";
+import type { WatchedPlan } from "@landform/project/watch";
+import type { Invocation } from "@landform/repository";
+
+/** A plan without errors. */
+export type Planned = WatchedPlan & { readonly project: Project; readonly plan: ProjectPlan };
+
+/** How a root is run. A `Planned` is one. */
+export interface RunSetting extends Pick<WatchedPlan, "variables" | "unitFile"> {
+  readonly project: Project;
+  /** It tells which variables are given without a file. */
+  readonly plan?: ProjectPlan | undefined;
+}
+
+export function isPlanned(result: WatchedPlan | undefined): result is Planned {
+  return result?.project !== undefined && result.plan !== undefined;
+}
+
+/** The files of `-var-file` and its equivalents, as absolute paths in rising precedence. */
+export function namedFiles({ variables }: RunSetting): readonly string[] {
+  return variables.flatMap((each) =>
+    each.kind === "file" && each.content === undefined ? path.resolve(each.path) : [],
+  );
+}
+
+/** Where the command is typed: for a unit its own directory, and not its working copy. */
+export function directoryOf({ unitFile, project }: RunSetting): string {
+  return unitFile === undefined ? path.resolve(project.directory) : path.dirname(unitFile);
+}
+
+export function invocationOf(setting: RunSetting): Invocation {
+  const { workspace, instance } = setting.project;
+  return {
+    directory: directoryOf(setting),
+    workspace,
+    instance,
+    variableFiles: namedFiles(setting),
+    variablesWithoutFile: givenWithoutFile(setting),
+  };
+}
+
+function givenWithoutFile({ plan, variables }: RunSetting): readonly string[] {
+  const inMemory = variables.flatMap((each) => (each.kind === "file" && each.content ? each.path : []));
+  return [...(plan?.variableSources ?? [])].flatMap(([name, source]) =>
+    source.kind === "file" && !inMemory.includes(source.filename) ? [] : name,
+  );
+}
