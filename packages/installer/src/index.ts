@@ -6,9 +6,8 @@ export { findPlugin, userPluginDirectories } from "./find-plugin.js";
 export { copyPackage } from "./modules/copy-package.js";
 export type { FetchProblem } from "./modules/fetch-problem.js";
 export { gitRefOf, listRemoteRefs, type RemoteRefs, withoutRef } from "./modules/git-refs.js";
-export { readContentRecord } from "./modules/locks/content-record.js";
 export type { FetchedContent } from "./modules/locks/fetch-pinned.js";
-export { type LockedFetch, type LockMode, ModuleLocker } from "./modules/locks/module-locker.js";
+export { type LockedFetch, type LockMode, lockFor, ModuleLocker } from "./modules/locks/module-locker.js";
 export {
   formatModuleLocks,
   lockedSource,
@@ -18,6 +17,7 @@ export {
   readModuleLocks,
   unitSourceKey,
 } from "./modules/locks/module-locks.js";
+export { unverifiedPackages } from "./modules/locks/verify-packages.js";
 export type { ModuleEvent } from "./modules/module-events.js";
 export { ModuleInstaller, type ModuleInstallerOptions } from "./modules/module-installer.js";
 export {

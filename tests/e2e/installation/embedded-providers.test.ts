@@ -97,6 +97,15 @@ describe("embedded providers", () => {
     expect([registry.requests, directory.locks()]).toEqual([[], undefined]);
   });
 
+  it("are locked by a first init that locks another provider", async () => {
+    const directory = directoryFor(await startRegistry(releases, { key }));
+    directory.write({ "main.tf": required("ex/alpha", "hashicorp/random") });
+    expect(await directory.run("init")).toEqual({ code: 0, text: expect.not.stringContaining('providers lock"') });
+    expect(directory.locks()).toContain('"3.99.0"');
+    directory.remove(".terraform");
+    expect(await directory.run("init -lockfile=readonly")).toMatchObject({ code: 0 });
+  });
+
   it("apply the plan that they made, although a package was locked since", async () => {
     const directory = directoryFor(await startRegistry(releases, { key }));
     await directory.run("plan -out=saved");

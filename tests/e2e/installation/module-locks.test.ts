@@ -3,7 +3,7 @@ import path from "node:path";
 import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
 import { gitRepository, moduleRegistry } from "../../support/module-releases.js";
-import { sandbox } from "../../support/sandbox.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
 
 const lockName = ".landform.lock.hcl";
 const says = (text) => `output "says" {\n  value = "${text}"\n}\n`;
@@ -136,6 +136,26 @@ describe("modules lock", { tags: ["long"] }, () => {
     box.write({ "main.tf": call("a", `${tagged}&depth=1`) });
     expect(await succeeds("init", "-upgrade")).toContain("Warning: Module release has changed");
     expect(installed("a")).toBe("moved");
+  });
+
+  it.skipIf(!haveTerraform)("verifies what terraform has installed (needs terraform)", async () => {
+    const { box, env, run, succeeds, publish, remove, tagged } = await setUp();
+    const terraform = async (...argv) => expect((await box.run(argv, { env, program: "terraform" })).code).toBe(0);
+    const refused = { code: 1, stderr: expect.stringMatching(/not installed as.*module\.a.*module\.renamed/s) };
+    box.write({ "main.tf": call("a", tagged) + call("b", tagged) });
+    await succeeds("modules", "lock");
+    box.write({ "main.tf": call("a", tagged) + call("renamed", tagged) });
+    remove();
+    await terraform("init");
+    await succeeds("plan", "-out=saved");
+
+    publish("1.0.0", says("moved"));
+    await terraform("init", "-upgrade");
+    expect(await run("plan")).toMatchObject(refused);
+    expect(await run("apply", "saved")).toMatchObject(refused);
+    remove();
+    await terraform("init");
+    expect(await run("apply", "-auto-approve")).toMatchObject(refused);
   });
 
   it("has one hash for Git, tar and ZIP, whatever the line ends and modes, and refuses another archive", async () => {

@@ -1,3 +1,4 @@
+import { realpathSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "vitest";
@@ -83,6 +84,25 @@ describe("LANDFORM_REGISTRY", () => {
     expect((await run(["providers", "lock"], env)).code).toBe(0);
     expect((await run(["init"], env)).code).toBe(0);
     expect(box.read(".terraform.lock.hcl")).toContain(original);
+  });
+
+  it("keeps its packages apart in a plugin cache, and still uses a locked one from the usual registry", async () => {
+    const { box, run, requests } = await setUp(...hosts, { isOpenTofu: true });
+    const release = `${hosts[0]}/my_org/alpha/1.0.0/${platform}`;
+    const [usual, apart] = ["cache", `cache/via-${hosts[1]}`].map((top) => path.join(box.directory, top, release));
+    const linked = () => realpathSync(path.join(box.directory, ".terraform/providers", release));
+    const withCache = { ...env, TF_PLUGIN_CACHE_DIR: path.join(box.directory, "cache") };
+    box.write({ [`cache/${release}/terraform-provider-alpha`]: "another build" });
+    expect((await run(["init"], withCache)).code).toBe(0);
+    expect(box.read(`cache/${release}/terraform-provider-alpha`)).toBe("another build");
+    expect(linked()).toBe(realpathSync(apart));
+
+    rmSync(usual, { recursive: true });
+    renameSync(apart, usual);
+    const downloads = () => requests().filter((request) => request.includes(download)).length;
+    const before = downloads();
+    expect((await run(["init"], withCache)).code).toBe(0);
+    expect([linked(), downloads()]).toEqual([realpathSync(usual), before]);
   });
 
   it.each([

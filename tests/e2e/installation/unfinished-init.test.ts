@@ -54,7 +54,8 @@ describe.skipIf(process.platform === "win32")("an init that does not finish", ()
     expect((await run(box, "validate")).stderr).toContain("Missing required provider");
     stalls = false;
     expect(await run(box, "init")).toMatchObject({ code: 0, stderr: "" });
-    expect(readdirSync(releaseDirectory(box, "alpha"))).toContain(platform);
+    for (const type of ["alpha", "beta"]) expect(readdirSync(releaseDirectory(box, type))).toEqual([platform]);
+    expect(readdirSync(box.directory).filter((name) => name.includes("landform-download"))).toEqual([]);
   });
 
   it("keeps nothing of a package with a wrong checksum or signature", async () => {

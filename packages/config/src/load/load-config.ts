@@ -111,8 +111,17 @@ export async function loadConfig(given: string, options: LoadOptions): Promise<W
     return rootIsFine || isInstalling || goesOn || options.forAnalysis === true;
   };
   const enclosing = new Set([await loader.identify(directory)]);
+  const { download } = options;
   const root = await loader.buildNode(
-    { path: rootModule, directory, draft, inputs: rootInputs(options), enclosing, download: options.download },
+    {
+      path: rootModule,
+      directory,
+      draft,
+      inputs: rootInputs(options),
+      enclosing,
+      earlier: Promise.resolve(),
+      download,
+    },
     mayGoOn,
     diags,
   );
@@ -142,6 +151,8 @@ interface PendingModule {
   readonly inputs: StaticModule["inputs"];
   /** Directories of the modules on the way to this one, its own included. */
   readonly enclosing: ReadonlySet<string>;
+  /** Settles when all modules before this one in the tree are loaded. */
+  readonly earlier: Promise<unknown>;
   readonly call?: ModuleCall;
   readonly download: ModuleDownload | undefined;
   readonly ignoresDeprecations?: boolean;
@@ -218,23 +229,32 @@ class TreeLoader {
     return { node, evaluator };
   }
 
-  /** Directories are read at the same time; what went wrong is told in the order of the calls' names. */
+  /**
+   * Directories are read at the same time. A call that names a folder of another call's download comes after its ordinary
+   * siblings, and waits for all modules before it in the tree.
+   */
   async #loadChildren(
     module: Module,
     parent: PendingModule,
     evaluator: CallEvaluator,
     diags: DiagnosticSink,
   ): Promise<ReadonlyMap<string, ModuleNode>> {
-    const names = [...module.moduleCalls.keys()].sort();
-    const loaded = await Promise.all(
-      names.map(async (name) => {
-        const problems = new DiagnosticList();
-        const call = module.moduleCalls.get(name);
-        const node = call && (await this.#loadChild(call, parent, evaluator, problems));
-        this.#options.onLoaded?.(childModule(parent.path, name));
-        return { name, node, problems };
-      }),
-    );
+    const load = async (call: ModuleCall, earlier: Promise<unknown>) => {
+      if (namesDownload(call)) await earlier;
+      const problems = new DiagnosticList();
+      const node = await this.#loadChild(call, { parent, earlier }, evaluator, problems);
+      this.#options.onLoaded?.(childModule(parent.path, call.name));
+      return { name: call.name, node, problems };
+    };
+    const calls = [...module.moduleCalls.values()].sort(byName);
+    const loading = [];
+    let { earlier } = parent;
+    for (const call of [...calls.filter((each) => !namesDownload(each)), ...calls.filter(namesDownload)]) {
+      const child = load(call, earlier);
+      loading.push(child);
+      earlier = Promise.allSettled([earlier, child]);
+    }
+    const loaded = (await Promise.all(loading)).sort(byName);
     const children = new Map<string, ModuleNode>();
     for (const { name, node, problems } of loaded) {
       problems.addTo(diags);
@@ -245,7 +265,7 @@ class TreeLoader {
 
   async #loadChild(
     call: ModuleCall,
-    parent: PendingModule,
+    { parent, earlier }: { readonly parent: PendingModule; readonly earlier: Promise<unknown> },
     evaluator: CallEvaluator,
     diags: DiagnosticList,
   ): Promise<ModuleNode | undefined> {
@@ -261,7 +281,8 @@ class TreeLoader {
     const draft = await this.#loadDirectory(resolved.directory, download, diags);
     if (draft === undefined) {
       const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
-      const advice = download ? `Run "${command}" to install it.` : 'Correct the path in "source".';
+      const advice =
+        download || namesDownload(call) ? `Run "${command}" to install it.` : 'Correct the path in "source".';
       const detail = `Cannot list this module's files in ${resolved.directory}. ${advice}`;
       const extra = { kind: "missingModule" } as const;
       diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range, extra });
@@ -269,7 +290,7 @@ class TreeLoader {
     }
     const inputs = evaluator.inputsFromCall(call.name, call.body);
     const ignoresDeprecations = parent.ignoresDeprecations === true || call.ignoreNestedDeprecations === true;
-    const pending = { path, draft, inputs, call, enclosing, download, ignoresDeprecations, ...resolved };
+    const pending = { path, draft, inputs, call, enclosing, earlier, download, ignoresDeprecations, ...resolved };
     const { node } = await this.buildNode(pending, () => true, diags);
     checkChild(node, this.#rootRules, this.context, diags);
     return node;
@@ -317,6 +338,15 @@ class TreeLoader {
 }
 
 const maxDepth = 200;
+
+/** Whether the source is a folder that `init` downloads for another call, such as `./.terraform/modules/library/network`. */
+function namesDownload({ sourceAddress }: ModuleCall): boolean {
+  return sourceAddress?.kind === "local" && sourceAddress.path.includes(".terraform/modules/");
+}
+
+function byName(a: { readonly name: string }, b: { readonly name: string }): number {
+  return a.name < b.name ? -1 : 1;
+}
 
 /** Some things only the root module can say. */
 function checkChild(

@@ -12,6 +12,7 @@ import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isValidIdentifier } from "@landform/hcl";
 import { comparablePath, joinablePath } from "@landform/system";
+import { clearAbandoned } from "../staging-directory.js";
 import { installLocalModule } from "./install-local-module.js";
 import { installRegistryModule } from "./install-registry-module.js";
 import { installRemoteModule, isDirectory } from "./install-remote-module.js";
@@ -58,6 +59,7 @@ export class ModuleInstaller {
   /** The key of the call that has each package directory, by the directory's comparable name. */
   readonly #packageOwners = new Map<string, string>();
   readonly #events: OrderedModuleEvents;
+  #cleared: Promise<void> | undefined;
   #isComplete = true;
   #hasFailed = false;
 
@@ -121,6 +123,8 @@ export class ModuleInstaller {
       }
       this.#packageOwners.set(comparablePath(key), key);
     }
+    if (this.#options.sources !== undefined) this.#cleared ??= clearAbandoned(this.#options.directory);
+    await this.#cleared;
     const record = await this.#fittingRecord(request, call.sourceAddress);
     const locked = await this.#askLocker(request, call.sourceAddress, record, diags);
     if (locked === "refused") {

@@ -1,9 +1,9 @@
-import { randomUUID } from "node:crypto";
 import { rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { fileProblem } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
+import { stagingFor } from "../staging-directory.js";
 import { copyPackage } from "./copy-package.js";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import { type ListedPackage, linkPackage, listPackage } from "./link-package.js";
@@ -69,7 +69,7 @@ export class PackageStore {
     target: string,
     fetch: (target: string) => Promise<FetchProblem | undefined>,
   ): Promise<FetchProblem | undefined> {
-    const staging = path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
+    const staging = stagingFor(target);
     const made = path.join(staging, "package");
     try {
       await makeDirectory(staging);

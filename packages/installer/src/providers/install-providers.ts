@@ -4,7 +4,13 @@ import { commandOf } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
 import { isBackendAlias } from "../services/host-aliases.js";
 import { chooseRelease, constraintText, isLockAcceptable } from "./choose-release.js";
-import { type InstalledRelease, installRelease, isInstalled, type Release } from "./install-release.js";
+import {
+  clearAbandonedPackages,
+  type InstalledRelease,
+  installRelease,
+  isInstalled,
+  type Release,
+} from "./install-release.js";
 import type { InstallRequest } from "./install-request.js";
 import type { LockFile } from "./lock-file.js";
 import type { ProviderLock } from "./provider-lock.js";
@@ -20,6 +26,8 @@ export interface Installation {
   readonly locks: LockFile;
   /** Those that no package was found for and that a stand-in answers for. */
   readonly standIns: readonly ProviderRequirement[];
+  /** All providers are embedded and nothing is locked, so no registry was asked. */
+  readonly isEmbeddedOnly: boolean;
   /** Locked by hashes that were computed here alone: machines of another platform have none to compare with. */
   readonly incomplete: readonly Provider[];
   /** Something was installed that others than HashiCorp signed. */
@@ -36,9 +44,11 @@ export async function installProviders(request: InstallRequest): Promise<Install
   // An alias of the backend's host may mean another host in each root, so its answers are not shared.
   const usesAlias = request.requirements.some(({ provider }) => isBackendAlias(provider.hostname));
   const sources = (usesAlias ? undefined : request.downloads?.providerSources(places)) ?? new ProviderSources(places);
+  await Promise.all(request.requirements.map(({ provider }) => clearAbandonedPackages(provider, request)));
+  const isEmbeddedOnly = await needsNoLockFile(sources, request);
   const steps = await mapConcurrently(request.requirements, atATime, async (requirement) => ({
     requirement,
-    step: await chooseStep(requirement, sources, request),
+    step: isEmbeddedOnly ? ({ kind: "standIn" } as const) : await chooseStep(requirement, sources, request),
   }));
   const results = await mapConcurrently(steps, atATime, async ({ requirement, step }) => ({
     requirement,
@@ -48,10 +58,24 @@ export async function installProviders(request: InstallRequest): Promise<Install
   return {
     locks: new Map(results.flatMap(({ lock }) => (lock === undefined ? [] : [[formatProvider(lock.provider), lock]]))),
     standIns: results.flatMap(({ isStandIn, requirement }) => (isStandIn ? requirement : [])),
+    isEmbeddedOnly,
     incomplete: installed.flatMap(({ isIncomplete, lock }) => (isIncomplete ? lock.provider : [])),
     isSignedByOthers: installed.some(({ isSignedByOthers }) => isSignedByOthers),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };
+}
+
+/** A lock file must list every provider. So one provider that gets an entry is enough for all to be locked. */
+async function needsNoLockFile(sources: ProviderSources, request: InstallRequest): Promise<boolean> {
+  const { requirements, dialect } = request;
+  if (request.upgrade || request.locksEmbedded === true || request.locks.size > 0) return false;
+  if (requirements.some((requirement) => request.embeddedVersion?.(requirement) === undefined)) return false;
+  const inDirectories = await Promise.all(
+    requirements.map((requirement) =>
+      chooseRelease(requirement, undefined, { sources, dialect, directoriesOnly: true }),
+    ),
+  );
+  return inDirectories.every(({ kind }) => kind === "none");
 }
 
 type Step =
@@ -137,10 +161,6 @@ async function chooseStep(
   const lock = request.locks.get(formatProvider(provider));
   const pinned = request.upgrade ? undefined : lock;
   const standIn = request.embeddedVersion?.(requirement);
-  if (standIn !== undefined && lock === undefined && !request.upgrade && request.locksEmbedded !== true) {
-    const near = await chooseRelease(requirement, undefined, { sources, dialect, directoriesOnly: true });
-    if (near.kind === "none") return { kind: "standIn" };
-  }
   announce(requirement, lock, request);
   // What is in place needs no source: a directory that another tool prepared works without a network.
   if (pinned !== undefined && isLockAcceptable(pinned, requirement) && (await isInstalled(pinned, request)))

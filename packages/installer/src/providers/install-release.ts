@@ -1,9 +1,10 @@
+import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { formatProvider, formatVersion } from "@landform/addrs";
+import { formatProvider, formatVersion, type Provider } from "@landform/addrs";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
 import { substituteRegistry } from "../services/host-aliases.js";
-import { withTemporaryDirectory } from "../temporary-directory.js";
+import { clearAbandoned, withDownloadDirectory } from "../staging-directory.js";
 import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";
 import { unauthenticated } from "./authenticity/authenticity.js";
 import { DownloadFailure, downloadArchive } from "./fetch-package.js";
@@ -11,7 +12,7 @@ import type { InstallRequest } from "./install-request.js";
 import { matchesHashes } from "./matches-hashes.js";
 import { archiveFileHash } from "./package-hash.js";
 import { placePackage } from "./place-package.js";
-import { mayUseCached } from "./plugin-cache.js";
+import { cacheFor, mayUseCached } from "./plugin-cache.js";
 import { findExecutable, restoreExecutableMode } from "./provider-executable.js";
 import type { ProviderLock } from "./provider-lock.js";
 import { type ArchiveCheck, type PackageLocation, type ProviderPackage, packagePath } from "./provider-package.js";
@@ -59,15 +60,15 @@ export async function installRelease(
   const version = formatVersion(release.version);
   const relative = packagePath(provider, version, request.platform);
   const target = path.join(request.directory, relative);
-  const shared = request.sharedDirectory === undefined ? undefined : path.join(request.sharedDirectory, relative);
-  const common = shared ?? (request.downloads && path.resolve(request.downloads.providerDirectory, relative));
-  const linkTo = (place: string) =>
-    placePackage({ kind: "directory", path: place }, target, { isRelative: place !== shared });
+  const isShared = request.sharedDirectory !== undefined;
+  const cache = cacheOf(request);
+  const cached = cache && path.join(cacheFor(provider, cache, request.env), relative);
+  const linkTo = (place: string) => placePackage({ kind: "directory", path: place }, target, { isRelative: !isShared });
   try {
-    const reused = common === undefined ? undefined : await reusable(common, release, request);
-    if (common !== undefined && reused !== undefined) {
+    const reused = await findReusable(relative, release, request);
+    if (reused !== undefined) {
       request.onEvent?.({ kind: "useShared", provider, version });
-      await linkTo(common);
+      await linkTo(reused.place);
       return await installed(target, reused.authentication, release, request);
     }
     const source = await sources.findPackage(provider, release.version, request.platform);
@@ -75,10 +76,11 @@ export async function installRelease(
       const unavailable = sourceProblemText(source, provider, request.dialect.productName, release.version);
       return { problem: releaseProblem(release, source, request.dialect), unavailable };
     }
-    const namesCache = shared !== undefined && hasFeature(request.dialect, "sharedCacheEvents");
+    const namesCache = isShared && hasFeature(request.dialect, "sharedCacheEvents");
     request.onEvent?.({ kind: namesCache ? "installShared" : "install", provider, version });
     // An unpacked mirror is already the one copy.
-    const place = (source.location.kind === "directory" ? shared : common) ?? target;
+    const isInPlace = source.location.kind === "directory" && !isShared;
+    const place = cached === undefined || isInPlace ? target : cached;
     const authentication = await fetchInto(place, source, release, request);
     if (place !== target) await linkTo(place);
     const result = await installed(target, authentication, release, request);
@@ -91,17 +93,39 @@ export async function installRelease(
   }
 }
 
-/** Undefined unless the package at `place` may be used as it is. One that was fetched in this run comes with its proof. */
-async function reusable(
-  place: string,
-  { lock }: Release,
-  { downloads, hasher, sharedDirectory, mayBreakLocks = false }: InstallRequest,
-): Promise<{ readonly authentication?: Authentication } | undefined> {
+/** Delete what a killed `init` has left of any version of a provider, in the working directory and in the cache. */
+export async function clearAbandonedPackages(provider: Provider, request: InstallRequest): Promise<void> {
+  const cache = cacheOf(request);
+  for (const top of [request.directory, ...(cache ? [cacheFor(provider, cache, request.env)] : [])]) {
+    const versions = path.join(top, formatProvider(provider));
+    for (const version of await readdir(versions).catch(() => [])) await clearAbandoned(path.join(versions, version));
+  }
+}
+
+/** The plugin cache, or else the directory that the roots of one command share. */
+function cacheOf({ sharedDirectory, downloads }: InstallRequest): string | undefined {
+  return sharedDirectory ?? (downloads && path.resolve(downloads.providerDirectory));
+}
+
+/** A cached package that may be used as it is. One that was fetched in this run comes with its proof. */
+async function findReusable(
+  relative: string,
+  { provider, lock }: Release,
+  request: InstallRequest,
+): Promise<{ readonly place: string; readonly authentication?: Authentication } | undefined> {
+  const { downloads, hasher, sharedDirectory, mayBreakLocks = false } = request;
+  const cache = cacheOf(request);
+  if (cache === undefined) return undefined;
+  const place = path.join(cacheFor(provider, cache, request.env), relative);
   const fetched = downloads?.providers.get(place);
   const hashes = lock?.hashes ?? [];
-  if (fetched && (hashes.length === 0 || hashes.some((hash) => fetched.hashes.includes(hash)))) return fetched;
-  const cache = { hasher, mayBreakLocks: mayBreakLocks && sharedDirectory !== undefined };
-  return (await mayUseCached(place, lock, cache)) ? {} : undefined;
+  if (fetched && (hashes.length === 0 || hashes.some((hash) => fetched.hashes.includes(hash))))
+    return { place, authentication: fetched.authentication };
+  if (await mayUseCached(place, lock, { hasher, mayBreakLocks: mayBreakLocks && sharedDirectory !== undefined }))
+    return { place };
+  // With a substitute registry, the lock file may still accept the usual registry's build.
+  const usual = path.join(cache, relative);
+  return usual !== place && (await mayUseCached(usual, lock, { hasher })) ? { place: usual } : undefined;
 }
 
 /** What is downloaded is gone again when the package is in place, or when it turned out to be a wrong one. */
@@ -133,7 +157,7 @@ async function fetchInto(
     case "archive":
       return withStagedArchive({ file: location.path, target: place }, checkAndPlace);
     case "remote":
-      return withTemporaryDirectory((directory) => {
+      return withDownloadDirectory((directory) => {
         const file = path.join(directory, "package.zip");
         const download = downloadArchive(provider, location, file, { http: hosts.http, dialect, env, onDownload });
         return withStagedArchive({ file, download, target: place }, async (staged) => {

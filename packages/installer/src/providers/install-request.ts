@@ -38,8 +38,8 @@ export interface InstallRequest {
   /** The version that runs in this process when no package can be obtained. A lock on another version rules it out. */
   embeddedVersion?(requirement: ProviderRequirement): string | undefined;
   /**
-   * Select and lock embedded providers like any other, as `upgrade` does too. Otherwise only directories are searched
-   * for one that has no lock.
+   * Select and lock embedded providers like any other, as `upgrade` does too. Otherwise that happens only if some
+   * provider is not embedded, or has a package in a directory.
    */
   readonly locksEmbedded?: boolean;
   onEvent?(event: InstallEvent): void;

@@ -12,7 +12,7 @@ import type { InstallationMethod } from "./installation-method.js";
 import type { LockFile } from "./lock-file.js";
 import { placePackage } from "./place-package.js";
 import type { Platform } from "./platform.js";
-import { mayUseCached, type PluginCache } from "./plugin-cache.js";
+import { cacheFor, mayUseCached, type PluginCache } from "./plugin-cache.js";
 import type { ProviderLock } from "./provider-lock.js";
 import { type ProviderPackage, packagePath } from "./provider-package.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
@@ -146,7 +146,8 @@ async function releaseHashes(
 ): Promise<readonly string[]> {
   const { sharedDirectory, locks, sources, hasher, onEvent } = selection;
   const version = formatVersion(release);
-  const cached = sharedDirectory && path.join(sharedDirectory, packagePath(provider, version, platform));
+  const cache = sharedDirectory && cacheFor(provider, sharedDirectory, selection.env);
+  const cached = cache && path.join(cache, packagePath(provider, version, platform));
   if (cached && (await mayUseCached(cached, locks.get(formatProvider(provider)), selection)))
     return [await hasher.hashOf({ kind: "directory", path: cached })];
   const source = await sources.findPackage(provider, release, platform);

@@ -1,9 +1,10 @@
-import { createHash, randomUUID } from "node:crypto";
+import { createHash } from "node:crypto";
 import { constants, createWriteStream, existsSync, renameSync } from "node:fs";
 import { chmod, cp, lstat, realpath, rename, rm, stat, symlink } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { makeDirectory } from "@landform/diagnostics/node";
+import { stagingFor } from "../staging-directory.js";
 import { removingAtExit } from "../temporary-directory.js";
 import { type ArchivedFile, archivedFiles } from "./archive.js";
 import { type FileDigest, filesOf, packageHash } from "./package-hash.js";
@@ -32,11 +33,6 @@ export async function placePackage(
   } finally {
     await remove(staging);
   }
-}
-
-/** A new hidden name beside `target`, on the same file system. */
-export function stagingFor(target: string): string {
-  return path.join(path.dirname(target), `.${path.basename(target)}.${randomUUID().slice(0, 8)}`);
 }
 
 const mostTries = 10;

@@ -151,7 +151,12 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   if (options.signal?.aborted) diagnostics.push(operationCanceled);
   for (const requirement of installed.standIns) {
     const version = embeddedVersion(project, requirement) ?? "";
-    emit({ kind: "embedded", provider: requirement.provider, version, ...(!isLocking && { isUnlocked: true }) });
+    emit({
+      kind: "embedded",
+      provider: requirement.provider,
+      version,
+      ...(installed.isEmbeddedOnly && { isUnlocked: true }),
+    });
   }
   // A program that has failed may need the other providers further down.
   const isComplete = options.only === undefined && !hasPartialProgram(project.root);

@@ -26,6 +26,7 @@ import { openProject } from "../open-project.js";
 import { changedPrograms } from "../programs/lazy-programs.js";
 import { type Project, withBackend } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
+import { checkModuleLocks } from "../providers/check-module-locks.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import type { StateSession } from "../state/state-session.js";
@@ -232,6 +233,11 @@ async function decodeOpened(
   if (notInstalled.length > 0) return { value: undefined, diagnostics: notInstalled };
   const selections = options.toApply === true ? savedSelectionProblems(opened.value, plannedLocks) : [];
   if (selections.length > 0) return { value: undefined, diagnostics: selections };
+  if (options.toApply === true) {
+    // The plan has the modules' configuration, but their scripts and templates are read from the disk.
+    const { problems } = await checkModuleLocks({ ...opened.value, files: options.files ?? nodeConfigFiles });
+    if (problems.length > 0) return failed(...problems);
+  }
   if (options.toApply === true && (await bypassesRules(read, opened.value, options))) return failed(madeWithoutRules);
   const reprogrammed = options.toApply === true ? await changedPrograms(opened.value, options) : [];
   if (hasErrors(reprogrammed)) return failed(...reprogrammed);

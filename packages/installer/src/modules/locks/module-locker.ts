@@ -22,7 +22,8 @@ import {
   moduleLocksName,
   readModuleLocks,
 } from "./module-locks.js";
-import { digestsOf, type FileDigests, isHidden, isIntact, packageHash } from "./package-content.js";
+import { digestsOf, type FileDigests, isHidden } from "./package-content.js";
+import { lockedFilesIn } from "./verify-packages.js";
 
 /** `update` writes the changes to the file, and `readonly` refuses what it lacks. Without a mode, it is only obeyed. */
 export type LockMode = "update" | "readonly";
@@ -100,7 +101,7 @@ export class ModuleLocker {
     for (const problem of this.#unreported) diags.add(problem);
     this.#unreported = [];
     if (this.#isInvalid) return "refused";
-    const lock = isUpgraded ? undefined : this.#lockFor(request);
+    const lock = isUpgraded ? undefined : lockFor(request, this.#before);
     if (lock === undefined && this.#options.mode === "readonly") {
       diags.add(notLocked(request));
       return "refused";
@@ -134,23 +135,10 @@ export class ModuleLocker {
     }
   }
 
-  /** A call without an entry that fits takes that of another call, so that renaming it does not unlock it. */
-  #lockFor({ key, source, accepts, installed }: LockRequest): ModuleLock | undefined {
-    const fits = (lock: ModuleLock): boolean =>
-      lock.source === source && (accepts === undefined || (lock.version !== undefined && accepts(lock.version)));
-    const own = this.#before.get(key);
-    if (own !== undefined && fits(own)) return own;
-    return [...this.#before.values()].find((lock) => fits(lock) && (!installed || installed.version === lock.version));
-  }
-
   async #has(directory: string, { hash }: ModuleLock): Promise<boolean> {
-    const record = await readContentRecord(directory);
-    if (record?.hash === hash && (await isIntact(directory, record.files))) return true;
-    // Another tool may have installed it.
-    const files = await digestsOf(directory).catch(() => undefined);
-    if (files === undefined || packageHash(files) !== hash) return false;
-    if (this.#options.mode !== undefined) await writeContentRecord(directory, { hash, files });
-    return true;
+    const files = await lockedFilesIn({ directory, hash });
+    if (files !== undefined && this.#options.mode !== undefined) await writeContentRecord(directory, { hash, files });
+    return files !== undefined;
   }
 
   /** Lock the version or the commit that is installed. The hash is that of a download, since a copy may have been edited. */
@@ -185,6 +173,18 @@ export class ModuleLocker {
     }
     return own?.commit;
   }
+}
+
+/** A call without an entry that fits takes that of another call, so that renaming it does not unlock it. */
+export function lockFor(
+  { key, source, accepts, installed }: Pick<LockRequest, "key" | "source" | "accepts" | "installed">,
+  locks: ModuleLocks,
+): ModuleLock | undefined {
+  const fits = (lock: ModuleLock): boolean =>
+    lock.source === source && (accepts === undefined || (lock.version !== undefined && accepts(lock.version)));
+  const own = locks.get(key);
+  if (own !== undefined && fits(own)) return own;
+  return [...locks.values()].find((lock) => fits(lock) && (!installed || installed.version === lock.version));
 }
 
 function differs(copy: FileDigests, download: FileDigests): boolean {

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import { stagingFor } from "../../staging-directory.js";
 import { removingAtExit } from "../../temporary-directory.js";
 import { type FileDigest, hashOfFiles } from "../package-hash.js";
 import type { PackageHasher } from "../package-hasher.js";
-import { moveIntoPlace, stagingFor, unpackArchive } from "../place-package.js";
+import { moveIntoPlace, unpackArchive } from "../place-package.js";
 import type { ArchiveLocation } from "../provider-package.js";
 import { GrowingFile } from "./growing-file.js";
 import { inflateAhead } from "./inflate-ahead.js";
