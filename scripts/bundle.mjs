@@ -49,12 +49,19 @@ const withoutAddOnFinders = {
   load: { filter: { id: /^empty:/ }, handler: () => "module.exports = { pregyp: { find: () => undefined } };" },
 };
 
+/** secretlint loads a copy of node-forge to open `.p12` files. Only texts are scanned here. */
+const withoutKeyFileReader = {
+  name: "without-key-file-reader",
+  resolveDynamicImport: (id, importer) =>
+    importer?.includes("secretlint-rule-preset") && id.startsWith("./") ? "empty:key-file-reader" : null,
+};
+
 const common = {
   platform: "node",
   resolve: { conditionNames: ["landform-source", "node", "default"] },
   external: optionalPackages,
   transform: { target: "node20.19" },
-  plugins: [browserScripts, withoutAddOnFinders],
+  plugins: [browserScripts, withoutAddOnFinders, withoutKeyFileReader],
   preserveEntrySignatures: "allow-extension",
   // What one entry loads on demand, another may need from the start.
   checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },

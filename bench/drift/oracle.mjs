@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual, parseArgs } from "node:util";
-import { cleanEnvironment, landform } from "./servers.mjs";
+import { cleanEnvironment, landform, seededPicker } from "./servers.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -25,12 +25,7 @@ const { values: options, positionals } = parseArgs({
   },
 });
 const top = mkdtempSync(path.join(tmpdir(), "landform-drift-oracle-"));
-let seed = Number(options.seed);
-const random = () => {
-  seed = (seed * 48271) % 2147483647;
-  return seed / 2147483647;
-};
-const pick = (items) => items[Math.floor(random() * items.length)];
+const pick = seededPicker(Number(options.seed));
 
 const stack = await (await import(`./${positionals[0]}-stack.mjs`)).start({ top, pick, modules: positionals[1] });
 const env = { ...cleanEnvironment(), ...stack.env };

@@ -17,13 +17,31 @@ export function cleanEnvironment() {
   };
 }
 
-/** Import a server of the tests, which is TypeScript. */
-export async function testSupport(name) {
+/** Import a file of this repository that is TypeScript, or that imports the packages' sources. */
+export async function importSource(name) {
   const folder = mkdtempSync(path.join(tmpdir(), "landform-support-"));
-  const file = path.join(folder, `${name}.mjs`);
-  const input = path.join(repository, "tests", "support", `${name}.ts`);
-  await build({ input, platform: "node", output: { file, format: "esm" } });
+  const file = path.join(folder, "source.mjs");
+  await build({
+    input: path.join(repository, name),
+    platform: "node",
+    resolve: { conditionNames: ["landform-source", "node", "default"] },
+    output: { file, format: "esm", codeSplitting: false },
+  });
   return import(pathToFileURL(file).href).finally(() => rmSync(folder, { recursive: true }));
+}
+
+/** Import a server of the tests. */
+export function testSupport(name) {
+  return importSource(`tests/support/${name}.ts`);
+}
+
+/** A function that picks a random element of a list, repeatably. */
+export function seededPicker(seed) {
+  let state = seed;
+  return (items) => {
+    state = (state * 48271) % 2147483647;
+    return items[Math.floor((state / 2147483647) * items.length)];
+  };
 }
 
 /** moto, and a way to call the APIs that take a form or a JSON document. */

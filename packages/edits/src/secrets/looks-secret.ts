@@ -1,9 +1,14 @@
-// The rule for values that nothing marks as sensitive, shared by all commands that write code: a text looks like a secret
-// if its name ends in a word such as `password`, or if it has a private key, a URL with a password or a known token.
+// The one rule for values that nothing marks as sensitive, such as those that were typed into a console. A text looks like a
+// secret if a scanner's rule matches, if its name has a word such as `password`, or if it is long and random.
 
 import { isRecord } from "@landform/diagnostics";
-import { hasSecretFormat, isSecretName } from "@landform/lint";
+import { hasSecretFormat } from "@landform/lint";
 import { type Data, parseDocument, textAt } from "../plain/data.js";
+import { randomWords } from "./random-text.js";
+import { matchesScannerRule } from "./scanner-rules.js";
+import { isNamedSecret, namesPublicValue } from "./secret-names.js";
+
+export { isNamedSecret };
 
 export interface NamedText {
   /** The attribute or key under which the text stands. */
@@ -11,18 +16,18 @@ export interface NamedText {
   readonly text: string;
 }
 
-/** Whether `text` is a secret or has one, also in base64. `name` is the attribute or key under which it stands. */
-export function looksSecret(text: string, name = ""): boolean {
-  const hasSecret = (each: string): boolean =>
-    hasSecretFormat(each) || assignsSecret(each) || namedSecrets(each, name).length > 0;
-  return hasSecret(text) || (base64.test(text) && hasSecret(Buffer.from(text, "base64").toString()));
-}
-
-/** Whether `text` is a secret as a whole, because of its name. `dbPassword` counts as `db_password`. */
-export function isNamedSecret(text: string, name: string): boolean {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ -]/g, "_");
-  const hasSecretName = (isSecretName(words) || furtherNames.test(words)) && !idempotencyToken.test(words);
-  return hasSecretName && text !== "" && !switchOrArn.test(text);
+/**
+ * Whether `text` is a secret or has one, also in base64. `name` is the attribute or key under which it stands. Text that
+ * only looks random is no secret if `isKnownId` accepts it as a whole, or accepts each of its random words.
+ */
+export function looksSecret(text: string, name = "", isKnownId: (word: string) => boolean = () => false): boolean {
+  if (hasKnownForm(text) || assignsSecret(text) || namedSecrets(text, name).length > 0) return true;
+  const decoded = base64.test(text) ? Buffer.from(text, "base64").toString() : "";
+  if (isScript(decoded)) return looksSecret(decoded, name, isKnownId);
+  if (hasKnownForm(decoded) || assignsSecret(decoded)) return true;
+  return namedTexts(text, name).some(
+    (each) => !namesPublicValue(each.name) && !isKnownId(each.text) && !randomWords(each.text).every(isKnownId),
+  );
 }
 
 /** The strings in `data` that are secrets because of their names. */
@@ -49,10 +54,22 @@ export function nameOfMember(parent: Data, key: string): string {
 
 const base64 = /^[\w+/]{16,}={0,2}$/;
 
-/** These are too vague for a finding of `lint`, but reason enough not to write a value. */
-const furtherNames = /(?:^|[_-])(?:secret|pass|pwd|credentials?)$/i;
-const idempotencyToken = /(?:creation|client|idempotency|request)_token$/i;
-const switchOrArn = /^(?:true|false|arn:\S+)$/i;
+/** Common forms that the scanner's rules lack, and that need not be long or look random. */
+const furtherForms = Object.values({
+  awsAccessKey: /\b(?:AKIA|ASIA)[A-Z\d]{16}\b/,
+  gitLabToken: /\bgl[a-z]{1,4}t-[\w-]{20}/,
+  httpAuthorization: /^(?:Basic|Bearer) [\w.+/=-]{16,}$/,
+  curlWithPassword: /\bcurl\b.{0,200} (?:-u|--user) ["']?[^\s:]+:[^\s$]/,
+});
+
+function hasKnownForm(text: string): boolean {
+  return hasSecretFormat(text) || furtherForms.some((form) => form.test(text)) || matchesScannerRule(text);
+}
+
+/** Readable text with spaces, which the bytes of a key are not. */
+function isScript(text: string): boolean {
+  return /\s/.test(text) && !/[^\P{Cc}\s]|\uFFFD/u.test(text);
+}
 
 /** The value is not consumed, because it may have further settings. One that starts with `$` or a bracket is no literal. */
 const settings = /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:](?=([ \t]*["']?)([^\s"'$`{[(][^\s"']{0,16}))/g;

@@ -1,0 +1,32 @@
+// Runs secretlint's rules on a text. Its own runner is asynchronous and made for files, and the rules need little of it.
+
+import { rules } from "@secretlint/secretlint-rule-preset-recommend";
+
+/** The part of secretlint's interface for rules that scanning a text needs. */
+interface Rule {
+  readonly meta: { readonly type: string };
+  create(context: RuleContext, options: object): { file?(source: { content: string; ext: string }): unknown };
+}
+
+interface RuleContext {
+  createTranslator(): () => string;
+  report(): void;
+}
+
+/** The preset's other rule obeys comments that turn the scanner off, which a value from outside must not be able to do. */
+const scanners = rules.filter((rule: Rule) => rule.meta.type === "scanner");
+
+/** Whether one of the rules finds a credential in `text`. */
+export function matchesScannerRule(text: string): boolean {
+  let isFound = false;
+  const context: RuleContext = {
+    createTranslator: () => () => "",
+    report() {
+      isFound = true;
+    },
+  };
+  return scanners.some((rule: Rule) => {
+    rule.create(context, {}).file?.({ content: text, ext: "" });
+    return isFound;
+  });
+}

@@ -1,0 +1,42 @@
+// What the name of an attribute or a key says about its value.
+
+/** These also count inside a word, as in `PGPASSWORD`. */
+const longWords = "passw(?:or)?d|passphrase|secret(?!ar|s?_?manager)|token(?!i[sz])|credential";
+const shortWords = "(?<![a-z])(?:pass|pwd|creds|salt|pepper|dsn|authorization|webhook_?url)(?![a-z])";
+const keyKinds = "(?:api|access|account|auth|encryption|hmac|licen[cs]e|master|private|shared|signing)_?key(?!_?vault)";
+const tellingWord = `(?:${longWords}|${shortWords}|${keyKinds})`;
+const hasTellingWord = new RegExp(tellingWord);
+const endsInTellingWord = new RegExp(`${tellingWord}s?$`);
+
+/** As in `secret_name` and `password_policy`: the value refers to a secret, or describes one. */
+const describesSecret =
+  /_(?:name|id|arn|ref|path|file|dir|prefix|type|mode|version|policy|format|header|endpoint|url|uri|issuer|audience|provider|source|store|namespace|user|username|description|units?|permissions?)s?$/;
+/** Arguments of providers whose names only sound like those of secrets. */
+const providerSettings = /(?:creation|client|idempotency|request)_token$|^(?:http_tokens|authorization)$/;
+const providerChoice = /^(?:required|optional|NONE|CUSTOM|AWS_IAM|COGNITO_USER_POOLS)$/;
+
+/** A switch, or the place where a secret is stored: an ARN, or a path such as `/shop/db/password`. */
+const switchOrPlace = /^(?:true|false|True|False|arn:\S+|(?:\/[a-z][a-z\d_.-]*){2,})$/;
+const amount = /^(?:\d{1,7} ?[a-z]{0,7}|yes|no|on|off|none|enabled|disabled)$/i;
+
+/** Identifiers, checksums and public keys look random, and are not secret. */
+const publicValue =
+  /(?:^|_)(?:id|identifier|sha\d*|md5|hash|base64sha256|digest|checksum|etag|commit|revision|version|image|image_tag|fingerprint|thumbprint(?:_list)?|public_key)s?$/;
+
+/** Whether `text` is a secret as a whole, because its name has a word such as `password` or `token` anywhere. */
+export function isNamedSecret(text: string, name: string): boolean {
+  const words = snakeCase(name);
+  if (text === "" || !hasTellingWord.test(words) || switchOrPlace.test(text)) return false;
+  if (providerSettings.test(words) && (words.endsWith("_token") || providerChoice.test(text))) return false;
+  if (endsInTellingWord.test(words)) return true;
+  return !describesSecret.test(words) && !amount.test(text);
+}
+
+/** Whether `name` is one for an identifier, a checksum or a public key. */
+export function namesPublicValue(name: string): boolean {
+  return publicValue.test(snakeCase(name));
+}
+
+function snakeCase(name: string): string {
+  return name.replace(/(?<=[a-z])(?=[A-Z])|[.:/ -]/g, "_").toLowerCase();
+}
