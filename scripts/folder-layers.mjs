@@ -69,7 +69,7 @@ export const folderLayers = {
       ["roots-options.ts"],
       ["units"],
       ["changes", "open-roots.ts"],
-      ["aside", "moves", "select"],
+      ["scratch", "moves", "select"],
       ["run", "on-demand.ts"],
       ["watch"],
       ["index.ts"],

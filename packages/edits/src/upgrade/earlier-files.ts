@@ -3,9 +3,9 @@ import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import type { UnsavedFiles } from "@landform/project/watch";
-import { GitFailure, gitChanges } from "@landform/stacks/aside";
+import { GitFailure, gitChanges } from "@landform/stacks/scratch";
 import { readIfPresent } from "../files/draft.js";
-import type { UpgradeRoot } from "./aside/upgrade-root.js";
+import type { UpgradeRoot } from "./scratch/upgrade-root.js";
 
 /**
  * The configuration and lock files that have changed since the branch left `revision`, as they were then. One that did not

@@ -6,9 +6,6 @@ import { hideKeys, operationCanceled } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Draft } from "../files/draft.js";
 import { writeDraft } from "../files/write-draft.js";
-import type { Side, SideOptions } from "./aside/side.js";
-import { Sides } from "./aside/sides.js";
-import type { UpgradeRoot } from "./aside/upgrade-root.js";
 import { earlierFiles } from "./earlier-files.js";
 import type { Trial } from "./keep/trials.js";
 import { verdictOf } from "./plan-difference.js";
@@ -18,10 +15,13 @@ import { changedDefaults, describeChanges } from "./report/describe-changes.js";
 import { errorRepairs, interfaceRepairs } from "./report/find-repairs.js";
 import { listReleases } from "./report/list-releases.js";
 import { otherReaders } from "./report/other-readers.js";
+import type { SnapshotOptions, UpgradeSnapshot } from "./scratch/snapshot.js";
+import { Snapshots } from "./scratch/snapshots.js";
+import type { UpgradeRoot } from "./scratch/upgrade-root.js";
 import type { MovedAddresses, Repair, Upgrade } from "./upgrade.js";
 import { type UpgradedModule, upgradedModules } from "./upgraded-modules.js";
 
-export interface UpgradeOptions extends Pick<SideOptions, "parallelism" | "originalDirectory" | "signal"> {
+export interface UpgradeOptions extends Pick<SnapshotOptions, "parallelism" | "originalDirectory" | "signal"> {
   /** Each is `NAME` or `NAME=VERSION`. */
   readonly names: readonly string[];
   /** The Git revision that has the files from before the upgrade. */
@@ -46,9 +46,9 @@ export interface TriedUpgrade {
 export function tryUpgrade(root: UpgradeRoot, options: UpgradeOptions): Promise<TriedUpgrade> {
   return withTemporaryDirectory(async (temporary) => {
     const downloads = new SharedDownloads(path.join(temporary, "providers"));
-    const sides = new Sides({ ...options, root, temporary, downloads });
-    const { diags, sources } = sides;
-    const tried = await tryAside(options, sides).finally(() => sides.close());
+    const snapshots = new Snapshots({ ...options, root, temporary, downloads });
+    const { diags, sources } = snapshots;
+    const tried = await tryAside(options, snapshots).finally(() => snapshots.close());
     if (options.signal?.aborted) return { value: undefined, diagnostics: [operationCanceled], sources };
     if (tried !== undefined && options.write && !diags.hasErrors) diags.addAll(await writeDraft(tried.draft));
     return { value: diags.hasErrors ? undefined : tried?.upgrade, diagnostics: diags.items, sources };
@@ -57,14 +57,14 @@ export function tryUpgrade(root: UpgradeRoot, options: UpgradeOptions): Promise<
 
 async function tryAside(
   { names, since, write }: UpgradeOptions,
-  sides: Sides,
+  snapshots: Snapshots,
 ): Promise<{ upgrade: Upgrade; draft: Draft } | undefined> {
-  const { root, temporary } = sides.options;
-  const earlier = since === undefined ? undefined : await earlierFiles(since, root, temporary, sides.diags);
-  const raised = sides.diags.hasErrors ? undefined : await raiseVersions(names, sides);
+  const { root, temporary } = snapshots.options;
+  const earlier = since === undefined ? undefined : await earlierFiles(since, root, temporary, snapshots.diags);
+  const raised = snapshots.diags.hasErrors ? undefined : await raiseVersions(names, snapshots);
   if (raised === undefined) return undefined;
   const { current, after, selections } = raised;
-  const before = earlier ? await sides.open(earlier, { isOptional: true }) : raised.isRaised ? current : undefined;
+  const before = earlier ? await snapshots.open(earlier, { isOptional: true }) : raised.isRaised ? current : undefined;
   const modules = await upgradedModules(raised.names, before, after);
   const releases = listReleases(raised, before ?? current, modules);
   const repairs = repairsBeforePlan(raised, modules);
@@ -72,7 +72,7 @@ async function tryAside(
   const planned: PlannedUpgrade | undefined =
     repairs.length > 0
       ? { kind: "unplanned", repairs }
-      : await planUpgrade({ ...raised, before, modules, hasNewProvider }, sides);
+      : await planUpgrade({ ...raised, before, modules, hasNewProvider }, snapshots);
   if (planned === undefined) return undefined;
 
   const { draft } = planned.kind === "planned" ? planned.trial : raised;
@@ -112,8 +112,10 @@ function repairsBeforePlan(
 
 type Outcome = Omit<Upgrade, "releases" | "versionEdits" | "files" | "otherReaders" | "isWritten">;
 
-function unplannedOutcome(repairs: readonly Repair[], side: Side): Outcome {
-  const placed = repairs.map((each) => (each.file === undefined ? each : { ...each, file: side.shownName(each.file) }));
+function unplannedOutcome(repairs: readonly Repair[], snapshot: UpgradeSnapshot): Outcome {
+  const placed = repairs.map((each) =>
+    each.file === undefined ? each : { ...each, file: snapshot.shownName(each.file) },
+  );
   const different = [...new Map(placed.map((each) => [JSON.stringify(each), each])).values()];
   const byPlace = (a: Repair, b: Repair): number =>
     (a.file ?? "").localeCompare(b.file ?? "", "en") || (a.line ?? 0) - (b.line ?? 0);
@@ -131,7 +133,7 @@ function unplannedOutcome(repairs: readonly Repair[], side: Side): Outcome {
 async function plannedOutcome(
   { trial, keeps, baseline }: PlannedUpgrade & { readonly kind: "planned" },
   modules: readonly UpgradedModule[],
-  side: Side,
+  snapshot: UpgradeSnapshot,
   relative: (file: string) => string,
 ): Promise<Outcome> {
   const shown = (address: string): string => hideKeys(address, trial.project);
@@ -143,13 +145,13 @@ async function plannedOutcome(
     verdict: verdictOf(trial.plan),
     keptArguments: trial.candidates.map((candidate) => {
       const { block, header, name, text: value } = candidate;
-      const file = relative(header?.filename ?? side.root.unit?.file ?? "");
+      const file = relative(header?.filename ?? snapshot.root.unit?.file ?? "");
       return { block, name, value, file, line: header?.start.line ?? 1, keeps: keeps.get(candidate)?.map(shown) ?? [] };
     }),
     movedBlocks: trial.moved.map(addressesOf),
     undecidedMoves: trial.undecided.map(addressesOf),
     repairs: [],
-    ...(await describeChanges(trial, baseline, side)),
+    ...(await describeChanges(trial, baseline, snapshot)),
     isCompared: baseline.isKnown,
     changedDefaults: changedDefaults(trial, baseline, modules),
   };

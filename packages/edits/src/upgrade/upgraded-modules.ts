@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { formatModuleSource, type Module as ModulePath } from "@landform/addrs";
 import { loadConfig, type Module, type ModuleNode, nodeConfigFiles } from "@landform/config";
 import { readModuleManifest } from "@landform/installer";
-import type { Side } from "./aside/side.js";
 import { nodeAt } from "./module-tree.js";
-import { dependenciesOfSide } from "./raise/named-dependencies.js";
+import { dependenciesOfSnapshot } from "./raise/named-dependencies.js";
 import type { Dependency } from "./releases/index.js";
+import type { UpgradeSnapshot } from "./scratch/snapshot.js";
 
 /** A module call or a unit's source that the upgrade is about. */
 export interface UpgradedModule {
@@ -26,12 +26,12 @@ export interface UpgradedModule {
  */
 export async function upgradedModules(
   names: readonly string[],
-  before: Side | undefined,
-  after: Side,
+  before: UpgradeSnapshot | undefined,
+  after: UpgradeSnapshot,
 ): Promise<readonly UpgradedModule[]> {
-  const earlier = new Map(before ? dependenciesOfSide(before).map((each) => [each.name, each]) : []);
+  const earlier = new Map(before ? dependenciesOfSnapshot(before).map((each) => [each.name, each]) : []);
   const upgraded: UpgradedModule[] = [];
-  for (const dependency of dependenciesOfSide(after)) {
+  for (const dependency of dependenciesOfSnapshot(after)) {
     const { kind, name, path, present, address, isIndirect } = dependency;
     const node = nodeAt(after.project.root, path);
     if (kind === "provider" || isIndirect || node === undefined) continue;
@@ -48,18 +48,19 @@ export async function upgradedModules(
 async function installedRelease(
   { kind, path }: Dependency,
   { call, version }: ModuleNode,
-  side: Side,
+  snapshot: UpgradeSnapshot,
 ): Promise<Pick<UpgradedModule, "old" | "installedVersion">> {
-  const { root, usual } = side;
-  if (kind === "source") return { old: root.hasOtherSource ? await moduleIn(root.usualDirectory, side) : undefined };
+  const { root, usual } = snapshot;
+  if (kind === "source")
+    return { old: root.hasOtherSource ? await moduleIn(root.usualDirectory, snapshot) : undefined };
   const record = (await readModuleManifest(usual.modulesManifest, root.usualDirectory)).value.get(path.join("."));
   const source = call?.sourceAddress && formatModuleSource(call.sourceAddress);
   if (record === undefined || (record.source === source && record.version === version)) return { old: undefined };
   const installedVersion = record.version ?? /[?&]ref=([^&]+)/.exec(record.source)?.[1];
-  return { old: await moduleIn(record.directory, side), installedVersion };
+  return { old: await moduleIn(record.directory, snapshot), installedVersion };
 }
 
-async function moduleIn(directory: string, { project: { dialect } }: Side): Promise<Module | undefined> {
+async function moduleIn(directory: string, { project: { dialect } }: UpgradeSnapshot): Promise<Module | undefined> {
   if (!existsSync(directory)) return undefined;
   const { value } = await loadConfig(directory, { dialect, files: nodeConfigFiles, resolveModule: () => undefined });
   return value.sources.size === 0 ? undefined : value.root.module;

@@ -18,8 +18,8 @@ import type { SourceRange } from "@landform/diagnostics";
 import { formatValue } from "@landform/hcl";
 import { differingLeaves, leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { Project, ProjectPlan } from "@landform/project";
-import type { Side } from "../aside/side.js";
 import { nodeAt } from "../module-tree.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 import { decidingVariables, resourceIn, type UnsetVariable } from "./deciding-variables.js";
 
@@ -37,7 +37,7 @@ export interface Candidate {
 }
 
 export interface CandidateSource {
-  readonly side: Side;
+  readonly snapshot: UpgradeSnapshot;
   readonly project: Project;
   readonly plan: ProjectPlan;
   readonly modules: readonly UpgradedModule[];
@@ -123,7 +123,7 @@ function ofVariable(unset: UnsetVariable, stored: Value | undefined, source: Can
   const old = module.old?.variables.get(variable.name);
   // The module may use an unchanged variable in another way, but the user may also have removed the argument on purpose.
   if (!source.isCompared && !hasNewDefault(variable, old)) return [];
-  const header = node?.call && editable(node.call.range, source.side);
+  const header = node?.call && editable(node.call.range, source.snapshot);
   if (node?.call !== undefined && header === undefined) return [];
   const { default: present } = variable;
   const isSwitch = present.kind === "known" && present.type.kind === "bool";
@@ -146,7 +146,7 @@ function ofResource(loss: ResourceInstanceChange, forcing: Path, source: Candida
   );
   const config = node && resourceIn(node, `${resource.type}.${resource.name}`);
   const [name, value] = [attributeOf(forcing), storedAt(loss, forcing.slice(0, 1))];
-  const header = config && editable(config.range, source.side);
+  const header = config && editable(config.range, source.snapshot);
   if (!source.hasNewProvider || !header || value?.kind !== "known" || !isWritable(value)) return [];
   if (argumentOf(config.body, name) !== undefined) return [];
   const block = formatAbsResource({ module: module.map((step) => ({ ...step, key: undefined })), resource });
@@ -154,7 +154,7 @@ function ofResource(loss: ResourceInstanceChange, forcing: Path, source: Candida
 }
 
 /** Undefined for a downloaded or generated file, and for JSON and TypeScript. */
-function editable(range: SourceRange, { root }: Side): SourceRange | undefined {
+function editable(range: SourceRange, { root }: UpgradeSnapshot): SourceRange | undefined {
   const origin = root.originOf(range);
   const isNative = origin !== undefined && [".tf", ".tofu"].includes(path.extname(origin.range.filename));
   return isNative && !origin.isGenerated ? origin.range : undefined;

@@ -4,8 +4,8 @@ import type { FoundMoves } from "@landform/engine";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import { findProjectMoves, movedBlocksText, type Project, type ProjectPlan, StateSession } from "@landform/project";
 import type { Draft } from "../../files/draft.js";
-import type { Side } from "../aside/side.js";
 import { type Baseline, objectName } from "../plan-difference.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 import { addArguments } from "./add-arguments.js";
 import type { Candidate } from "./candidates.js";
@@ -28,7 +28,7 @@ export interface Trial {
 }
 
 export interface TrialSetting {
-  readonly side: Side;
+  readonly snapshot: UpgradeSnapshot;
   readonly baseline: Baseline;
   readonly modules: readonly UpgradedModule[];
   /** With the new versions and no other edit. */
@@ -56,17 +56,18 @@ export async function planTrial(
   edits: Pick<Trial, "candidates" | "moved" | "undecided">,
   setting: TrialSetting,
 ): Promise<Trial | undefined> {
-  const { side, baseline } = setting;
+  const { snapshot, baseline } = setting;
   const { candidates, moved } = edits;
-  const edited = addArguments(setting.draft, candidates, side.root.unit?.file);
-  const draft = moved.length === 0 ? edited : edited?.append(side.root.movedFile(side.project), movedBlocksText(moved));
+  const edited = addArguments(setting.draft, candidates, snapshot.root.unit?.file);
+  const draft =
+    moved.length === 0 ? edited : edited?.append(snapshot.root.movedFile(snapshot.project), movedBlocksText(moved));
   if (draft === undefined) return undefined;
-  side.project.log.debug?.(
+  snapshot.project.log.debug?.(
     `upgrade: planning with ${moved.length} moves and ${candidates.map(({ block, name }) => `${block} ${name}`).join(", ")}`,
   );
   const inputs = new Map(candidates.flatMap(({ header, name, value }) => (header ? [] : [[name, value]])));
-  const { project, plan, diagnostics = [] } = (await side.plan(draft.files, inputs)) ?? {};
-  const { sources } = side;
+  const { project, plan, diagnostics = [] } = (await snapshot.plan(draft.files, inputs)) ?? {};
+  const { sources } = snapshot;
   return project && plan && { ...edits, draft, project, plan, diagnostics, sources, losses: baseline.newLosses(plan) };
 }
 

@@ -2,8 +2,8 @@ import { formatProvider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { abridge, type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
-import type { Side } from "../aside/side.js";
 import { type Dependency, dependenciesOf, type Releases, sourceDependency, type Unlisted } from "../releases/index.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 
 /** A module, a unit's source or a provider that the user has named. */
 export interface Wanted {
@@ -13,8 +13,8 @@ export interface Wanted {
 }
 
 /** A unit's source, the modules and the providers. A constraint has `download` if the user cannot edit it. */
-export function dependenciesOfSide(side: Side): readonly Dependency[] {
-  const { project, root } = side;
+export function dependenciesOfSnapshot(snapshot: UpgradeSnapshot): readonly Dependency[] {
+  const { project, root } = snapshot;
   const source = root.unit && sourceDependency(root.unit.source, project.dialect);
   const placeOf = (range: Dependency["constraints"][number]["range"]) => ({
     download: root.originOf(range) ? undefined : "source",
@@ -25,14 +25,18 @@ export function dependenciesOfSide(side: Side): readonly Dependency[] {
 }
 
 /** Resolve arguments of the form `NAME[=VERSION]`. */
-export function namedDependencies(names: readonly string[], side: Side, diags: DiagnosticSink): readonly Wanted[] {
-  const all = dependenciesOfSide(side);
+export function namedDependencies(
+  names: readonly string[],
+  snapshot: UpgradeSnapshot,
+  diags: DiagnosticSink,
+): readonly Wanted[] {
+  const all = dependenciesOfSnapshot(snapshot);
   const wanted = new Map<Dependency, Wanted>();
   for (const argument of names) {
     const [, name = argument, version] = /^([^=]*)=(.*)$/s.exec(argument) ?? [];
-    const fits = all.filter((each) => namesOf(each, side.project.root).includes(name));
+    const fits = all.filter((each) => namesOf(each, snapshot.project.root).includes(name));
     const [dependency, other] = fits;
-    if (dependency === undefined) diags.add(unknownName(name, all, side.project.root));
+    if (dependency === undefined) diags.add(unknownName(name, all, snapshot.project.root));
     else if (other !== undefined)
       diags.add(
         invalidName(`${quoted(name)} can mean ${fits.map((each) => each.name).join(" or ")}. Give the full name.`),

@@ -1,9 +1,9 @@
 import { compareVersions, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
-import type { Side } from "../aside/side.js";
 import { callAt } from "../module-tree.js";
 import { type Dependency, type Release, type Releases, standingOf } from "../releases/index.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import { isSameRelease, releaseNamed } from "./choose-release.js";
 import { noSuchRelease, type Wanted } from "./named-dependencies.js";
 import { allows, raiseConstraint } from "./raise-constraint.js";
@@ -15,11 +15,11 @@ const commitId = /^[0-9a-f]{7,64}$/i;
 /** A `ref` that can stand in a source address as it is. */
 const plainRef = /^\w[\w./+@-]*$/;
 
-/** The edits that give a module call or a unit's source the wanted release. `draft` has the files that `side` has read. */
+/** The edits that give a module call or a unit's source the wanted release. `draft` has the files that `snapshot` has read. */
 export function raiseModule(
   wanted: Wanted,
   releases: Releases,
-  side: Side,
+  snapshot: UpgradeSnapshot,
   draft: Draft,
   diags: DiagnosticSink,
 ): Raised {
@@ -27,18 +27,19 @@ export function raiseModule(
   const target = version === undefined ? standingOf(dependency, releases).newest : releaseNamed(version, releases);
   if (dependency.origin.kind === "git") {
     const ref = refFor(wanted, target, releases, diags);
-    return ref === undefined ? nothingRaised : raiseRef(dependency, ref, [releases.present, target], side, draft);
+    return ref === undefined ? nothingRaised : raiseRef(dependency, ref, [releases.present, target], snapshot, draft);
   }
   if (target === undefined) diags.add(noSuchRelease(wanted, releases));
   if (target === undefined || isSameRelease(target, releases.present)) return nothingRaised;
   const [constraint] = dependency.constraints;
-  if (constraint === undefined) return addVersion(dependency, constraintFor(usualStyle, target, releases), side, draft);
+  if (constraint === undefined)
+    return addVersion(dependency, constraintFor(usualStyle, target, releases), snapshot, draft);
   const { name, kind } = dependency;
   const replacement =
     kind === "source"
       ? { name, prefix: "version=", from: constraint.text.replace("version=", ""), to: target.name }
       : { name, from: constraint.text, to: constraintFor(constraint.text, target, releases) };
-  return replacement.from === replacement.to ? nothingRaised : replaceIn(dependency, replacement, side, draft);
+  return replacement.from === replacement.to ? nothingRaised : replaceIn(dependency, replacement, snapshot, draft);
 }
 
 /** `init` takes the newest release that a constraint allows, so one that allows a later release becomes exact. */
@@ -80,11 +81,11 @@ function raiseRef(
   dependency: Dependency,
   ref: string,
   [present, target]: readonly (Release | undefined)[],
-  side: Side,
+  snapshot: UpgradeSnapshot,
   draft: Draft,
 ): Raised {
   const { name, present: from = "" } = dependency;
-  const raised = replaceIn(dependency, { name, prefix: "ref=", from, to: ref }, side, draft);
+  const raised = replaceIn(dependency, { name, prefix: "ref=", from, to: ref }, snapshot, draft);
   const [edit] = raised.edits;
   if (edit === undefined || !present || !target || !commitId.test(ref)) return raised;
   // A commit usually has its tag in a comment.
@@ -96,10 +97,15 @@ function raiseRef(
   return at < 0 ? raised : { ...raised, edits: [edit, tag] };
 }
 
-function replaceIn({ kind, constraints }: Dependency, replacement: Replacement, side: Side, draft: Draft): Raised {
+function replaceIn(
+  { kind, constraints }: Dependency,
+  replacement: Replacement,
+  snapshot: UpgradeSnapshot,
+  draft: Draft,
+): Raised {
   const range = constraints[0]?.range;
   if (range === undefined) return nothingRaised;
-  const written = kind === "source" ? range : (side.root.originOf(range)?.range ?? range);
+  const written = kind === "source" ? range : (snapshot.root.originOf(range)?.range ?? range);
   return replaceVersion(draft, written, replacement) ?? setByHand(written, replacement);
 }
 
@@ -108,9 +114,9 @@ function setByHand(range: SourceRange, { name, to }: Pick<Replacement, "name" | 
 }
 
 /** A call without `version` keeps what is installed, so it gets one. */
-function addVersion({ name, path }: Dependency, to: string, side: Side, draft: Draft): Raised {
-  const source = callAt(side.project.root, path)?.sourceRange;
-  const origin = source && side.root.originOf(source);
+function addVersion({ name, path }: Dependency, to: string, snapshot: UpgradeSnapshot, draft: Draft): Raised {
+  const source = callAt(snapshot.project.root, path)?.sourceRange;
+  const origin = source && snapshot.root.originOf(source);
   if (origin === undefined) return nothingRaised;
   const { filename, start, end } = origin.range;
   const text = Buffer.from(draft.source(filename) ?? []).toString("latin1");

@@ -1,8 +1,6 @@
 import { compareVersions, parseVersion } from "@landform/addrs";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
-import type { Selection } from "../aside/install-providers.js";
-import type { Side } from "../aside/side.js";
 import {
   type Constraint,
   type Dependency,
@@ -11,8 +9,10 @@ import {
   type ReleaseFinder,
   type Releases,
 } from "../releases/index.js";
+import type { Selection } from "../scratch/install-providers.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import { isSameRelease, releaseNamed } from "./choose-release.js";
-import { dependenciesOfSide, listedOrReport, noSuchRelease, type Wanted } from "./named-dependencies.js";
+import { dependenciesOfSnapshot, listedOrReport, noSuchRelease, type Wanted } from "./named-dependencies.js";
 import { raiseConstraint } from "./raise-constraint.js";
 import { byHand, joinRaised, nothingRaised, type Raised, replaceVersion } from "./raised.js";
 
@@ -22,7 +22,7 @@ export interface RaisedProviders extends Raised {
 
 interface Raising {
   /** It has the new modules. */
-  readonly side: Side;
+  readonly snapshot: UpgradeSnapshot;
   /** The files that it has read. */
   readonly draft: Draft;
   readonly finder: ReleaseFinder;
@@ -34,14 +34,14 @@ export async function raiseProviders(
   raising: Raising,
   diags: DiagnosticSink,
 ): Promise<RaisedProviders> {
-  const { side, finder } = raising;
+  const { snapshot, finder } = raising;
   const parts: Raised[] = [];
   const selections: Selection[] = [];
-  for (const dependency of dependenciesOfSide(side)) {
+  for (const dependency of dependenciesOfSnapshot(snapshot)) {
     const { origin, name } = dependency;
     const wanted = named.find((each) => each.dependency.name === name);
     if (origin.kind !== "provider" || (wanted === undefined && !mayNotFit(dependency))) continue;
-    const releases = listedOrReport(dependency, await finder.releasesOf(dependency, side.project), diags);
+    const releases = listedOrReport(dependency, await finder.releasesOf(dependency, snapshot.project), diags);
     // A provider that is part of this program has none, if the mirror lacks it.
     if (releases === undefined || (releases.all.length === 0 && wanted?.version === undefined)) continue;
     const choice = wanted
@@ -116,9 +116,9 @@ function raiseOwn(
   { name }: Dependency,
   { version }: Release,
   { text, range }: Constraint,
-  { side, draft }: Raising,
+  { snapshot, draft }: Raising,
 ): Raised {
-  const written = side.root.originOf(range)?.range;
+  const written = snapshot.root.originOf(range)?.range;
   if (written === undefined) return nothingRaised;
   const to = raiseConstraint(text, version);
   const raised = replaceVersion(draft, written, { name, from: text, to });

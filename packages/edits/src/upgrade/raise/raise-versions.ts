@@ -2,11 +2,11 @@ import { formatProvider } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
 import { formatLockFile, type LockFile, unitSourceKey } from "@landform/installer";
 import { Draft } from "../../files/draft.js";
-import type { Selection } from "../aside/install-providers.js";
-import type { Side } from "../aside/side.js";
-import type { Sides } from "../aside/sides.js";
 import { ReleaseFinder, withModuleLocks } from "../releases/index.js";
-import { dependenciesOfSide, listedOrReport, namedDependencies, type Wanted } from "./named-dependencies.js";
+import type { Selection } from "../scratch/install-providers.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import type { Snapshots } from "../scratch/snapshots.js";
+import { dependenciesOfSnapshot, listedOrReport, namedDependencies, type Wanted } from "./named-dependencies.js";
 import { raiseModule } from "./raise-module.js";
 import { raiseProviders } from "./raise-providers.js";
 import { joinRaised, type Raised } from "./raised.js";
@@ -14,9 +14,9 @@ import { joinRaised, type Raised } from "./raised.js";
 /** The files with the new versions. */
 export interface RaisedVersions extends Omit<Raised, "edits"> {
   /** The root as its files are now. */
-  readonly current: Side;
+  readonly current: UpgradeSnapshot;
   /** The root with `draft`. It is `current` if that needs no edit. With `locks`, it is ready to plan. */
-  readonly after: Side;
+  readonly after: UpgradeSnapshot;
   readonly draft: Draft;
   /** The full names of what the user has named. */
   readonly names: readonly string[];
@@ -29,38 +29,41 @@ export interface RaisedVersions extends Omit<Raised, "edits"> {
 }
 
 /** Raise the named modules, then the named providers and those that the new modules need. Undefined after errors. */
-export async function raiseVersions(args: readonly string[], sides: Sides): Promise<RaisedVersions | undefined> {
-  const { diags, options } = sides;
-  const current = await sides.open(new Map());
+export async function raiseVersions(
+  args: readonly string[],
+  snapshots: Snapshots,
+): Promise<RaisedVersions | undefined> {
+  const { diags, options } = snapshots;
+  const current = await snapshots.open(new Map());
   if (current === undefined) return undefined;
-  sides.report(current.project.rootErrors, current);
+  snapshots.report(current.project.rootErrors, current);
   const wanted = diags.hasErrors ? [] : namedDependencies(args, current, diags);
   if (diags.hasErrors) return undefined;
   const launchDirectory = options.originalDirectory ?? options.root.directory;
   const finder = new ReleaseFinder({ signal: options.signal, launchDirectory });
   const unedited = Draft.empty();
-  const modules = await raiseModules(wanted, { side: current, draft: unedited, finder }, diags);
-  const withModules = await withEdits({ side: current, draft: unedited }, modules, sides);
+  const modules = await raiseModules(wanted, { snapshot: current, draft: unedited, finder }, diags);
+  const withModules = await withEdits({ snapshot: current, draft: unedited }, modules, snapshots);
   if (withModules === undefined) return undefined;
-  if (modules.repairs.length === 0) checkRaised(modules, current, withModules.side, diags);
+  if (modules.repairs.length === 0) checkRaised(modules, current, withModules.snapshot, diags);
 
-  const isLoaded = modules.repairs.length === 0 && withModules.side.project.loadErrors.length === 0;
+  const isLoaded = modules.repairs.length === 0 && withModules.snapshot.project.loadErrors.length === 0;
   const providers = isLoaded ? await raiseProviders(wanted, { ...withModules, finder }, diags) : undefined;
   const raised = joinRaised([modules, ...(providers ? [providers] : [])]);
   const isReady = providers !== undefined && raised.repairs.length === 0;
   const isOther = ({ provider, version }: Selection): boolean =>
     current.project.lockFile.get(formatProvider(provider))?.version !== version;
   const selections = isReady ? providers.selections.filter(isOther) : [];
-  // The current side keeps its providers, for the plan from before.
-  const needsOwnSide = withModules.side === current && selections.length > 0;
-  const edited = isReady ? await withEdits(withModules, providers, sides, needsOwnSide) : withModules;
+  // The current snapshot keeps its providers, for the plan from before.
+  const needsOwnSnapshot = withModules.snapshot === current && selections.length > 0;
+  const edited = isReady ? await withEdits(withModules, providers, snapshots, needsOwnSnapshot) : withModules;
   if (edited === undefined || diags.hasErrors) return undefined;
 
-  const { side: after } = edited;
+  const { snapshot: after } = edited;
   const draft = withChangedModuleLocks(edited);
   const installing = new DiagnosticList();
   const locks = isReady ? await after.installProviders(selections, installing) : undefined;
-  sides.report(installing.items, after);
+  snapshots.report(installing.items, after);
   if (diags.hasErrors) return undefined;
   const isNamed = ({ provider }: Selection): boolean =>
     wanted.some(
@@ -81,24 +84,24 @@ export async function raiseVersions(args: readonly string[], sides: Sides): Prom
 }
 
 interface Edited {
-  readonly side: Side;
+  readonly snapshot: UpgradeSnapshot;
   /** The files that it has read. */
   readonly draft: Draft;
 }
 
 async function raiseModules(
   wanted: readonly Wanted[],
-  { side, draft, finder }: Edited & { readonly finder: ReleaseFinder },
+  { snapshot, draft, finder }: Edited & { readonly finder: ReleaseFinder },
   diags: DiagnosticList,
 ): Promise<Raised> {
   const modules = wanted.filter(({ dependency }) => dependency.kind !== "provider");
-  const answers = await Promise.all(modules.map(({ dependency }) => finder.releasesOf(dependency, side.project)));
+  const answers = await Promise.all(modules.map(({ dependency }) => finder.releasesOf(dependency, snapshot.project)));
   return joinRaised(
     modules.flatMap((each, index) => {
       const answer = answers[index];
       // One registry that is down is one error.
       const releases = answer && !diags.hasErrors ? listedOrReport(each.dependency, answer, diags) : undefined;
-      return releases ? raiseModule(each, releases, side, draft, diags) : [];
+      return releases ? raiseModule(each, releases, snapshot, draft, diags) : [];
     }),
   );
 }
@@ -107,24 +110,29 @@ async function raiseModules(
 async function withEdits(
   earlier: Edited,
   { edits }: Raised,
-  sides: Sides,
-  needsOwnSide = false,
+  snapshots: Snapshots,
+  needsOwnSnapshot = false,
 ): Promise<Edited | undefined> {
-  if (sides.diags.hasErrors) return undefined;
+  if (snapshots.diags.hasErrors) return undefined;
   const draft = earlier.draft.edit(edits);
   if (draft === undefined) {
     const detail = "Two of the names share the place where their version is written, but get different ones.";
-    sides.diags.add({ severity: "error", summary: "Invalid upgrade", detail });
+    snapshots.diags.add({ severity: "error", summary: "Invalid upgrade", detail });
     return undefined;
   }
-  const side = edits.length === 0 && !needsOwnSide ? earlier.side : await sides.open(draft.files);
-  if (side !== undefined) sides.report(side.modules.fetchProblems, side);
-  return side === undefined || sides.diags.hasErrors ? undefined : { side, draft };
+  const snapshot = edits.length === 0 && !needsOwnSnapshot ? earlier.snapshot : await snapshots.open(draft.files);
+  if (snapshot !== undefined) snapshots.report(snapshot.modules.fetchProblems, snapshot);
+  return snapshot === undefined || snapshots.diags.hasErrors ? undefined : { snapshot, draft };
 }
 
 /** A version that is computed may come from another place than the one that has its text. */
-function checkRaised({ listed }: Raised, current: Side, after: Side, diags: DiagnosticList): void {
-  const [before, now] = [current, after].map(dependenciesOfSide);
+function checkRaised(
+  { listed }: Raised,
+  current: UpgradeSnapshot,
+  after: UpgradeSnapshot,
+  diags: DiagnosticList,
+): void {
+  const [before, now] = [current, after].map(dependenciesOfSnapshot);
   for (const { name, to } of listed) {
     const [old, raised] = [before, now].map((all) => all?.find((each) => each.name === name)?.constraints[0]?.text);
     if (raised === undefined || old !== raised) continue;
@@ -134,14 +142,19 @@ function checkRaised({ listed }: Raised, current: Side, after: Side, diags: Diag
 }
 
 /** Without a module lock file, or with one that has these releases already, the draft stays as it is. */
-function withChangedModuleLocks({ side: { modules, root, project }, draft }: Edited): Draft {
+function withChangedModuleLocks({ snapshot: { modules, root, project }, draft }: Edited): Draft {
   const source = root.sourceLock ? [[unitSourceKey, root.sourceLock] as const] : [];
   const locks = modules.locks && new Map([...modules.locks, ...source]);
   return withModuleLocks(draft, project.lockDirectory ?? root.usualDirectory, locks);
 }
 
 /** The file stays as it is, or absent, unless a provider is added or gets another release. */
-function withLockFile(draft: Draft, locks: LockFile, selections: readonly Selection[], { root, project }: Side): Draft {
+function withLockFile(
+  draft: Draft,
+  locks: LockFile,
+  selections: readonly Selection[],
+  { root, project }: UpgradeSnapshot,
+): Draft {
   const { lockFile: file } = root;
   if (file === undefined) return draft;
   const hasNew = draft.original(file) !== undefined && [...locks.keys()].some((name) => !project.lockFile.has(name));

@@ -63,7 +63,7 @@ export function listUpgrades(roots: readonly Root[], options: ListOptions): Prom
     let isComplete = true;
     for (const [index, root] of roots.entries()) {
       if (options.signal?.aborted) break;
-      const read = await readDependencies(root, { ...shared, aside: path.join(temporary, String(index)) });
+      const read = await readDependencies(root, { ...shared, scratch: path.join(temporary, String(index)) });
       const { project, dependencies } = read;
       const own =
         project === undefined

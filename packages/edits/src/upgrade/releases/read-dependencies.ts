@@ -11,7 +11,7 @@ import type { Dependency } from "./dependency.js";
 
 export interface ReadOptions {
   /** An absolute path of the root's own, for what has not been installed. */
-  readonly aside: string;
+  readonly scratch: string;
   readonly downloads: SharedDownloads;
   /** The directories of the sources that have been fetched for other units, by package. */
   readonly unitSources: Map<string, ReturnType<typeof fetchUnitSource>>;
@@ -30,12 +30,12 @@ export interface RootDependencies {
 }
 
 /**
- * The dependencies of a root, which need not be initialized. Modules that are not installed are fetched aside, because
+ * The dependencies of a root, which need not be initialized. Modules that are not installed are fetched into a temporary directory, because
  * their constraints count too.
  */
 export async function readDependencies(root: Root, options: ReadOptions): Promise<RootDependencies> {
   if (root.unit) return readUnit(root, root.unit, options);
-  const { fetcher, versionOf, unfetched } = await fetchingAside(root, options);
+  const { fetcher, versionOf, unfetched } = await scratchFetcher(root, options);
   const { project } = await openUninitialized(root, fetcher);
   const dependencies = dependenciesOf(project, { versionOf });
   return { project, dependencies, diagnostics: project.loadErrors.filter(isAboutFiles), unfetched };
@@ -52,7 +52,7 @@ async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: R
   const { dialect } = await chooseDialect({ asked: options.askedDialect, program, directory, env });
   const { value: cliConfig } = await loadCliConfig(env, dialect, directory);
   const root = { ...given, options: { ...given.options, dialect, cliConfig } };
-  const { fetcher, versionOf, unfetched } = await fetchingAside(root, options);
+  const { fetcher, versionOf, unfetched } = await scratchFetcher(root, options);
   const sketched = (await sketch(root, fetcher)).project;
   // The working copy may be missing or older than the unit's own lock file.
   const project = { ...sketched, lockFile: (await readLockFile(path.join(directory, lockFileName))).value };
@@ -69,9 +69,9 @@ async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: R
   return { project, dependencies, diagnostics, unfetched };
 }
 
-async function fetchingAside({ options }: Root, read: ReadOptions) {
-  const { aside, downloads, signal, unitSources } = read;
-  const own = { folder: aside, installed: new Map(), mayFetch: true, downloads, signal };
+async function scratchFetcher({ options }: Root, read: ReadOptions) {
+  const { scratch, downloads, signal, unitSources } = read;
+  const own = { folder: scratch, installed: new Map(), mayFetch: true, downloads, signal };
   const installer = await openModuleInstaller({ ...options, ...own });
   const locks = installer.locks;
   const fetched = new Set<string>();
@@ -87,7 +87,7 @@ async function fetchingAside({ options }: Root, read: ReadOptions) {
     async fetchSource({ package: wanted, range }, hosts) {
       if (wanted.kind === "local") return wanted.directory;
       const key = JSON.stringify(wanted);
-      const fetching = unitSources.get(key) ?? fetchUnitSource(path.join(aside, ".source"), wanted, hosts);
+      const fetching = unitSources.get(key) ?? fetchUnitSource(path.join(scratch, ".source"), wanted, hosts);
       unitSources.set(key, fetching);
       const found = await fetching;
       if (typeof found === "string") return found;

@@ -3,11 +3,11 @@ import { formatValue } from "@landform/hcl";
 import { type Action, differingLeaves, hasEffect, isMove, leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { CauseStep } from "@landform/plan-view/review";
 import { hideKeys, loadReviewViews } from "@landform/project";
-import type { Side } from "../aside/side.js";
 import { hasNewDefault, ownerOf } from "../keep/candidates.js";
 import { decidingVariables } from "../keep/deciding-variables.js";
 import type { Trial } from "../keep/trials.js";
 import type { Baseline } from "../plan-difference.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { ChangedDefault, Upgrade, UpgradeChange } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 
@@ -27,13 +27,13 @@ const actionNames: Readonly<Record<Exclude<Action, "no-op">, UpgradeChange["acti
 export async function describeChanges(
   { project, plan }: Pick<Trial, "project" | "plan">,
   baseline: Baseline,
-  side: Side,
+  snapshot: UpgradeSnapshot,
 ): Promise<Pick<Upgrade, "changes" | "pendingChanges">> {
   const { reviewedPlan } = await loadReviewViews();
-  const { details } = await reviewedPlan({ project, plan }, { view: "summary", secrets: side.root.secrets ?? [] });
+  const { details } = await reviewedPlan({ project, plan }, { view: "summary", secrets: snapshot.root.secrets ?? [] });
   const documents = details?.document.resource_changes ?? [];
   const placed = (steps: readonly CauseStep[] = []): readonly CauseStep[] =>
-    steps.map((step) => withShownNames(step, side));
+    steps.map((step) => withShownNames(step, snapshot));
   const changes: UpgradeChange[] = [];
   const pendingChanges: UpgradeChange[] = [];
   for (const [index, change] of plan.changes.filter(hasEffect).entries()) {
@@ -62,12 +62,12 @@ function actionOf({ change: { action, importing } }: ResourceInstanceChange): Up
   return importing === undefined ? "move" : "import";
 }
 
-function withShownNames(step: CauseStep, side: Side): CauseStep {
+function withShownNames(step: CauseStep, snapshot: UpgradeSnapshot): CauseStep {
   const [, file, line] = /^(.*)(:\d+)$/.exec(step.location ?? "") ?? [];
   return {
     ...step,
-    ...(file !== undefined && { location: `${side.shownName(file)}${line}` }),
-    ...(step.steps && { steps: step.steps.map((each) => withShownNames(each, side)) }),
+    ...(file !== undefined && { location: `${snapshot.shownName(file)}${line}` }),
+    ...(step.steps && { steps: step.steps.map((each) => withShownNames(each, snapshot)) }),
   };
 }
 

@@ -12,27 +12,31 @@ import {
 import { parseFile } from "@landform/config";
 import { type Diagnostic, quoted, type SourceRange, shownDetail } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
-import type { MissingDirectory } from "../aside/install-modules.js";
-import type { Side } from "../aside/side.js";
 import { nodesOf } from "../module-tree.js";
+import type { MissingDirectory } from "../scratch/install-modules.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { Repair } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 import { likelyName, type Named } from "./likely-name.js";
 
 // The file names of these repairs are those of ranges.
 
-/** What the user's files use of the upgraded modules, but their new releases lack. `draft` has the files that `side` has read. */
-export function interfaceRepairs(modules: readonly UpgradedModule[], side: Side, draft: Draft): readonly Repair[] {
+/** What the user's files use of the upgraded modules, but their new releases lack. `draft` has the files that `snapshot` has read. */
+export function interfaceRepairs(
+  modules: readonly UpgradedModule[],
+  snapshot: UpgradeSnapshot,
+  draft: Draft,
+): readonly Repair[] {
   return [
-    ...side.modules.missingDirectories.map(goneDirectory),
+    ...snapshot.modules.missingDirectories.map(goneDirectory),
     ...modules.flatMap((module) =>
-      module.path.length === 0 ? goneInputs(module, side, draft) : goneArguments(module),
+      module.path.length === 0 ? goneInputs(module, snapshot, draft) : goneArguments(module),
     ),
-    ...goneOutputs(modules, side),
+    ...goneOutputs(modules, snapshot),
   ];
 }
 
-export function errorRepairs(diagnostics: readonly Diagnostic[], { sources }: Side): readonly Repair[] {
+export function errorRepairs(diagnostics: readonly Diagnostic[], { sources }: UpgradeSnapshot): readonly Repair[] {
   return diagnostics
     .filter(({ severity }) => severity === "error")
     .map((error) => {
@@ -95,7 +99,7 @@ function goneArguments(module: UpgradedModule): readonly Repair[] {
  * Terragrunt ignores an input without a variable, so the new default would silently take its place. The inputs of other
  * included files are meant for many modules, and do not count.
  */
-function goneInputs(module: UpgradedModule, { root: { unit } }: Side, draft: Draft): readonly Repair[] {
+function goneInputs(module: UpgradedModule, { root: { unit } }: UpgradeSnapshot, draft: Draft): readonly Repair[] {
   const files = new Set([unit?.file, unit?.source.range?.filename].flatMap((file) => file ?? []));
   const written: Written[] = [];
   for (const file of files) {
@@ -109,7 +113,7 @@ function goneInputs(module: UpgradedModule, { root: { unit } }: Side, draft: Dra
   );
 }
 
-function goneOutputs(modules: readonly UpgradedModule[], { project }: Side): readonly Repair[] {
+function goneOutputs(modules: readonly UpgradedModule[], { project }: UpgradeSnapshot): readonly Repair[] {
   const byDirectory = new Map(
     modules.filter(({ path }) => path.length > 0).map((each) => [each.node.module.directory, each]),
   );

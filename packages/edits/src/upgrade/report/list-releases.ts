@@ -1,19 +1,19 @@
 import { formatProvider } from "@landform/addrs";
-import type { Side } from "../aside/side.js";
-import { dependenciesOfSide } from "../raise/named-dependencies.js";
+import { dependenciesOfSnapshot } from "../raise/named-dependencies.js";
 import type { RaisedVersions } from "../raise/raise-versions.js";
 import type { Dependency } from "../releases/index.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { UpgradedRelease } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 
 /** What was named, and what else has another release than in `before`. */
 export function listReleases(
   { after, names, locks }: RaisedVersions,
-  before: Side,
+  before: UpgradeSnapshot,
   modules: readonly UpgradedModule[],
 ): readonly UpgradedRelease[] {
-  const earlier = new Map(dependenciesOfSide(before).map((each) => [each.name, each]));
-  return dependenciesOfSide(after).flatMap((dependency) => {
+  const earlier = new Map(dependenciesOfSnapshot(before).map((each) => [each.name, each]));
+  return dependenciesOfSnapshot(after).flatMap((dependency) => {
     const { kind, name, origin, isIndirect } = dependency;
     const to =
       (origin.kind === "provider" && locks?.get(formatProvider(origin.provider))?.version) ||
@@ -27,6 +27,6 @@ export function listReleases(
 }
 
 /** A module whose directory is missing is fetched, but not loaded. */
-function versionOf({ kind, path, present }: Dependency, { modules }: Side): string | undefined {
+function versionOf({ kind, path, present }: Dependency, { modules }: UpgradeSnapshot): string | undefined {
   return present ?? (kind === "module" ? modules.records.get(path.join("."))?.version : undefined);
 }

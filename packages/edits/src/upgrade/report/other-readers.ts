@@ -1,7 +1,7 @@
 import path from "node:path";
 import { lockFileName, moduleLocksName } from "@landform/installer";
 import { openRepository, repositoryTop } from "@landform/repository";
-import type { UpgradeRoot } from "../aside/upgrade-root.js";
+import type { UpgradeRoot } from "../scratch/upgrade-root.js";
 
 /** The environments that read one of `files`, unless the root is the only one. */
 export async function otherReaders(

@@ -3,9 +3,9 @@ import path from "node:path";
 import type { SourceRange } from "@landform/diagnostics";
 import { dataDirectoryOf, lockFileName } from "@landform/installer";
 import type { VariableOption } from "@landform/project";
-import { openUnitAside, type RunnerOptions, type UnitAside } from "@landform/stacks/aside";
+import { openScratchUnit, type RunnerOptions, type ScratchUnit } from "@landform/stacks/scratch";
 import { isWithin } from "@landform/system";
-import type { Aside } from "./aside.js";
+import type { ScratchDirectory } from "./scratch-directory.js";
 import type { Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 /** A file of the unit replaces the source's file of that name, and sources often have a `moved.tf`. */
@@ -13,19 +13,19 @@ const movedFileName = "unit-moved.tf";
 
 /** The Terragrunt unit with the configuration `file`. `variables` override its own. */
 export function unitRoot(file: string, options: RunnerOptions, variables: readonly VariableOption[]): UpgradeRoot {
-  const open: UpgradeRoot["open"] = async (unsaved, aside, diags) => {
-    const { value, sources } = await openUnitAside(file, { ...options, unsaved, pathAside: aside.pathOf }, diags);
+  const open: UpgradeRoot["open"] = async (unsaved, scratch, diags) => {
+    const { value, sources } = await openScratchUnit(file, { ...options, unsaved, scratchPath: scratch.pathOf }, diags);
     if (value === undefined) return { value, sources };
     const { workingDirectory, copyDirectory } = value.unit.source;
     const modules = path.dirname(dataDirectoryOf(workingDirectory, value.options.env ?? {}).modulesManifest);
-    await aside.link([modules]);
-    await aside.mirror([path.dirname(copyDirectory)]);
-    return { value: readyUnit(value, aside, variables), sources };
+    await scratch.link([modules]);
+    await scratch.mirror([path.dirname(copyDirectory)]);
+    return { value: readyUnit(value, scratch, variables), sources };
   };
   return { directory: path.dirname(file), env: options.env, open };
 }
 
-function readyUnit(ready: UnitAside, aside: Aside, variables: readonly VariableOption[]): ReadyRoot {
+function readyUnit(ready: ScratchUnit, scratch: ScratchDirectory, variables: readonly VariableOption[]): ReadyRoot {
   const { unit, settings, options, request } = ready;
   const { workingDirectory, copyDirectory, package: source } = unit.source;
   const lockFile = path.join(unit.directory, lockFileName);
@@ -38,7 +38,7 @@ function readyUnit(ready: UnitAside, aside: Aside, variables: readonly VariableO
     hasOtherSource: ready.hasOtherRelease,
     lockFile: settings.copiesLockFile || existsSync(lockFile) ? lockFile : undefined,
     movedFile: () => path.join(unit.directory, movedFileName),
-    originOf: (range) => originInUnit(range, aside.realOf(range.filename), ready),
+    originOf: (range) => originInUnit(range, scratch.realOf(range.filename), ready),
     copyOf(file) {
       if (isWithin(file, unit.directory)) return path.join(workingDirectory, path.relative(unit.directory, file));
       const isOfSource = source.kind === "local" && isWithin(file, source.directory);
@@ -47,7 +47,7 @@ function readyUnit(ready: UnitAside, aside: Aside, variables: readonly VariableO
   };
 }
 
-function originInUnit({ start, end }: SourceRange, file: string, { unit, settings }: UnitAside): Origin | undefined {
+function originInUnit({ start, end }: SourceRange, file: string, { unit, settings }: ScratchUnit): Origin | undefined {
   const { workingDirectory, copyDirectory, package: source } = unit.source;
   const written = (filename: string): Origin => ({ range: { filename, start, end }, isGenerated: false });
   if (!isWithin(file, copyDirectory)) return written(file);

@@ -6,7 +6,7 @@ import { ancestorsOf, isWithin } from "@landform/system";
  * A temporary directory that has a place for every path. What is installed or generated there hides the real file of
  * that name, and `mirror` links the rest, so that relative paths mean the same in both trees.
  */
-export class Aside {
+export class ScratchDirectory {
   /** Replaces `.terraform/providers`. */
   readonly providers: string;
   readonly #top: string;

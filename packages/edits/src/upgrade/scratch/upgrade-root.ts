@@ -6,7 +6,7 @@ import type { UnsavedFiles } from "@landform/project/watch";
 import { withOtherStates } from "@landform/stacks/other-states";
 import { isWithin, mergeEnvironments } from "@landform/system";
 import type { Unit } from "@landform/terragrunt";
-import type { Aside } from "./aside.js";
+import type { ScratchDirectory } from "./scratch-directory.js";
 
 /** What is upgraded: a root module, or a Terragrunt unit. */
 export interface UpgradeRoot {
@@ -14,8 +14,8 @@ export interface UpgradeRoot {
   readonly directory: string;
   /** For `git`, and for finding the other readers of a file. */
   readonly env: NonNullable<ProjectOptions["env"]>;
-  /** Get the root ready as it would be with `files`. Nothing outside of `aside` is written. */
-  readonly open: (files: UnsavedFiles, aside: Aside, diags: DiagnosticList) => Promise<OpenedRoot>;
+  /** Get the root ready as it would be with `files`. Nothing outside of `scratch` is written. */
+  readonly open: (files: UnsavedFiles, scratch: ScratchDirectory, diags: DiagnosticList) => Promise<OpenedRoot>;
 }
 
 export interface OpenedRoot {
@@ -59,7 +59,7 @@ export function moduleRoot(given: ProjectOptions, secrets: readonly string[] = [
   const directory = path.resolve(given.directory ?? ".");
   const { env = {} } = given;
   const downloads = dataDirectoryOf(directory, env).path;
-  const open: UpgradeRoot["open"] = async (_, aside) => ({
+  const open: UpgradeRoot["open"] = async (_, scratch) => ({
     value: {
       options: {
         ...given,
@@ -69,11 +69,13 @@ export function moduleRoot(given: ProjectOptions, secrets: readonly string[] = [
       usualDirectory: directory,
       lockFile: path.join(directory, lockFileName),
       movedFile: ({ sources }) => {
-        const isHidden = [...sources.keys()].some((name) => aside.realOf(name) === path.join(directory, "moved.tofu"));
+        const isHidden = [...sources.keys()].some(
+          (name) => scratch.realOf(name) === path.join(directory, "moved.tofu"),
+        );
         return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
       },
       originOf({ filename, start, end }) {
-        const file = aside.realOf(filename);
+        const file = scratch.realOf(filename);
         return isWithin(file, downloads) ? undefined : { range: { filename: file, start, end }, isGenerated: false };
       },
       copyOf: (file) => file,

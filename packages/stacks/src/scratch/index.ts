@@ -2,4 +2,4 @@
 
 export { GitFailure, gitChanges } from "../changes/git-changes.js";
 export type { RunnerOptions } from "../units/unit-runner.js";
-export { openUnitAside, type UnitAside } from "./unit-aside.js";
+export { openScratchUnit, type ScratchUnit } from "./scratch-unit.js";

@@ -14,16 +14,16 @@ import { currentWorkspace, type Project, type ProjectOptions, type RequestOption
 import { PlanWatch, type UnsavedFiles, WatchedDisk, type WatchedPlan } from "@landform/project/watch";
 import { decodeText, mergeEnvironments, withSlashes } from "@landform/system";
 import { inputText } from "@landform/terragrunt";
-import { Aside } from "./aside.js";
 import { type InstalledModules, installModules } from "./install-modules.js";
 import { installProviders, type Selection } from "./install-providers.js";
+import { ScratchDirectory } from "./scratch-directory.js";
 import type { ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
-export interface SideOptions {
+export interface SnapshotOptions {
   readonly root: UpgradeRoot;
   /** A directory that the caller removes. */
   readonly temporary: string;
-  /** Shares packages between the sides. */
+  /** Shares packages between the snapshots. */
   readonly downloads: SharedDownloads;
   readonly parallelism?: number | undefined;
   /** The value of `path.cwd`. */
@@ -31,53 +31,53 @@ export interface SideOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What failed before there was a side. */
+/** What failed before there was a snapshot. */
 export interface Unopened {
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: SourceLookup | undefined;
 }
 
-type Parts = Pick<Side, "root" | "aside" | "modules" | "files"> & Pick<Unopened, "sources">;
+type Parts = Pick<UpgradeSnapshot, "root" | "scratch" | "modules" | "files"> & Pick<Unopened, "sources">;
 
 /**
  * A root before or after an upgrade. The modules and providers that `init` has not installed for it are in a temporary
  * directory. Call `open`, `installProviders`, `plan` as often as needed, and `close`.
  */
-export class Side {
+export class UpgradeSnapshot {
   readonly root: ReadyRoot;
-  readonly aside: Aside;
+  readonly scratch: ScratchDirectory;
   /** What it reads in place of the files on disk. */
   readonly files: UnsavedFiles;
   /** What `init` has written. */
   readonly usual: DataDirectory;
   readonly modules: InstalledModules;
-  readonly #options: SideOptions;
+  readonly #options: SnapshotOptions;
   readonly #otherSources: SourceLookup | undefined;
   #project: ProjectOptions;
-  /** The project runs in the aside. */
+  /** The project runs in the scratch directory. */
   #isMirrored: boolean;
   #watch: PlanWatch | undefined;
   #inputs: ReadonlyMap<string, Value> = new Map();
   #last: WatchedPlan | undefined;
   #isFinished = false;
 
-  private constructor({ root, aside, modules, files, sources }: Parts, options: SideOptions) {
+  private constructor({ root, scratch, modules, files, sources }: Parts, options: SnapshotOptions) {
     this.files = files;
     this.root = root;
-    this.aside = aside;
+    this.scratch = scratch;
     this.usual = dataDirectoryOf(root.usualDirectory, root.options.env ?? {});
     this.modules = modules;
     this.#options = options;
     this.#otherSources = sources;
     this.#project = root.options;
-    this.#isMirrored = aside.has(root.options.directory);
+    this.#isMirrored = scratch.has(root.options.directory);
   }
 
   /** Load the root as it would be with `files`, and install its modules. */
-  static async open(files: UnsavedFiles, options: SideOptions): Promise<Side | Unopened> {
-    const aside = new Aside(await realpath(await mkdtemp(path.join(options.temporary, "side-"))));
+  static async open(files: UnsavedFiles, options: SnapshotOptions): Promise<UpgradeSnapshot | Unopened> {
+    const scratch = new ScratchDirectory(await realpath(await mkdtemp(path.join(options.temporary, "snapshot-"))));
     const diags = new DiagnosticList();
-    const { value: root, sources } = await options.root.open(files, aside, diags);
+    const { value: root, sources } = await options.root.open(files, scratch, diags);
     if (root === undefined) return { diagnostics: diags.items, sources };
     const { directory, env = {} } = root.options;
     const lockText = files.get(path.join(options.root.directory, lockFileName));
@@ -86,12 +86,12 @@ export class Side {
       ...root.options,
       workspace: await currentWorkspace(env, directory),
       readOnlyBackend: true,
-      disk: new WatchedDisk(undefined, asRead(files, root, aside, aside.has(directory))).files,
-      aside: { providersDirectory: aside.providers, ...(locks && { locks }) },
+      disk: new WatchedDisk(undefined, asRead(files, root, scratch, scratch.has(directory))).files,
+      aside: { providersDirectory: scratch.providers, ...(locks && { locks }) },
     };
-    const folder = aside.pathOf(path.dirname(dataDirectoryOf(root.usualDirectory, env).modulesManifest));
+    const folder = scratch.pathOf(path.dirname(dataDirectoryOf(root.usualDirectory, env).modulesManifest));
     const modules = await installModules(project, { ...options, folder });
-    return new Side({ root, aside, modules, files, sources }, options);
+    return new UpgradeSnapshot({ root, scratch, modules, files, sources }, options);
   }
 
   get project(): Project {
@@ -116,24 +116,25 @@ export class Side {
     const origin = this.root.originOf({ filename: whole, start: position, end: position });
     if (origin && !origin.isGenerated)
       return withSlashes(path.relative(this.#options.root.directory, origin.range.filename));
-    const name = withSlashes(path.relative(this.root.usualDirectory, this.aside.realOf(whole)));
+    const name = withSlashes(path.relative(this.root.usualDirectory, this.scratch.realOf(whole)));
     return this.root.unit ? `(source)/${name}` : name;
   }
 
   /** Returns the locks, or undefined after errors. */
   async installProviders(selections: readonly Selection[], diags: DiagnosticList): Promise<LockFile | undefined> {
-    const { aside, usual, root, project } = this;
+    const { scratch, usual, root, project } = this;
     const { signal, originalDirectory: launchDirectory = root.usualDirectory } = this.#options;
     const locks = await installProviders(project, { selections, usual, launchDirectory, signal }, diags);
     if (locks === undefined) return undefined;
     const isMirrored = this.#isMirrored || this.#showsItsPath();
-    if (isMirrored && !this.#isMirrored) await aside.mirror([root.usualDirectory, path.dirname(usual.modulesManifest)]);
+    if (isMirrored && !this.#isMirrored)
+      await scratch.mirror([root.usualDirectory, path.dirname(usual.modulesManifest)]);
     this.#isMirrored = isMirrored;
-    const place = isMirrored ? aside.pathOf : (file: string) => file;
+    const place = isMirrored ? scratch.pathOf : (file: string) => file;
     const records = [...this.modules.records].map(
       ([key, each]) => [key, { ...each, directory: place(each.directory) }] as const,
     );
-    const installed = { modules: new Map(records), locks, providersDirectory: aside.providers };
+    const installed = { modules: new Map(records), locks, providersDirectory: scratch.providers };
     this.#project = { ...root.options, directory: place(root.options.directory), aside: installed };
     return locks;
   }
@@ -145,7 +146,7 @@ export class Side {
     this.#inputs = inputs;
     this.#watch ??= this.#createWatch();
     signal?.addEventListener("abort", this.stopProviders);
-    this.#last = await this.#watch.plan(asRead(files, this.root, this.aside, this.#isMirrored));
+    this.#last = await this.#watch.plan(asRead(files, this.root, this.scratch, this.#isMirrored));
     signal?.removeEventListener("abort", this.stopProviders);
     return this.#last;
   }
@@ -165,12 +166,12 @@ export class Side {
   }
 
   /**
-   * Whether a module in the aside may put its own path into an argument. The plan then runs in the aside, where `path.module`
+   * Whether a module in the scratch directory may put its own path into an argument. The plan then runs in the scratch directory, where `path.module`
    * has the value that it will have after `init`.
    */
   #showsItsPath(): boolean {
     const mentionsPath = ([file, text]: readonly [string, Uint8Array]): boolean =>
-      this.aside.has(file) && Buffer.from(text.buffer, text.byteOffset, text.length).includes("path.module");
+      this.scratch.has(file) && Buffer.from(text.buffer, text.byteOffset, text.length).includes("path.module");
     return [...this.project.sources].some(mentionsPath);
   }
 
@@ -187,9 +188,14 @@ export class Side {
 }
 
 /** The user's files, also under the names that the project reads them by. */
-function asRead(files: UnsavedFiles, { copyOf }: ReadyRoot, aside: Aside, isMirrored: boolean): UnsavedFiles {
+function asRead(
+  files: UnsavedFiles,
+  { copyOf }: ReadyRoot,
+  scratch: ScratchDirectory,
+  isMirrored: boolean,
+): UnsavedFiles {
   if (!isMirrored) return files;
-  return new Map([...files, ...[...files].map(([file, content]) => [aside.pathOf(copyOf(file)), content] as const)]);
+  return new Map([...files, ...[...files].map(([file, content]) => [scratch.pathOf(copyOf(file)), content] as const)]);
 }
 
 /** As Terragrunt passes them: a null in a variable file, and anything else in the environment. */

@@ -2,16 +2,16 @@ import path from "node:path";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
-import { Side, type SideOptions } from "./side.js";
+import { type SnapshotOptions, UpgradeSnapshot } from "./snapshot.js";
 
-/** The sides of one upgrade, and its diagnostics. Those name files as the user knows them, and not as the aside has them. */
-export class Sides {
+/** The snapshots of one upgrade, and its diagnostics. Those name files as the user knows them, and not as the scratch directory has them. */
+export class Snapshots {
   readonly diags = new DiagnosticList();
-  readonly options: SideOptions;
-  readonly #opened: Side[] = [];
+  readonly options: SnapshotOptions;
+  readonly #opened: UpgradeSnapshot[] = [];
   readonly #files = new Map<string, { readonly file: string; readonly sources: SourceLookup | undefined }>();
 
-  constructor(options: SideOptions) {
+  constructor(options: SnapshotOptions) {
     this.options = options;
   }
 
@@ -21,25 +21,25 @@ export class Sides {
     hasSecret: (name, ...lines) => this.#ask(name, (sources, file) => sources.hasSecret?.(file, ...lines)) === true,
   };
 
-  /** Undefined after errors, which are dropped if the upgrade can do without this side. */
-  async open(files: UnsavedFiles, { isOptional = false } = {}): Promise<Side | undefined> {
-    const side = await Side.open(files, this.options);
-    if (side instanceof Side) {
-      this.#opened.push(side);
-      return side;
+  /** Undefined after errors, which are dropped if the upgrade can do without this snapshot. */
+  async open(files: UnsavedFiles, { isOptional = false } = {}): Promise<UpgradeSnapshot | undefined> {
+    const snapshot = await UpgradeSnapshot.open(files, this.options);
+    if (snapshot instanceof UpgradeSnapshot) {
+      this.#opened.push(snapshot);
+      return snapshot;
     }
     const shownName = (file: string): string => withSlashes(path.relative(this.options.root.directory, file));
-    if (!isOptional) this.report(side.diagnostics, { sources: side.sources, shownName });
+    if (!isOptional) this.report(snapshot.diagnostics, { sources: snapshot.sources, shownName });
     return undefined;
   }
 
   report(
     diagnostics: readonly Diagnostic[],
-    side: Pick<Side, "shownName"> & { readonly sources: SourceLookup | undefined },
+    snapshot: Pick<UpgradeSnapshot, "shownName"> & { readonly sources: SourceLookup | undefined },
   ): void {
     const shown = ({ filename: file, start, end }: SourceRange): SourceRange => {
-      const filename = side.shownName(file);
-      this.#files.set(filename, { file, sources: side.sources });
+      const filename = snapshot.shownName(file);
+      this.#files.set(filename, { file, sources: snapshot.sources });
       return { filename, start, end };
     };
     for (const { subject, context, related, ...rest } of diagnostics)
@@ -52,7 +52,7 @@ export class Sides {
   }
 
   async close(): Promise<void> {
-    for (const side of this.#opened) this.report(await side.close(), side);
+    for (const snapshot of this.#opened) this.report(await snapshot.close(), snapshot);
   }
 
   #ask<Answer>(name: string, ask: (sources: SourceLookup, file: string) => Answer): Answer | undefined {

@@ -24,7 +24,7 @@ import {
 import { secretLinks, secretsInSettings } from "../units/unit-secrets.js";
 
 /** A unit that is ready to plan in a temporary working copy, but for its modules and providers. */
-export interface UnitAside {
+export interface ScratchUnit {
   /** Its source names the usual working copy. */
   readonly unit: Unit;
   readonly settings: UnitSettings;
@@ -41,20 +41,20 @@ export interface UnitAside {
   readonly finish: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
 }
 
-export interface AsideOptions extends RunnerOptions {
+export interface ScratchOptions extends RunnerOptions {
   /** Read in place of the unit's configuration files. */
   readonly unsaved: UnsavedFiles;
   /** The place in a temporary directory that stands for a path. */
-  readonly pathAside: (file: string) => string;
+  readonly scratchPath: (file: string) => string;
 }
 
 /** Get a unit ready as `plan` does, and run its before hooks. Its usual working copy and its lock file stay as they are. */
-export async function openUnitAside(
+export async function openScratchUnit(
   file: string,
-  given: AsideOptions,
+  given: ScratchOptions,
   diags: DiagnosticList,
-): Promise<{ readonly value: UnitAside | undefined; readonly sources: SourceLookup }> {
-  const { unsaved, pathAside } = given;
+): Promise<{ readonly value: ScratchUnit | undefined; readonly sources: SourceLookup }> {
+  const { unsaved, scratchPath } = given;
   const readFile = (name: string) => unsaved.get(name) ?? readBounded(name, limits.sourceFileBytes);
   let sourceLock: ModuleLock | undefined;
   const onSourceLock = (lock: ModuleLock | undefined): void => {
@@ -66,15 +66,18 @@ export async function openUnitAside(
   const unit = await new UnitOutputs(runner).resolve(file, { allowsMocks: true }, diags);
   if (unit?.settings === undefined || diags.hasErrors) return stop();
   const { source, settings } = unit;
-  const copy = { copyDirectory: pathAside(source.copyDirectory), workingDirectory: pathAside(source.workingDirectory) };
+  const copy = {
+    copyDirectory: scratchPath(source.copyDirectory),
+    workingDirectory: scratchPath(source.workingDirectory),
+  };
   const prepared = await runner.prepare({ ...unit, source: { ...source, ...copy } }, settings, "plan", diags);
   if (prepared === undefined) return stop();
-  copyWorkingFiles(unit, prepared, pathAside);
+  copyWorkingFiles(unit, prepared, scratchPath);
   diags.addAll(await setUpBackend(unit, prepared, diags));
   if (!diags.hasErrors) diags.addAll(await runBeforeHooks(prepared, "plan"));
   const { variables, request } = unitOptions(prepared.unit, settings, "plan", diags);
   if (diags.hasErrors) return stop();
-  const value: UnitAside = {
+  const value: ScratchUnit = {
     unit,
     settings,
     options: await withCurrentWorkspace({ ...prepared.options, variables }),
@@ -89,7 +92,11 @@ export async function openUnitAside(
 }
 
 /** Give the temporary copy what only the usual one has: local states, the selected workspace, and perhaps the lock file. */
-function copyWorkingFiles({ source }: Unit, { states, env }: PreparedUnit, pathAside: AsideOptions["pathAside"]): void {
+function copyWorkingFiles(
+  { source }: Unit,
+  { states, env }: PreparedUnit,
+  scratchPath: ScratchOptions["scratchPath"],
+): void {
   const { workingDirectory } = source;
   const isVisible = (name: string): boolean => !path.basename(name).startsWith(".");
   const names = existsSync(workingDirectory) ? filesBelow(workingDirectory, "", isVisible, []) : [];
@@ -98,7 +105,7 @@ function copyWorkingFiles({ source }: Unit, { states, env }: PreparedUnit, pathA
     path.join(workingDirectory, lockFileName),
     dataDirectoryOf(workingDirectory, env).workspaceName,
   ];
-  for (const [target, from] of [...own.map((file) => [pathAside(file), file] as const), ...states]) {
+  for (const [target, from] of [...own.map((file) => [scratchPath(file), file] as const), ...states]) {
     if (existsSync(target) || !existsSync(from)) continue;
     mkdirSync(path.dirname(target), { recursive: true });
     copyFileSync(from, target);
