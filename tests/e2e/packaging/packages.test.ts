@@ -68,10 +68,13 @@ console.log(typeof serveProvider, made);
   });
   afterAll(() => removeDirectory(project));
 
-  it.each(["library.mjs", "open.mjs", "inline.mjs"])("run %s, which was written against a release", (program) => {
-    const { status, stderr } = node(`released/${program}`);
-    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-  });
+  it.each(["library.mjs", "open.mjs", "inline.mjs", "edits.mjs"])(
+    "run %s, which was written against a release",
+    (program) => {
+      const { status, stderr } = node(`released/${program}`);
+      expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+    },
+  );
 
   it("still have every export of the releases", () => {
     const check = `

@@ -1,31 +1,15 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { spawnSync } from "node:child_process";
+import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
-import { gunzipSync } from "node:zlib";
+import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { startPostgres } from "../../../packages/server/src/dev/private-postgres.js";
 import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
 import { haveMoto, startMoto } from "../../support/moto-server.js";
-import { havePostgres } from "../../support/postgres-server.js";
-import { RunServer, until } from "../../support/run-server.js";
-import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
+import { cleanEnvironment, landform } from "../../support/sandbox.js";
+import { copyOf, stored } from "./stored-copy.js";
 
-const stored = fileURLToPath(new URL("../../released/stored", import.meta.url));
-
-/** A copy of a stored directory. `run` expects the exit code `code`, and resolves to all output. */
-function copyOf(name: string, env = {}) {
-  const box = sandbox();
-  cpSync(path.join(stored, name), box.directory, { recursive: true });
-  const run = async (command: string, code = 0, variables = {}) => {
-    const result = await box.run(command.split(" "), { env: { ...env, ...variables } });
-    expect(result.code, result.stdout + result.stderr).toBe(code);
-    return result.stdout + result.stderr;
-  };
-  return { ...box, run };
-}
+const forgeSecrets = { LANDFORM_FORGE_TOKEN: "token-of-bot", LANDFORM_REVIEW_KEY: "0123456789abcdef0123456789abcdef" };
 
 /** The empty S3 bucket `states`, and the variables that lead to it. */
 async function startBucket() {
@@ -34,27 +18,6 @@ async function startBucket() {
   await moto.ask("/states", { method: "PUT" });
   const credentials = { AWS_ACCESS_KEY_ID: "test", AWS_SECRET_ACCESS_KEY: "test", AWS_EC2_METADATA_DISABLED: "true" };
   return { moto, env: { AWS_ENDPOINT_URL: moto.url, ...credentials } };
-}
-
-/** A `server -dev` that has started on a stored database. */
-async function restoredServer(name: string): Promise<RunServer> {
-  const server = new RunServer();
-  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
-  const file = (each: string) => path.join(server.directory, each);
-  for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
-  writeFileSync(file("database-password"), "password");
-  const postgres = await startPostgres(file("postgres"), "password", process.env);
-  try {
-    const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
-    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
-    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
-  } finally {
-    await postgres.stop();
-  }
-  onTestFinished(() => server.remove());
-  await server.start();
-  expect(server.token).toBe(readFileSync(path.join(stored, name, "token"), "utf8").trim());
-  return server;
 }
 
 it("opens the state, saved plan, encrypted state and journal that release 0.1.0 wrote", () => {
@@ -148,18 +111,61 @@ it("reads released lint blocks, and keeps the members of lint -json", async () =
   });
 });
 
+it("accepts only the findings of a released lint baseline", async () => {
+  const { run, write } = copyOf("lint-baseline");
+  write({ ".git/HEAD": "", "more.tf": 'variable "fresh" {}\n' });
+  const { diagnostics } = JSON.parse(await run("lint -json", 2));
+  expect(diagnostics).toMatchObject([{ range: { filename: "more.tf" } }]);
+});
+
+it("installs only what a released module lock records, and keeps the members of upgrade -json", {
+  tags: ["long"],
+}, async () => {
+  const { run, read, git, directory } = copyOf("module-lock");
+  git("clone -q words.bundle words");
+  const redirect = {
+    GIT_CONFIG_COUNT: "1",
+    GIT_CONFIG_KEY_0: `url.${pathToFileURL(directory).href}/.insteadOf`,
+    GIT_CONFIG_VALUE_0: "file:///modules/",
+  };
+  const lock = read(".landform.lock.hcl");
+  await run("init -lockfile=readonly", 0, redirect);
+  expect(read(".landform.lock.hcl")).toBe(lock);
+  expect(JSON.parse(await run("upgrade -json", 0, redirect))).toMatchObject({
+    ...JSON.parse(read("upgrades.json")),
+    format_version: expect.stringMatching(/^1\./),
+  });
+
+  git("-C words tag -f v1.0.0 v1.1.0");
+  rmSync(path.join(directory, ".terraform"), { recursive: true });
+  expect(await run("init", 1, redirect)).toContain(".landform.lock.hcl");
+});
+
+it("applies a released plan that renames one root and deletes another", { tags: ["long"] }, async () => {
+  const { run, read, git } = copyOf("former-roots");
+  const resourcesOf = (root: string) => JSON.parse(read(`states/${root}.tfstate`)).resources;
+  const renamed = resourcesOf("queue");
+  git("clone -q -b main repository.bundle repo");
+  await run("-chdir=repo init -all");
+  await run("-chdir=repo apply -all ../all.plan");
+  expect(["jobs", "queue", "legacy"].map(resourcesOf)).toEqual([renamed, [], []]);
+});
+
+it("applies a released plan for each unit", { tags: ["long"] }, async () => {
+  const { run, write } = copyOf("unit-plans");
+  write({ ".git/HEAD": "" });
+  await run("run --all --out-dir plans --non-interactive -- apply");
+  const id = await run("-chdir=network output -raw id");
+  expect(id).toMatch(/^[\da-f-]{36}$/);
+  expect(await run("-chdir=app output -raw network")).toBe(id);
+});
+
 /** A forge on which the stored pull request has been merged. `apply` is the command that follows the merge. */
 async function mergeStoredPull(name: string, variables = {}) {
   const { model, service, botName, close } = await startGitHubStandIn();
   onTestFinished(close);
   const { env } = await startBucket();
-  const { run, read, directory } = copyOf(name, {
-    ...env,
-    ...variables,
-    LANDFORM_FORGE_TOKEN: "token-of-bot",
-    LANDFORM_REVIEW_KEY: "0123456789abcdef0123456789abcdef",
-  });
-  const git = (line: string) => execFileSync("git", line.split(" "), { cwd: directory, encoding: "utf8" }).trim();
+  const { run, read, git } = copyOf(name, { ...env, ...variables, ...forgeSecrets });
   git("clone -q -b change repository.bundle repo");
   const [base, head] = git("-C repo rev-parse origin/main HEAD").split("\n");
   model.branches.set("main", model.addCommit([], {}, "start", base));
@@ -195,6 +201,26 @@ describe.skipIf(!haveGitHubDescriptions || !haveMoto)(
   },
 );
 
+it.skipIf(!haveGitHubDescriptions)(
+  "completes an approval of which a release has stored one half (needs GitHub's descriptions)",
+  { tags: ["long"] },
+  async () => {
+    const { model, service, close } = await startGitHubStandIn();
+    onTestFinished(close);
+    const job = { GITHUB_ACTIONS: "true", GITHUB_SERVER_URL: service.origin, GITHUB_REPOSITORY: "team/infra" };
+    const { run, read, git } = copyOf("half-approved", { ...job, ...forgeSecrets });
+    git("clone -q -b main repository.bundle repo");
+    const [base, head] = git("-C repo rev-parse HEAD~1 HEAD").split("\n");
+    model.addCommit([], {}, "start", base);
+    model.branches.set("main", model.addCommit([base], {}, "push", head));
+    for (const status of JSON.parse(read("statuses.json"))) model.statuses.push({ ...status, id: model.nextId() });
+
+    // The commit needs two people, and only the stored status knows of the first.
+    await run("-chdir=repo ci apply -approve=3d7f166c", 0, { GITHUB_ACTOR: "two" });
+    expect(read("app.tfstate")).toContain("pushed");
+  },
+);
+
 it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", { tags: ["long"] }, async () => {
   const { moto, env } = await startBucket();
   const bucket = path.join(stored, "remote-journal", "bucket");
@@ -207,80 +233,3 @@ it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", {
   expect(plan).toContain("time_sleep.unfinished (create)");
   expect(plan).toContain("ba7dad83-da18-4238-b8f0-1ca8e1c72f4c");
 });
-
-it.skipIf(!havePostgres)(
-  "continues with a released server's database (needs PostgreSQL)",
-  { tags: ["long"] },
-  async () => {
-    const server = await restoredServer("server");
-    const { run, read, write } = copyOf("server", server.env);
-    write({ saved: read("saved").replace("127.0.0.1:18443", server.env.TF_CLOUD_HOSTNAME) });
-    await run("init");
-    expect(await run("output -raw length")).toBe("5");
-    await run("apply saved");
-    expect(await run("output -raw length")).toBe("12");
-    // Without the encrypted variable, the length would go back to that of the default.
-    await run("plan -detailed-exitcode");
-
-    const waiting = "run-1e4jbRgaaKBmtMgc";
-    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
-    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
-    await until(async () => (await server.run(waiting)).status === "applied");
-  },
-);
-
-/** A directory with a stand-in for `ssh`, which serves one repository, and only to the holder of the stored key. */
-function privateRepository(): string {
-  const lineOfKey = "2gAAAAtzc2gtZWQyNTUxOQAAACCBWtbRLOXhHQFkb5PwX+8v/5AfQMZD574qtGbQ5ZdoCw";
-  const { directory, write } = sandbox({ "private/main.tf": 'output "word" { value = "private" }' });
-  for (const line of ["init -q -b main", "add -A", "-c user.name=t -c user.email=t@example.test commit -qm start"])
-    execFileSync("git", line.split(" "), { cwd: path.join(directory, "private") });
-  write({
-    ssh: `#!/bin/sh\ncat "$HOME"/.ssh/* | grep -qF '${lineOfKey}' || exit 255\nexec git upload-pack '${directory}/private'\n`,
-  });
-  chmodSync(path.join(directory, "ssh"), 0o755);
-  return directory;
-}
-
-it.skipIf(!havePostgres)(
-  "continues with a released server's module, SSH key, pool, connection and waiting run (needs PostgreSQL)",
-  { tags: ["long"] },
-  async () => {
-    const server = await restoredServer("server-0.3");
-    const workspace = await server.api("GET", "/organizations/default/workspaces/kept");
-    const word = async () => (await server.state(workspace)).outputs.word.value;
-    const waiting = "run-sXY75KM12qiSvaK5";
-    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
-    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
-    await server.untilLogged(waiting, "Waiting for a worker of the pool inside");
-
-    const env = {
-      PATH: `${privateRepository()}${path.delimiter}${process.env.PATH}`,
-      SSL_CERT_FILE: server.env.SSL_CERT_FILE,
-    };
-    const worker = await server.startWorkerWith(env, "-pool=default/inside");
-    onTestFinished(() => void worker.kill("SIGKILL"));
-    expect(await server.settled(waiting), await server.log(waiting, "apply")).toMatchObject({ status: "applied" });
-    expect(await word()).toBe("waiting-listed-private");
-
-    const listed = `module "listed" { source = "${server.env.TF_CLOUD_HOSTNAME}/default/listed/null" }\n`;
-    await server.apply(
-      workspace,
-      `${listed}module "private" { source = "git::ssh://git@127.0.0.1/private.git" }
-      output "word" { value = "next-\${module.listed.word}-\${module.private.word}" }`,
-    );
-    expect(await word()).toBe("next-listed-private");
-    const client = sandbox({ "main.tf": listed });
-    expect(await client.run(["get"], { env: server.env })).toMatchObject({ code: 0 });
-    expect(client.read(".terraform/modules/listed/main.tf")).toContain("listed");
-
-    // That release let runs read every repository, and stored assessments-enforced and e-mail without effect.
-    const [connection] = await server.api("GET", "/organizations/default/oauth-clients");
-    expect(connection.attributes["readable-repositories"]).toEqual(["*"]);
-    expect(workspace.attributes).toMatchObject({ "assessments-enabled": false, "drift-interval-seconds": 86400 });
-    const headers = { Cookie: await server.signIn(server.token) };
-    const page = async (name: string) => (await server.send("GET", `/app/default/${name}`, { headers })).text;
-    expect(await page("@forges")).toContain("Narrow its readable repositories");
-    expect(await page("kept/notifications")).toContain("are not sent, because no mail server is set");
-  },
-);

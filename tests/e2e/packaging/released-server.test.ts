@@ -1,0 +1,148 @@
+// @module-tag long
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { text } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { SMTPServer } from "smtp-server";
+import { expect, it, onTestFinished } from "vitest";
+import { startPostgres } from "../../../packages/server/src/dev/private-postgres.js";
+import { havePostgres } from "../../support/postgres-server.js";
+import { RunServer, until } from "../../support/run-server.js";
+import { sandbox } from "../../support/sandbox.js";
+import { copyOf, stored } from "./stored-copy.js";
+
+/** A `server -dev` that has started on a stored database. */
+async function restoredServer(name: string, server = new RunServer()): Promise<RunServer> {
+  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
+  const file = (each: string) => path.join(server.directory, each);
+  for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
+  writeFileSync(file("database-password"), "password");
+  const postgres = await startPostgres(file("postgres"), "password", process.env);
+  try {
+    const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
+    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
+    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
+  } finally {
+    await postgres.stop();
+  }
+  onTestFinished(() => server.remove());
+  await server.start();
+  expect(server.token).toBe(readFileSync(path.join(stored, name, "token"), "utf8").trim());
+  return server;
+}
+
+it.skipIf(!havePostgres)("continues with a released server's database (needs PostgreSQL)", async () => {
+  const server = await restoredServer("server");
+  const { run, read, write } = copyOf("server", server.env);
+  write({ saved: read("saved").replace("127.0.0.1:18443", server.env.TF_CLOUD_HOSTNAME) });
+  await run("init");
+  expect(await run("output -raw length")).toBe("5");
+  await run("apply saved");
+  expect(await run("output -raw length")).toBe("12");
+  // Without the encrypted variable, the length would go back to that of the default.
+  await run("plan -detailed-exitcode");
+
+  const waiting = "run-1e4jbRgaaKBmtMgc";
+  expect(await server.run(waiting)).toMatchObject({ status: "planned" });
+  await server.api("POST", `/runs/${waiting}/actions/apply`, {});
+  await until(async () => (await server.run(waiting)).status === "applied");
+});
+
+/** A directory with a stand-in for `ssh`, which serves one repository, and only to the holder of the stored key. */
+function privateRepository(): string {
+  const lineOfKey = "2gAAAAtzc2gtZWQyNTUxOQAAACCBWtbRLOXhHQFkb5PwX+8v/5AfQMZD574qtGbQ5ZdoCw";
+  const { directory, write } = sandbox({ "private/main.tf": 'output "word" { value = "private" }' });
+  for (const line of ["init -q -b main", "add -A", "-c user.name=t -c user.email=t@example.test commit -qm start"])
+    execFileSync("git", line.split(" "), { cwd: path.join(directory, "private") });
+  write({
+    ssh: `#!/bin/sh\ncat "$HOME"/.ssh/* | grep -qF '${lineOfKey}' || exit 255\nexec git upload-pack '${directory}/private'\n`,
+  });
+  chmodSync(path.join(directory, "ssh"), 0o755);
+  return directory;
+}
+
+it.skipIf(!havePostgres)(
+  "continues with a released server's module, SSH key, pool, connection and waiting run (needs PostgreSQL)",
+  async () => {
+    const server = await restoredServer("server-0.3");
+    const workspace = await server.api("GET", "/organizations/default/workspaces/kept");
+    const word = async () => (await server.state(workspace)).outputs.word.value;
+    const waiting = "run-sXY75KM12qiSvaK5";
+    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
+    await server.untilLogged(waiting, "Waiting for a worker of the pool inside");
+
+    const env = {
+      PATH: `${privateRepository()}${path.delimiter}${process.env.PATH}`,
+      SSL_CERT_FILE: server.env.SSL_CERT_FILE,
+    };
+    const worker = await server.startWorkerWith(env, "-pool=default/inside");
+    onTestFinished(() => void worker.kill("SIGKILL"));
+    expect(await server.settled(waiting), await server.log(waiting, "apply")).toMatchObject({ status: "applied" });
+    expect(await word()).toBe("waiting-listed-private");
+
+    const listed = `module "listed" { source = "${server.env.TF_CLOUD_HOSTNAME}/default/listed/null" }\n`;
+    await server.apply(
+      workspace,
+      `${listed}module "private" { source = "git::ssh://git@127.0.0.1/private.git" }
+      output "word" { value = "next-\${module.listed.word}-\${module.private.word}" }`,
+    );
+    expect(await word()).toBe("next-listed-private");
+    const client = sandbox({ "main.tf": listed });
+    expect(await client.run(["get"], { env: server.env })).toMatchObject({ code: 0 });
+    expect(client.read(".terraform/modules/listed/main.tf")).toContain("listed");
+
+    // That release let runs read every repository, and stored assessments-enforced and e-mail without effect.
+    const [connection] = await server.api("GET", "/organizations/default/oauth-clients");
+    expect(connection.attributes["readable-repositories"]).toEqual(["*"]);
+    expect(workspace.attributes).toMatchObject({ "assessments-enabled": false, "drift-interval-seconds": 86400 });
+    const headers = { Cookie: await server.signIn(server.token) };
+    const page = async (name: string) => (await server.send("GET", `/app/default/${name}`, { headers })).text;
+    expect(await page("@forges")).toContain("Narrow its readable repositories");
+    expect(await page("kept/notifications")).toContain("are not sent, because no mail server is set");
+  },
+);
+
+/** A mail server that accepts everything, and the flags that make a server use it. */
+async function startMailbox() {
+  const messages: string[] = [];
+  const smtp = new SMTPServer({
+    disabledCommands: ["STARTTLS", "AUTH"],
+    disableReverseLookup: true,
+    async onData(stream, _session, done) {
+      messages.push(await text(stream));
+      done();
+    },
+  });
+  await once(smtp.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void smtp.close());
+  const flags = [`-smtp-url=smtp://127.0.0.1:${smtp.server.address().port}`, "-smtp-from=landform@example.test"];
+  return { messages, flags };
+}
+
+it.skipIf(!havePostgres)("continues with a released server's groups and unsent e-mail (needs PostgreSQL)", async () => {
+  const { messages, flags } = await startMailbox();
+  const server = new RunServer(flags);
+  // The stored readers name this address. `freePort` never chooses it.
+  server.env.TF_CLOUD_HOSTNAME = "127.0.0.1:32140";
+  await restoredServer("server-0.4", server);
+  await until(() => messages.some((message) => message.includes("Subject: default/network: Run planned")));
+
+  const statusOf = async (group: string) => (await server.api("GET", `/run-groups/${group}`)).attributes.status;
+  const waiting = "grp-YgT6iUUWDZavcB4g";
+  expect(await statusOf(waiting)).toBe("needs_approval");
+  await server.api("POST", `/run-groups/${waiting}/actions/apply`, {});
+
+  // In the other group, the reader's preview waits for a pool's worker. It gets the outputs that the release has planned.
+  const worker = await server.startWorkerWith({ SSL_CERT_FILE: server.env.SSL_CERT_FILE }, "-pool=default/inside");
+  onTestFinished(() => void worker.kill("SIGKILL"));
+  await until(async () => (await statusOf("grp-9JcoWAYKM43c5L2k")) === "needs_approval");
+  expect(await server.log("run-KiEQCuane7sEf884", "plan")).toContain("10.3.0.0/16");
+
+  await until(async () => (await statusOf(waiting)) === "finished");
+  const reader = await server.api("GET", "/organizations/default/workspaces/database");
+  expect((await server.state(reader)).outputs.cidr.value).toBe("10.2.0.0/16");
+});

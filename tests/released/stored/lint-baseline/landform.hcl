@@ -1,0 +1,4 @@
+lint "all" {
+  enabled = false
+}
+lint "terraform_unused_declarations" {}

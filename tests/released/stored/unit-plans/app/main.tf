@@ -1,0 +1,3 @@
+variable "network" {}
+resource "terraform_data" "a" { input = var.network }
+output "network" { value = terraform_data.a.output }

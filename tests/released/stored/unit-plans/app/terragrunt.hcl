@@ -1,0 +1,4 @@
+dependency "network" {
+  config_path = "../network"
+}
+inputs = { network = dependency.network.outputs.id }
