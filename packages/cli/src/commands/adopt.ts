@@ -22,6 +22,8 @@ const flags = {
   json: flag.bool(),
   name: flag.list(),
   tag: flag.list(),
+  exclude: flag.list(),
+  "not-secret": flag.list(),
   provider: flag.list(),
   var: flag.list(),
   "var-file": flag.list(),
@@ -34,13 +36,18 @@ export const adopt: Command = {
     synopsis: "adopt [options] [TYPE | TYPE=ID]...",
     summary: "Find unmanaged objects and write their code",
     description: [
-      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*". If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
+      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*", which leaves out content, such as files, and what a service makes for itself. If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
       "Without types, looks for the objects that the plan would create although they exist, as after a lost state. Neither objects nor states are changed.",
     ],
     options: [
       { flag: "-write", text: "Write resource and import blocks to new files, and plan them." },
       { flag: "-name=PATTERN", text: "Only objects with such a name or ID. If repeated, one must match." },
       { flag: "-tag=KEY=PATTERN", text: "Only objects with such a tag or label. If repeated, all must match." },
+      { flag: "-exclude=TYPE[=ID]", text: "Leave out a type, a pattern of types, or one object. Can be repeated." },
+      {
+        flag: "-not-secret=ADDRESS",
+        text: "Write this new block's values although they look like secrets. Sensitive values stay hidden.",
+      },
       { flag: "-provider=NAME.ALIAS", text: "Search with this provider configuration. Can be repeated." },
       { flag: "-json", text: "Print a JSON document." },
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
@@ -56,12 +63,13 @@ export const adopt: Command = {
     if (parsed.error !== undefined) return usageError(given, adopt.usage, parsed.error);
     if (lateOption !== undefined) return usageError(given, adopt.usage, `Put ${lateOption} before the types.`);
     const { input, json, write, name: names, tag: tags, provider: providers, parallelism } = parsed.flags;
+    const { exclude, "not-secret": notSecret } = parsed.flags;
     const { options: variables, diagnostics } = variableOptions(ordered);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const interrupts = watchInterrupts(given);
     try {
       const context = { ...withVariablePrompts(given, input && !json, interrupts.graceful), variables };
-      const request = { types: parsed.args, names, tags, providers, write };
+      const request = { types: parsed.args, names, tags, exclude, notSecret, providers, write };
       return await withRoot(context, interrupts, (root) =>
         adoptByTypes(context, interrupts, { ...root, parallelism }, request, json),
       );

@@ -18,6 +18,7 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
       "Left out:",
       skipped.map(({ type, address = type, name, reason }) => `${address} ${name}: ${reason}`),
     ),
+    passedOverLines(adoption),
     unlistedLines(adoption),
     ...(written ? writtenParagraphs(objects, written, dialect) : []),
     ...(creations ? [...creationParagraphs(creations, dialect), closingLines(adoption, creations)] : []),
@@ -29,9 +30,13 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
     .join("\n");
 }
 
-function foundLine({ objects, managed }: Adoption): string {
+function foundLine({ objects, managed, skipped, passedOver, unlisted, failedTypes }: Adoption): string {
   const others = managed === 0 ? "" : ` ${count(managed, "object is", "objects are")} managed already.`;
-  if (objects.length === 0) return `Found nothing to adopt.${others}`;
+  if (objects.length === 0) {
+    if (skipped.length + passedOver.length > 0) return `Every unmanaged object that was found is left out.${others}`;
+    const isComplete = unlisted.length + failedTypes.length === 0;
+    return `${isComplete ? "Found nothing to adopt" : "The lists that could be read have nothing to adopt"}.${others}`;
+  }
   return `Found ${count(objects.length, "object", "objects")} that no state manages.${others} To write the code, add -write.`;
 }
 
@@ -87,6 +92,12 @@ function importCommand(address: string, id: string, dialect: Dialect): string {
   return `${commandOf(dialect)} import ${shellWord(address)} ${shellWord(id)}`;
 }
 
+function passedOverLines({ passedOver }: Adoption): readonly string[] {
+  if (passedOver.length === 0) return [];
+  const counts = passedOver.map(({ type, count: number, more }) => `${formatCount(number)}${more ? "+" : ""} ${type}`);
+  return [`Left out as content or as made by a service (name a type to adopt it): ${counts.join(", ")}.`];
+}
+
 function unlistedLines({ unlisted }: Adoption): readonly string[] {
   if (unlisted.length === 0) return [];
   const lines = Array.from(
@@ -118,6 +129,10 @@ function writtenParagraphs(
     section(
       "Set these variables before you plan:",
       table(variables.map(({ name, description }) => [name, description])),
+    ),
+    section(
+      "The code lacks this content. An apply leaves it as it is, but to create these objects again you must supply it:",
+      table(objects.flatMap(({ address = "", lacks }) => (lacks ? [[address, lacks.join(", ")]] : []))),
     ),
     section("This release has no import blocks. Import the objects with:", commands),
     section(

@@ -1,5 +1,6 @@
-import { formatAbsProviderConfig } from "@landform/addrs";
+import { type AddressPattern, formatAbsProviderConfig, parsePattern } from "@landform/addrs";
 import {
+  abridge,
   type Diagnostic,
   DiagnosticList,
   invariant,
@@ -13,10 +14,13 @@ import type { AdoptedObject, Adoption, AdoptRequest, SkippedObject } from "./ado
 import { Relations } from "./code/relations.js";
 import { writeCode } from "./code/write-code.js";
 import { adoptCreations } from "./creations/adopt-creations.js";
-import { byTypeAndName, type FindInput, type FoundObject, findObjects } from "./objects/find-objects.js";
+import { Exclusions } from "./objects/exclusions.js";
+import { type FindInput, findObjects } from "./objects/find-objects.js";
+import { byTypeAndName, type FoundObject } from "./objects/found-object.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
 import { managedObjects } from "./objects/read-states.js";
 import { type Search, searchesFor } from "./objects/searches.js";
+import { crashReason } from "./restarting-providers.js";
 import { Secrets } from "./secrets.js";
 import { type AdoptingRoot, AdoptSession, lacksResource } from "./session.js";
 
@@ -49,12 +53,16 @@ async function adoptIn(
   const namesObjects =
     request.types.length > 0 || project.root.module.imports.some((each) => lacksResource(project, each));
   if (!namesObjects) {
-    const isNarrowed = [request.names, request.tags, request.providers].some((each = []) => each.length > 0);
+    const isNarrowed = [request.names, request.tags, request.providers, request.exclude].some(
+      (each = []) => each.length > 0,
+    );
     if (!isNarrowed) return adoptCreations(session, request.write === true, diags);
     diags.add(missingTypes);
     return undefined;
   }
-  const searches = await searchesFor(session, request, diags);
+  const exclusions = new Exclusions(request.exclude);
+  const notSecret = (request.notSecret ?? []).flatMap((text) => parsePattern(text, diags) ?? []);
+  const searches = await searchesFor(session, request, exclusions, diags);
   if (diags.hasErrors) return undefined;
   const { value: managed, diagnostics } = await managedObjects(session);
   diags.addAll(diagnostics);
@@ -68,7 +76,7 @@ async function adoptIn(
       invariant(provider !== undefined, "the provider of each search is configured");
       return provider;
     };
-    return adoptFound({ session, request, searches, providerOf, managed }, diags);
+    return adoptFound({ session, request, searches, exclusions, providerOf, managed }, notSecret, diags);
   });
   diags.addAll(result.diagnostics);
   return result.value;
@@ -77,16 +85,23 @@ async function adoptIn(
 const missingTypes: Diagnostic = {
   severity: "error",
   summary: "No resource types",
-  detail: 'Names, tags and providers narrow a search for resource types. Add a type or a pattern, such as "aws_*".',
+  detail:
+    'Names, tags, providers and exclusions narrow a search for resource types. Add a type or a pattern, such as "aws_*".',
 };
 
-async function adoptFound(input: FindInput, diags: DiagnosticList): Promise<Adoption | undefined> {
+async function adoptFound(
+  input: FindInput,
+  notSecret: readonly AddressPattern[],
+  diags: DiagnosticList,
+): Promise<Adoption | undefined> {
   const { session, request, managed } = input;
   const own = new DiagnosticList();
   const found = await findObjects(input, own);
-  const secrets = new Secrets([...found.seen, ...found.objects], managed, session.root);
+  const secrets = new Secrets([...found.seen, ...found.objects], managed, session.root, notSecret);
   const writes = request.write === true && !own.hasErrors;
-  const code = writes ? await writeCode({ session, objects: found.objects, managed, secrets }, own) : undefined;
+  const code = writes
+    ? await writeCode({ session, objects: found.objects, unwanted: found.unwanted, managed, secrets }, own)
+    : undefined;
   const shown = (text: string): string => secrets.mask(text);
   diags.addAll(own.items.map((each) => secrets.maskDiagnostic(each)));
   if (own.hasErrors || (session.isAborted && code?.written === undefined)) return undefined;
@@ -95,15 +110,30 @@ async function adoptFound(input: FindInput, diags: DiagnosticList): Promise<Adop
     return { type, name: shown(name), ...(id !== undefined && { id: shown(id) }) };
   };
   const { listed, skipped } = code ? { listed: [], ...code } : withoutCovered(found.objects, managed);
-  return {
+  const adoption = {
     objects: code?.adopted.map(({ object, ...rest }) => ({ ...describe(object), ...rest })) ?? listed.map(describe),
     managed: found.managed,
     skipped: [...found.skipped, ...skipped]
       .map(({ type, name, reason }) => ({ type, name: shown(name), reason: shown(reason) }))
       .sort(byTypeAndName),
+    passedOver: found.passedOver,
     unlisted: found.unlisted,
+    failedTypes: found.failedTypes,
     ...(code?.written && { written: code.written }),
   };
+  const crashing = adoption.skipped.filter(({ reason }) => reason === crashReason);
+  if (adoption.objects.length > 0 || crashing.length === 0) return adoption;
+  diags.add(onlyCrashes(crashing));
+  return undefined;
+}
+
+function onlyCrashes(objects: readonly SkippedObject[]): Diagnostic {
+  const lines = abridge(
+    objects.map(({ type, name }) => `${type} ${name}`),
+    10,
+  );
+  const detail = `The provider crashes on these objects, and there are no others to adopt. Try its latest release.\n\n${lines.join("\n")}`;
+  return { severity: "error", summary: "The provider crashed", detail };
 }
 
 /** A listing leaves out what another object manages or brings along, as the code would. */

@@ -9,6 +9,10 @@ export interface AdoptRequest {
   readonly names?: readonly string[] | undefined;
   /** Each is `KEY` or `KEY=PATTERN`. An object must have all of them. */
   readonly tags?: readonly string[] | undefined;
+  /** Each is a resource type, a pattern of types, or `TYPE=ID`. These objects are not adopted, whatever `types` says. */
+  readonly exclude?: readonly string[] | undefined;
+  /** The addresses of new blocks, or patterns of them, whose values are written although they look like secrets. */
+  readonly notSecret?: readonly string[] | undefined;
   /** Provider configurations such as `aws.west`, to use in place of the default ones. */
   readonly providers?: readonly string[] | undefined;
   /** Write the code to new files, once a plan has proved it. */
@@ -23,7 +27,11 @@ export interface Adoption {
   readonly managed: number;
   /** The unmanaged objects that cannot be adopted. */
   readonly skipped: readonly SkippedObject[];
+  /** What a pattern has matched but does not take. Naming the type or the ID adopts it. */
+  readonly passedOver: readonly PassedOver[];
   readonly unlisted: readonly UnlistedType[];
+  /** The types whose lists have failed, and so may lack objects. */
+  readonly failedTypes: readonly string[];
   /** Set if the plan's creations were looked up. It has those that are neither in `objects` nor in `skipped`. */
   readonly creations?: OpenCreations;
   /** Set if code was written. */
@@ -39,6 +47,17 @@ export interface AdoptedObject {
   readonly address?: string;
   /** The attributes that applying the written code would change. */
   readonly changes?: readonly string[];
+  /** The arguments whose content or secret the written code does not have. The object keeps it, but a new one would need it. */
+  readonly lacks?: readonly string[];
+}
+
+export interface PassedOver {
+  readonly type: string;
+  /** `content`: data that programs write, such as a file. `service`: what a service makes for itself, such as a local route. */
+  readonly reason: "content" | "service";
+  readonly count: number;
+  /** The count was ended early. */
+  readonly more?: boolean;
 }
 
 export interface SkippedObject extends Pick<AdoptedObject, "type" | "name" | "address"> {
@@ -87,14 +106,17 @@ export interface WrittenCode {
 }
 
 /** The document of `adopt -json`. */
-export function adoptionDocument({ objects, managed, skipped, unlisted, creations, written }: Adoption): object {
+export function adoptionDocument(adoption: Adoption): object {
+  const { objects, managed, skipped, passedOver, unlisted, failedTypes, creations, written } = adoption;
   const { importCommands = [], ...code } = written ?? {};
   return {
     format_version: "1.0",
     objects,
     managed,
     skipped,
+    passed_over: passedOver,
     unlisted,
+    failed_types: failedTypes,
     ...(creations && { creations }),
     ...(written && { written: { ...code, import_commands: importCommands } }),
   };

@@ -8,6 +8,7 @@ export {
   adoptionDocument,
   type Match,
   type OpenCreations,
+  type PassedOver,
   type SkippedObject,
   type UnlistedType,
   type WrittenCode,

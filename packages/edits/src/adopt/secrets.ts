@@ -1,26 +1,49 @@
+import { type AddressPattern, matchesPattern } from "@landform/addrs";
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
 import { createSecretMasker, isPlainWord, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import { hasSensitive, type ObjectSchema, shapeOf } from "@landform/schema";
 import { type Data, identifierNames, parseDocument, plain, stringsIn, textAt } from "../plain/data.js";
-import { looksSecret, namedSecrets } from "../secrets/looks-secret.js";
-import type { FoundObject } from "./objects/find-objects.js";
+import { isNamedSecret, looksSecret, namedSecrets } from "../secrets/looks-secret.js";
+import { randomWords } from "../secrets/random-text.js";
+import type { FoundObject } from "./objects/found-object.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
 import type { AdoptingRoot } from "./session.js";
 
 /** Stores of parameters mark all their values, so short texts and plain words are followed only if a name says that they are secret. */
 const shortestFollowed = 6;
 
+const runs = /[a-z\d]+/gi;
+
+export interface SecretTest {
+  /** Whether `text` is a secret or has one. `name` is the attribute or key under which it stands. */
+  isSecret(text: string, name?: string): boolean;
+  /** Whether all of `text` is a secret because of its name, even if it is a document. */
+  isNamedSecret(text: string, name: string): boolean;
+}
+
 /**
  * Knows the strings that must not be written or shown: what a schema, a state or a variable marks as sensitive, and what looks
  * like a secret by its name or its format. Copies count too, also inside other strings and encodings.
  */
-export class Secrets {
+export class Secrets implements SecretTest {
   readonly #masker: SecretMasker;
+  /** Knows only the values that are marked as sensitive. */
+  readonly #markedMasker: SecretMasker;
   readonly #marked: ReadonlySet<string>;
   readonly #public: ReadonlySet<string>;
+  /** The runs of letters and digits in the public strings. */
+  readonly #publicRuns: ReadonlySet<string>;
+  readonly #notSecret: readonly AddressPattern[];
 
-  constructor(objects: readonly FoundObject[], managed: ManagedObjects, root: AdoptingRoot) {
+  /** The values of the new blocks that match `notSecret` are not scanned. */
+  constructor(
+    objects: readonly FoundObject[],
+    managed: ManagedObjects,
+    root: AdoptingRoot,
+    notSecret: readonly AddressPattern[] = [],
+  ) {
+    this.#notSecret = notSecret;
     const declared = root.project.root.module.variables;
     const marked = [
       ...objects.flatMap(sensitiveStrings),
@@ -36,20 +59,35 @@ export class Secrets {
       ),
       ...managed.all.flatMap(({ data, secrets, identity }) => publicStrings(data, secrets, identity)),
     ]);
+    this.#publicRuns = new Set([...this.#public].flatMap((text) => text.match(runs) ?? []));
     this.#marked = new Set(marked);
     const named = objects.flatMap(({ data }) => namedSecrets(data));
     const isFollowed = (text: string): boolean => text.length >= shortestFollowed && !isPlainWord(text);
-    const followed = [
-      ...marked.flatMap(secretParts).filter(isFollowed),
-      ...named.filter(({ length }) => length >= 4),
-    ].filter((text) => !this.#public.has(text));
-    this.#masker = createSecretMasker(followed);
+    const isPrivate = (text: string): boolean => !this.#public.has(text);
+    const markedParts = marked.flatMap(secretParts).filter(isFollowed).filter(isPrivate);
+    this.#markedMasker = createSecretMasker(markedParts);
+    this.#masker = createSecretMasker([...markedParts, ...named.filter((text) => text.length >= 4 && isPrivate(text))]);
   }
 
-  /** Whether `text` is a secret or has one. `name` is the attribute or key under which it stands. */
   isSecret(text: string, name = ""): boolean {
     if (text === "" || this.#public.has(text)) return false;
-    return looksSecret(text, name) || this.#masker.hasSecret(text);
+    const isKnownId = (word: string): boolean =>
+      randomWords(word.replace(runs, (run) => (this.#publicRuns.has(run) ? "" : run))).length === 0;
+    return looksSecret(text, name, isKnownId) || this.#masker.hasSecret(text);
+  }
+
+  isNamedSecret(text: string, name: string): boolean {
+    return isNamedSecret(text, name);
+  }
+
+  /** The test for the values of one new block. The user can overrule the scan, but not a mark. */
+  forBlock({ type, name }: { readonly type: string; readonly name: string }): SecretTest {
+    const address = { module: [], resource: { mode: "managed", type, name }, key: undefined } as const;
+    if (!this.#notSecret.some((pattern) => matchesPattern(pattern, address))) return this;
+    return {
+      isSecret: (text) => !this.#public.has(text) && this.#markedMasker.hasSecret(text),
+      isNamedSecret: () => false,
+    };
   }
 
   /** Whether `text` equals a sensitive value, however short, and is not the name of something else. */

@@ -23,6 +23,7 @@ import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { RootsOptions } from "@landform/stacks";
 import type { State } from "@landform/state";
 import type { Draft } from "../files/draft.js";
+import { restartingProviders } from "./restarting-providers.js";
 
 /** The root module that adopts objects. */
 export interface AdoptingRoot extends Pick<RunOptions, "signal" | "parallelism" | "originalDirectory"> {
@@ -71,7 +72,7 @@ export class AdoptSession {
   constructor(root: AdoptingRoot) {
     const { project, parallelism = 0 } = root;
     this.root = root;
-    this.project = { ...project, providers: this.#kept.over(project.providers) };
+    this.project = { ...project, providers: this.#kept.over(restartingProviders(project.providers, root.signal)) };
     this.state = translateProviders(project, root.state.manager.state);
     this.#limiter = new Limiter(parallelism > 0 ? parallelism : 10);
   }
@@ -151,7 +152,10 @@ export class AdoptSession {
     return this.#kept.close();
   }
 
-  async #open({ files: unsaved }: Draft): Promise<WithDiagnostics<Project>> {
+  /** The new files are planned in the working copy, if there is one. */
+  async #open(draft: Draft): Promise<WithDiagnostics<Project>> {
+    const inProject = (file: string): string => path.resolve(this.project.directory, path.basename(file));
+    const unsaved = new Map(Array.from(draft.files, ([file, content]) => [inProject(file), content]));
     const { files, disk = nodeConfigFiles } = this.root.options;
     const edited = files ? { files: unsavedConfigFiles(files, unsaved) } : { disk: unsavedConfigFiles(disk, unsaved) };
     const { value, diagnostics } = await openProject({ ...this.root.options, ...edited, forOperation: true });

@@ -20,7 +20,6 @@ const schemas = {
     zone_id: attr.string(chosenByCloud),
     tier: attr.string({ optional: true, computed: true, default: "standard" }),
     dns: attr.bool({ optional: true, computed: true, default: true }),
-    default_firewall_id: id,
     tags,
   },
   firewall: {
@@ -162,6 +161,18 @@ describe("finding objects", () => {
     },
   );
 
+  it.each([
+    { exclude: ["cloud_network"], want: ["z"] },
+    { exclude: ["cloud_gr*", "cloud_network=net-a1", "cloud_network=b"], want: ["c"] },
+    { exclude: ["cloud_net*", "cloud_grant=web/read"], want: [] },
+    { exclude: ["cloud_network=net-x1"], want: ["z", "a", "b", "c"], warnings: ["Nothing to exclude"] },
+  ])("excludes $exclude", async ({ exclude, want, warnings = [] }) => {
+    const project = await rootWith({ network: networks, grant: [{ id: "z", role: "web", right: "read" }] });
+    const summaries = [];
+    const onEvent = ({ diagnostic }) => summaries.push(diagnostic?.summary);
+    expect([namesOf(await project.adopt(["cloud_*"], { exclude, onEvent })), summaries]).toEqual([want, warnings]);
+  });
+
   it("reads the tags that a list leaves out", async () => {
     const project = await rootWith({ user: [{ id: "ann", tags: { team: "web" } }, { id: "bob" }] });
     expect(namesOf(await project.adopt(["cloud_user"], { tags: ["team=web"] }))).toEqual(["ann"]);
@@ -185,6 +196,11 @@ describe("finding objects", () => {
     { asked: ["cloud_netwrk"], want: 'Did you mean "cloud_network"?' },
     { asked: ["cloud_job=none"], want: "cloud_job=none cannot be imported" },
     { asked: ["cloud_job="], want: "has no ID" },
+    { asked: ["cloud_job"], want: "The provider cannot list cloud_job, so nothing was searched" },
+    { asked: ["cloud_j*"], want: "Name each object as TYPE=ID" },
+    { asked: ["cloud_*"], options: { exclude: ["cloud_netwrk"] }, want: 'Did you mean "cloud_network"?' },
+    { asked: ["cloud_*"], options: { exclude: ["cloud_network="] }, want: "has no ID" },
+    { asked: [], options: { exclude: ["cloud_network"] }, want: "narrow a search" },
     { asked: "cloud_job", want: "must be an array" },
     { asked: ["cloud_role"], options: { providerConfigs: ["cloud.west"] }, want: "is not in the root module" },
   ])("refuses $asked $options", async ({ asked, options, want }) => {
@@ -307,6 +323,54 @@ describe("writing code", () => {
       }
       "
     `);
+  });
+
+  it("writes what only looks like a secret for the blocks that the user names", async () => {
+    const env = { API_TOKEN: "open-sesame", COPY: "hush-4711" };
+    const server = ["a", "b"].map((name) => ({ id: `srv-${name}1`, name, env, password: "hush-4711" }));
+    await (await rootWith({ server })).adopt(["cloud_server"], { write: true, notSecret: ["cloud_server.a"] });
+    expect(read("adopted.tf").match(/(?<=(API_TOKEN|COPY) += ).*/g)).toEqual([
+      '"open-sesame"',
+      "var.a_copy",
+      "var.b_api_token",
+      "var.b_copy",
+    ]);
+  });
+
+  it("tells equal names apart by a parent or a zone", async () => {
+    const project = await rootWith({
+      network: [network("a", { zone: "north" }), network("b", { name: "a", zone: "south" }), network("c")],
+      server: ["a", "c"].map((name) => ({ id: `srv-${name}1`, name: "web", network_id: `net-${name}1` })),
+    });
+    const { objects } = await project.adopt(["cloud_*"], { write: true });
+    expect(objects.map(({ address }) => address.split(".")[1])).toEqual(["a_north", "a_south", "c", "web_a", "web_c"]);
+  });
+
+  it("writes texts of several lines as heredocs that keep every character", async () => {
+    const scripts = ["a\nb", "a \n\t\nb\n", "a\r\nb$\r\n", "EOT\n%{b}\n", btoa("#!/bin/sh\nexit\n"), "a\n$${b}"];
+    const server = scripts.map((script, index) => ({ id: `srv-${index}`, name: `s${index}`, script }));
+    const { objects } = await (await rootWith({ server })).adopt(["cloud_server"], { write: true });
+    expect(objects.map(({ changes }) => changes)).toEqual(scripts.map(() => []));
+    expect(read("adopted.tf").match(/(?<=script = )[\s\S]*?(?=\n\}\n)/g)).toEqual([
+      "chomp(<<EOT\na\nb\nEOT\n  )",
+      '<<EOT\na${" "}\n${"\\t"}\nb\nEOT',
+      '<<EOT\na${"\\r"}\nb${"$\\r"}\nEOT',
+      "<<EOT_\nEOT\n%%{b}\nEOT_",
+      "base64encode(<<EOT\n#!/bin/sh\nexit\nEOT\n  )",
+      '"a\\n$$${b}"',
+    ]);
+  });
+
+  it("names the other environments that the new blocks reach", async () => {
+    const project = await rootWith({ network: [network("a")] });
+    await project.workspaces.select("prod", { create: true });
+    await project.workspaces.select("default");
+    const details = [];
+    await project.adopt(["cloud_network"], {
+      write: true,
+      onEvent: ({ diagnostic }) => details.push(diagnostic?.detail),
+    });
+    expect(details).toEqual([expect.stringMatching(/^The new files also change .*prod/)]);
   });
 
   it("breaks cycles, and keeps equal names apart", async () => {
@@ -500,6 +564,14 @@ describe("one thing is managed once", () => {
     expect(reasonsOf(await project.adopt(["cloud_firewall*"], { write: true }))).toEqual(want);
   });
 
+  it("does not manage an excluded rule through its firewall", async () => {
+    await (await rootWith(objects)).adopt(["cloud_firewall*"], {
+      write: true,
+      exclude: ["cloud_firewall_rule=rule-1"],
+    });
+    expect(read("adopted.tf")).toBe('resource "cloud_firewall" "web" {\n  name = "web"\n}\n');
+  });
+
   it("keeps the rules of a firewall that another one's rule names as its source", async () => {
     const firewall = [...objects.firewall, { id: "fw-2", name: "source", rule: [{ port: 443 }] }];
     const firewall_rule = [{ ...objects.firewall_rule[0], source_firewall_id: "fw-2" }];
@@ -510,12 +582,5 @@ describe("one thing is managed once", () => {
       'resource "cloud_firewall" "web" {',
       'resource "cloud_firewall_rule" "web_source" {',
     ]);
-  });
-
-  it("leaves out what comes with another object, and refers to it there", async () => {
-    const project = await rootWith({ ...objects, network: [network("a", { default_firewall_id: "fw-1" })] });
-    const adoption = await project.adopt(["cloud_*"], { write: true });
-    expect(reasonsOf(adoption)).toEqual(["web: it comes with cloud_network a as its default_firewall_id"]);
-    expect(read("adopted.tf")).toContain("firewall_id = cloud_network.a.default_firewall_id");
   });
 });

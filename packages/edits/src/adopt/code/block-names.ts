@@ -1,6 +1,7 @@
 import { textAt } from "../../plain/data.js";
-import type { FoundObject } from "../objects/find-objects.js";
+import type { FoundObject } from "../objects/found-object.js";
 import { givenNamesOf } from "../objects/object-names.js";
+import { nameIn } from "../objects/value-paths.js";
 import type { Secrets } from "../secrets.js";
 import { looksAssigned } from "./argument-names.js";
 import type { Parents } from "./overlaps.js";
@@ -41,20 +42,29 @@ export function snakeCase(text: string): string {
  * attachment or a rule.
  */
 export function blockName(object: FoundObject, parents: Parents<FoundObject>, secrets: Secrets): string {
-  const usable = (texts: readonly string[]): string | undefined =>
-    texts
-      .filter((text) => !secrets.isSecret(text))
-      .map(snakeCase)
-      .find(Boolean);
-  const ownName = (each: FoundObject): string | undefined => usable([...givenNamesOf(each.data), ...typedNames(each)]);
   const linkedNames = (each: FoundObject, depth: number): readonly string[] =>
-    parents.of(each).flatMap(({ parent }) => ownName(parent) ?? (depth > 0 ? linkedNames(parent, depth - 1) : []));
+    parents
+      .of(each)
+      .flatMap(({ parent }) => ownName(parent, secrets) ?? (depth > 0 ? linkedNames(parent, depth - 1) : []));
   // Names of one system often start alike.
   const linked = new Set([...new Set(linkedNames(object, 1))].slice(0, 2).flatMap((each) => each.split("_")));
-  const [listed, description] = [object.name.replace(/^arn:.*[:/]/, ""), textAt(object.data, "description") ?? ""];
+  const listed = nameIn(object.name);
+  const description = textAt(object.data, "description") ?? "";
   const others = looksAssigned(listed) ? [description, listed] : [listed, description];
-  const name = ownName(object) ?? usable([[...linked].join("_"), ...others]) ?? "this";
+  const name = ownName(object, secrets) ?? firstUsable([[...linked].join("_"), ...others], secrets) ?? "this";
   return /^\d/.test(name) ? `${object.type.split("_").at(-1)}_${name}` : name;
+}
+
+/** What its maker has called an object. */
+export function ownName(object: FoundObject, secrets: Secrets): string | undefined {
+  return firstUsable([...givenNamesOf(object.data), ...typedNames(object)], secrets);
+}
+
+function firstUsable(texts: readonly string[], secrets: Secrets): string | undefined {
+  return texts
+    .filter((text) => !secrets.isSecret(text))
+    .map(snakeCase)
+    .find(Boolean);
 }
 
 /** Attributes such as `function_name` of a function, or `bucket` of a bucket. */

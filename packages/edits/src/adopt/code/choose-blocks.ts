@@ -1,13 +1,16 @@
 import { formatConfigResource, formatMoveEndpoint } from "@landform/addrs";
 import { plain, stringsIn, textAt } from "../../plain/data.js";
 import type { SkippedObject } from "../adoption.js";
-import type { FoundObject } from "../objects/find-objects.js";
+import type { FoundObject } from "../objects/found-object.js";
 import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
 import { firstError, type ReadObject } from "../objects/read-object.js";
+import { crashReason, hasCrashed } from "../restarting-providers.js";
 import type { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
-import { blockName, UniqueNames } from "./block-names.js";
-import { type Body, bodyOf, itemsIn } from "./items.js";
+import { UniqueNames } from "./block-names.js";
+import { type Content, contentOf, ignoredMembers, lackingMembers } from "./content.js";
+import { blockNames } from "./distinct-names.js";
+import { type Body, bodyOf } from "./items.js";
 import { Parents } from "./overlaps.js";
 import { type Pruned, prune } from "./prune.js";
 import { Relations } from "./relations.js";
@@ -18,6 +21,8 @@ export interface CodeInput {
   readonly session: AdoptSession;
   /** All have been read. */
   readonly objects: readonly FoundObject[];
+  /** They get no block, and no other block describes them inline. */
+  readonly unwanted: readonly FoundObject[];
   readonly managed: ManagedObjects;
   readonly secrets: Secrets;
 }
@@ -31,14 +36,15 @@ interface PrunedObject extends Pruned {
   readonly object: FoundObject;
   readonly read: ReadObject;
   readonly body: Body;
+  readonly content: Content;
 }
 
 /** Decide which objects get a block, what each block says, and what it is called. */
-export async function chooseBlocks({ session, objects, managed, secrets }: CodeInput): Promise<ChosenBlocks> {
+export async function chooseBlocks({ session, objects, unwanted, managed, secrets }: CodeInput): Promise<ChosenBlocks> {
   const reasons = new Map<FoundObject, string>();
   for (const object of objects) if (hasSecretSource(object, secrets)) reasons.set(object, "its ID is a secret");
   const isLeft = (object: FoundObject): boolean => !reasons.has(object);
-  const relations = new Relations(objects.filter(isLeft), managed.all);
+  const relations = new Relations(objects.filter(isLeft), managed.all, unwanted);
   for (const [object, reason] of relations.covered()) reasons.set(object, reason);
   const candidates = objects.filter(isLeft).flatMap((object) => (object.read ? { object, read: object.read } : []));
   const pruned = await session.each("prune", candidates, ({ object, read }) =>
@@ -54,16 +60,25 @@ export async function chooseBlocks({ session, objects, managed, secrets }: CodeI
     return result?.body.items.some((item) => item.name === member && !result.choices.omitted.has(item)) === true;
   };
   for (const [object, reason] of relations.coveredBy(isWritten)) reasons.set(object, reason);
-  const [names, parents] = [new UniqueNames(takenAddresses(session)), new Parents(objects)];
+  const left = pruned.filter(({ object }) => isLeft(object));
+  const wanted = blockNames(
+    left.map(({ object }) => object),
+    new Parents([...objects, ...unwanted]),
+    secrets,
+  );
+  const names = new UniqueNames(takenAddresses(session));
   const named = (each: PrunedObject): Adoptee => {
-    const { type, search } = each.object;
+    const { object, body, choices, content } = each;
+    const { type, search } = object;
     const given = search.block?.target.resource.name;
-    const address = given ? `${type}.${given}` : names.take(`${type}.${blockName(each.object, parents, secrets)}`);
+    const address = given ? `${type}.${given}` : names.take(`${type}.${wanted.get(object)}`);
     const name = address.slice(type.length + 1);
-    return { ...each, type, name, address, provider: search.providerArgument, ignored: ignoredMembers(each) };
+    const ignored = ignoredMembers(body, choices, content);
+    const lacks = lackingMembers(body, choices, content);
+    return { ...each, type, name, address, provider: search.providerArgument, ignored, lacks };
   };
   return {
-    adoptees: pruned.filter(({ object }) => isLeft(object)).map(named),
+    adoptees: left.map(named),
     skipped: Array.from(reasons, ([{ type, name }, reason]) => ({ type, name, reason })),
   };
 }
@@ -76,11 +91,19 @@ async function pruneObject(
 ): Promise<PrunedObject> {
   const body = bodyOf(object.schema, read.value);
   const identifying = new Set([textAt(object.data, "id"), ...stringsIn(read.identity && plain(read.identity))]);
-  const trials = new Trials(object, read, body, dialect);
-  return { object, read, body, ...(await prune(body, trials, { avoided, identifying })) };
+  const content = contentOf(object.type, body);
+  const trials = new Trials(object, read, body, content.unwritten, dialect);
+  const unwritten = new Set(content.unwritten);
+  const pruned = await prune({ ...body, items: body.items.filter((item) => !unwritten.has(item)) }, trials, {
+    avoided,
+    identifying,
+  });
+  const choices = { ...pruned.choices, omitted: new Set([...pruned.choices.omitted, ...unwritten]) };
+  return { object, read, body, content, ...pruned, choices, verdict: trials.crash ?? pruned.verdict };
 }
 
 function objection({ object, read, verdict }: PrunedObject, managed: ManagedObjects): string | undefined {
+  if (hasCrashed(verdict.errors)) return crashReason;
   const problem = firstError(verdict.errors);
   if (problem !== undefined) return `the provider accepts no block for it: ${problem}`;
   if (verdict.replacing.length > 0) return `the plan would replace it, because of ${verdict.replacing.join(", ")}`;
@@ -107,10 +130,4 @@ function takenAddresses({ project, state }: AdoptSession): readonly string[] {
     ...endpoints.flatMap((text) => text?.replace(/\[.*/s, "") ?? []),
     ...removed.flatMap(({ from }) => (from?.kind === "resource" ? formatConfigResource(from.address) : [])),
   ];
-}
-
-/** A value that the provider does not return differs from any that a block gives, so only ignoring it keeps the object. */
-function ignoredMembers({ body, choices }: PrunedObject): readonly string[] {
-  const unread = itemsIn(body, choices.omitted).filter((item) => choices.placeholders.has(item) && !item.writeOnly);
-  return [...new Set(unread.flatMap(({ names }) => names[0] ?? []))].sort();
 }

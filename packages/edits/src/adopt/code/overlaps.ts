@@ -127,35 +127,6 @@ function leavesOf(data: unknown): readonly string[] {
   return [document === undefined ? data : stringsIn(document).toSorted().join("\n")];
 }
 
-/** The ID of an object that the provider has made for another one. */
-export interface Part {
-  readonly member: string;
-  readonly id: string;
-  /** Every such object has it, whatever its block says: a root volume, or the default group of a network. */
-  readonly isBuiltIn: boolean;
-  /** The name of the attribute that has the ID. */
-  readonly attribute: string;
-}
-
-/** The IDs that only the provider sets: in nested blocks, and in attributes whose name starts with `default_`. */
-export function partsMadeFor({ data, schema }: Party): readonly Part[] {
-  const assignedIn = (block: BlockSchema, object: unknown) =>
-    [...block.attributes.keys()].flatMap((attribute) => {
-      const id = isRecord(object) && attribute.endsWith("_id") ? textAt(object, attribute) : undefined;
-      return id === undefined || isSettable(block, attribute) ? [] : { attribute, id };
-    });
-  const defaults = (schema ? assignedIn(schema, data) : []).filter(({ attribute }) => attribute.startsWith("default_"));
-  return [
-    ...defaults.map((each) => ({ ...each, member: each.attribute, isBuiltIn: true })),
-    ...[...(schema?.blockTypes ?? [])].flatMap(([member, { block, maxItems }]) =>
-      [data[member]]
-        .flat()
-        .flatMap((element) => assignedIn(block, element))
-        .map((each) => ({ ...each, member, isBuiltIn: maxItems === 1 })),
-    ),
-  ];
-}
-
 /**
  * The arguments of the parent that only mirror `child`: the provider filled them in when the child was attached, as a gateway
  * gives an address its network interface. Writing them would be wrong for a new object, or make a cycle.

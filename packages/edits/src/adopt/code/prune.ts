@@ -32,7 +32,15 @@ export interface PruneHints {
  * Choose what a block says. It starts with the values that are not empty, and changes one thing at a time as the provider's
  * answers demand.
  */
-export async function prune(body: Body, trials: Trials, { avoided, identifying }: PruneHints): Promise<Pruned> {
+export async function prune(body: Body, trials: Trials, hints: PruneHints): Promise<Pruned> {
+  const first = await pruneOnce(body, trials, hints);
+  const { errors, replacing } = first.verdict;
+  if (hints.avoided.size === 0 || errors.length + replacing.length === 0) return first;
+  // Other arguments may need several avoided members at once, as a table's attributes need all its indexes.
+  return pruneOnce(body, trials, { ...hints, avoided: new Set() });
+}
+
+async function pruneOnce(body: Body, trials: Trials, { avoided, identifying }: PruneHints): Promise<Pruned> {
   const all = itemsIn(body);
   const isAvoided = ({ names }: Item): boolean => names.length === 1 && avoided.has(names[0] ?? "");
   const choices: Choices = {

@@ -55,6 +55,11 @@ export class References {
     }
   }
 
+  /** Whether `text` names one of the objects, or something that it has made. */
+  has(text: string): boolean {
+    return this.#holders.has(text);
+  }
+
   /** For a whole string. */
   find(text: string, use: Use): Reference | undefined {
     const all = this.#holders.get(text) ?? [];

@@ -1,10 +1,11 @@
 import { addToGroup } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
 import { textAt } from "../../plain/data.js";
-import type { FoundObject } from "../objects/find-objects.js";
+import type { FoundObject } from "../objects/found-object.js";
 import { formatManaged, type ManagedObject } from "../objects/managed-objects.js";
-import { stemOf } from "./argument-names.js";
-import { declares, mirroredMembers, type Overlap, overlapsOf, Parents, type Party, partsMadeFor } from "./overlaps.js";
+import { textsAt } from "../objects/value-paths.js";
+import { factsOf } from "../type-facts.js";
+import { declares, mirroredMembers, type Overlap, overlapsOf, Parents, type Party } from "./overlaps.js";
 
 type Side = Party &
   (
@@ -19,15 +20,20 @@ type Side = Party &
 export class Relations {
   readonly #overlaps: Overlap<Side>[] = [];
   readonly #avoided = new Map<FoundObject, string[]>();
-  readonly #parts = new Map<FoundObject, string>();
 
-  constructor(objects: readonly FoundObject[], managed: readonly ManagedObject[]) {
+  /** `unwanted` objects are to stay unmanaged, so no new block should describe them. */
+  constructor(
+    objects: readonly FoundObject[],
+    managed: readonly ManagedObject[],
+    unwanted: readonly FoundObject[] = [],
+  ) {
     const providers = [...new Set(objects.map(({ provider }) => provider.schemas))];
     const schemaOf = (type: string): BlockSchema | undefined =>
       providers.find(({ resourceTypes }) => resourceTypes.has(type))?.resourceTypes.get(type)?.block;
     const own = objects.map((found): Side => ({ type: found.type, data: found.data, schema: found.schema, found }));
     const sides = [...own, ...managed.map((each): Side => ({ ...each, schema: schemaOf(each.type), managed: each }))];
-    const [all, adopted] = [new Parents(sides), new Parents(own)];
+    const all = new Parents(sides);
+    const adopted = new Parents(own);
     for (const child of sides) {
       for (const overlap of overlapsOf(child, child.found ? all : adopted)) {
         this.#overlaps.push(overlap);
@@ -36,7 +42,10 @@ export class Relations {
       for (const link of adopted.of(child))
         for (const member of mirroredMembers(child, link)) this.#avoid(link.parent, member);
     }
-    this.#findParts(own, sides);
+    for (const child of unwanted)
+      for (const { parent, member } of overlapsOf<Side>({ ...child, found: child }, adopted))
+        this.#avoid(parent, member);
+    this.#findInline(own, sides);
   }
 
   /** The members that an object's block should leave out if its plan allows that. */
@@ -46,7 +55,7 @@ export class Relations {
 
   /** The objects that get no block whatever the other new blocks say, with the reasons. */
   covered(): ReadonlyMap<FoundObject, string> {
-    const reasons = new Map(this.#parts);
+    const reasons = new Map<FoundObject, string>();
     for (const { parent, member, child } of this.#overlaps)
       if (child.found && parent.managed?.config && declares(parent.managed.config, member))
         reasons.set(child.found, `${nameOf(parent)} manages it through its ${member}`);
@@ -68,17 +77,16 @@ export class Relations {
     if (found) addToGroup(this.#avoided, found, member);
   }
 
-  /** An object that the user has named by its ID is never taken for a part. */
-  #findParts(own: readonly Side[], sides: readonly Side[]): void {
+  /** An object that the user has named by its ID is never left to its parent. */
+  #findInline(own: readonly Side[], sides: readonly Side[]): void {
     const byId = new Map<string | undefined, Side[]>();
     for (const side of own)
       if (side.found?.search.source === undefined) addToGroup(byId, textAt(side.data, "id"), side);
     for (const parent of sides) {
-      for (const { id, member, attribute, isBuiltIn } of partsMadeFor(parent)) {
-        const noun = stemOf(attribute).replace(/^default_/, "");
-        const child = byId.get(id)?.find((each) => each !== parent && each.type.endsWith(`_${noun}`));
-        if (child?.found && isBuiltIn) this.#parts.set(child.found, `it comes with ${nameOf(parent)} as its ${member}`);
-        else if (child) this.#overlaps.push({ parent, member, child, isSure: true });
+      for (const path of factsOf(parent.type).inline ?? []) {
+        const [member = ""] = path.split(".");
+        const children = textsAt(parent.data, path).flatMap((id) => byId.get(id) ?? []);
+        for (const child of children) this.#overlaps.push({ parent, member, child, isSure: true });
       }
     }
   }

@@ -1,15 +1,16 @@
 import { asMap, asString, elementsOf, objectValue, rawEquals, stringValue, type Type, type Value } from "@landform/cty";
 import { formatSource, formatValue, isValidIdentifier, quoteText } from "@landform/hcl";
 import { dataOf } from "../../plain/data.js";
-import { isNamedSecret, nameOfMember } from "../../secrets/looks-secret.js";
-import type { Secrets } from "../secrets.js";
+import { nameOfMember } from "../../secrets/looks-secret.js";
+import type { SecretTest } from "../secrets.js";
+import { decodedText, heredoc, type Template, withLineEnd } from "./heredoc.js";
 import type { Body, Choices, Item, Nested } from "./items.js";
 import { documentIn, encodedAgain } from "./prune.js";
 import type { Use } from "./references.js";
 
 /** What the writer of one block asks of its surroundings. */
 export interface BlockContext {
-  readonly secrets: Secrets;
+  readonly secrets: SecretTest;
   /** The expression for a whole string, if it stands for another object. */
   readonly reference: (text: string, use: Omit<Use, "from">, item: Item) => string | undefined;
   /** The same for an identifier within a longer string. */
@@ -24,17 +25,18 @@ export interface BlockToWrite {
   readonly provider: string | undefined;
   readonly body: Body;
   readonly choices: Choices;
-  /** Members for `ignore_changes`. */
-  readonly ignored: readonly string[];
+  /** For `ignore_changes`. */
+  readonly ignored: readonly string[] | "all";
 }
 
 /** A formatted `resource` block. */
 export function renderBlock(block: BlockToWrite, context: BlockContext): string {
   const { type, name, provider, body, choices, ignored } = block;
+  const ignoring = ignored === "all" ? ignored : `[${ignored.join(", ")}]`;
   const paragraphs = [
     provider === undefined ? "" : `provider = ${provider}\n`,
     new BodyWriter(choices, context).body(body),
-    ignored.length === 0 ? "" : `lifecycle {\nignore_changes = [${ignored.join(", ")}]\n}\n`,
+    ignored.length === 0 ? "" : `lifecycle {\nignore_changes = ${ignoring}\n}\n`,
   ];
   return formatSource(`resource "${type}" "${name}" ${braces(paragraphs.filter(Boolean).join("\n"))}\n`);
 }
@@ -148,12 +150,16 @@ class BodyWriter {
     if (reference !== undefined) return reference;
     const again = encodedAgain(value);
     const document = again && rawEquals(again, value) ? documentIn(value) : undefined;
-    if (isNamedSecret(text, place.names.at(-1) ?? "")) return this.#secret(value, place.names);
+    const { secrets } = this.#context;
+    const name = place.names.at(-1) ?? "";
+    if (secrets.isNamedSecret(text, name)) return this.#secret(value, place.names);
     if (document !== undefined) return this.#document(document, place);
-    if (this.#context.secrets.isSecret(text)) return this.#secret(value, place.names);
-    const parts = this.#templateParts(text, place.item);
-    if (!fitsHeredoc(text)) return `"${parts(quoteText)}"`;
-    return `<<EOT\n${parts((literal) => literal.replace(/([$%])\{/g, "$1$1{"))}EOT`;
+    if (secrets.isSecret(text, name)) return this.#secret(value, place.names);
+    const script = decodedText(text);
+    const encoded = script && heredoc(script, this.#templateParts(script, place.item));
+    if (encoded) return `base64encode(${withLineEnd(encoded)})`;
+    const template = this.#templateParts(text, place.item);
+    return heredoc(text, template) ?? `"${template(quoteText)}"`;
   }
 
   #secret(value: Value, names: readonly string[]): string {
@@ -163,7 +169,7 @@ class BodyWriter {
   }
 
   /** A template for `text` in which identifiers are interpolated, as in `"${aws_s3_bucket.logs.arn}/*"`. */
-  #templateParts(text: string, item: Item): (escaped: (literal: string) => string) => string {
+  #templateParts(text: string, item: Item): Template {
     const parts: { readonly literal: string; readonly expression?: string }[] = [];
     let copied = 0;
     for (const { 0: run, index } of text.matchAll(identifierRuns)) {
@@ -183,14 +189,8 @@ class BodyWriter {
   }
 }
 
-/** Several whole lines, without characters that need an escape or that an editor would change. */
-function fitsHeredoc(text: string): boolean {
-  return /\n.*\n$/.test(text) && !/^\s*EOT\s*$|[^\P{C}\n\t]|[ \t]$|[$%]{2}\{/mu.test(text);
-}
-
 function list(elements: readonly string[]): string {
-  // A heredoc must end its line.
-  const texts = elements.map((each) => (each.endsWith("\nEOT") ? `${each}\n` : each));
+  const texts = elements.map(withLineEnd);
   const line = texts.join(", ");
   if (texts.length === 1 || (line.length <= widestInline && !line.includes("\n"))) return `[${line}]`;
   return `[\n${texts.map((each) => `${each},\n`).join("")}]`;

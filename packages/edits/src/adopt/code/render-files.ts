@@ -1,14 +1,17 @@
 import { type Type, typeString, unknownValue, type Value } from "@landform/cty";
 import type { InputValues } from "@landform/engine";
 import { formatSource, quoteText } from "@landform/hcl";
+import { plain } from "../../plain/data.js";
 import type { WrittenCode } from "../adoption.js";
-import type { FoundObject } from "../objects/find-objects.js";
+import { byTypeAndName, type FoundObject } from "../objects/found-object.js";
 import { importBlock } from "../objects/import-block.js";
 import type { ReadObject } from "../objects/read-object.js";
 import type { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
+import { stemOf } from "./argument-names.js";
 import { snakeCase, UniqueNames } from "./block-names.js";
-import type { Item } from "./items.js";
+import { type DataBlock, DataBlocks } from "./data-blocks.js";
+import { type Item, itemsIn } from "./items.js";
 import { type Link, type Reference, References, type Target, withoutCycles } from "./references.js";
 import { type BlockContext, type BlockToWrite, renderBlock } from "./render-block.js";
 
@@ -17,72 +20,120 @@ export interface Adoptee extends BlockToWrite {
   readonly object: FoundObject;
   readonly read: ReadObject;
   readonly address: string;
+  /** See `AdoptedObject`. */
+  readonly lacks: readonly string[];
   /** See `Pruned`. */
   readonly lost?: readonly string[];
 }
 
 export interface RenderedCode {
-  /** The variables and the resource blocks. */
+  /** The variables, the data blocks and the resource blocks. */
   readonly resources: string;
   readonly imports: string;
-  /** The last line of each block in `resources`, in order. Variables have no address. */
+  /** The last line of each block in `resources`, in order. Only resources have an address. */
   readonly ends: readonly { readonly address: string | undefined; readonly line: number }[];
   readonly variables: WrittenCode["variables"];
   /** The values that stand for those variables in a plan. They are secrets, or unknown. */
   readonly values: InputValues;
 }
 
-/** The code for some objects, which refers to one another and to the `managed` ones. */
-export function renderFiles(
-  adoptees: readonly Adoptee[],
-  managed: readonly Target[],
-  secrets: Secrets,
-  { project }: AdoptSession,
-): RenderedCode {
-  const own = adoptees.map((adoptee) => ({ adoptee, from: targetOf(adoptee) }));
-  const references = new References([...own.map(({ from }) => from), ...managed]);
-  const contextOf = (
-    from: Target,
-    accept: (found: Reference, item: Item) => boolean,
-    variable: BlockContext["variable"],
-  ): BlockContext => {
-    const accepted = (found: Reference | undefined, item: Item) =>
-      found && accept(found, item) ? found.expression : undefined;
-    return {
-      secrets,
-      variable,
-      reference: (text, use, item) => accepted(references.find(text, { ...use, from }), item),
-      innerReference: (text, item) => accepted(references.findIdentifier(text, from), item),
-    };
-  };
-  // The first pass only collects the references, so that a cycle can be broken at its least important one.
-  const links: Link[] = [];
-  for (const { adoptee, from } of own) {
-    const note = ({ target: to }: Reference, item: Item): boolean =>
-      links.push({ from, to, priority: priorityOf(item) }) > 0;
-    renderBlock(
-      adoptee,
-      contextOf(from, note, () => "unused"),
-    );
+/** Writes the code for some objects, which refers to one another, to managed ones, and through `data` blocks to others. */
+export class CodeRenderer {
+  readonly #managed: readonly Target[];
+  readonly #secrets: Secrets;
+  readonly #session: AdoptSession;
+  #dataBlocks: DataBlocks | undefined;
+  #latest: { readonly adoptees: readonly Adoptee[]; readonly code: RenderedCode } | undefined;
+
+  constructor(managed: readonly Target[], secrets: Secrets, session: AdoptSession) {
+    this.#managed = managed;
+    this.#secrets = secrets;
+    this.#session = session;
   }
-  const allowed = withoutCycles(links);
-  const variables = new Variables(project.root.module.variables.keys());
-  const blocks = own.map(({ adoptee, from }) => {
-    const isAllowed = ({ target }: Reference): boolean => allowed.get(from)?.has(target) === true;
-    const context = contextOf(from, isAllowed, (...given) => variables.declare(adoptee, ...given));
-    return { address: adoptee.address, text: renderBlock(adoptee, context) };
-  });
-  const all = [...variables.blocks.map((text) => ({ address: undefined, text })), ...blocks];
-  let line = 0;
-  const ends = all.map(({ address, text }) => {
-    line += text.split("\n").length;
-    return { address, line };
-  });
-  const imports = adoptees
-    .filter(({ object }) => object.search.block === undefined)
-    .map(({ address, read }) => importBlock(address, read.source));
-  const resources = all.map(({ text }) => text).join("\n");
-  return { resources, imports: imports.join("\n"), ends, variables: variables.declared, values: variables.values };
+
+  /** Look up the IDs in these blocks that belong neither to one of them nor to a managed object. */
+  async findDataBlocks(adoptees: readonly Adoptee[]): Promise<void> {
+    const targets = [...adoptees.map(targetOf), ...this.#managed];
+    const references = new References(targets);
+    const taken = this.#session.project.root.module.dataResources.keys();
+    const dataBlocks = new DataBlocks(taken, this.#secrets, (id) => references.has(id));
+    for (const { object: user, body, choices } of adoptees) {
+      for (const item of itemsIn(body, choices.omitted)) {
+        if (item.kind !== "argument" || item.sensitive || choices.omitted.has(item)) continue;
+        const argument = stemOf(item.name) === "" ? (item.names.at(-2) ?? "") : item.name;
+        const ids = [plain(item.value)].flat().filter((each) => typeof each === "string");
+        for (const id of this.#session.isAborted ? [] : ids) await dataBlocks.add({ user, argument, id });
+      }
+    }
+    this.#dataBlocks = dataBlocks;
+  }
+
+  render(adoptees: readonly Adoptee[]): RenderedCode {
+    const latest = this.#latest;
+    if (latest?.adoptees.length === adoptees.length && latest.adoptees.every((each, at) => each === adoptees[at]))
+      return latest.code;
+    this.#latest = { adoptees, code: this.#render(adoptees.toSorted((a, b) => byTypeAndName(a.object, b.object))) };
+    return this.#latest.code;
+  }
+
+  #render(adoptees: readonly Adoptee[]): RenderedCode {
+    const own = adoptees.map((adoptee) => ({ adoptee, from: targetOf(adoptee) }));
+    const references = new References([...own.map(({ from }) => from), ...this.#managed]);
+    const usedData = new Set<DataBlock>();
+    const contextOf = (
+      { adoptee, from }: (typeof own)[number],
+      accept: (found: Reference, item: Item) => boolean,
+      variable: BlockContext["variable"],
+    ): BlockContext => {
+      const accepted = (found: Reference | undefined, item: Item) =>
+        found && accept(found, item) ? found.expression : undefined;
+      const dataFor = (text: string): string | undefined => {
+        const block = this.#dataBlocks?.get(adoptee.object, text);
+        for (const each of block ? withNeeded(block) : []) usedData.add(each);
+        return block?.expression;
+      };
+      return {
+        secrets: this.#secrets.forBlock(adoptee),
+        variable,
+        reference: (text, use, item) => accepted(references.find(text, { ...use, from }), item) ?? dataFor(text),
+        innerReference: (text, item) => accepted(references.findIdentifier(text, from), item) ?? dataFor(text),
+      };
+    };
+    // The first pass only collects the references, so that a cycle can be broken at its least important one.
+    const links: Link[] = [];
+    for (const each of own) {
+      const note = ({ target: to }: Reference, item: Item): boolean =>
+        links.push({ from: each.from, to, priority: priorityOf(item) }) > 0;
+      renderBlock(
+        each.adoptee,
+        contextOf(each, note, () => "unused"),
+      );
+    }
+    const allowed = withoutCycles(links);
+    const variables = new Variables(this.#session.project.root.module.variables.keys());
+    const blocks = own.map((each) => {
+      const { adoptee, from } = each;
+      const isAllowed = ({ target }: Reference): boolean => allowed.get(from)?.has(target) === true;
+      const context = contextOf(each, isAllowed, (...given) => variables.declare(adoptee, ...given));
+      return { address: adoptee.address, text: renderBlock(adoptee, context) };
+    });
+    const preamble = [...variables.blocks, ...Array.from(usedData, ({ text }) => text).sort()];
+    const all = [...preamble.map((text) => ({ address: undefined, text })), ...blocks];
+    let line = 0;
+    const ends = all.map(({ address, text }) => {
+      line += text.split("\n").length;
+      return { address, line };
+    });
+    const imports = adoptees
+      .filter(({ object }) => object.search.block === undefined)
+      .map(({ address, read }) => importBlock(address, read.source));
+    const resources = all.map(({ text }) => text).join("\n");
+    return { resources, imports: imports.join("\n"), ends, variables: variables.declared, values: variables.values };
+  }
+}
+
+function withNeeded(block: DataBlock): readonly DataBlock[] {
+  return [block, ...block.needs.flatMap(withNeeded)];
 }
 
 function targetOf({ object: { type, data, schema }, address }: Adoptee): Target {

@@ -4,8 +4,9 @@ import { type Dialect, hasFeature } from "@landform/dialect";
 import { withoutKeptAnswers } from "@landform/project/watch";
 import type { PlanResourceResponse, Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type BlockSchema, proposedNew } from "@landform/schema";
-import type { FoundObject } from "../objects/find-objects.js";
+import type { FoundObject } from "../objects/found-object.js";
 import type { ReadObject } from "../objects/read-object.js";
+import { hasCrashed } from "../restarting-providers.js";
 import { type Body, type Choices, configOf, type Item } from "./items.js";
 
 /** What the provider says to one variant of a block. */
@@ -32,24 +33,42 @@ export function compareVerdicts(a: Verdict, b: Verdict): number {
 
 /** Asks a running provider about variants of one object's block. None of the calls changes anything. */
 export class Trials {
+  /** Set once a variant has crashed the provider. No further ones are tried, since each would need a restart. */
+  crash: Verdict | undefined;
   readonly #provider: Provider;
   readonly #schema: BlockSchema;
   readonly #object: ReadObject;
   readonly #body: Body;
+  readonly #unwritten: readonly Item[];
   readonly #identity: Value | undefined;
+  #crashesOnCreation = false;
 
-  constructor({ provider, schema }: FoundObject, object: ReadObject, body: Body, dialect: Dialect) {
+  /** No variant has the `unwritten` arguments, and all ignore changes to them. */
+  constructor(
+    { provider, schema }: FoundObject,
+    object: ReadObject,
+    body: Body,
+    unwritten: readonly Item[],
+    dialect: Dialect,
+  ) {
     this.#provider = withoutKeptAnswers(provider.provider);
     this.#schema = schema;
     this.#object = object;
     this.#body = body;
+    this.#unwritten = unwritten;
     this.#identity = hasFeature(dialect, "resourceIdentity") ? object.identity : undefined;
   }
 
   /** Validate the block, and plan it for the existing object. */
   async judge(choices: Choices): Promise<Verdict> {
+    const verdict = this.crash ?? (await this.#judge(choices));
+    if (hasCrashed(verdict.errors)) this.crash = verdict;
+    return verdict;
+  }
+
+  async #judge(choices: Choices): Promise<Verdict> {
     const { type: typeName, value: prior } = this.#object;
-    const config = configOf(this.#body, choices, unknownOf);
+    const config = this.#newConfig(choices);
     const invalid = errorsIn(await this.#provider.validateResourceConfig({ typeName, config }));
     if (invalid.length > 0) return { errors: invalid, isInvalid: true, changes: new Map(), replacing: [] };
     // The block ignores changes to its placeholders, so the plan sees the object's own values there.
@@ -63,8 +82,14 @@ export class Trials {
 
   /** What the provider plans for a new object with this block. Undefined if it refuses. */
   async created(choices: Choices): Promise<PlanResourceResponse | undefined> {
-    const planned = await this.#plan(nullValue(this.#object.value.type), configOf(this.#body, choices, unknownOf));
+    if (this.#crashesOnCreation) return undefined;
+    const planned = await this.#plan(nullValue(this.#object.value.type), this.#newConfig(choices));
+    this.#crashesOnCreation = hasCrashed(planned.diagnostics);
     return errorsIn(planned).length > 0 ? undefined : planned;
+  }
+
+  #newConfig(choices: Choices): Value {
+    return configOf(this.#body, { ...choices, omitted: new Set([...choices.omitted, ...this.#unwritten]) }, unknownOf);
   }
 
   #plan(priorState: Value, config: Value): Promise<PlanResourceResponse> {

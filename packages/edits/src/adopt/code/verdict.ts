@@ -1,3 +1,4 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { withoutMarksDeep } from "@landform/cty";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import type { WrittenCode } from "../adoption.js";
@@ -20,6 +21,11 @@ export function changedMembers(planned: ResourceInstanceChange | undefined): rea
   const { before, after } = planned.change;
   const changed = [...differences(withoutMarksDeep(before).value, withoutMarksDeep(after).value).keys()];
   return changed.length > 0 ? changed : ["(a value becomes sensitive)"];
+}
+
+export function changesByAddress(plan: Plan | undefined): ReadonlyMap<string, ResourceInstanceChange> {
+  const current = plan?.changes.filter(({ deposedKey }) => deposedKey === undefined);
+  return new Map(current?.map((each) => [formatAbsResourceInstance(each.address), each]));
 }
 
 export function countsOf({ changes }: Plan): WrittenCode["plan"] {

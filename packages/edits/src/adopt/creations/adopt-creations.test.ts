@@ -12,7 +12,7 @@ const fixed = (more = {}) => attr.string({ required: true, onChange: "replace", 
 const id = attr.string({ computed: true, useStateForUnknown: true });
 const note = attr.string({ optional: true });
 
-/** A role's identity is its name. Networks and subnets get IDs, and can be listed. A queue can only be imported. */
+/** A role's identity is its name. Networks and subnets get IDs, and can be listed. Queues and profiles can only be imported. */
 function cloudProvider(objects) {
   let serial = 0;
   const type = (name, schema, more, idOf = () => `${name}-${++serial}`) => {
@@ -56,6 +56,8 @@ function cloudProvider(objects) {
       },
     })),
     type("queue", { name: fixed() }, () => ({}), byName),
+    type("profile", { role: fixed() }, () => ({})),
+    type("worker", { name: fixed(), profile: note }, listed),
   ];
   return defineProvider({ name: "acme", version: "1.0.0", resources });
 }
@@ -121,6 +123,18 @@ it("imports what has an identity, in modules and for_each, and through other imp
   expect((await root.adopt({ write: true })).written.plan).toEqual({ import: 4, add: 1, change: 0, destroy: 0 });
   await root.library.apply();
   expect(root.objects).toHaveLength(5);
+});
+
+it("offers an object that cannot be listed if another one names it", async () => {
+  const pair = (name) =>
+    block("profile", name, { role: `"${name}"` }) +
+    block("worker", name, { name: `"${name}"`, profile: `acme_profile.${name}.id` });
+  const root = await lostState({ "main.tf": pair("a") + pair("b") });
+  root.write({ "new.tf": block("profile", "new", { role: '"new"' }) });
+  const found = await root.adopt();
+  const idOf = (name) => root.objects.find(({ state }) => state.role === name).state.id;
+  expect(pairsOf(found).slice(2)).toEqual([`acme_profile.a = ${idOf("a")}`, `acme_profile.b = ${idOf("b")}`]);
+  expect(found.creations.unchecked.map(({ address }) => address)).toEqual(["acme_profile.new"]);
 });
 
 it("only offers what looks alike, and tells twins apart by their parents", async () => {

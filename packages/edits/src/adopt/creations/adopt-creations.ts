@@ -6,14 +6,14 @@ import { confidentialTexts } from "@landform/hcl";
 import { createSecretMasker, isPlainWord, type Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
 import type { AdoptedObject, Adoption, Match, OpenCreations, WrittenCode } from "../adoption.js";
-import { newFiles, saveNewFiles, sharedModuleWarning } from "../code/new-files.js";
-import { changedMembers, countsOf, objectionTo, replacingMembers } from "../code/verdict.js";
+import { newFiles, otherEnvironmentsWarning, saveNewFiles } from "../code/new-files.js";
+import { changedMembers, changesByAddress, countsOf, objectionTo, replacingMembers } from "../code/verdict.js";
 import { importBlock } from "../objects/import-block.js";
 import { managedObjects } from "../objects/read-states.js";
 import { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
 import { creationsIn, type Pair } from "./creation.js";
-import { changesByAddress, Pairing } from "./pairing.js";
+import { Pairing } from "./pairing.js";
 import { reviewText } from "./review-text.js";
 
 /**
@@ -30,7 +30,7 @@ export async function adoptCreations(
   diags.addAll(diagnostics.filter(({ severity }) => severity === "error"));
   if (plan === undefined || diags.hasErrors) return undefined;
   diags.addAll(replacedImports(plan));
-  const nothing = { objects: [], managed: 0, skipped: [], unlisted: [] };
+  const nothing = { objects: [], managed: 0, skipped: [], passedOver: [], unlisted: [], failedTypes: [] };
   if (creationsIn(plan).length === 0) return { ...nothing, creations: { matches: [], unchecked: [], new: 0 } };
   const managed = await managedObjects(session);
   diags.addAll(managed.diagnostics);
@@ -54,8 +54,8 @@ export async function adoptCreations(
     finding?.kind === "unchecked" ? { address, reason: mask(finding.reason) } : [],
   );
   const undecided = new Set(matches.map(({ address }) => address));
-  const others = left.filter(({ address }) => !undecided.has(address)).length;
-  const open: OpenCreations = { matches, unchecked, new: others - skipped.length - unchecked.length };
+  const decided = left.filter(({ address }) => !undecided.has(address)).length;
+  const open: OpenCreations = { matches, unchecked, new: decided - skipped.length - unchecked.length };
   const found = { ...nothing, objects: describe(proved.pairs, proved.plan), skipped, creations: open };
   if (!write) return found;
 
@@ -64,10 +64,11 @@ export async function adoptCreations(
   const hasReview = matches.length > 0 && hasFeature(session.project.dialect, "importBlocks");
   const draft = hasReview ? imports.replace(files.review, reviewText(open)) : imports;
   if (draft.files.size > 0) {
+    const others = await pairing.otherEnvironments();
     diags.addAll(await saveNewFiles(session, draft));
     if (diags.hasErrors) return undefined;
     const advice = "Apply this one, and delete the new import blocks before you plan another.";
-    diags.addAll(await sharedModuleWarning(session, advice));
+    diags.addAll(otherEnvironmentsWarning(others, advice));
   }
   const creations = hasReview ? { ...open, file: path.basename(files.review) } : open;
   return { ...found, creations, ...(written && { written }) };

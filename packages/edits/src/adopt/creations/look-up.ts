@@ -7,8 +7,10 @@ import { ImportSources } from "../objects/import-block.js";
 import { TypeLists } from "../objects/list-all.js";
 import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
 import { firstError, type ReadObject, readObject, type Unread } from "../objects/read-object.js";
+import type { NamingObject } from "../objects/unlistable.js";
 import type { AdoptSession } from "../session.js";
 import { type Creation, holdsSecretOf, namesOf, objectKey, type Pair, textsOf } from "./creation.js";
+import { composedId, mentionedIds } from "./likely-ids.js";
 import { likeness, type Profile, profileOf } from "./likeness.js";
 
 /** What a provider can tell about one creation. */
@@ -52,6 +54,8 @@ export interface LookUpContext {
   readonly listings: Map<string, Promise<Listing>>;
   /** The `objectKey` of each object that has a block by now. */
   readonly taken: ReadonlySet<string>;
+  /** The objects that have a block by now. */
+  readonly found: readonly NamingObject[];
   /** The names and IDs that the matches of other blocks refer to. Objects that have one are shown first. */
   readonly needed: ReadonlySet<string>;
   /** Whether a plan has shown that the listed object with this key is not the creation's. */
@@ -60,6 +64,9 @@ export interface LookUpContext {
 
 /** Of many equal matches, this many are read and shown. */
 const mostMatches = 5;
+
+/** What many objects share, for a type that has no identity to say so. */
+const usualScope: ReadonlySet<string> = new Set(["region", "location", "project"]);
 
 /** Looks for the objects of one provider configuration's creations. */
 export class LookUp {
@@ -93,7 +100,7 @@ export class LookUp {
   async byLikeness(creation: Creation): Promise<Finding> {
     const { taken, needed, isRuledOut } = this.#context;
     const { type } = creation;
-    if (!this.#lists.canList(type)) return this.#byArgument(creation);
+    if (!this.#lists.canList(type)) return (await this.#byArgument(creation)) ?? this.#byMention(creation);
     const parts = [...(this.#context.provider.schemas.identities.get(type)?.attributes ?? [])];
     const scope = new Set(parts.flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : name)));
     const { objects, problem } = await this.#listingFor(creation, scope);
@@ -122,7 +129,7 @@ export class LookUp {
   }
 
   /** The ID of many objects is one of their arguments. That is a guess, so finding nothing does not prove the object new. */
-  async #byArgument(creation: Creation): Promise<Finding> {
+  async #byArgument(creation: Creation): Promise<Finding | undefined> {
     const schema = this.#context.provider.schemas.resourceTypes.get(creation.type)?.block;
     const planned = profileOf(creation.leaves);
     for (const id of schema ? possibleIds(schema, creation.planned) : []) {
@@ -136,7 +143,29 @@ export class LookUp {
       const pair = { creation, object, name: id };
       return this.#objection(pair) ?? { kind: "matches", pairs: [pair], count: 1, score: 1, total: 1 };
     }
-    return { kind: "unchecked", reason: "the provider cannot list this type" };
+    return undefined;
+  }
+
+  /** The objects that were found may name this one, as a server names its instance profile. Or its arguments make up its ID. */
+  async #byMention(creation: Creation): Promise<Finding> {
+    const { found, taken, managed, isRuledOut } = this.#context;
+    const { type } = creation;
+    const planned = profileOf(creation.leaves);
+    const candidates: { readonly pair: Pair; readonly score: number; readonly isMatch: boolean }[] = [];
+    for (const id of [...composedId(creation), ...mentionedIds(found, type)]) {
+      const object = await this.#read(type, { id });
+      if (object.kind !== "read" || managed.find(object) !== undefined) continue;
+      const key = objectKey(type, object.identity, object.source);
+      const { kind, score, isContradicted } = likeness(planned, profileOf(leavesOf(object.value)), usualScope);
+      const pair = { creation, object, name: id, isContradicted };
+      if (kind !== "other" && !taken.has(key) && !isRuledOut(creation, key) && this.#objection(pair) === undefined)
+        candidates.push({ pair, score, isMatch: kind === "match" });
+    }
+    if (candidates.length === 0) return { kind: "unchecked", reason: "the provider cannot list this type" };
+    const score = Math.max(0, ...candidates.flatMap((each) => (each.isMatch ? each.score : [])));
+    const best = score === 0 ? candidates : candidates.filter((each) => each.isMatch && each.score === score);
+    const pairs = best.slice(0, mostMatches).map(({ pair }) => pair);
+    return { kind: "matches", pairs, count: best.length, score, total: candidates.length };
   }
 
   /** A block may name another region than its provider's, so the list gets those parts of `scope` that it takes. */

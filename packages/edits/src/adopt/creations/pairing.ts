@@ -1,13 +1,15 @@
 import path from "node:path";
-import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsProviderConfig } from "@landform/addrs";
 import { groupBy } from "@landform/diagnostics";
-import type { Plan, ResourceInstanceChange } from "@landform/plan";
+import type { Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
-import { keepProved } from "../../proof/keep-proved.js";
+import { dataOf } from "../../plain/data.js";
+import { changesByAddress } from "../code/verdict.js";
 import { importBlock } from "../objects/import-block.js";
 import type { ManagedObjects } from "../objects/managed-objects.js";
 import { firstError } from "../objects/read-object.js";
-import type { AdoptSession } from "../session.js";
+import { type ProvedBlocks, proveBlocks } from "../prove-blocks.js";
+import type { AdoptSession, DraftPlan } from "../session.js";
 import { type Creation, creationsIn, namesOf, objectKey, type Pair } from "./creation.js";
 import { type Finding, type Listing, LookUp } from "./look-up.js";
 import { doubtAfter, type Rejection, rejectionFor, rejectionOf } from "./rejection.js";
@@ -21,6 +23,8 @@ export class Pairing {
   pairs: readonly Pair[] = [];
   /** With the `import` blocks of `pairs`. */
   plan: Plan;
+  /** The names of the other environments that the blocks of `pairs` change. */
+  otherEnvironments: () => Promise<readonly string[]> = async () => [];
   /** The latest finding for each creation without a pair, by address. */
   readonly findings = new Map<string, Finding>();
   readonly #session: AdoptSession;
@@ -53,9 +57,8 @@ export class Pairing {
       await this.#lookUp(creations, followsMatches);
       const proposed = this.#clearClaims().filter((pair) => !this.#rejectionOf(pair));
       if (proposed.length > 0) {
-        const { kept, plan } = await this.#prove(proposed);
-        this.pairs = [...this.pairs, ...kept];
-        this.plan = plan;
+        const proved = await this.#prove(proposed.map((pair) => [pair]));
+        this.#keep(proved);
       } else if (!(await this.#pairThroughDependents())) return;
     }
   }
@@ -65,7 +68,7 @@ export class Pairing {
     const open = [...this.findings].flatMap(([address, each]) => (each.kind === "matches" ? { address, each } : []));
     for (let index = 0; open.some(({ each }) => index < each.pairs.length) && !this.#session.isAborted; index++) {
       const untried = open.flatMap(({ each }) => each.pairs[index] ?? []).filter((pair) => !this.#rejectionOf(pair));
-      if (untried.length > 0) await this.#prove(untried);
+      if (untried.length > 0) await this.#prove(untried.map((pair) => [pair]));
     }
     for (const { address, each } of open) this.findings.set(address, this.#settled(each));
   }
@@ -101,49 +104,41 @@ export class Pairing {
         const key = both.map(pairKey).join();
         if (!both.every(isFree) || this.#triedTogether.has(key) || this.#session.isAborted) continue;
         this.#triedTogether.add(key);
-        const { isClean, plan } = await this.#try(both);
-        if (isClean && plan !== undefined) [this.pairs, this.plan] = [[...this.pairs, ...both], plan];
+        this.#keep(await this.#prove([both]));
       }
     }
     return this.pairs.length > before;
   }
 
-  /** Those of `proposed` that hold together with `pairs`, and the plan with them. */
-  async #prove(proposed: readonly Pair[]): Promise<{ readonly kept: readonly Pair[]; readonly plan: Plan }> {
-    let { plan } = this;
-    const first = await this.#try(proposed);
-    if (first.isClean && first.plan !== undefined) return { kept: proposed, plan: first.plan };
-    // The plan names most bad pairs, so only errors elsewhere need a search.
-    for (const [pair, rejection] of first.objections) this.#rejected.set(pairKey(pair), rejection);
-    const rest = proposed.filter((pair) => !first.objections.has(pair));
-    const { kept } = await keepProved(rest, async (batch, earlier) => {
-      const trial = await this.#try([...earlier, ...batch]);
-      const [only] = batch;
-      if (trial.isClean) plan = trial.plan ?? plan;
-      else if (batch.length === 1 && only !== undefined)
-        this.#rejected.set(pairKey(only), trial.objections.get(only) ?? rejectionFor(trial.problem));
-      return trial.isClean;
+  /** Find the groups that hold together with `pairs`, and record why single pairs do not. */
+  async #prove(groups: readonly Group[]): Promise<ProvedBlocks<Group, Failure>> {
+    const earlier = this.pairs;
+    const proved = await proveBlocks(this.#session, {
+      blocks: groups,
+      draftWith: (chosen) => this.draftOf([...earlier, ...chosen.flat()]),
+      plan: (draft) => this.#session.plan(draft),
+      judge: (planned, batch, kept) => failureOf(planned, batch, [...earlier, ...kept.flat()]),
     });
-    return { kept, plan };
+    for (const each of proved.rejected) {
+      const [only, ...others] = each.candidate;
+      const rejection = each.kind === "tried" ? each.objection?.rejection : undefined;
+      if (only !== undefined && others.length === 0 && rejection) this.#rejected.set(pairKey(only), rejection);
+    }
+    return proved;
   }
 
-  async #try(added: readonly Pair[]): Promise<Trial> {
-    const pairs = [...this.pairs, ...added];
-    const { value: plan, diagnostics } = await this.#session.plan(this.draftOf(pairs));
-    const changes = changesByAddress(plan);
-    const objections = new Map<Pair, Rejection>();
-    for (const pair of pairs) {
-      const rejection = rejectionOf(pair, changes.get(pair.creation.address));
-      if (rejection !== undefined) objections.set(pair, rejection);
-    }
-    const error = firstError(diagnostics);
-    const problem = error === undefined ? "the plan would replace another object" : `its plan fails: ${error}`;
-    return { plan, objections, problem, isClean: error === undefined && objections.size === 0 };
+  #keep({ kept, planned, otherEnvironments }: ProvedBlocks<Group, Failure>): void {
+    if (planned?.value === undefined) return;
+    this.pairs = [...this.pairs, ...kept.flat()];
+    this.plan = planned.value;
+    this.otherEnvironments = otherEnvironments;
   }
 
   async #lookUp(creations: readonly Creation[], followsMatches: boolean): Promise<void> {
     const taken = new Set(this.pairs.map(keyOfObject));
-    const [session, managed] = [this.#session, this.#managed];
+    const session = this.#session;
+    const managed = this.#managed;
+    const found = this.pairs.map(({ object: { type, value } }) => ({ type, data: dataOf(value) }));
     const needed = new Set([...this.#rejected.values()].flatMap(({ needs }) => needs));
     const isRuledOut = (creation: Creation, listedKey: string): boolean =>
       this.#rejected.get(keyOf(creation, listedKey))?.isAnotherObject === true;
@@ -153,7 +148,7 @@ export class Pairing {
       this.#listings.set(key, listings);
       const { diagnostics } = await session.withProviders(group.slice(0, 1).map(providerOf), async ([provider]) => {
         if (provider === undefined || provider.instances !== undefined) return;
-        const lookUp = new LookUp({ session, provider, managed, listings, taken, needed, isRuledOut });
+        const lookUp = new LookUp({ session, provider, managed, listings, taken, found, needed, isRuledOut });
         await session.each(undefined, group, async (creation) => {
           const byIdentity = await lookUp.byIdentity(creation);
           const finding = byIdentity ?? (followsMatches ? await lookUp.byLikeness(creation) : { kind: "new" });
@@ -193,17 +188,25 @@ export class Pairing {
   }
 }
 
-interface Trial {
-  readonly plan: Plan | undefined;
-  readonly objections: ReadonlyMap<Pair, Rejection>;
-  /** What is wrong besides the objections. */
-  readonly problem: string;
-  readonly isClean: boolean;
+/** Pairs that are kept or rejected together. */
+type Group = readonly Pair[];
+
+interface Failure {
+  readonly rejection: Rejection;
+  readonly suspects: readonly Group[];
 }
 
-export function changesByAddress(plan: Plan | undefined): ReadonlyMap<string, ResourceInstanceChange> {
-  const current = plan?.changes.filter(({ deposedKey }) => deposedKey === undefined);
-  return new Map(current?.map((each) => [formatAbsResourceInstance(each.address), each]));
+function failureOf({ value: plan, diagnostics }: DraftPlan, batch: readonly Group[], kept: Group): Failure | undefined {
+  const changes = changesByAddress(plan);
+  const objectionTo = (pair: Pair) => rejectionOf(pair, changes.get(pair.creation.address));
+  const suspects = batch.filter((group) => group.some(objectionTo));
+  const rejection = suspects.flat().map(objectionTo).find(Boolean);
+  if (rejection !== undefined) return { rejection, suspects };
+  const error = firstError(diagnostics);
+  if (error !== undefined) return { rejection: rejectionFor(`its plan fails: ${error}`), suspects };
+  return kept.some(objectionTo)
+    ? { rejection: rejectionFor("the plan would replace another object"), suspects }
+    : undefined;
 }
 
 function providerOf({ provider }: Creation): Creation["provider"] {

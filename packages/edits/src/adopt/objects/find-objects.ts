@@ -1,193 +1,165 @@
-import { formatAbsProviderConfig } from "@landform/addrs";
-import type { Value } from "@landform/cty";
-import { type Diagnostic, type DiagnosticSink, memoize } from "@landform/diagnostics";
-import { type ConfiguredProvider, formatIdentity } from "@landform/engine";
-import type { BlockSchema } from "@landform/schema";
-import { matchesName } from "@landform/system";
-import { type Data, dataOf, identifierNames, textAt } from "../../plain/data.js";
-import type { AdoptRequest, SkippedObject, UnlistedType } from "../adoption.js";
+import { type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
+import type { ConfiguredProvider } from "@landform/engine";
+import type { AdoptRequest, PassedOver, SkippedObject, UnlistedType } from "../adoption.js";
 import type { AdoptSession } from "../session.js";
+import type { Exclusions } from "./exclusions.js";
+import { hasName, hasTags } from "./filters.js";
+import { byTypeAndName, type FoundObject, keyOf, type Sighting, withValue } from "./found-object.js";
 import { ImportSources } from "./import-block.js";
-import { TypeLists } from "./list-all.js";
-import { requiredListArguments } from "./list-objects.js";
+import { ServiceObjects } from "./made-by-service.js";
 import { formatManaged, type ManagedObjects } from "./managed-objects.js";
-import { canHaveTags, givenNamesOf, tagsOf } from "./object-names.js";
-import { firstError, type ReadObject, readObject } from "./read-object.js";
+import { canHaveTags, tagsOf } from "./object-names.js";
+import { readObject } from "./read-object.js";
+import { isLeftOutAsContent, mostCounted, SearchRunner } from "./run-searches.js";
 import type { Search } from "./searches.js";
-
-/** An object that exists. Its values have no marks, and may hold secrets. */
-export interface FoundObject {
-  readonly type: string;
-  readonly search: Search;
-  readonly provider: ConfiguredProvider;
-  readonly schema: BlockSchema;
-  readonly name: string;
-  readonly identity: Value | undefined;
-  readonly value: Value;
-  readonly data: Data;
-  /** Set once it has been read through what an `import` block can say. */
-  readonly read?: ReadObject;
-}
 
 export interface FoundObjects {
   /** Those that no state manages and that the filters keep. With `write`, all have been `read`. */
   readonly objects: readonly FoundObject[];
+  /** The unmanaged objects that a pattern does not take, or that are excluded by their IDs. */
+  readonly unwanted: readonly FoundObject[];
   /** All that the providers have returned. */
   readonly seen: readonly FoundObject[];
   readonly managed: number;
   readonly skipped: readonly SkippedObject[];
+  readonly passedOver: readonly PassedOver[];
   readonly unlisted: readonly UnlistedType[];
+  readonly failedTypes: readonly string[];
 }
 
 export interface FindInput {
   readonly session: AdoptSession;
   readonly request: AdoptRequest;
   readonly searches: readonly Search[];
+  readonly exclusions: Exclusions;
   /** For each search. */
   readonly providerOf: (search: Search) => ConfiguredProvider;
   readonly managed: ManagedObjects;
 }
 
-/** What a list gives: the value may be missing. */
-type Sighting = Omit<FoundObject, "value" | "data"> & { readonly value?: Value };
+/** Why an object that was found gets no block. */
+type Fate = "managed" | "excluded" | PassedOver["reason"];
 
 /** Run the searches, and keep each unmanaged object once. */
 export async function findObjects(input: FindInput, diags: DiagnosticSink): Promise<FoundObjects> {
-  const { session, request, searches, providerOf, managed } = input;
-  const { dialect } = session.project;
-  const listsOf = memoize((provider: ConfiguredProvider) => new TypeLists(provider, session.root.signal));
-  const sourcesOf = memoize((provider: ConfiguredProvider) => new ImportSources(provider, session));
-  const isPossible = (search: Search): boolean =>
-    search.source !== undefined || listsOf(providerOf(search)).canList(search.type);
-  const sightings = await session.each("list", searches.filter(isPossible), (search) =>
-    runSearch(search, providerOf(search), listsOf(providerOf(search)), session, diags),
+  const { session, request, searches, providerOf, exclusions } = input;
+  const runner = new SearchRunner(session, providerOf, diags);
+  const finder = new Finder(input, runner);
+  const listed = await finder.add(await runner.run(searches));
+  const named = await finder.add(await runner.namedIn(listed));
+  const wanted = [...listed, ...named];
+  const fates = new Map(
+    await session.each(undefined, wanted, async (each) => [each, await finder.fateOf(each)] as const),
   );
-  const skipped: SkippedObject[] = [];
-  const skip = ({ type, name }: Sighting, reason: string): readonly never[] => {
-    skipped.push({ type, name, reason });
-    return [];
-  };
-  const withValue = async (each: Sighting): Promise<readonly FoundObject[]> => {
-    const { type, provider, identity, value } = each;
-    const listed = value && { ...each, value, data: dataOf(value) };
-    if (identity === undefined || (listed && !needsTags(listed, input))) return listed ? [listed] : [];
-    const read = await readObject(provider, type, { identity }, dialect);
-    if (read.kind === "read") return [{ ...each, value: read.value, data: dataOf(read.value) }];
-    if (listed) return skip(each, `its tags cannot be read: ${read.reason}`);
-    return managed.find(each) === undefined && hasName(each.name, {}, request) ? skip(each, read.reason) : [];
-  };
-  const seen = distinct((await session.each(undefined, sightings.flat(), withValue)).flat());
-  const wanted = seen.filter(
-    ({ search, name, data }) => search.source !== undefined || (hasName(name, data, request) && hasTags(data, request)),
-  );
-  const unmanaged = wanted.filter((each) => {
-    const manager = managed.find(each);
-    if (manager !== undefined && each.search.source !== undefined)
-      skip(each, `it is ${formatManaged(manager)} already`);
-    return manager === undefined;
-  });
-  const withSource = async (each: FoundObject): Promise<readonly FoundObject[]> => {
-    if (each.read !== undefined || each.identity === undefined) return [each];
-    const read = await sourcesOf(each.provider).find(each.type, each.identity, each.value);
-    return read.kind === "read"
-      ? [{ ...each, read, value: read.value, data: dataOf(read.value) }]
-      : skip(each, read.reason);
-  };
-  const objects = request.write ? (await session.each("read", unmanaged, withSource)).flat() : unmanaged;
-  const hasNamedObjects = (type: string): boolean => searches.some((each) => each.source && each.type === type);
-  const unlisted = new Map(
-    searches
-      .filter((search) => !isPossible(search) && !hasNamedObjects(search.type))
-      .map((search) => [search.type, requiredListArguments(providerOf(search), search.type) ?? []]),
-  );
+  const having = (...some: readonly (Fate | undefined)[]) => wanted.filter((each) => some.includes(fates.get(each)));
+  const chosen = having(undefined);
+  const objects = request.write
+    ? (await session.each("read", chosen, (each) => finder.withSource(each))).flat()
+    : chosen;
+  for (const each of [...runner.problems(), ...exclusions.unusedWarnings()]) diags.add(each);
+  for (const [sighting, reason] of runner.unread) finder.skip(sighting, reason);
+  const seen = [...finder.seen.values()];
+  const counted = (reason: PassedOver["reason"]): readonly PassedOver[] =>
+    Array.from(
+      groupBy(having(reason).toSorted(byTypeAndName), ({ type }) => type),
+      ([type, { length: count }]) => {
+        const mayBeMore = reason === "content" && seen.filter((each) => each.type === type).length === mostCounted;
+        return { type, reason, count, ...(mayBeMore && { more: true }) };
+      },
+    );
   return {
     objects: objects.toSorted(byTypeAndName),
+    unwanted: having("excluded", "service"),
     seen,
-    managed: wanted.length - unmanaged.length,
-    skipped,
-    unlisted: Array.from(unlisted, ([type, needs]) => ({ type, needs })),
+    managed: having("managed").length,
+    skipped: finder.skipped,
+    passedOver: [...counted("content"), ...counted("service")],
+    unlisted: runner.unlisted(searches),
+    failedTypes: runner.failedTypes,
   };
 }
 
-export function byTypeAndName(a: Pick<FoundObject, "type" | "name">, b: Pick<FoundObject, "type" | "name">): number {
-  const [first, second] = a.type === b.type ? [a.name, b.name] : [a.type, b.type];
-  return first === second ? 0 : first < second ? -1 : 1;
-}
+class Finder {
+  /** By `keyOf`. The first sighting of an object counts. */
+  readonly seen = new Map<string, FoundObject>();
+  readonly skipped: SkippedObject[] = [];
+  readonly #input: FindInput;
+  readonly #servicesOf: (provider: ConfiguredProvider) => ServiceObjects;
+  readonly #sourcesOf = memoize((provider: ConfiguredProvider) => new ImportSources(provider, this.#input.session));
+  /** The objects that the excluded IDs of a search import. An import ID need not be any attribute of its object. */
+  readonly #excludedOf = memoize((search: Search) => {
+    const { session, exclusions, providerOf } = this.#input;
+    const read = (id: string) => readObject(providerOf(search), search.type, { id }, session.project.dialect);
+    return Promise.all(exclusions.idsOf(search.type).map(async (id) => ({ id, read: await read(id) })));
+  });
 
-async function runSearch(
-  search: Search,
-  provider: ConfiguredProvider,
-  lists: TypeLists,
-  { project }: AdoptSession,
-  diags: DiagnosticSink,
-): Promise<readonly Sighting[]> {
-  const { type, source, block } = search;
-  const schema = provider.schemas.resourceTypes.get(type)?.block;
-  if (schema === undefined) {
-    const detail = `The provider has no type "${type}". Correct the address of this block.`;
-    diags.add({ severity: "error", summary: "Invalid resource type", detail, ...(block && { subject: block.range }) });
+  constructor(input: FindInput, runner: SearchRunner) {
+    const { dialect } = input.session.project;
+    this.#input = input;
+    this.#servicesOf = memoize((provider) => new ServiceObjects(provider, runner.listsOf(provider), dialect));
+  }
+
+  /** Returns the new objects that the filters keep. */
+  async add(sightings: readonly Sighting[]): Promise<readonly FoundObject[]> {
+    const { session, request } = this.#input;
+    const objects = (await session.each(undefined, sightings, (each) => this.#withValue(each))).flat();
+    const added = objects.filter((each) => !this.seen.has(keyOf(each)) && this.seen.set(keyOf(each), each));
+    return added.filter(
+      ({ search, name, data }) =>
+        search.source !== undefined || (hasName(name, data, request) && hasTags(data, request)),
+    );
+  }
+
+  /** Undefined for an object that is to be adopted. */
+  async fateOf(object: FoundObject): Promise<Fate | undefined> {
+    const { type, search, provider, data } = object;
+    const isExcluded = this.#input.exclusions.hasObject(object, await this.#excludedImportIds(object));
+    const manager = this.#input.managed.find(object);
+    if (manager !== undefined) {
+      if (search.source !== undefined) this.skip(object, `it is ${formatManaged(manager)} already`);
+      return "managed";
+    }
+    if (isExcluded) return "excluded";
+    if (isLeftOutAsContent(search)) return "content";
+    return search.isMatched && (await this.#servicesOf(provider).has(type, data)) ? "service" : undefined;
+  }
+
+  async withSource(object: FoundObject): Promise<readonly FoundObject[]> {
+    const { type, provider, identity, value } = object;
+    if (object.read !== undefined || identity === undefined) return [object];
+    const read = await this.#sourcesOf(provider).find(type, identity, value);
+    return read.kind === "read" ? [{ ...withValue(object, read.value), read }] : this.skip(object, read.reason);
+  }
+
+  skip({ type, name }: Sighting, reason: string): readonly never[] {
+    this.skipped.push({ type, name, reason });
     return [];
   }
-  if (source === undefined) {
-    const { value: listed, diagnostics } = await lists.list(type);
-    const problem = firstError(diagnostics);
-    if (problem !== undefined) diags.add(listingFailed(search, problem));
-    for (const { severity, summary, detail } of diagnostics)
-      if (severity === "warning") diags.add({ severity, summary, detail });
-    return listed.map(({ displayName, ...each }) => ({
-      ...each,
-      search,
-      provider,
-      schema,
-      name: displayName || formatIdentity(each.identity),
-    }));
+
+  async #withValue(sighting: Sighting): Promise<readonly FoundObject[]> {
+    const { session, request, managed, exclusions } = this.#input;
+    const { type, provider, identity, value, name } = sighting;
+    const listed = value && withValue(sighting, value);
+    if (identity === undefined || (listed && !this.#needsTags(listed))) return listed ? [listed] : [];
+    const read = await readObject(provider, type, { identity }, session.project.dialect);
+    if (read.kind === "read") return [withValue(sighting, read.value)];
+    if (exclusions.hasObject(listed ?? withValue(sighting, identity), [])) return [];
+    if (listed) return this.skip(sighting, `its tags cannot be read: ${read.reason}`);
+    return managed.find(sighting) === undefined && hasName(name, {}, request) ? this.skip(sighting, read.reason) : [];
   }
-  const name = "id" in source ? source.id : formatIdentity(source.identity);
-  const read = await readObject(provider, type, source, project.dialect);
-  if (read.kind === "read")
-    return [{ type, search, provider, schema, name, identity: read.identity, value: read.value, read }];
-  const detail = `${block ? `The ${type} of this block` : `${type}=${name}`} cannot be imported: ${read.reason}.`;
-  diags.add({ severity: "error", summary: "Cannot read the object", detail, ...(block && { subject: block.range }) });
-  return [];
-}
 
-/** A pattern may match services that the credentials do not reach, which is no reason to stop. */
-function listingFailed({ type, isMatched }: Search, problem: string): Diagnostic {
-  const detail = `The list of ${type} is missing or incomplete. ${problem}`;
-  return { severity: isMatched ? "warning" : "error", summary: "Failed to list objects", detail };
-}
+  /** Some lists leave out the tags, so an object that shows none is read before a tag can rule it out. */
+  #needsTags(object: FoundObject): boolean {
+    const { request, managed } = this.#input;
+    const { read, schema, name, data, search } = object;
+    if (!request.tags?.length || read !== undefined || !canHaveTags(schema) || tagsOf(data).size > 0) return false;
+    return !isLeftOutAsContent(search) && hasName(name, data, request) && managed.find(object) === undefined;
+  }
 
-/** An object may be both named and listed, or be listed by two configurations of a provider. The first sighting counts. */
-function distinct(objects: readonly FoundObject[]): readonly FoundObject[] {
-  const known = new Set<string>();
-  return objects.filter(({ type, identity, data, search, name }) => {
-    const identifiers = identifierNames.map((each) => textAt(data, each));
-    const key = JSON.stringify(
-      identity
-        ? [type, dataOf(identity)]
-        : [type, formatAbsProviderConfig(search.provider), identifiers.join("") || name],
-    );
-    return !known.has(key) && known.add(key);
-  });
-}
-
-function hasName(displayName: string, data: Data, { names = [] }: AdoptRequest): boolean {
-  const own = [displayName, ...givenNamesOf(data), ...identifierNames.flatMap((name) => textAt(data, name) ?? [])];
-  return names.length === 0 || names.some((pattern) => own.some((name) => matchesName(name, pattern)));
-}
-
-/** Some lists leave out the tags, so an object that shows none is read before a tag can rule it out. */
-function needsTags(object: FoundObject, { request, managed }: FindInput): boolean {
-  const { read, schema, name, data } = object;
-  if (!request.tags?.length || read !== undefined || !canHaveTags(schema) || tagsOf(data).size > 0) return false;
-  return hasName(name, data, request) && managed.find(object) === undefined;
-}
-
-function hasTags(data: Data, { tags = [] }: AdoptRequest): boolean {
-  const own = tags.length === 0 ? undefined : tagsOf(data);
-  return tags.every((tag) => {
-    const [key = "", pattern = "*"] = tag.split(/=(.*)/s);
-    const text = own?.get(key);
-    return text !== undefined && matchesName(text, pattern);
-  });
+  async #excludedImportIds(object: FoundObject): Promise<readonly string[]> {
+    return (await this.#excludedOf(object.search)).flatMap(({ id, read }) => {
+      const other = read.kind === "read" && { ...withValue(object, read.value), identity: read.identity, name: id };
+      return other && keyOf(other) === keyOf(object) ? id : [];
+    });
+  }
 }

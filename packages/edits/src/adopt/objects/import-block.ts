@@ -31,6 +31,9 @@ const limits = {
   preferred: { attempts: 50, failures: 1 },
 };
 
+/** An ID that crashes the provider counts as this many imports, since a restart is slow. */
+const costOfCrash = 50;
+
 /**
  * Finds how the team's tool can import an object that is known by its identity. Every release accepts an ID, so that is
  * preferred. No schema says what the ID of a type consists of, so IDs are guessed, and one counts only if importing it gives
@@ -57,13 +60,15 @@ export class ImportSources {
     if (first !== undefined && first.kind !== "read") return first;
     const parts = this.#partsOf(type, identity, first?.value ?? value);
     const tried = new Set<string>();
+    let spent = 0;
     const attempt = async (recipes: Iterable<Recipe>): Promise<readonly [ReadObject, Recipe] | undefined> => {
       for (const recipe of recipes) {
         const texts = recipe.names.map((name) => textAt(parts, name));
         const id = texts.join(recipe.separator);
-        if (texts.includes(undefined) || tried.has(id) || tried.size >= most.attempts) continue;
+        if (texts.includes(undefined) || tried.has(id) || spent >= most.attempts) continue;
         tried.add(id);
         const read = await readObject(this.#provider, type, { id }, dialect);
+        spent += read.kind === "failed" && read.hasCrashed ? costOfCrash : 1;
         if (read.kind === "read" && isSameObject(read, identity, parts)) return [read, recipe];
       }
       return undefined;
@@ -79,7 +84,7 @@ export class ImportSources {
       const known = await attempt(learned.recipes);
       if (known !== undefined || learned.failures >= most.failures) return known;
       const found = await attempt(this.#recipesFor(type, parts));
-      if (found === undefined) learned.failures += tried.size;
+      if (found === undefined) learned.failures += spent;
       else learned.recipes.push(found[1]);
       return found;
     });

@@ -43,31 +43,46 @@ export class TypeLists {
     return list;
   }
 
-  async #list(type: string): Promise<WithDiagnostics<readonly ListedObject[]>> {
+  /** The first `limit` objects, without their values. */
+  identities(type: string, limit: number): Promise<WithDiagnostics<readonly ListedObject[]>> {
+    return this.#list(type, limit);
+  }
+
+  async #list(type: string, limit?: number): Promise<WithDiagnostics<readonly ListedObject[]>> {
     const parent = this.#parentOf(type, []);
-    if (parent === undefined) return this.#search(type, new Map());
+    if (parent === undefined) return this.#search(type, new Map(), limit);
     const parents = await this.list(parent.type);
-    const [found, diagnostics]: [(readonly ListedObject[])[], Diagnostic[]] = [[], [...parents.diagnostics]];
+    const found: ListedObject[] = [];
+    const diagnostics: Diagnostic[] = [...parents.diagnostics];
     const searched = new Set<string>();
     for (const { identity, value } of parents.value) {
+      if (this.#signal?.aborted || found.length === limit) break;
       const data = { ...dataOf(value), ...dataOf(identity) };
       const texts = Array.from(parent.attributes, ([name, attribute]) => [name, textAt(data, attribute)] as const);
-      if (texts.some(([, text]) => text === undefined) || searched.has(texts.join()) || this.#signal?.aborted) continue;
+      if (texts.some(([, text]) => text === undefined) || searched.has(texts.join())) continue;
       searched.add(texts.join());
-      const listed = await this.#search(type, new Map(texts.map(([name, text = ""]) => [name, stringValue(text)])));
-      found.push(listed.value);
+      const given = new Map(texts.map(([name, text = ""]) => [name, stringValue(text)]));
+      const listed = await this.#search(type, given, limit && limit - found.length);
+      for (const each of listed.value) found.push(each);
       diagnostics.push(...listed.diagnostics);
     }
-    return { value: found.flat(), diagnostics };
+    return { value: found, diagnostics };
   }
 
   /** One object that cannot be read ends a list of whole objects, so identities are the second choice. */
-  async #search(type: string, given: ReadonlyMap<string, Value>): Promise<WithDiagnostics<readonly ListedObject[]>> {
+  async #search(
+    type: string,
+    given: ReadonlyMap<string, Value>,
+    limit: number | undefined,
+  ): Promise<WithDiagnostics<readonly ListedObject[]>> {
     const accepted = this.#provider.schemas.listResourceTypes.get(type)?.block.attributes;
     const scope = [...this.#scope].filter(([name]) => accepted?.has(name));
     const options = { arguments: new Map([...scope, ...given]), signal: this.#signal };
+    if (limit !== undefined) return listObjects(this.#provider, type, { ...options, limit });
     const whole = await listObjects(this.#provider, type, { ...options, includeObjects: true });
-    return hasErrors(whole.diagnostics) ? listObjects(this.#provider, type, options) : whole;
+    if (!hasErrors(whole.diagnostics)) return whole;
+    const identities = await listObjects(this.#provider, type, options);
+    return identities.value.length < whole.value.length ? whole : identities;
   }
 
   /** `children` are the types that wait for this one. */

@@ -16,11 +16,13 @@ export interface ListOptions {
   readonly includeObjects?: boolean;
   /** Arguments of the search, such as those that `requiredListArguments` names. */
   readonly arguments?: ReadonlyMap<string, Value>;
+  /** The most objects to return. */
+  readonly limit?: number;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** The protocol needs a limit. */
-const limit = 1_000_000_000;
+const noLimit = 1_000_000_000;
 
 /** The arguments without which the provider does not list a type. Undefined if it cannot list the type at all. */
 export function requiredListArguments({ schemas }: ConfiguredProvider, type: string): readonly string[] | undefined {
@@ -36,7 +38,7 @@ export function requiredListArguments({ schemas }: ConfiguredProvider, type: str
 export async function listObjects(
   { provider, schemas }: ConfiguredProvider,
   type: string,
-  { includeObjects = false, arguments: given = new Map(), signal }: ListOptions = {},
+  { includeObjects = false, arguments: given = new Map(), limit = noLimit, signal }: ListOptions = {},
 ): Promise<WithDiagnostics<readonly ListedObject[]>> {
   const block = schemas.listResourceTypes.get(type)?.block;
   const config = block && convert(objectValue(new Map([...asMap(emptyValue(block)), ...given])), impliedType(block));

@@ -3,6 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
 import { impliedType, normalizeLegacyObject } from "@landform/schema";
+import { crashReason, hasCrashed } from "../restarting-providers.js";
 
 /** How an `import` block names an object. */
 export type ImportSource = { readonly id: string } | { readonly identity: Value };
@@ -21,6 +22,7 @@ export interface Unread {
   readonly kind: "missing" | "failed";
   /** It may quote the provider. */
   readonly reason: string;
+  readonly hasCrashed?: true;
 }
 
 /** Import and read an object with the calls that a plan makes, so that a plan of the same session need not ask again. */
@@ -58,6 +60,7 @@ export async function readObject(
 const missing: Unread = { kind: "missing", reason: "the provider finds no such object" };
 
 function failureOf(diagnostics: readonly Diagnostic[]): Unread | undefined {
+  if (hasCrashed(diagnostics)) return { kind: "failed", reason: crashReason, hasCrashed: true };
   const reason = firstError(diagnostics);
   return reason === undefined ? undefined : { kind: "failed", reason };
 }

@@ -26,6 +26,7 @@ import { identityType } from "@landform/state";
 import { matchesName } from "@landform/system";
 import type { AdoptRequest } from "../adoption.js";
 import { type AdoptSession, lacksResource } from "../session.js";
+import type { Exclusions } from "./exclusions.js";
 import type { ImportSource } from "./read-object.js";
 
 /** One type to list, or one object to read. */
@@ -52,18 +53,25 @@ interface RootProvider {
 export async function searchesFor(
   session: AdoptSession,
   request: AdoptRequest,
+  exclusions: Exclusions,
   diags: DiagnosticSink,
 ): Promise<readonly Search[]> {
   const providers = await rootProviders(session);
   const chosen = chosenConfigs(session, providers, request.providers ?? [], diags);
-  const [named, listed]: [Search[], Map<string, Search>] = [[], new Map<string, Search>()];
+  const typesLike = (isWanted: (type: string) => boolean): ReadonlySet<string> =>
+    new Set(providers.flatMap(({ schemas }) => [...schemas.resourceTypes.keys()].filter(isWanted)));
+  for (const { text, types, id } of exclusions.all) {
+    if (typesLike((type) => matchesName(type, types)).size === 0) diags.add(unknownType(types, providers, session));
+    if (id === "") diags.add(missingId(text));
+  }
+  const named: Search[] = [];
+  const listed = new Map<string, Search>();
   for (const argument of request.types) {
     const [pattern = "", id] = argument.split(/=(.*)/s);
-    const isWanted = (type: string): boolean => (id === undefined ? matchesName(type, pattern) : type === pattern);
-    const types = new Set(providers.flatMap(({ schemas }) => [...schemas.resourceTypes.keys()].filter(isWanted)));
+    const types = typesLike((type) => (id === undefined ? matchesName(type, pattern) : type === pattern));
     if (types.size === 0) diags.add(unknownType(pattern, providers, session));
-    if (id === "") diags.add(error("Missing ID", `"${argument}" has no ID. Write ${pattern}=ID.`));
-    for (const type of id === "" ? [] : [...types].sort()) {
+    if (id === "") diags.add(missingId(argument));
+    for (const type of id === "" ? [] : [...types].filter((each) => !exclusions.hasType(each)).sort()) {
       for (const { local, address } of configsFor(type, providers, chosen, session, diags)) {
         const search = searchOf(type, local, address);
         const key = `${type} ${formatLocalProviderConfig(local)}`;
@@ -72,8 +80,9 @@ export async function searchesFor(
       }
     }
   }
-  const isAsked = ({ target }: ImportConfig): boolean =>
-    request.types.length === 0 || request.types.some((pattern) => matchesName(target.resource.type, pattern));
+  const isAsked = ({ target: { resource } }: ImportConfig): boolean =>
+    !exclusions.hasType(resource.type) &&
+    (request.types.length === 0 || request.types.some((pattern) => matchesName(resource.type, pattern)));
   const blocks = session.project.root.module.imports.filter((each) => lacksResource(session.project, each));
   return [...(await importSearches(session, blocks.filter(isAsked), diags)), ...named, ...listed.values()];
 }
@@ -194,6 +203,10 @@ function unknownType(pattern: string, providers: readonly RootProvider[], { proj
     ? `Did you mean "${nearest}"?`
     : `Check the name, or add its provider to required_providers and run "${commandOf(project.dialect)} init".`;
   return error("Invalid resource type", `No provider of the root module has a type "${pattern}". ${advice}`);
+}
+
+function missingId(argument: string): Diagnostic {
+  return error("Missing ID", `"${argument}" has no ID. Write ${argument}ID.`);
 }
 
 function error(summary: string, detail: string, subject?: SourceRange): Diagnostic {

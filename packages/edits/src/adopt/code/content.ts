@@ -1,0 +1,70 @@
+// Keeps a block from replacing content that it does not contain: a file's bytes, a function's archive, a secret's data.
+
+import { plain, stringsIn } from "../../plain/data.js";
+import { factsOf } from "../type-facts.js";
+import { type Body, type Choices, type Item, itemsIn } from "./items.js";
+
+/** The top-level arguments of one object that have to do with its content. */
+export interface Content {
+  /** Those that hold it, the usual one first. */
+  readonly holders: readonly Item[];
+  /** Those that are never written. A checksum would upload the block's content again once the real one has changed. */
+  readonly unwritten: readonly Item[];
+  /** Any update may upload the content, as a new media type of a file does. */
+  readonly ignoresAll: boolean;
+}
+
+const checksum = /(?:^|_)(?:etag|hash|checksum|md5(?:hash)?|sha\d+|crc32c?)$/;
+const sizeOrVersion = /^(?:size|content_length|version_id)$/;
+const usualHolder = /^(?:content|body|data|source|file|filename|archive)(?:_base64)?$/;
+
+/** A type without facts has content if the provider returns a checksum, but no value for an argument such as `content`. */
+export function contentOf(type: string, { items }: Body): Content {
+  const { isContent = false, content, contentVersion = [] } = factsOf(type);
+  const optional = items.filter(({ required }) => !required);
+  const checksums = optional.filter(({ name }) => checksum.test(name));
+  const describing = [
+    ...checksums,
+    ...optional.filter(({ name }) => sizeOrVersion.test(name) || contentVersion.includes(name)),
+  ];
+  if (content !== undefined) {
+    const holders = content.flatMap((name) => items.find((item) => item.name === name) ?? []);
+    const unwritten = isContent ? [...describing, ...holders.filter(({ required }) => !required)] : describing;
+    return { holders, unwritten, ignoresAll: isContent };
+  }
+  const holders = items.filter(({ name, kind }) => kind === "argument" && usualHolder.test(name));
+  const isUnread = holders.length > 0 && !holders.some(hasValue) && checksums.some(hasValue);
+  if (!isUnread) return { holders: [], unwritten: [], ignoresAll: false };
+  return { holders, unwritten: describing, ignoresAll: !holders.some(({ required }) => required) };
+}
+
+/** What a block's `ignore_changes` has. An argument that the provider computes stays as it is if the block omits it. */
+export function ignoredMembers(body: Body, choices: Choices, content: Content): readonly string[] | "all" {
+  if (content.ignoresAll) return "all";
+  const holders = content.holders.filter((item) => !(item.computed && choices.omitted.has(item)));
+  const describing = content.unwritten.filter((item) => !item.computed && hasValue(item));
+  // A value that the provider does not return differs from any that a block gives.
+  const unread = itemsIn(body, choices.omitted).filter((item) => choices.placeholders.has(item) && !item.writeOnly);
+  return [...new Set([...holders, ...describing, ...unread].flatMap(({ names }) => names[0] ?? []))].sort();
+}
+
+/** The arguments whose content or secret a block lacks, because it omits them or never applies their variables. */
+export function lackingMembers(
+  body: Body,
+  { omitted, placeholders }: Choices,
+  { holders }: Content,
+): readonly string[] {
+  const holder = holders.find((item) => !omitted.has(item)) ?? holders.find(hasValue) ?? holders[0];
+  const isLiteral = (item: Item): boolean => !omitted.has(item) && !placeholders.has(item) && !item.sensitive;
+  const others = itemsIn(body, omitted).filter(
+    (item) =>
+      placeholders.has(item) || (item.sensitive && omitted.has(item) && hasValue(item) && !holders.includes(item)),
+  );
+  const lacking = holder === undefined || isLiteral(holder) ? others : [holder, ...others];
+  return [...new Set(lacking.map(({ names }) => names.join(".")))];
+}
+
+function hasValue({ value }: Item): boolean {
+  const data = plain(value);
+  return stringsIn(data).length > 0 || (typeof data === "number" && data !== 0);
+}

@@ -1,0 +1,80 @@
+import { groupBy } from "@landform/diagnostics";
+import { identifierNames, stringsIn } from "../../plain/data.js";
+import type { FoundObject } from "../objects/found-object.js";
+import { nameIn } from "../objects/value-paths.js";
+import type { Secrets } from "../secrets.js";
+import { looksAssigned } from "./argument-names.js";
+import { blockName, ownName, snakeCase } from "./block-names.js";
+import type { Parents } from "./overlaps.js";
+
+/** More would make a name harder to read than a number does. */
+const mostAdditions = 3;
+const longestAddition = 40;
+
+/** What people tell objects apart by, the most usual first. Parents come before these, and other arguments after them. */
+const tellingArguments = [/zone$|^region$|^location$/, /^type$/, /port$/, /protocol$/, /cidr/];
+
+/** A name for each object's block. Objects of one type with the same name get additions that tell them apart, if there are any. */
+export function blockNames(
+  objects: readonly FoundObject[],
+  parents: Parents<FoundObject>,
+  secrets: Secrets,
+): ReadonlyMap<FoundObject, string> {
+  const names = new Map(objects.map((object) => [object, blockName(object, parents, secrets)]));
+  for (let round = 0; round < mostAdditions; round++) {
+    const groups = [...groupBy(objects, (object) => `${object.type}.${names.get(object)}`).values()];
+    for (const group of groups.filter(({ length }) => length > 1)) {
+      const traits = group.map((object) => traitsOf(object, parents, secrets));
+      const best = bestTrait(traits);
+      for (const [index, object] of group.entries()) {
+        const name = names.get(object) ?? "";
+        const addition = best === undefined ? undefined : traits[index]?.get(best);
+        if (addition && !`_${name}_`.includes(`_${addition}_`)) names.set(object, `${name}_${addition}`);
+      }
+    }
+  }
+  return names;
+}
+
+/** The argument that divides the group into the most parts. Of several, the first. */
+function bestTrait(traits: readonly ReadonlyMap<string, string>[]): string | undefined {
+  const partsBy = (argument: string): number => new Set(traits.map((each) => each.get(argument))).size;
+  const all = [...new Set(traits.flatMap((each) => [...each.keys()]))].map((name) => ({ name, parts: partsBy(name) }));
+  return all.filter(({ parts }) => parts > 1).sort((a, b) => b.parts - a.parts)[0]?.name;
+}
+
+/** By argument, the words that could be added to an object's name. */
+function traitsOf(object: FoundObject, parents: Parents<FoundObject>, secrets: Secrets): ReadonlyMap<string, string> {
+  const traits = new Map<string, string>();
+  for (const { parent, argument } of parents.of(object)) {
+    const name = ownName(parent, secrets);
+    if (name !== undefined && !traits.has(argument)) traits.set(argument, name);
+  }
+  const settable = [...object.schema.attributes]
+    .filter(
+      ([name, { required, optional, sensitive }]) =>
+        (required || optional) && !sensitive && !identifierNames.includes(name),
+    )
+    .map(([name]) => name);
+  const telling = tellingArguments.flatMap((pattern) => settable.filter((name) => pattern.test(name)));
+  for (const argument of new Set([...telling, ...settable])) {
+    const words = traits.has(argument) ? undefined : wordsFor(argument, object.data[argument], secrets);
+    if (words && words.length <= longestAddition) traits.set(argument, words);
+  }
+  return traits;
+}
+
+const madeUpId = /[\da-f]{8}/i;
+
+/** A bare number would read as a counter, so it follows its argument's last word, as in `port_443`. */
+function wordsFor(argument: string, data: unknown, secrets: Secrets): string | undefined {
+  const noun = argument.split("_").at(-1);
+  if (typeof data === "number") return data > 0 ? snakeCase(`${noun} ${data}`) : undefined;
+  const [text, ...others] = Array.isArray(data) || typeof data === "string" ? stringsIn(data) : [];
+  if (text === undefined || others.length > 0 || madeUpId.test(nameIn(text))) return undefined;
+  if (/_ids?$/.test(argument) && looksAssigned(text)) return undefined;
+  if (secrets.isSecret(text, argument) || secrets.isSensitiveValue(text)) return undefined;
+  if (text === "0.0.0.0/0") return "anywhere";
+  if (text === "::/0") return "anywhere_ipv6";
+  return snakeCase(/^-?\d+$/.test(text) ? `${noun} ${text}` : nameIn(text));
+}

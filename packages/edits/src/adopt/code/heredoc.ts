@@ -1,0 +1,40 @@
+import { quoteText } from "@landform/hcl";
+
+/** Writes a text as a template, given the function that escapes its literal parts. */
+export type Template = (escaped: (literal: string) => string) => string;
+
+/** An expression for a text of several lines. Undefined for other texts, and for those that a heredoc cannot hold. */
+export function heredoc(text: string, template: Template): string | undefined {
+  const hasSeveralLines = /\n./s.test(text);
+  const hasDoubledSign = /[$%]{2}\{/.test(text);
+  // `chomp` would remove a carriage return at the end too.
+  if (!hasSeveralLines || hasDoubledSign || text.endsWith("\r") || binary.test(text)) return undefined;
+  const lines = new Set(text.split("\n").map((line) => line.trim()));
+  let marker = "EOT";
+  while (lines.has(marker)) marker += "_";
+  const body = template((literal) => literal.replace(/([$%])\{/g, "$1$1{"));
+  const kept = text.endsWith("\n") ? body : `${body}\n`;
+  const guarded = kept.replace(fragileEnd, (end) => `\${"${quoteText(end)}"}`);
+  return text.endsWith("\n") ? `<<${marker}\n${guarded}${marker}` : `chomp(<<${marker}\n${guarded}${marker}\n)`;
+}
+
+/** A heredoc must end its line, so nothing may follow it there. */
+export function withLineEnd(expression: string): string {
+  return expression.startsWith("<<") ? `${expression}\n` : expression;
+}
+
+/** The text that `base64encode` turns into `encoded`, if there is one. */
+export function decodedText(encoded: string): string | undefined {
+  if (!/^[A-Za-z0-9+/]+={0,2}$/.test(encoded)) return undefined;
+  const text = Buffer.from(encoded, "base64").toString();
+  // The language normalizes its strings.
+  return Buffer.from(text.normalize()).toString("base64") === encoded ? text : undefined;
+}
+
+const binary = /[^\P{C}\r\n\t]/u;
+
+/**
+ * Editors and Git remove blanks and carriage returns from the end of a line, so those go into an interpolation. So does a
+ * dollar sign before them, which would escape it.
+ */
+const fragileEnd = /(?<![$ \t\r])[$ \t\r]*[ \t\r](?=\n)/g;

@@ -1,0 +1,40 @@
+import { formatAbsProviderConfig } from "@landform/addrs";
+import type { Value } from "@landform/cty";
+import type { ConfiguredProvider } from "@landform/engine";
+import type { BlockSchema } from "@landform/schema";
+import { type Data, dataOf, identifierNames, textAt } from "../../plain/data.js";
+import type { ReadObject } from "./read-object.js";
+import type { Search } from "./searches.js";
+
+/** An object that exists. Its values have no marks, and may hold secrets. */
+export interface FoundObject {
+  readonly type: string;
+  readonly search: Search;
+  readonly provider: ConfiguredProvider;
+  readonly schema: BlockSchema;
+  readonly name: string;
+  readonly identity: Value | undefined;
+  readonly value: Value;
+  readonly data: Data;
+  /** Set once it has been read through what an `import` block can say. */
+  readonly read?: ReadObject;
+}
+
+/** What a list gives: the value may be missing. */
+export type Sighting = Omit<FoundObject, "value" | "data"> & { readonly value?: Value };
+
+export function withValue(sighting: Sighting, value: Value): FoundObject {
+  return { ...sighting, value, data: dataOf(value) };
+}
+
+/** Equal for one object, whether it was named or listed, and by whichever configuration of a provider. */
+export function keyOf({ type, identity, data, search, name }: FoundObject): string {
+  if (identity !== undefined) return JSON.stringify([type, dataOf(identity)]);
+  const identifiers = identifierNames.map((each) => textAt(data, each)).join("");
+  return JSON.stringify([type, formatAbsProviderConfig(search.provider), identifiers || name]);
+}
+
+export function byTypeAndName(a: Pick<FoundObject, "type" | "name">, b: Pick<FoundObject, "type" | "name">): number {
+  const key = a.type === b.type ? "name" : "type";
+  return Number(a[key] > b[key]) - Number(a[key] < b[key]);
+}

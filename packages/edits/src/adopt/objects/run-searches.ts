@@ -1,0 +1,158 @@
+import { abridge, type Diagnostic, type DiagnosticSink, memoize } from "@landform/diagnostics";
+import { type ConfiguredProvider, formatIdentity } from "@landform/engine";
+import { hasSensitive } from "@landform/schema";
+import type { UnlistedType } from "../adoption.js";
+import type { AdoptSession } from "../session.js";
+import { factsOf } from "../type-facts.js";
+import { type Sighting, withValue } from "./found-object.js";
+import { TypeLists } from "./list-all.js";
+import { requiredListArguments } from "./list-objects.js";
+import { firstError, readObject } from "./read-object.js";
+import type { Search } from "./searches.js";
+import { idsFromDataSource, idsNamedIn, type NamingObject } from "./unlistable.js";
+
+/** A bucket may have millions of files, so the count of a type's content ends here. */
+export const mostCounted = 1000;
+
+/** Asks the providers for the objects of some searches, and records which searches did not work. */
+export class SearchRunner {
+  readonly listsOf = memoize((provider: ConfiguredProvider) => new TypeLists(provider, this.#session.root.signal));
+  /** The objects that exist but cannot be read, with the reasons. */
+  readonly unread = new Map<Sighting, string>();
+  readonly #session: AdoptSession;
+  readonly #providerOf: (search: Search) => ConfiguredProvider;
+  readonly #diags: DiagnosticSink;
+  readonly #unlistable = new Set<Search>();
+  readonly #failures = new Map<Search, string>();
+  #hasWorked = false;
+
+  constructor(session: AdoptSession, providerOf: (search: Search) => ConfiguredProvider, diags: DiagnosticSink) {
+    this.#session = session;
+    this.#providerOf = providerOf;
+    this.#diags = diags;
+  }
+
+  async run(searches: readonly Search[]): Promise<readonly Sighting[]> {
+    const isPossible = (search: Search): boolean => search.source !== undefined || this.#canList(search);
+    for (const search of searches) if (!isPossible(search)) this.#unlistable.add(search);
+    const sightings = (await this.#session.each("list", searches.filter(isPossible), (each) => this.#run(each))).flat();
+    // A few types would pass for the whole account if the provider lists no others.
+    const canSearch = (search: Search): boolean => this.#providerOf(search).schemas.listResourceTypes.size > 0;
+    for (const search of [...this.#unlistable].filter(canSearch)) {
+      const ids = await idsFromDataSource(this.#providerOf(search), search.type);
+      if (ids === undefined) continue;
+      this.#unlistable.delete(search);
+      this.#hasWorked = true;
+      sightings.push(...(await this.#readEach(search, ids)));
+    }
+    return sightings;
+  }
+
+  /** The objects of the types that cannot be listed, as far as `objects` name them. */
+  async namedIn(objects: readonly NamingObject[]): Promise<readonly Sighting[]> {
+    const sightings: Sighting[] = [];
+    for (const search of this.#unlistable)
+      sightings.push(...(await this.#readEach(search, idsNamedIn(objects, search.type))));
+    return sightings;
+  }
+
+  /** The types that cannot be listed, unless the user has named objects of them. */
+  unlisted(searches: readonly Search[]): readonly UnlistedType[] {
+    const named = new Set(searches.flatMap(({ source, type }) => (source ? type : [])));
+    const open = new Map([...this.#unlistable].flatMap((each) => (named.has(each.type) ? [] : [[each.type, each]])));
+    return Array.from(open, ([type, each]) => ({
+      type,
+      needs: requiredListArguments(this.#providerOf(each), type) ?? [],
+    }));
+  }
+
+  /** The types whose lists are missing or incomplete. */
+  get failedTypes(): readonly string[] {
+    return [...new Set(Array.from(this.#failures.keys(), ({ type }) => type))].sort();
+  }
+
+  /** A pattern may match services that the credentials do not reach, which is no reason to stop unless it reaches none. */
+  problems(): readonly Diagnostic[] {
+    const lines = Array.from(this.#failures, ([{ type }, problem]) => `${type}: ${problem}`).sort();
+    if (lines.length === 0)
+      return this.#hasWorked || this.#unlistable.size === 0 ? [] : [nothingListed(this.#unlistable)];
+    const isTolerable = this.#hasWorked && [...this.#failures.keys()].every(({ isMatched }) => isMatched);
+    const advice = "Check the credentials and their permissions, or exclude these types.";
+    const detail = `These lists are missing or incomplete. ${advice}\n\n${abridge(lines, 10).join("\n")}`;
+    return [{ severity: isTolerable ? "warning" : "error", summary: "Failed to list objects", detail }];
+  }
+
+  #canList(search: Search): boolean {
+    return this.listsOf(this.#providerOf(search)).canList(search.type);
+  }
+
+  /** What the objects of a search have in common. Undefined if the provider lacks the type. */
+  #originOf(search: Search): Pick<Sighting, "type" | "search" | "provider" | "schema"> | undefined {
+    const provider = this.#providerOf(search);
+    const schema = provider.schemas.resourceTypes.get(search.type)?.block;
+    return schema && { type: search.type, search, provider, schema };
+  }
+
+  async #run(search: Search): Promise<readonly Sighting[]> {
+    const { type, source, block } = search;
+    const origin = this.#originOf(search);
+    const fail = (summary: string, detail: string): readonly never[] => {
+      this.#diags.add({ severity: "error", summary, detail, ...(block && { subject: block.range }) });
+      return [];
+    };
+    if (origin === undefined)
+      return fail("Invalid resource type", `The provider has no type "${type}". Correct the address of this block.`);
+    if (source === undefined) return this.#list(origin);
+    this.#hasWorked = true;
+    const name = "id" in source ? source.id : formatIdentity(source.identity);
+    const read = await readObject(origin.provider, type, source, this.#session.project.dialect);
+    if (read.kind === "read") return [{ ...origin, name, identity: read.identity, value: read.value, read }];
+    if (read.hasCrashed) {
+      this.unread.set({ ...origin, name, identity: undefined }, read.reason);
+      return [];
+    }
+    const subject = block ? `The ${type} of this block` : `${type}=${name}`;
+    return fail("Cannot read the object", `${subject} cannot be imported: ${read.reason}.`);
+  }
+
+  async #list(origin: Pick<Sighting, "type" | "search" | "provider" | "schema">): Promise<readonly Sighting[]> {
+    const { type, search, provider, schema } = origin;
+    // Stored secrets are read although they are left out, so that their copies in other objects are recognized.
+    const onlyCounts = isLeftOutAsContent(search) && !hasSensitive(schema);
+    const lists = this.listsOf(provider);
+    const { value: listed, diagnostics } = await (onlyCounts ? lists.identities(type, mostCounted) : lists.list(type));
+    const problem = firstError(diagnostics);
+    if (problem !== undefined) this.#failures.set(search, problem);
+    if (problem === undefined || listed.length > 0) this.#hasWorked = true;
+    for (const { severity, summary, detail } of diagnostics)
+      if (severity === "warning") this.#diags.add({ severity, summary, detail });
+    return listed.map(({ displayName, ...each }) => {
+      const sighting = { ...each, ...origin, name: displayName || formatIdentity(each.identity) };
+      return onlyCounts ? withValue(sighting, each.identity) : sighting;
+    });
+  }
+
+  /** An ID may name nothing, as that of a bucket does for a setting which the bucket lacks. */
+  async #readEach(search: Search, ids: readonly string[]): Promise<readonly Sighting[]> {
+    const origin = ids.length === 0 ? undefined : this.#originOf(search);
+    if (origin === undefined) return [];
+    const sightings = await this.#session.each(undefined, ids, async (id) => {
+      const read = await readObject(origin.provider, search.type, { id }, this.#session.project.dialect);
+      if (read.kind === "read") return [{ ...origin, name: id, identity: read.identity, value: read.value, read }];
+      if (read.kind === "failed") this.unread.set({ ...origin, name: id, identity: undefined }, read.reason);
+      return [];
+    });
+    return sightings.flat();
+  }
+}
+
+export function isLeftOutAsContent({ type, isMatched }: Search): boolean {
+  return isMatched === true && factsOf(type).isContent === true;
+}
+
+function nothingListed(searches: ReadonlySet<Search>): Diagnostic {
+  const types = [...new Set(Array.from(searches, ({ type }) => type))];
+  const subject = types.length === 1 ? types.join() : "any of these types";
+  const detail = `The provider cannot list ${subject}, so nothing was searched. Name each object as TYPE=ID, or write an import block without a resource for it. A newer release of the provider may list more: "aws" does from release 6 on.`;
+  return { severity: "error", summary: "The types cannot be listed", detail };
+}

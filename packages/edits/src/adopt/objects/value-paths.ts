@@ -1,0 +1,29 @@
+import { isRecord } from "@landform/diagnostics";
+import { parseDocument } from "../../plain/data.js";
+
+/**
+ * The values at a path such as `rule.port`, as text, without those that are empty, `false` or 0. A step leads into every
+ * element of a list, unless it is a number. It also leads into a JSON document.
+ */
+export function textsAt(data: unknown, path: string): readonly string[] {
+  return path
+    .split(".")
+    .reduce<readonly unknown[]>((values, step) => values.flatMap((each) => stepInto(each, step)), [data])
+    .flatMap(textsIn);
+}
+
+function stepInto(data: unknown, step: string): readonly unknown[] {
+  if (typeof data === "string") return stepInto(parseDocument(data), step);
+  if (!Array.isArray(data)) return isRecord(data) && Object.hasOwn(data, step) ? [data[step]] : [];
+  return /^\d+$/.test(step) ? [data[Number(step)]] : data.flatMap((each) => stepInto(each, step));
+}
+
+function textsIn(data: unknown): readonly string[] {
+  if (typeof data === "object" && data !== null) return Object.values(data).flatMap(textsIn);
+  return data ? [String(data)] : [];
+}
+
+/** The name in an ARN, or else `id` itself. */
+export function nameIn(id: string): string {
+  return id.replace(/^arn:.*[:/]/, "");
+}

@@ -1,0 +1,43 @@
+import path from "node:path";
+import { Draft } from "../files/draft.js";
+import { OtherEnvironments, type OwnRun } from "../proof/other-environments.js";
+import { type Objection, type Proved, prove } from "../proof/prove.js";
+import type { AdoptSession, DraftPlan } from "./session.js";
+
+export interface BlocksProof<Block, Reason extends Objection<Block>> {
+  readonly blocks: readonly Block[];
+  readonly draftWith: (blocks: readonly Block[]) => Draft;
+  readonly plan: (draft: Draft) => Promise<DraftPlan>;
+  /** Undefined if the plan keeps the objects of the `batch`, and of the blocks that are `kept` so far. */
+  readonly judge: (planned: DraftPlan, batch: readonly Block[], kept: readonly Block[]) => Reason | undefined;
+}
+
+export interface ProvedBlocks<Block, Reason> extends Omit<Proved<Block, OwnRun, DraftPlan, Reason>, "plans"> {
+  /** With the kept blocks. Undefined if there are none. */
+  readonly planned: DraftPlan | undefined;
+}
+
+/** Prove new blocks in the environment of the session. They reach every environment that runs the module, which the result names. */
+export async function proveBlocks<Block, Reason extends Objection<Block>>(
+  { project, root }: AdoptSession,
+  { blocks, draftWith, plan, judge }: BlocksProof<Block, Reason>,
+): Promise<ProvedBlocks<Block, Reason>> {
+  const { variables = [], env = {} } = root.options;
+  const unitFile = root.ownDirectory && path.join(root.ownDirectory, "terragrunt.hcl");
+  const run: OwnRun = { name: undefined, first: { project, variables, ...(unitFile && { unitFile }) } };
+  const base = Draft.empty();
+  const { plans, ...proved } = await prove<Block, OwnRun, DraftPlan, Reason>({
+    environments: new OtherEnvironments([run], base, { env }),
+    base,
+    candidates: blocks,
+    draftWith,
+    runsOf: () => [run],
+    plan: (_, draft) => plan(draft),
+    judge: ({ plans: tried, batch, kept }) => {
+      const planned = tried.get(run);
+      return planned && judge(planned, batch, kept);
+    },
+    mayChangeOthers: () => true,
+  });
+  return { ...proved, planned: plans.get(run) };
+}

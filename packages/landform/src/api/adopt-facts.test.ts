@@ -1,0 +1,175 @@
+// What `adopt` does with the facts that it has about single types, on a small imitation of the AWS provider.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { attr, defineDataSource, defineProvider, defineResource, types } from "@landform/provider-sdk";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { useOwnFolders } from "../../../../tests/own-folder.js";
+import { open } from "../index.js";
+
+useOwnFolders();
+
+const id = attr.string({ computed: true, useStateForUnknown: true });
+const required = attr.string({ required: true });
+const optional = attr.string({ optional: true });
+const chosen = attr.string({ optional: true, computed: true, useStateForUnknown: true });
+const secret = attr.string({ optional: true, sensitive: true });
+
+const schemas = {
+  s3_object: { key: required, source: optional, etag: chosen, content_type: chosen },
+  lambda_function: { function_name: required, filename: required, code_sha256: chosen, handler: optional },
+  ssm_parameter: { name: required, value: secret },
+  secretsmanager_secret_version: { secret_string: secret, version_stages: chosen },
+  route53_zone: { name: required },
+  route53_record: { zone_id: required, name: required, type: required },
+  security_group: { name: required, vpc_id: optional },
+  instance: { name: required, iam_instance_profile: optional, network_id: optional },
+  iam_instance_profile: { name: required },
+  /** The table has no facts about these two. */
+  blob: { name: required, content: optional, content_md5: optional, size: attr.number({ optional: true }) },
+  login: {
+    name: required,
+    key: attr.string({ optional: true, computed: true, sensitive: true, useStateForUnknown: true }),
+  },
+  vpc: {},
+  network: {},
+};
+const unlistable = ["iam_instance_profile", "vpc", "network"];
+
+/** Returns the project, and the list of the types of the objects that it has updated. */
+async function accountWith(objects) {
+  const updated = [];
+  const resources = Object.entries(schemas).map(([kind, schema]) => {
+    const all = () => objects[kind] ?? [];
+    const list = { find: () => all().map((state) => ({ displayName: state.name ?? state.id, state })) };
+    return defineResource({
+      type: `aws_${kind}`,
+      schema: { id, ...schema },
+      identity: { attributes: { id: "required" } },
+      create: () => expect.unreachable(),
+      read: ({ prior }) => all().find((each) => each.id === prior.id),
+      update: ({ planned }) => updated.push(kind) && planned,
+      import: (request) => all().find((each) => each.id === (request.identity?.id ?? request.id)),
+      ...(!unlistable.includes(kind) && { list }),
+    });
+  });
+  const dataSources = ["vpc", "network"].map((kind) =>
+    defineDataSource({
+      type: `aws_${kind}`,
+      schema: {
+        id: attr.string({ optional: true, computed: true }),
+        default: attr.bool({ optional: true, computed: true }),
+        tags: attr.map(types.string, { optional: true, computed: true }),
+      },
+      read({ config }) {
+        const given = Object.entries(config).filter(([, value]) => value !== null && value !== undefined);
+        const found = objects[kind].filter((each) =>
+          given.every(([name, value]) => JSON.stringify(each[name]) === JSON.stringify(value)),
+        );
+        if (found.length !== 1) throw new Error(`${found.length} objects match`);
+        return found[0];
+      },
+    }),
+  );
+  mkdirSync(".git");
+  writeFileSync("main.tf", 'terraform {\n  required_providers {\n    aws = { source = "example/aws" }\n  }\n}\n');
+  const providers = { "example/aws": defineProvider({ name: "aws", version: "1.0.0", resources, dataSources }) };
+  const project = await open({ directory: ".", providers, env: { TF_CLI_CONFIG_FILE: undefined } });
+  onTestFinished(() => project.close());
+  return { project, updated };
+}
+
+const code = () => readFileSync("adopted.tf", "utf8");
+const idsOf = ({ objects }) => objects.map((each) => each.id);
+
+describe("a pattern", () => {
+  const objects = {
+    s3_object: [{ id: "a.csv", key: "a.csv" }],
+    security_group: ["default", "web"].map((name) => ({ id: `sg-${name}1`, name })),
+    route53_zone: [{ id: "Z1", name: "example.com." }],
+    route53_record: [
+      { id: "soa", zone_id: "Z1", name: "example.com", type: "SOA" },
+      { id: "own-ns", zone_id: "Z1", name: "example.com", type: "NS" },
+      { id: "delegation", zone_id: "Z1", name: "shop.example.com", type: "NS" },
+    ],
+  };
+
+  it.each([
+    { asked: ["aws_*"], want: ["delegation", "Z1", "sg-web1"] },
+    { asked: ["aws_route53_rec*"], want: ["delegation"] },
+    { asked: ["aws_s*", "aws_s3_object"], want: ["a.csv", "sg-web1"] },
+    { asked: ["aws_security_group"], want: ["sg-default1", "sg-web1"] },
+    { asked: ["aws_route53_rec*", "aws_route53_record=soa"], want: ["delegation", "soa"] },
+  ])("takes what a person would manage: $asked", async ({ asked, want }) => {
+    expect(idsOf(await (await accountWith(objects)).project.adopt(asked))).toEqual(want);
+  });
+
+  it("counts what it passes over, and ends the count of files", async () => {
+    const files = Array.from({ length: 1001 }, (_, index) => ({ id: `${index}.csv`, key: `${index}.csv` }));
+    const { project } = await accountWith({ ...objects, s3_object: files });
+    expect((await project.adopt(["aws_*"])).passedOver).toEqual([
+      { type: "aws_s3_object", reason: "content", count: 1000, more: true },
+      { type: "aws_route53_record", reason: "service", count: 2 },
+      { type: "aws_security_group", reason: "service", count: 1 },
+    ]);
+  });
+
+  it("finds an object that cannot be listed where another one names it", async () => {
+    const { project } = await accountWith({
+      instance: [{ id: "i-1", name: "web", iam_instance_profile: "web" }],
+      iam_instance_profile: [{ id: "web", name: "web" }],
+    });
+    await project.adopt(["aws_*"], { write: true });
+    expect(code()).toContain("iam_instance_profile = aws_iam_instance_profile.web.name");
+  });
+});
+
+describe("content", () => {
+  it.each([
+    { kind: "s3_object", state: { key: "a", etag: "old", content_type: "old" }, lacks: ["source"] },
+    { kind: "lambda_function", state: { function_name: "a", code_sha256: "old" }, lacks: ["filename"] },
+    { kind: "ssm_parameter", state: { name: "a", value: "old" }, lacks: ["value"] },
+    {
+      kind: "secretsmanager_secret_version",
+      state: { secret_string: "old", version_stages: "old" },
+      lacks: ["secret_string"],
+    },
+    { kind: "blob", state: { name: "a", content_md5: "old", size: 3 }, lacks: ["content"] },
+    { kind: "login", state: { name: "a", key: "old" }, lacks: ["key"] },
+  ])("of $kind is named, and no apply replaces it", async ({ kind, state, lacks }) => {
+    const object = { id: "object-1", ...state };
+    const { project, updated } = await accountWith({ [kind]: [object] });
+    const { objects, written } = await project.adopt([`aws_${kind}`], { write: true });
+    expect(objects).toMatchObject([{ lacks, changes: [] }]);
+    expect(code()).not.toMatch(/etag +=|sha256 +=|md5 +=|size +=|version_stages +=/);
+    const variables = Object.fromEntries(written.variables.map(({ name }) => [name, "supplied"]));
+    await project.apply({ variables });
+    for (const name of Object.keys(state)) if (object[name] === "old") object[name] = "new";
+    await project.apply({ variables });
+    expect(updated).toEqual([]);
+  });
+});
+
+it("refers through data blocks to objects that it does not adopt", async () => {
+  const { project } = await accountWith({
+    vpc: [
+      { id: "vpc-1", default: true, tags: {} },
+      { id: "vpc-2", default: false, tags: { Name: "shop" } },
+      { id: "vpc-3", default: false, tags: {} },
+    ],
+    network: [{ id: "net-1", default: false, tags: { Name: "office" } }],
+    security_group: [1, 2, 3, 4].map((number) => ({ id: `sg-${number}`, name: `g${number}`, vpc_id: `vpc-${number}` })),
+    instance: [{ id: "i-1", name: "web", network_id: "net-1" }],
+  });
+  const { objects } = await project.adopt(["aws_*"], { write: true });
+  expect(objects.flatMap(({ changes }) => changes)).toEqual([]);
+  expect(code().match(/^data[\s\S]*?^\}|\w+_id = .*/gm)).toEqual([
+    'data "aws_network" "office" {\n  tags = {\n    Name = "office"\n  }\n}',
+    'data "aws_vpc" "default" {\n  default = true\n}',
+    'data "aws_vpc" "existing" {\n  id = "vpc-3"\n}',
+    'data "aws_vpc" "shop" {\n  tags = {\n    Name = "shop"\n  }\n}',
+    "network_id = data.aws_network.office.id",
+    "vpc_id = data.aws_vpc.default.id",
+    "vpc_id = data.aws_vpc.shop.id",
+    "vpc_id = data.aws_vpc.existing.id",
+    'vpc_id = "vpc-4"',
+  ]);
+});
