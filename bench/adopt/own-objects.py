@@ -1,6 +1,6 @@
-"""Makes 100 objects in moto through its API, as a person in the console would. See adopt.mjs.
+"""Makes 100 objects in moto through its API, as a person in the console would. See ../adopt.mjs.
 
-Usage: python3 adopt-objects.py ENDPOINT [COPIES]
+Usage: python3 own-objects.py ENDPOINT [COPIES]
 Prints [type, import ID] for each object as JSON.
 """
 import io
