@@ -1,8 +1,10 @@
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig } from "@landform/installer";
 import type { ChooseDialectOptions, DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
-import type { OpenRound } from "@landform/project/watch";
+import type { OpenRound, WatchedProject } from "@landform/project/watch";
+import type { SelectedEnvironment } from "@landform/stacks";
 import type { Usage } from "./arguments/help.js";
+import type { EnvironmentVariables } from "./arguments/variable-options.js";
 import type { ViewContext } from "./views/view-context.js";
 
 /** What a command runs with. The working directory of the process is already that of `-chdir`. */
@@ -28,6 +30,7 @@ export interface CommandContext extends ViewContext {
     | "secretVariables"
     | "environmentPlaces"
     | "lockDirectory"
+    | "instance"
     | "disk"
     | "fileAccess"
     | "onProgramRead"
@@ -36,6 +39,12 @@ export interface CommandContext extends ViewContext {
   readonly lint?: (project: Project) => Promise<readonly Diagnostic[]>;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;
+  /** The environment that `-root` names. The working directory and `env` are already its own. */
+  readonly environment?: SelectedEnvironment;
+  /** With `-root`, the values of the roots file, which come before and after those of `-var` and `-var-file`. */
+  readonly environmentVariables?: EnvironmentVariables;
+  /** With `-root`, gets a watched project ready for each plan. */
+  readonly environmentRounds?: (project: WatchedProject) => OpenRound;
   /** Set for `plan -watch` in a Terragrunt unit, which is made ready before each plan. */
   readonly unitRounds?: (variables: readonly VariableOption[]) => OpenRound;
   /** Set if the command runs in a Terragrunt unit: the directory of its configuration. */

@@ -10,6 +10,8 @@ import type { GlobalOptions } from "./arguments/global-options.js";
 
 interface Invocation extends Pick<ChooseDialectOptions, "searches"> {
   readonly program: string;
+  /** Those of the environment that `-root` names. */
+  readonly variables?: readonly VariableOption[] | undefined;
   readonly directory: string;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -20,9 +22,9 @@ interface Invocation extends Pick<ChooseDialectOptions, "searches"> {
  */
 export async function dialectForCommand(
   options: GlobalOptions,
-  { program, directory, env, searches }: Invocation,
+  { program, directory, env, searches, variables = [] }: Invocation,
 ): Promise<DialectChoice> {
-  const state = options.help || options.version ? undefined : stateAccess(options.rest, directory);
+  const state = options.help || options.version ? undefined : stateAccess(options.rest, directory, variables);
   const choice = await chooseDialect({ asked: options.dialect, program, directory, env, state, searches });
   const [name, ...args] = options.rest;
   // Each root chooses its own dialect, and reports what is wrong with it.
@@ -49,7 +51,11 @@ const withoutRootModule: ReadonlySet<string> = new Set([
 
 const opensState = /^(apply|console|destroy|graph|import|output|plan|query|refresh|show|state|taint|untaint|why)$/;
 
-function stateAccess([name = "", ...args]: readonly string[], directory: string): StateReach | undefined {
+function stateAccess(
+  [name = "", ...args]: readonly string[],
+  directory: string,
+  own: readonly VariableOption[],
+): StateReach | undefined {
   if (args.some((argument) => /^--?(help|h|all|(backend|cloud)=false)$/.test(argument))) return undefined;
   if (name === "workspace") return args[0] === "new" || args[0] === "select" ? {} : undefined;
   if (name === "upgrade") return triesUpgrade(args) ? {} : undefined;
@@ -66,7 +72,10 @@ function stateAccess([name = "", ...args]: readonly string[], directory: string)
       ? [{ kind: "value", name: variable, text }]
       : [];
   });
-  return { backendConfig: values.flatMap(([flag, value]) => (flag === "backend-config" ? [value] : [])), variables };
+  return {
+    backendConfig: values.flatMap(([flag, value]) => (flag === "backend-config" ? [value] : [])),
+    variables: [...own, ...variables],
+  };
 }
 
 /** The flags that can decide where the state is, as `-name=value` or `-name value`. */

@@ -87,6 +87,11 @@ async function runCommand(
   const own = { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) };
   const unitFile = unitFileFor(name, args, context);
   const run = async (given: CommandContext): Promise<number> => {
+    const { environment } = given;
+    if (unitFile === undefined && environment !== undefined) {
+      const { runInEnvironment } = await import("./groups/all-roots.js");
+      return runInEnvironment(environment, name, (inner) => command.run(inner, args), given);
+    }
     if (unitFile === undefined) return command.run(given, args);
     const { runInUnit } = await import("./groups/unit.js");
     // Which options the command has depends on the unit's dialect.

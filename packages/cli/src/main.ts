@@ -18,6 +18,7 @@ import { outputWasLost } from "./direct-writer.js";
 import { dispatch } from "./dispatch.js";
 import { openLogging } from "./logging.js";
 import { readCliConfig } from "./read-cli-config.js";
+import { placeOfCommand, placeOptions, placeRootOption } from "./root-option.js";
 import { outputWritten, processTerminal, type Terminal } from "./terminal.js";
 import { mayBeTerragruntSyntax } from "./terragrunt-syntax/detect.js";
 import type { Translation } from "./terragrunt-syntax/translate.js";
@@ -53,38 +54,45 @@ export async function main(argv: readonly string[], env: Environment, options: M
 
 async function run(
   executable: string,
-  { argv, env, error: untranslated, nothingToRun }: Translation,
+  { argv, env: givenEnv, error: untranslated, nothingToRun }: Translation,
   { providers = [], openTerminal = processTerminal }: MainOptions,
 ): Promise<number> {
   const program = path.basename(executable);
-  const typing = completionLine(env);
-  const given = readCommandLine(typing?.words ?? argv, env);
+  const typing = completionLine(givenEnv);
+  const given = readCommandLine(typing?.words ?? argv, givenEnv);
   const view = takeViewFlags(given.rest);
-  const options = { ...given, rest: view.rest };
-  const opened = openTerminal({ color: wantsColor(view, env) });
+  const opened = openTerminal({ color: wantsColor(view, givenEnv) });
   // Nothing but answers may be read by a shell.
   const terminal: Terminal = typing === undefined ? opened : silent(opened);
+  const discardsPlan = async (rootDirectory?: string): Promise<boolean> => {
+    const planFile = typing === undefined ? intendedPlanFile(argv, givenEnv, rootDirectory) : undefined;
+    return planFile === undefined || (await import("./discard-older-plan.js")).discardOlderPlan(planFile, terminal);
+  };
   // This comes first, so that no failure leaves an older plan for a pipeline to apply.
-  const planFile = typing === undefined ? intendedPlanFile(argv, env) : undefined;
-  if (planFile !== undefined) {
-    const { discardOlderPlan } = await import("./discard-older-plan.js");
-    if (!(await discardOlderPlan(planFile, terminal))) return 1;
-  }
+  if (!(await discardsPlan())) return 1;
   const originalDirectory = launchDirectory(terminal);
   if (originalDirectory === undefined) return 1;
-  if (untranslated !== undefined || options.error !== undefined) {
-    terminal.err(`${untranslated ?? options.error}\n`);
+  if (untranslated !== undefined || given.error !== undefined) {
+    terminal.err(`${untranslated ?? given.error}\n`);
     return 1;
   }
   if (nothingToRun !== undefined) {
     terminal.err(`${nothingToRun}\n`);
     return 0;
   }
-  if (options.autocomplete !== undefined)
-    return changeCompletion(options.autocomplete, { program, executable }, terminal);
-  const place = { program, env, directory: path.resolve(originalDirectory, options.chdir ?? ".") };
-  const chooseDialect: DialectChooser["choose"] = (other) =>
-    dialectForCommand({ ...options, help: options.help || typing !== undefined }, { ...place, ...other });
+  if (given.autocomplete !== undefined) return changeCompletion(given.autocomplete, { program, executable }, terminal);
+  const start = path.resolve(originalDirectory, given.chdir ?? ".");
+  const { directory, env, options, environment, failure } = await placeOfCommand(
+    { ...given, rest: view.rest },
+    start,
+    givenEnv,
+  );
+  if (environment !== undefined && !(await discardsPlan(directory))) return 1;
+  const chooseDialect: DialectChooser["choose"] = async (other) => {
+    const place = { program, env, directory, variables: environment?.variables, ...other };
+    const chosen = await dialectForCommand({ ...options, help: options.help || typing !== undefined }, place);
+    return environment ? { ...chosen, dialect: { ...chosen.dialect, commandOptions: placeOptions(options) } } : chosen;
+  };
   const choice = await chooseDialect();
   const { dialect } = choice;
   const { rest, error, ...shown } = hasFeature(dialect, "viewOptions")
@@ -100,6 +108,7 @@ async function run(
   log.info?.(`CLI command args: ${formatArguments(options.rest)}`);
   // Only now: the paths of the log and the CLI configuration are relative to where the program was started.
   if (options.chdir !== undefined && !changeDirectory(options.chdir, terminal) && typing === undefined) return 1;
+  if (environment !== undefined && !changeDirectory(directory, terminal)) return 1;
   const context: CommandContext = {
     dialect,
     dialectReason: choice.reason,
@@ -116,7 +125,12 @@ async function run(
     showSensitive: false,
     spacedDiagnostics: false,
     ...(cliConfig && { cliConfig }),
+    ...(environment && { environment }),
   };
+  if (failure !== undefined && typing === undefined) {
+    (await import("./views/report.js")).report(context, failure.diagnostics, { sources: failure.sources });
+    return 1;
+  }
   if (choice.diagnostics.length > 0) {
     const { reportChoice } = await import("./views/report-choice.js");
     return reportChoice(context, choice);
@@ -127,7 +141,7 @@ async function run(
   }
   if (typing === undefined) return dispatch(context, { ...options, rest });
   const { completeWords } = await import("./groups/shell.js");
-  const answers = await completeWords({ commands, words: options.rest, last: typing.last }, context);
+  const answers = await completeWords({ commands, words: options.rest, last: typing.last, start }, context);
   opened.out(answers.map((answer) => `${typing.format(answer)}\n`).join(""));
   return 0;
 }
@@ -157,7 +171,8 @@ function readCommandLine(argv: readonly string[], env: Environment): GlobalOptio
   const added = environmentArguments(command, env);
   if ("error" in added) return { ...options, error: added.error };
   if (command.length === 0) return parseGlobalOptions([...added.words, ...argv]);
-  return { ...options, rest: [...command, ...added.words, ...options.rest.slice(command.length)] };
+  const rest = [...command, ...added.words, ...options.rest.slice(command.length)];
+  return placeRootOption({ ...options, rest }, command.length);
 }
 
 /** The words at the start of `rest` that name a command: two for a member of a family. */

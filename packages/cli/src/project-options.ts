@@ -23,7 +23,10 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
   };
 }
 
-/** The report follows the errors of the calls that failed. */
+let hasCrashReport = false;
+
+/** The report follows the errors of the calls that failed. A provider that is started again gets no second one. */
 function printOnExit(report: string, { err }: Terminal): void {
-  process.once("exit", () => err(`\n${report}\n`));
+  if (!hasCrashReport) process.once("exit", () => err(`\n${report}\n`));
+  hasCrashReport = true;
 }

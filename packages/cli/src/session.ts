@@ -21,6 +21,7 @@ import type { LockStep } from "@landform/state";
 import type { CommandContext } from "./command.js";
 import { followingSecrets } from "./follow-secrets.js";
 import { projectOptions } from "./project-options.js";
+import { showStateOwner } from "./state-owner.js";
 import { showsText } from "./views/output-mode.js";
 import { report, showNotice } from "./views/report.js";
 import { withKnownFromWorkspace } from "./workspace-known.js";
@@ -165,6 +166,8 @@ export async function openState(
 ): Promise<StateSession | undefined> {
   const name = operation.replace("OperationType", "");
   if (name !== operation) context.log.info?.(`backend/local: starting ${name} operation`);
+  const isEdit = name === operation;
+  if (isEdit && !flags.state) await showStateOwner(context, project);
   const access = stateAccess(context, flags, operation === "OperationTypeInvalid");
   const { value, diagnostics } = await StateSession.open(project, stateOptionsFor(operation, { ...access, signal }));
   return report(context, [...diagnostics, ...(value?.journalWarnings ?? [])], { sources: project.lookup })

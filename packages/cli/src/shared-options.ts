@@ -105,7 +105,7 @@ const earlyVariables: SharedOption = {
     (hasFeature(dialect, "backendVariables") && openingBackend.test(command)),
   wrap: (run) => async (context, argv) => {
     const { taken, rest } = takeFlags(argv, ["var", "var-file"]);
-    const { options, diagnostics } = variableOptions(taken);
+    const { options, diagnostics } = variableOptions(taken, context);
     if (diagnostics.length === 0) return run({ ...context, variables: options }, rest);
     const { report } = await import("./views/report.js");
     report(context, diagnostics);

@@ -110,6 +110,10 @@ export type DiagnosticExtra =
   | { readonly kind: "undeclared" }
   /** The source or version of a module call depends on a value that is not known. */
   | { readonly kind: "unknownModuleSource" }
+  /** A search has found no root module. */
+  | { readonly kind: "noRoots" }
+  /** The backend's settings differ from those of the last `init`. */
+  | { readonly kind: "backendChanged" }
   /** The directory of a called module does not exist. */
   | { readonly kind: "missingModule" }
   /** A required variable of the root module has no value. */

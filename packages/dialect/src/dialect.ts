@@ -10,6 +10,8 @@ export interface Dialect {
   readonly registryHost: string;
   /** "landform" if the program was started under that name. Ask `commandOf` or `ownNameOf` instead of reading it. */
   readonly command?: string;
+  /** The global options that a suggested command needs in order to reach the same state. */
+  readonly commandOptions?: string;
   /** Nobody asked for this tool, so a run must not move a state's providers to its registry. */
   readonly isInferred?: boolean;
   /** The caller did not name this release, so a saved plan is opened as the release that made it. */

@@ -60,7 +60,8 @@ export function toolOf(name: string): Tool {
 
 /** The command for advice such as `Run "terraform init"`. */
 export function commandOf(dialect: Dialect): string {
-  return dialect.command ?? dialect.name;
+  const command = dialect.command ?? dialect.name;
+  return dialect.commandOptions === undefined ? command : `${command} ${dialect.commandOptions}`;
 }
 
 /**

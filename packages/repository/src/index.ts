@@ -15,19 +15,24 @@ export {
 
 // The parts, for `@landform/stacks`.
 
+export {
+  environmentNames,
+  environmentsIn,
+  findEnvironment,
+  type NamedEnvironment,
+} from "./environments/named-environment.js";
 export { unsavedReader } from "./file-reader.js";
-export { findRoots, labelledPaths } from "./find/find-roots.js";
+export { type ConnectedRoot, type RootBlocks, RootConnections, type SearchResult } from "./find/connect-roots.js";
 export { type Directory, listDirectories } from "./find/list-directories.js";
 export { ModuleScanner } from "./find/module-scanner.js";
-export { isAtOrBelow, matchesPattern, matchesRoot, pathOf } from "./find/path-patterns.js";
-export { resolveMoves } from "./find/resolve-moves.js";
-export { RootNames } from "./find/resolve-names.js";
-export { coversRoot, type FormerName, latestName, resolveRenames } from "./find/resolve-renames.js";
+export { isAtOrBelow, matchesPattern, matchesRoot, type NamedRoot, pathOf } from "./find/path-patterns.js";
+export { coversRoot, type FormerName, latestName, nameAtCommit, splitCommit } from "./find/resolve-renames.js";
 export { expandRoots, noSettings, type RootInstance } from "./find/root-instances.js";
-export { placeOf, type RootPlace } from "./find/root-place.js";
+export { declaredWorkspaceMark, placeOf, type RootPlace, splitDataDirectory } from "./find/root-place.js";
+export { RootsDirectory } from "./find/roots-directory.js";
 export { parseRootsFile, type RootsFile, readRootsFile, rootName, rootsFileName, scopesIn } from "./find/roots-file.js";
 export { rootsWithOtherParts } from "./find/roots-file-parts.js";
-export { terramateOrder, unsharedInputs } from "./find/terramate-order.js";
+export { findRootsFile, isOutside, matchesFrom, RootNaming } from "./find/working-directory.js";
 export { ChangeIndex } from "./reads/change-index.js";
 export { FileTree, textOfFile } from "./reads/file-tree.js";
 export type { Reads } from "./reads/reads.js";

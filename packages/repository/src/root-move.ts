@@ -21,6 +21,13 @@ export interface RootRename {
   readonly range: SourceRange;
 }
 
+/** A `moved` block with a `commit`: the root keeps its name, and its state moves from where that commit had it. */
+export interface RootRelocation {
+  readonly root: string;
+  readonly commit: string;
+  readonly range: SourceRange;
+}
+
 /** A `removed` block of the roots file. `from` names a root, or a directory with all its instances. */
 export interface RootRemoval {
   readonly from: string;

@@ -4,6 +4,19 @@ export { isSameLocation, type StateLocation, stateLocation } from "@landform/bac
 // Part of what the released `loadStacks` returns.
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { parseRootsFile } from "@landform/repository";
+export { type EnvironmentInputs, environmentInputs } from "./environment/environment-inputs.js";
+export {
+  backendProblems,
+  recordEnvironmentInit,
+  savedPlanProblems,
+  stateOwnerText,
+} from "./environment/environment-state.js";
+export {
+  openEnvironment,
+  ownVariables,
+  type SelectedEnvironment,
+  withInstanceWorkspace,
+} from "./environment/open-environment.js";
 export { openUninitialized } from "./link/sketch-root.js";
 export type { Outputs } from "./loaded-root.js";
 export { guardOneRoot } from "./moves/guard-one-root.js";
@@ -18,6 +31,7 @@ export {
   defaultRootParallelism,
   loneRoot,
   type ModuleFetcher,
+  namesHere,
   type Root,
   type RootSet,
   type RootStage,

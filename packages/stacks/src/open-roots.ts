@@ -1,92 +1,91 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
-import { type CliConfig, loadCliConfig } from "@landform/installer";
 import {
   coversRoot,
-  expandRoots,
-  findRoots,
-  ModuleScanner,
-  pathOf,
-  placeOf,
-  type RootInstance,
-  RootNames,
-  type RootRemoval,
-  readRootsFile,
-  resolveMoves,
-  resolveRenames,
+  findRootsFile,
+  isOutside,
+  RootConnections,
+  RootNaming,
+  RootsDirectory,
   rootsFileName,
-  terramateOrder,
-  unsharedInputs,
+  type SearchResult,
 } from "@landform/repository";
-import { type Environment, withSlashes } from "@landform/system";
+import { withSlashes } from "@landform/system";
 import { rootsOfApp } from "./cdktf/stack-roots.js";
 import { synthesize } from "./cdktf/synthesize.js";
-import { chooseDialects } from "./find/choose-dialects.js";
+import { openInstances } from "./open-instances.js";
 import { type Root, type RootSet, type RootsPast, rootError } from "./root.js";
+import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootsOptions } from "./roots-options.js";
-import { directoriesWithStacks, type SearchedDirectories } from "./units/find-stacks.js";
+import { directoriesWithStacks } from "./units/find-stacks.js";
 import { findUnits, runnerOptions } from "./units/find-units.js";
 
-/** Find the roots below a directory, without loading their configurations. The set is empty after errors. */
+/**
+ * Find the roots of the nearest roots file, or without one those below `options.directory`. No configuration is loaded.
+ * The set is empty after errors.
+ */
 export function openRoots(options: RootsOptions): Promise<WithDiagnostics<RootSet>> {
   return openSome(options, undefined);
 }
 
 /** With `only`, the set has just that root or the instances of that directory, and no other unit is evaluated. */
 export async function openSome(options: RootsOptions, only: string | undefined): Promise<WithDiagnostics<RootSet>> {
-  const isWanted = (name: string): boolean => only === undefined || coversRoot(only, name);
-  const { directory, env, variables } = options;
   const diags = new DiagnosticList();
-  const file = readRootsFile(directory, diags);
-  const sources = new Map(file.sources);
-  const scanner = new ModuleScanner();
-  const base = path.resolve(directory);
-  const app = diags.hasErrors ? undefined : await synthesize(base, env, options.units, diags);
-  const { directories, stacks }: SearchedDirectories = diags.hasErrors
-    ? { directories: [] }
-    : await directoriesWithStacks(base, file, () => runnerOptions(options), diags);
-  const { paths: searched, doubts } = diags.hasErrors
-    ? { paths: [], doubts: undefined }
-    : findRoots(base, directories, file, scanner, diags);
-  const found = app && !diags.hasErrors ? rootsOfApp(app, searched, base, file, scanner) : searched;
-  const isOpened = (name: string): boolean => only === undefined || coversRoot(name, only);
-  const { plain, units } = await findUnits({ names: found.filter(isOpened), stacks }, file, options, scanner, diags);
-  const others = found.filter((name) => !isOpened(name));
-  const paths = [...plain, ...others, ...units.map(({ name }) => name)];
-  const instances = diags.hasErrors
-    ? []
-    : [...expandRoots(directory, plain, file, diags), ...expandRoots(directory, others, file, new DiagnosticList())];
-  const names = new RootNames([...instances, ...units], paths);
-  if (!diags.hasErrors && only === undefined) {
-    checkRoots(instances.length + units.length + file.removals.length, env, diags);
-    names.checkLabels(file.blocks, diags);
+  const directory = new RootsDirectory(options.base ?? baseOf(options.directory), diags);
+  const naming = new RootNaming(directory.path, options.directory);
+  const failed = (sources = directory.file.sources): WithDiagnostics<RootSet> => ({
+    value: { ...commonParts(options), roots: new Map(), sources: sourceLookup(sources) },
+    diagnostics: distinct(diags.items),
+  });
+  if (diags.hasErrors) return failed();
+
+  const found = await searchDirectories(directory, options, diags);
+  if (found === undefined) return failed();
+  const nested = options.base === undefined && directory.soleRootsFileBelow(found.directories, found.paths);
+  if (nested) return openSome({ ...options, base: path.join(options.directory, nested) }, only);
+
+  const isOpened = (name: string): boolean => only === undefined || coversRoot(name, naming.inFile(only));
+  const others = found.paths.filter((name) => !isOpened(name));
+  const { stacks } = found;
+  const { plain, units } = await findUnits({ names: found.paths.filter(isOpened), stacks }, directory, options, diags);
+  if (diags.hasErrors) return failed();
+
+  const instances = directory.expand(plain, diags);
+  const unitsByName = new Map(units.map((unit) => [unit.name, unit]));
+  const unitsInFile = units.map(({ name, settings }) => ({
+    name: naming.inFile(name),
+    settings: { ...settings, dependsOn: settings.dependsOn.map(naming.inFile) },
+  }));
+  const all = [...instances, ...directory.expand(others, new DiagnosticList()), ...unitsInFile];
+  const paths = [...plain, ...others, ...unitsInFile.map(({ name }) => name)];
+  const connections = new RootConnections(directory, { ...found, roots: all, paths }, naming);
+  const { sources } = connections;
+  if (diags.hasErrors) return failed(sources);
+
+  const { moves, ...blocks } = only === undefined ? connections.checkedBlocks(diags) : connections.uncheckedBlocks();
+  if (only === undefined) {
+    const names = [...all.map(({ name }) => naming.shown(name)), ...blocks.removals.map(({ from }) => from)];
+    checkRoots(names, naming, options, diags);
   }
-  const hasMoves = !diags.hasErrors && only === undefined;
-  const moves = hasMoves ? resolveMoves(file, [...instances, ...units], diags) : [];
-  const formerNames = hasMoves ? resolveRenames(file, [...instances, ...units], diags) : [];
-  const order = terramateOrder(directory, directories, new Set(paths), sources);
-  const ordered = <Each extends RootInstance & Pick<Root, "problems">>(root: Each): Each => {
-    const stack = order.get(pathOf(root));
-    const settings = names.resolve(root, app?.stacks.get(pathOf(root)) ?? stack?.after ?? [], diags);
-    const problems = [doubts?.get(pathOf(root)) ?? [], stillPresent(root.name, file.removals)].flat();
-    // Any file of an app's directory may have gone into its stacks.
-    if (app?.stacks.has(pathOf(root)))
-      return { ...root, settings: { ...settings, filesRead: [...(settings.filesRead ?? []), base] }, problems };
-    if (stack === undefined) return { ...root, settings, problems };
-    const filesRead = [...(settings.filesRead ?? []), ...stack.watched];
-    return {
-      ...root,
-      settings: { ...settings, filesRead, wants: names.inDirectories(stack.wants, root) },
-      problems: [...problems, ...stack.problems, ...unsharedInputs(stack.inputs, root.settings)],
-    };
-  };
-  const resolved = diags.hasErrors ? [] : instances.filter(({ name }) => isWanted(name)).map(ordered);
-  const opened = diags.hasErrors ? [] : await openInstances(resolved, options, scanner, sources, diags);
-  const all = diags.hasErrors ? [] : [...opened.map(({ root }) => root), ...units.map(ordered)];
-  const roots = new Map(all.sort((a, b) => compareStrings(a.name, b.name)).map((root) => [root.name, root]));
+  if (diags.hasErrors) return failed(sources);
+
+  const wanted = instances.filter(({ name }) => only === undefined || coversRoot(only, naming.shown(name)));
+  const connected = wanted.map((root) => connections.connect(root, diags));
+  const connectedUnits = unitsInFile.flatMap((root) => {
+    const own = connections.connect(root, diags);
+    const unit = unitsByName.get(own.name);
+    return unit ? { ...unit, ...own } : [];
+  });
+  if (diags.hasErrors) return failed(sources);
+
+  const opened = await openInstances(connected, options, { scanner: directory.scanner, sources }, diags);
+  if (diags.hasErrors) return failed(sources);
+
+  const sorted = [...opened.map(({ root }) => root), ...connectedUnits].sort((a, b) => compareStrings(a.name, b.name));
+  const roots = new Map<string, Root>(sorted.map((root) => [root.name, root]));
   const chooseAgain = async (root: Root): Promise<Root | undefined> => {
     const dialect = await opened.find((each) => each.root.name === root.name)?.chooseAgain();
     if (dialect === undefined || dialect.version === root.options.dialect.version) return undefined;
@@ -94,95 +93,75 @@ export async function openSome(options: RootsOptions, only: string | undefined):
     roots.set(root.name, changed);
     return changed;
   };
-  // A mistake in a block with a pattern is found for each root that it matches.
-  const distinct = new Map(
-    diags.items.map((each) => [JSON.stringify([each.summary, each.detail, each.subject, each.note]), each]),
-  );
-  const chdir = withSlashes(path.relative(options.launchDirectory ?? base, base)) || undefined;
-  const openCopy: RootsPast["openCopy"] = (copy, name) => {
-    const asGraph = { offline: true, units: { ...options.units, command: "graph" } };
-    const launchDirectory = options.launchDirectory ?? base;
-    return openSome({ ...options, directory: copy, launchDirectory, ...(name === undefined && asGraph) }, name);
+  const past = { ...blocks, naming, env: options.env, openCopy: copyOpener(options, naming) };
+  return {
+    value: { ...commonParts(options), roots, moves, past, chooseAgain, stacks, sources: sourceLookup(sources) },
+    diagnostics: distinct(diags.items),
   };
-  const past = { renames: file.renames, formerNames, removals: file.removals, env, openCopy };
-  const value = {
-    directory,
-    chdir,
-    roots,
-    moves,
-    past,
-    variables,
-    chooseAgain,
-    stacks,
-    sources: sourceLookup(sources),
-  };
-  return { value, diagnostics: [...distinct.values()] };
 }
 
-/** A block that has done its work must not destroy a new root of the same name. */
-function stillPresent(name: string, removals: readonly RootRemoval[]): readonly Diagnostic[] {
-  const detail = `${name} is still a root. Delete it, or delete this block if the name belongs to a new root.`;
-  return removals.flatMap(({ from, range }) =>
-    coversRoot(from, name) ? rootError("Removed root still exists", detail, range) : [],
-  );
+/** A CDK for Terraform app defines its own roots, whatever is above it. */
+function baseOf(directory: string): string {
+  if (existsSync(path.join(directory, "cdktf.json"))) return directory;
+  return findRootsFile(directory) ?? directory;
 }
 
-interface OpenedRoot {
-  readonly root: Root;
-  readonly chooseAgain: () => Promise<Dialect>;
+interface FoundDirectories extends Omit<SearchResult, "roots"> {
+  readonly stacks: GeneratedStacks | undefined;
 }
 
-/** Choose the dialect of each root, and build the options of its project. */
-async function openInstances(
-  instances: readonly (RootInstance & Pick<Root, "problems">)[],
+/** Find the directories of the roots, after running an app and generating stacks. Undefined after errors. */
+async function searchDirectories(
+  directory: RootsDirectory,
   options: RootsOptions,
-  scanner: ModuleScanner,
-  sources: Map<string, Uint8Array>,
   diags: DiagnosticList,
-): Promise<readonly OpenedRoot[]> {
-  const places = await Promise.all(instances.map(async (root) => ({ root, ...(await placeOf(root, options)) })));
-  const chosen = await chooseDialects(places, options, sources);
-  // An error that all roots have, such as an unknown dialect, is reported once. `graph` also works if the files pin a
-  // release that is not supported.
-  const isTolerated = options.offline === true && !(options.dialect || options.env.LANDFORM_DIALECT);
-  if (!isTolerated && new Set(chosen.map(({ diagnostics }) => diagnostics[0]?.detail)).size === 1)
-    diags.addAll(chosen[0]?.diagnostics ?? []);
-  const cliConfigs = new Map<string, CliConfig>();
-  const roots: OpenedRoot[] = [];
-  for (const { place, dialect, diagnostics, warning, chooseAgain } of chosen) {
-    const { root, backendConfig, ...own } = place;
-    const cliConfig = cliConfigs.get(dialect.name) ?? (await readCliConfig(dialect, options, diags));
-    cliConfigs.set(dialect.name, cliConfig);
-    if (warning) diags.add({ ...warning, note: `This is about the root ${root.name}.` });
-    const opened = {
-      ...root,
-      options: { ...options.project(dialect), cliConfig, dialect, ...own },
-      modules: scanner.modulesOf(path.resolve(place.directory)),
-      backendConfig,
-      problems: [...(root.problems ?? []), ...diagnostics],
-    };
-    roots.push({ root: opened, chooseAgain });
-  }
-  return roots;
+): Promise<FoundDirectories | undefined> {
+  const app = await synthesize(directory.path, options.env, options.units, diags);
+  if (diags.hasErrors) return undefined;
+  const { directories, stacks } = await directoriesWithStacks(directory, () => runnerOptions(options), diags);
+  if (diags.hasErrors) return undefined;
+  const { paths, doubts } = directory.search(directories, diags);
+  if (diags.hasErrors) return undefined;
+  return {
+    directories,
+    stacks,
+    doubts,
+    paths: app ? rootsOfApp(app, paths, directory) : paths,
+    appStacks: app?.stacks,
+  };
 }
 
-async function readCliConfig(
-  dialect: Dialect,
-  { env, directory, launchDirectory }: RootsOptions,
-  diags: DiagnosticSink,
-) {
-  const { value, problems } = await loadCliConfig(env, dialect, launchDirectory ?? directory);
-  for (const problem of launchDirectory === undefined ? [...problems.file, ...problems.installation] : [])
-    diags.add({ ...problem, severity: "warning" });
-  return value;
+function commonParts({ directory, launchDirectory, variables }: RootsOptions) {
+  const chdir = withSlashes(path.relative(launchDirectory ?? directory, directory)) || undefined;
+  return { directory, chdir, variables };
 }
 
-function checkRoots(count: number, env: Environment, diags: DiagnosticSink): void {
-  if (count === 0) {
-    const detail = `No directory here or below is a root module. Change to the directory above your roots, or list them in ${rootsFileName}.`;
-    diags.add(rootError("No root modules found", detail));
+function copyOpener(options: RootsOptions, naming: RootNaming): RootsPast["openCopy"] {
+  const launchDirectory = options.launchDirectory ?? naming.directory;
+  const asGraph = { offline: true, units: { ...options.units, command: "graph" } };
+  return (base, only) => {
+    const directory = path.join(base, naming.inFile("."));
+    return openSome({ ...options, base, directory, launchDirectory, ...(only === undefined && asGraph) }, only);
+  };
+}
+
+/** A mistake in a block with a pattern is found for each root that it matches. */
+function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const keyOf = ({ summary, detail, subject, note }: Diagnostic) => JSON.stringify([summary, detail, subject, note]);
+  return [...new Map(diagnostics.map((each) => [keyOf(each), each])).values()];
+}
+
+/** `names` are those of the roots, and of the removed ones that have a block. */
+function checkRoots(names: readonly string[], naming: RootNaming, options: RootsOptions, diags: DiagnosticSink): void {
+  if (names.every(isOutside)) {
+    const file = path.join(naming.shown("."), rootsFileName);
+    const detail =
+      naming.base === naming.directory
+        ? `No directory here or below is a root module. Change to the directory above your roots, or list them in ${rootsFileName}.`
+        : `None of the roots of ${file} is here or below. Change to a directory with roots. If this one is a root, give it a root block in that file, and check that it is not excluded.`;
+    diags.add({ ...rootError("No root modules found", detail), extra: { kind: "noRoots" } });
   }
-  if (path.isAbsolute(env.TF_DATA_DIR ?? "")) {
+  if (path.isAbsolute(options.env.TF_DATA_DIR ?? "")) {
     const detail =
       "TF_DATA_DIR is absolute, so all roots would share one backend setting. Make it relative or unset it.";
     diags.add(rootError("Shared data directory", detail));

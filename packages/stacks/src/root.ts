@@ -3,13 +3,7 @@ import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagno
 import type { EngineEvent } from "@landform/engine";
 import type { ServiceHostsOptions } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
-import {
-  type FormerName,
-  noSettings,
-  type RootRemoval,
-  type RootRename,
-  type RootSettings,
-} from "@landform/repository";
+import { isOutside, noSettings, type RootBlocks, type RootNaming, type RootSettings } from "@landform/repository";
 import type { Environment } from "@landform/system";
 import type { UnitSource } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
@@ -20,7 +14,7 @@ export { type RootSettings, rootError, someNames, type WiredInput } from "@landf
 
 /** A root module with its own state. */
 export interface Root {
-  /** Its path from the base directory, with forward slashes. An instance adds `@` and its own name. */
+  /** Its path from the working directory, with forward slashes. An instance adds `@` and its own name. */
   readonly name: string;
   readonly options: ProjectOptions & { readonly directory: string; readonly workspace: string };
   /** The absolute paths of the local modules that it calls, directly or not. */
@@ -59,12 +53,10 @@ export interface FormerRoot {
 }
 
 /** What the roots file says about roots that no longer exist, and the means to find them in Git's history. */
-export interface RootsPast {
-  readonly renames: readonly RootRename[];
-  readonly formerNames: readonly FormerName[];
-  readonly removals: readonly RootRemoval[];
+export interface RootsPast extends Omit<RootBlocks, "moves"> {
+  readonly naming: RootNaming;
   readonly env: Environment;
-  /** Open a copy of the set's directory in an earlier commit: the root or directory `only` to run it, or else all for a graph. */
+  /** Open a copy of the roots file's directory in an earlier commit: the root or directory `only` to run it, or else all for a graph. */
   readonly openCopy: (directory: string, only?: string) => Promise<WithDiagnostics<RootSet>>;
   /** The Git revision that the run compares with. */
   readonly since?: string | undefined;
@@ -72,8 +64,12 @@ export interface RootsPast {
   readonly deepen?: ((option: string) => Promise<boolean>) | undefined;
 }
 
-/** The roots below one directory, by name and in name order. */
+/**
+ * The roots of one roots file, by name and in name order. Those outside `directory` have names that start with `..`. They are
+ * not selected, but take part in every check.
+ */
 export interface RootSet {
+  /** The working directory. */
   readonly directory: string;
   readonly roots: ReadonlyMap<string, Root>;
   /** The path to `directory` from where the command was typed, for the commands that messages suggest. */
@@ -92,6 +88,11 @@ export interface RootSet {
   readonly stacks?: GeneratedStacks | undefined;
   /** The text of the roots file. */
   readonly sources: SourceLookup;
+}
+
+/** The names of the roots at or below the working directory. */
+export function namesHere({ roots }: Pick<RootSet, "roots">): readonly string[] {
+  return [...roots.keys()].filter((name) => !isOutside(name));
 }
 
 /** Fetches the remote modules of a root that has not been initialized. */

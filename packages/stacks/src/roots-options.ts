@@ -5,7 +5,10 @@ import type { AppCommand } from "./cdktf/synthesize.js";
 import type { UnitCommand } from "./root-unit.js";
 
 export interface RootsOptions {
+  /** The working directory. Roots are named by their paths from here, and those at or below it are selected. */
   readonly directory: string;
+  /** The directory of the roots file, if that is not to be searched for. */
+  readonly base?: string;
   readonly env: Environment;
   /** The name of the dialect of all roots. Detected by default. */
   readonly dialect?: string | undefined;

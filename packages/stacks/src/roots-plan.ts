@@ -21,15 +21,29 @@ export interface Remains {
   readonly note: string;
   /** Objects may stay behind, and the roots file does not say what to do with them. */
   readonly isOpen: boolean;
+  /** Its name in the roots file, if that differs. */
+  readonly nameInFile?: string;
 }
 
-/** A removed root whose objects a new one would create again. */
+/** A state that has been left behind, and whose objects a root with an empty state would create again. */
 export interface LikelyRename {
+  /**
+   * `renamed`: `from` has been removed. `relocated`: the root itself had another backend or workspace. `split`: `from` is the
+   * root's directory, before it had instances.
+   */
+  readonly kind: "renamed" | "relocated" | "split";
   readonly from: string;
   /** The number of its objects. */
   readonly count: number;
-  /** The `moved` block that keeps them. */
-  readonly block: { readonly from: string; readonly to: string };
+  /** The `moved` block that keeps them. Absent if several instances fit equally well. */
+  readonly block?: MovedBlock;
+}
+
+/** A `moved` block of the roots file, with each end as `ROOT:ADDRESS` or `ROOT`. */
+export interface MovedBlock {
+  readonly from: string;
+  readonly to: string;
+  readonly commit?: string;
 }
 
 export const removalNote =

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { hasErrors } from "@landform/diagnostics";
 import { writePlanBytes } from "@landform/project";
 import type { PlanRootsOptions, RootPlan, RootsPlan, RootsProgress } from "@landform/stacks";
@@ -8,6 +9,7 @@ import {
   hasChanges,
   isUnfinished,
   isUnplanned,
+  namesHere,
   openRootsPlan,
   planRoots,
   selectNames,
@@ -51,7 +53,8 @@ export async function planSelected(job: Job, options: PlanRootsOptions) {
   const all = await withRemovedRoots(job);
   const linked = all && (await selectRoots(all, selection, run));
   if (linked === undefined) return undefined;
-  if (linked.selected.length < linked.roots.size) say(`Selected ${rootList(linked.selected)}\n`);
+  if (!isDeepStrictEqual(new Set(linked.selected), new Set(namesHere(linked))))
+    say(`Selected ${rootList(linked.selected)}\n`);
   const replan = (selected: readonly string[], applied: readonly RootPlan[] = []) =>
     planRoots({ ...linked, selected }, { ...options, applied }, run);
   return { first: await replan(linked.selected), replan };

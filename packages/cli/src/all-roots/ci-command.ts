@@ -84,7 +84,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
       const flags = valuesOf({ ...ciFlags, ...optionalFlags }, ordered);
       if (flags.parallelism < 1 || flags["root-parallelism"] < 1)
         return reportError(outer, "Invalid argument", "-parallelism and -root-parallelism must be at least 1.");
-      const variables = variableOptions(ordered);
+      const variables = variableOptions(ordered, {});
       const diags = new DiagnosticList();
       const found = forgeFromEnvironment(env, flags, diags);
       if (report(outer, [...variables.diagnostics, ...diags.items]) || found === undefined) return 1;
@@ -103,7 +103,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
         rootParallelism: flags["root-parallelism"],
       };
       const view = { context, run, say: context.terminal.out, args: [] };
-      const units = { command: runs, args: [], presetVariables: variableOptions(preset).options.length };
+      const units = { command: runs, args: [], presetVariables: variableOptions(preset, {}).options.length };
       const backendConfig = preset
         .filter(({ name }) => name === "backend-config")
         .map(({ value }) => (value.includes("=") ? value : path.resolve(value)));

@@ -1,17 +1,17 @@
+import path from "node:path";
 import { hasErrors } from "@landform/diagnostics";
 import { formatDocument } from "@landform/json-output";
+import { rootsFileName } from "@landform/repository";
 import { isUnplanned, type ProposedMoves, proposeMoves, rootsMovesText, writeRootsMoves } from "@landform/stacks";
 import { flag } from "../arguments/flags.js";
 import { planSelected } from "./change-commands.js";
 import { rootsCommand } from "./roots-command.js";
 
-const file = "landform.roots.hcl";
-
 export const moves = rootsCommand({
   synopsis: "moves -all [options]",
   summary: "Propose moved blocks for renamed roots, and for objects that one root would destroy and another create",
   options: [
-    { flag: "-write", text: `Add the blocks to ${file}.` },
+    { flag: "-write", text: `Add the blocks to ${rootsFileName}.` },
     { flag: "-json", text: "Print a JSON document." },
   ],
   flags: { write: flag.bool(), json: flag.bool() },
@@ -22,19 +22,21 @@ export const moves = rootsCommand({
     const { context, flags, set, run } = job;
     const plan = (await planSelected(job, {}))?.first;
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
-    const proposed = proposeMoves(plan.roots);
+    const proposed = proposeMoves(plan.roots, set.past?.naming);
     const { blocks, destroyed } = proposed;
-    const problems = flags.write && blocks.length > 0 ? await writeRootsMoves(set.directory, blocks) : undefined;
+    const directory = set.past?.naming.shown(".") ?? ".";
+    const file = path.posix.join(directory, rootsFileName);
+    const problems = flags.write && blocks.length > 0 ? await writeRootsMoves(directory, blocks) : undefined;
     const isWritten = problems !== undefined && !hasErrors(problems);
     const document = { format_version: "1.0", blocks, destroyed, written_to: isWritten ? file : null };
-    context.terminal.out(flags.json ? formatDocument(document) : movesText(proposed, isWritten));
+    context.terminal.out(flags.json ? formatDocument(document) : movesText(proposed, file, isWritten));
     run.report(undefined, problems ?? []);
     return hasErrors(problems ?? []) ? 1 : 0;
   },
 });
 
 /** The blocks, and everything else as comments, so that the whole output is valid in the roots file. */
-function movesText({ blocks, kept, destroyed }: ProposedMoves, isWritten: boolean): string {
+function movesText({ blocks, kept, destroyed }: ProposedMoves, file: string, isWritten: boolean): string {
   const objects = (count: number): string => (count === 1 ? "1 object" : `${count} objects`);
   const next = isWritten ? `They were added to ${file}.` : `-write adds them to ${file}.`;
   const lines = [

@@ -8,7 +8,7 @@ import {
   type VariableOption,
 } from "@landform/project";
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
-import { defaultRootParallelism, openRoots } from "@landform/stacks";
+import { defaultRootParallelism, namesHere, openRoots } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
 import { isOptionOn, passedArguments } from "@landform/terragrunt";
 import { countPreset } from "../arguments/environment-arguments.js";
@@ -130,7 +130,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const flags = valuesOf(definition.flags, ordered);
       const printsDocument = definition.printsDocument?.(flags) === true;
       const context = { ...outer, printsDocument };
-      const variables = variableOptions(ordered);
+      const variables = variableOptions(ordered, {});
       if (report(context, variables.diagnostics)) return 1;
       const formats = Object.entries(flags).flatMap(([name, value]) =>
         value === true && formatNames.includes(name) ? [name] : [],
@@ -153,12 +153,13 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const { value: set, diagnostics } = await openRootsHere(context, variables.options, {
         ...typed,
         filters: filters.filters,
-        presetVariables: variableOptions(preset).options.length,
+        presetVariables: variableOptions(preset, {}).options.length,
         hasSavedPlan: parsed.args.length > 0 && parsed.args.length === definition.mostArguments,
       });
       if (report(context, diagnostics, { sources: set.sources })) return 1;
       const say = printsDocument ? context.terminal.err : context.terminal.out;
-      say(`Found ${set.roots.size > 10 ? `${set.roots.size} roots` : rootList([...set.roots.keys()])}\n`);
+      const found = namesHere(set);
+      if (found.length > 0) say(`Found ${found.length > 10 ? `${found.length} roots` : rootList(found)}\n`);
       const interrupts = watchInterrupts(context);
       const { "root-parallelism": rootParallelism } = common;
       const run: RootsJob["run"] = {

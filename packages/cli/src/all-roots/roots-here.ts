@@ -1,10 +1,10 @@
 import { hasConfiguration, unitFileIn } from "@landform/project";
-import { loneRoot, type Root } from "@landform/stacks";
+import { loneRoot, openRoots, type Root } from "@landform/stacks";
 import type { CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
-import { openRootsHere } from "./roots-command.js";
+import { rootsOptionsHere } from "./roots-command.js";
 
 /**
  * The root or the Terragrunt unit in the working directory, or the units of its stack file. Units take `command` for the
@@ -13,7 +13,8 @@ import { openRootsHere } from "./roots-command.js";
 export async function rootsHere(context: CommandContext, command: string): Promise<readonly Root[] | undefined> {
   const { env, dialect, variables = [] } = context;
   if (unitFileIn(".", env) !== undefined) {
-    const { value: set, diagnostics } = await openRootsHere(context, variables, { command, args: [] });
+    const options = await rootsOptionsHere(context, variables, { command, args: [] });
+    const { value: set, diagnostics } = await openRoots({ ...options, base: "." });
     if (report(context, diagnostics, { sources: set.sources })) return undefined;
     const own = set.roots.get(".");
     return own ? [own] : [...set.roots.values()];

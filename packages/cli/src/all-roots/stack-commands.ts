@@ -3,7 +3,14 @@ import { asMap, objectValue, stringValue, type Value } from "@landform/cty";
 import { escapeLine } from "@landform/diagnostics";
 import { formatSource, formatValue } from "@landform/hcl";
 import { formatJson, valueJson } from "@landform/json-output";
-import { cleanStacks, generateStacks, type Outputs, outputsOfRoots, withUpstreamSecrets } from "@landform/stacks";
+import {
+  cleanStacks,
+  generateStacks,
+  namesHere,
+  type Outputs,
+  outputsOfRoots,
+  withUpstreamSecrets,
+} from "@landform/stacks";
 import { readFilters } from "../arguments/filter-flag.js";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
@@ -80,7 +87,7 @@ export const stackOutput = rootsCommand({
       addressOf(root)?.every((step, index) => step === (wanted[index] ?? step)) === true;
     if (set.stacks === undefined)
       return reportError(context, "No stack files found", "There is no terragrunt.stack.hcl here or below.");
-    const results = await outputsOfRoots(set, { ...selection, names: [...set.roots.keys()].filter(isWanted) }, run);
+    const results = await outputsOfRoots(set, { ...selection, names: namesHere(set).filter(isWanted) }, run);
     const read = [...(results ?? [])].flatMap(([root, outputs]) => (outputs ? [{ name: root, outputs }] : []));
     if (read.length !== results?.size) return 1;
     const showsAll = flags.json || flags.raw || context.showSensitive;

@@ -1,6 +1,8 @@
 /** What stands before the command's name, and the rest. */
 export interface GlobalOptions {
   readonly chdir?: string;
+  /** The name of one environment. */
+  readonly root?: string;
   readonly dialect?: string;
   readonly help: boolean;
   readonly version: boolean;
@@ -33,6 +35,10 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
         };
       }
       found.chdir = value;
+    } else if (name === "root") {
+      if (!value) return { ...found, error: noRoot };
+      if (found.root !== undefined) return { ...found, error: severalRoots };
+      found.root = value;
     } else if (name === "dialect" && value !== undefined) found.dialect = value;
     else if (name === "help" || name === "h") found.help = true;
     else if (name === "version" || name === "v") found.version = true;
@@ -48,6 +54,9 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
   return { ...found, hasStrayFlags: stray.length > 0, rest };
 }
 
+const noRoot = "Invalid -root option: give the environment after an equals sign, as in -root=stacks/app@dev";
+export const severalRoots =
+  "Invalid -root option: a command works on one environment. To work on several, put -all and each -root after the command.";
 const bothWays = "Give either -install-autocomplete or -uninstall-autocomplete, not both.";
 
 function splitOnce(text: string): readonly [string, string | undefined] {

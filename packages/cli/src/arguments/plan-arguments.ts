@@ -13,7 +13,7 @@ import type { FlagValues, OrderedFlag } from "./flags.js";
 import { parallelismProblems } from "./operation-flags.js";
 import type { runFlags } from "./run-flags.js";
 import { readTargetFiles } from "./target-files.js";
-import { variableOptions } from "./variable-options.js";
+import { type EnvironmentVariables, variableOptions } from "./variable-options.js";
 
 /** The arguments of a command that makes or applies a plan. */
 export interface PlanArguments {
@@ -31,6 +31,7 @@ export interface PlanArguments {
 }
 
 interface Context {
+  readonly environmentVariables?: EnvironmentVariables;
   readonly dialect: Dialect;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -40,7 +41,7 @@ export async function planArguments(
   ordered: readonly OrderedFlag[],
   context: Context,
 ): Promise<PlanArguments> {
-  const variables = variableOptions(ordered);
+  const variables = variableOptions(ordered, context);
   const [targets, excludes] = await Promise.all([
     readTargetFiles(flags["target-file"]),
     readTargetFiles(flags["exclude-file"]),

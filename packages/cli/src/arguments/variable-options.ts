@@ -8,9 +8,19 @@ export interface VariableOptions {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** `-var NAME=VALUE` and `-var-file=FILE` in the order written. */
-export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions {
-  const options: VariableOption[] = [];
+export interface EnvironmentVariables {
+  readonly first: readonly VariableOption[];
+  readonly last: readonly VariableOption[];
+}
+
+/** `-var NAME=VALUE` and `-var-file=FILE` in the order written, with the values of the environment that `-root` names. */
+export function variableOptions(
+  flags: readonly OrderedFlag[],
+  {
+    environmentVariables: { first, last } = { first: [], last: [] },
+  }: { readonly environmentVariables?: EnvironmentVariables },
+): VariableOptions {
+  const options: VariableOption[] = [...first];
   const diagnostics: Diagnostic[] = [];
   for (const { name, value } of flags) {
     if (name === "var-file") options.push(fileOption(value));
@@ -26,7 +36,7 @@ export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions 
       );
     else options.push({ kind: "value", name: variable, text });
   }
-  return { options, diagnostics };
+  return { options: [...options, ...last], diagnostics };
 }
 
 const syntaxRule = 'Write -var="NAME=VALUE".';

@@ -64,7 +64,7 @@ export const adopt: Command = {
     if (lateOption !== undefined) return usageError(given, adopt.usage, `Put ${lateOption} before the types.`);
     const { input, json, write, name: names, tag: tags, provider: providers, parallelism } = parsed.flags;
     const { exclude, "not-secret": notSecret } = parsed.flags;
-    const { options: variables, diagnostics } = variableOptions(ordered);
+    const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const interrupts = watchInterrupts(given);
     try {

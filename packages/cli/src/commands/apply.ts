@@ -199,8 +199,15 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
   }
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
+  if (context.environment !== undefined) {
+    const { checkSavedPlan } = await import("../groups/all-roots.js");
+    if (report(context, await checkSavedPlan(value.project, context.environment, context))) return 1;
+  }
   if (report(context, ignoredWithSavedPlan(args.options, value.plan))) return 1;
-  const inputs = await readSavedPlanInputs(value.project, value.plan, args.variables);
+  // The plan already has the values of the roots file, apart from ephemeral ones.
+  const { first = [], last = [] } = context.environmentVariables ?? {};
+  const typed = args.variables.filter((each) => !first.includes(each) && !last.includes(each));
+  const inputs = await readSavedPlanInputs(value.project, value.plan, args.variables, typed);
   if (report(context, inputs.diagnostics, { sources: sourceLookup(inputs.sources) })) return 1;
   const policies = await loadPolicies(context, job.policyPaths);
   if (policies === undefined) return 1;

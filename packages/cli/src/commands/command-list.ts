@@ -21,6 +21,8 @@ const globalOptions = `Global options (before the subcommand):
   -help           Show this text, or the help of the named subcommand.
   -install-autocomplete, -uninstall-autocomplete
                   Install or remove completion for bash, zsh and fish.
+  -root=NAME      Work in one environment, such as stacks/app@dev, with its
+                  directory, backend, workspace and variables.
   -version        The same as the "version" subcommand.
 `;
 

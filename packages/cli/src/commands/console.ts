@@ -62,7 +62,7 @@ export const console: Command = {
       report(context, [jsonNotAllowed]);
       return 1;
     }
-    const variables = variableOptions(ordered);
+    const variables = variableOptions(ordered, context);
     if (report(context, variables.diagnostics)) return 1;
     if (parsed.args.length > 0) return tooManyArguments(context, console.usage);
     const scopeText = "scope" in parsed.flags ? String(parsed.flags.scope) : "";

@@ -59,7 +59,7 @@ export const importObject: Command = withJsonOption({
     if (text === undefined || id === undefined || extra.length > 0) {
       return wrongArguments(context, importObject.usage, "The import command expects two arguments.");
     }
-    const variables = variableOptions(ordered);
+    const variables = variableOptions(ordered, context);
     if (report(context, [...parallelismProblems(parsed.flags), ...variables.diagnostics])) return 1;
     const address = readAddress(context, text);
     const interrupts = watchInterrupts(context);

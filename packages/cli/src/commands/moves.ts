@@ -59,7 +59,7 @@ export const moves: Command = {
     const misuse = parsed.error ?? (parsed.args.length > 0 ? "The moves command takes no arguments." : undefined);
     if (misuse !== undefined) return usageError(given, moves.usage, misuse);
     const { input, json, refresh, parallelism } = parsed.flags;
-    const { options: variables, diagnostics } = variableOptions(ordered);
+    const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const interrupts = watchInterrupts(given);
     try {

@@ -63,7 +63,7 @@ export const query: Command = {
         detail: "This command takes no directory. To work in another one, put -chdir=DIR before the command.",
       });
     }
-    const { options: variables, diagnostics } = variableOptions(ordered);
+    const { options: variables, diagnostics } = variableOptions(ordered, context);
     if (report(context, diagnostics)) return 1;
     const interrupts = watchInterrupts(context);
     try {

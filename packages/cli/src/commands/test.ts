@@ -62,7 +62,7 @@ export const test: Command = withDifferences({
     if (ordered.some(({ name }) => name === "run-parallelism") && !hasFeature(context.dialect, "parallelTests")) {
       return usageError(context, test.usage, "flag provided but not defined: -run-parallelism");
     }
-    const variables = variableOptions(ordered);
+    const variables = variableOptions(ordered, context);
     if (report(context, variables.diagnostics)) return 1;
     if (!parsed.flags.watch) return runTests(context, parsed.flags, variables.options);
     const { refusesWatch, watchCommand } = await import("../operations/watch-command.js");

@@ -49,7 +49,7 @@ export const upgrade: Command = {
     const { write, since, json, parallelism } = parsed.flags;
     const misuse = parsed.error ?? misuseOf(names, parsed.flags);
     if (misuse !== undefined) return usageError(given, upgrade.usage, misuse);
-    const { options: variables, diagnostics } = variableOptions(ordered);
+    const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const context = { ...given, variables };
     if (names.length === 0 && since === undefined) return listUpgradesHere(context, json);

@@ -11,11 +11,16 @@ export interface CompletionRequest {
   readonly words: readonly string[];
   /** What has been typed of the word to complete. */
   readonly last: string;
+  /** The directory in which `-root` is typed. */
+  readonly start: string;
 }
 
 /** What the word at the cursor may become, in no order. An unknown command is answered with the known ones. */
 export async function completeWords(request: CompletionRequest, context: CommandContext): Promise<readonly string[]> {
   const { commands, words, last } = request;
+  const [, root] = /^--?root=(.*)$/s.exec(last) ?? [];
+  if (root !== undefined)
+    return startingWith(root, (await import("../groups/all-roots.js")).environmentNames(request.start));
   const [name = "", ...rest] = words;
   const found = own(commands, name);
   if (found === undefined) {
@@ -31,7 +36,7 @@ export async function completeWords(request: CompletionRequest, context: Command
   return completeArgument(entry, `${name}_${member}`, memberRest, last, context);
 }
 
-const globalFlags = ["-chdir=", "-help", "-install-autocomplete", "-uninstall-autocomplete", "-version"];
+const globalFlags = ["-chdir=", "-help", "-install-autocomplete", "-root=", "-uninstall-autocomplete", "-version"];
 
 async function completeArgument(
   entry: Pick<CommandEntry, "load">,

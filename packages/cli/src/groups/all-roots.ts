@@ -2,8 +2,10 @@
 
 import type { Command } from "../command.js";
 
-export { guardOneRoot, renamedAloneWarnings } from "@landform/stacks";
+export { environmentNames } from "@landform/repository";
+export { guardOneRoot, openEnvironment, renamedAloneWarnings, withInstanceWorkspace } from "@landform/stacks";
 export { find, hclValidate, list } from "../all-roots/component-commands.js";
+export { checkSavedPlan, describeStateOwner, runInEnvironment } from "../all-roots/in-environment.js";
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";

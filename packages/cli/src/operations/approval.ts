@@ -1,6 +1,8 @@
 import { ownNameOf } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import type { PlanReviewer, Project } from "@landform/project";
+import type { CommandContext } from "../command.js";
+import { stateOwner } from "../state-owner.js";
 import { ask, type Question } from "../views/prompt.js";
 import type { ViewContext } from "../views/view-context.js";
 
@@ -8,9 +10,11 @@ const noAnswer =
   "The input ended without an answer, so nothing was applied. In a script, apply a saved plan or pass -auto-approve.";
 
 /** The reviewer that asks the user, and approves only for the answer `yes`. */
-export function approvalPrompt(context: ViewContext, signal: AbortSignal): PlanReviewer {
+export function approvalPrompt(context: CommandContext, signal: AbortSignal): PlanReviewer {
   return async ({ project, plan }) => {
-    const answer = await ask(approvalQuestion(context, project, plan), context, signal);
+    const { query, description } = approvalQuestion(context, project, plan);
+    const owner = await stateOwner(context, project);
+    const answer = await ask({ query, description: owner ? `${owner}\n${description}` : description }, context, signal);
     if (answer === undefined) {
       const reason = signal.aborted ? "interrupted" : "EOF";
       const detail = signal.aborted ? "" : noAnswer;

@@ -16,6 +16,7 @@ import type { CommandContext } from "../command.js";
 import type { Interrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
 import { isEmptyConfiguration, openForOperation, readInputs, stateAccess } from "../session.js";
+import { showStateOwner } from "../state-owner.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { report } from "../views/report.js";
 import { loadPolicies } from "./load-policies.js";
@@ -98,7 +99,8 @@ export async function runJob(
     abandon: interrupts.forced,
     checkMoves: loaded.earlierPlan ? guard : withRenameWarning(guard, context, loaded.project, interrupts.graceful),
   };
-  const { hooks, flush } = runHooks(job, request, warnings);
+  const beforeUnaskedApply = args.flags.state ? undefined : (project: Project) => showStateOwner(context, project);
+  const { hooks, flush } = runHooks({ ...job, beforeUnaskedApply }, request, warnings);
   let code = 1;
   const { kind } = await runPlan(
     { ...request, secrets: context.secrets },

@@ -23,6 +23,8 @@ interface ShownJob {
   readonly interrupts: Interrupts;
   readonly view: PlanView;
   readonly prompt?: PlanReviewer | undefined;
+  /** Called in place of the prompt if there is none. */
+  readonly beforeUnaskedApply?: ((project: PlanRequest["project"]) => Promise<void>) | undefined;
 }
 
 /**
@@ -44,8 +46,12 @@ export function runHooks(
     held = [];
   };
   const dropsRepeats = goal === "plan" && hasFeature(project.dialect, "uniquePlanWarnings");
-  const askUser: PlanReviewer = (planned) => {
-    if (prompt === undefined || !isApplyable(planned.plan)) return true;
+  const askUser: PlanReviewer = async (planned) => {
+    if (!isApplyable(planned.plan)) return true;
+    if (prompt === undefined) {
+      await job.beforeUnaskedApply?.(planned.project);
+      return true;
+    }
     flush();
     return prompt(planned);
   };

@@ -46,8 +46,9 @@ export async function watchPlan(job: WatchJob): Promise<number> {
 
 export async function watchOptions(job: Omit<WatchJob, "explains">, signal: AbortSignal): Promise<WatchOptions> {
   const { context, args, policyPaths } = job;
+  const project = await projectOptions({ ...context, variables: args.variables });
   return {
-    project: context.unitRounds?.(args.variables) ?? (await projectOptions({ ...context, variables: args.variables })),
+    project: context.unitRounds?.(args.variables) ?? context.environmentRounds?.(project) ?? project,
     options: context.unitRounds ? typedOptions(args) : args.options,
     policies: policyPaths,
     statePath: args.flags.state,

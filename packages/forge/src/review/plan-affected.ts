@@ -3,6 +3,7 @@ import type { Policies } from "@landform/project";
 import {
   initNeededRoots,
   isUnfinished,
+  namesHere,
   planRoots,
   type Root,
   type RootPlan,
@@ -89,8 +90,10 @@ export async function planFound(
 ): Promise<AffectedPlan | undefined> {
   const isDriftCheck = purpose === "drift";
   const { names, removed, unread = [], unlinked = [] } = affected;
-  job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
-  const excluded = [...set.roots.values()].flatMap(({ name, unit }) => (unit?.isExcluded ? name : []));
+  job.say(
+    `Planning ${names.length} of ${namesHere(set).length} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`,
+  );
+  const excluded = namesHere(set).filter((name) => set.roots.get(name)?.unit?.isExcluded);
   if (excluded.length > 0) job.say(`An exclude block leaves out: ${excluded.join(", ")}`);
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   const missing = await findMissingFiles(job.checkout);

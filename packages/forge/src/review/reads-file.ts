@@ -1,5 +1,6 @@
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
+import { findRootsFile, rootsFileName } from "@landform/repository";
 import { filesReadBy, type Root, type RootPlan } from "@landform/stacks";
 import type { Checkout } from "./checkout.js";
 
@@ -14,7 +15,7 @@ export async function readsFile(
   files: readonly string[],
 ): Promise<(file: string) => boolean> {
   const absolute = [...new Set(files)].map((file) => path.join(top, file));
-  const read = new Set([path.join(directory, "landform.roots.hcl")]);
+  const read = new Set([path.join(findRootsFile(directory) ?? directory, rootsFileName)]);
   const found = await filesReadBy(absolute.length === 0 ? [] : roots, plans, { top, files: absolute });
   for (const { named, near, doubt } of found.values()) {
     const unclear = doubt === undefined ? [] : absolute.filter((file) => !isConfigurationFile(file));

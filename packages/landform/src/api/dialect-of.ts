@@ -4,6 +4,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { chooseDialect, type VariableOption, variablesOption } from "@landform/project";
+import type { SelectedEnvironment } from "@landform/stacks";
 import type { Environment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { MemoryFiles } from "./memory-files.js";
@@ -18,21 +19,23 @@ interface Place {
   readonly workspace: string;
   readonly memory: MemoryFiles | undefined;
   readonly backend: Backend | undefined;
+  readonly environment: SelectedEnvironment | undefined;
 }
 
 /** The dialect of a project that is being opened, by the rules of the command line. */
 export async function dialectOf(call: Call, options: OpenOptions, place: Place): Promise<Dialect> {
   const { dialect: asked, init, variables: values, variableFiles = [] } = options;
   if (typeof asked === "object") return asked;
-  const { directory, base, env, workspace, memory, backend } = place;
+  const { directory, base, env, workspace, memory, backend, environment } = place;
   const variables: readonly VariableOption[] = [
+    ...(environment?.variables ?? []),
     ...variableFiles.map((file) => variableOptionOf(file, directory)),
     ...(values === undefined ? [] : [variablesOption(values, new DiagnosticList())]),
   ];
-  const backendConfig =
-    init === false
-      ? undefined
-      : (init?.backendConfig ?? []).map((item) => (item.includes("=") ? item : path.resolve(base, item)));
+  const given = (init || undefined)?.backendConfig?.map((item) =>
+    item.includes("=") ? item : path.resolve(base, item),
+  );
+  const backendConfig = init === false ? undefined : [...(environment?.backendConfig ?? []), ...(given ?? [])];
   const state = { backend, backendConfig, variables };
   const choice = await chooseDialect({ asked, directory, env, workspace, memory: memory?.contents, state });
   if (choice.sources !== undefined) call.sources = sourceLookup(choice.sources);

@@ -22,6 +22,7 @@ import {
   includeRemoved,
   initUsableRoots,
   lockModules,
+  namesHere,
   type Outputs,
   openRoots,
   openRootsPlan,
@@ -74,7 +75,7 @@ export class LandformRoots {
   private constructor(set: RootSet, options: OpenAllOptions) {
     this.#set = set;
     this.#options = options;
-    this.names = [...set.roots.keys()];
+    this.names = namesHere(set);
   }
 
   /** Use `openAll`. */

@@ -12,6 +12,7 @@ import { currentWorkspace, unitFileIn } from "@landform/project";
 import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
 import { dialectOf } from "./dialect-of.js";
+import { checkBackend, environmentOf } from "./environment.js";
 import { LandformError } from "./error.js";
 import { guardBackend } from "./guard-backend.js";
 import { memoryBackend } from "./memory-backend.js";
@@ -27,6 +28,7 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "files",
   "program",
   "dialect",
+  "root",
   "workspace",
   "variables",
   "variableFiles",
@@ -65,6 +67,7 @@ export async function open(options: OpenOptions = {}): Promise<LandformProject> 
       const variables = runner.variables(call, {});
       if (options.init) await runner.init(call, variables, true);
       else if (runner.mayInit) await runner.load(call, variables);
+      await checkBackend(call, runner.settings);
     });
   } catch (error) {
     // The modules that have been downloaded by now may require another release.
@@ -89,11 +92,13 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     options.directory instanceof URL ? fileURLToPath(options.directory) : (options.directory ?? "."),
   );
   // Installed modules are recorded by their real paths, and `path.module` is relative to the root's.
-  const directory = isTemporary
+  const start = isTemporary
     ? path.join(await realpath(tmpdir()), `landform-${randomUUID()}`)
     : await realpath(given).catch(() => given);
+  const givenEnv = mergeEnvironments(process.env, { ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env });
+  const environment = await environmentOf(call, options, start, givenEnv);
+  const { directory = start, env = givenEnv } = environment ?? {};
   const base = isTemporary ? given : directory;
-  const env = mergeEnvironments(process.env, { ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env });
   const unitFile = files ? undefined : unitFileIn(directory, env);
   if (unitFile !== undefined) {
     const detail = `This run would ignore the inputs, source and backend in ${path.basename(unitFile)}. Run the unit with the command line or openAll. To use the directory as a plain root, set LANDFORM_TERRAGRUNT=off in the environment.`;
@@ -103,7 +108,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
   checkWorkspaceName(call, workspace);
   const memory = files && memoryFiles(directory, files);
   const backend: Backend | undefined = options.backend ? guardBackend(options.backend) : memory && memoryBackend();
-  const dialect = await dialectOf(call, options, { directory, base, env, workspace, memory, backend });
+  const dialect = await dialectOf(call, options, { directory, base, env, workspace, memory, backend, environment });
   const { value: cliConfig, problems } = await loadCliConfig(env, dialect, base);
   // The command line also continues after these.
   call.record([...problems.file, ...problems.installation].map((problem) => ({ ...problem, severity: "warning" })));
@@ -116,12 +121,13 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     providers: providersOf(call, options, dialect),
     ...(memory && { files: memory.files, fileAccess: memory.fileAccess }),
     ...(backend && { backend }),
+    ...(environment && { instance: environment.instance }),
     ...(program && { program }),
     ...(log && { log }),
     ...(variables && (await import("@landform/stacks")).concealingOptions({ variables, outputs })),
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
-  return { options, project, memory, isTemporary, base };
+  return { options, project, memory, isTemporary, base, environment };
 }
 
 function isAboutVersion(error: unknown): boolean {

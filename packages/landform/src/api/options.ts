@@ -32,6 +32,11 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly program?: ((context: { readonly env: Readonly<Record<string, string | undefined>> }) => unknown) | undefined;
   /** The tool and release to behave like, such as `"terraform-1.14.0"`. Chosen as the command line does by default. */
   readonly dialect?: DialectName | Dialect | undefined;
+  /**
+   * One environment, as `-root` names it in `directory`, such as `stacks/app@dev`. The project gets its directory, backend,
+   * workspace and variables.
+   */
+  readonly root?: string | undefined;
   /** Defaults to the workspace that the command line has selected. */
   readonly workspace?: string | undefined;
   /** Values for root variables in every operation. An operation's own values override them. */

@@ -40,9 +40,11 @@ import {
   resultLine,
   runPlan,
   unlessAborted,
+  type VariableOption,
 } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Call } from "./call.js";
+import { checkSavedPlan } from "./environment.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
 import { maskedResultLines } from "./json-lines.js";
@@ -213,6 +215,7 @@ export async function applyEarlierPlan(
   content: PlanContent,
   options: ApplySettings,
 ): Promise<ApplyOutcome> {
+  await checkSavedPlan(call, runner.settings, content.project);
   const { project, plan } = content;
   const { directory, backend } = runner.settings.project;
   if (project.directory !== directory || ownBackend(project) !== backend)
@@ -232,11 +235,14 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
   const ephemeralEnv = Object.fromEntries(
     Object.entries(own.env ?? {}).filter(([name]) => isEphemeral(name.replace(/^TF_VAR_/, ""))),
   );
+  // The roots file supplies only ephemeral values, because the plan has its others.
+  const read = (env: Project["env"], all: readonly VariableOption[]) =>
+    readSavedPlanInputs({ ...project, env }, plan, [...(runner.settings.environment?.variables ?? []), ...all], all);
   if (!runner.plannedVariables.has(digestOfVariables(plan))) {
     const all = [...runner.givenVariables(call, defaults), ...given];
-    const inputs = await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all);
+    const inputs = await read(ephemeralEnv, all);
     // The automatic variables files of a project in memory, which override `TF_VAR_`, are not read here.
-    const withEnv = memory ? inputs : await readSavedPlanInputs({ ...project, env: own.env ?? {} }, plan, all);
+    const withEnv = memory ? inputs : await read(own.env ?? {}, all);
     if (withEnv.diagnostics.length > inputs.diagnostics.length) call.record([ignoredEnvironment]);
     return call.take(inputs);
   }
@@ -244,7 +250,7 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
   // This project has planned with these values, which override its own. Those then supply only ephemeral values.
   const ephemeral = Object.entries(defaults.variables ?? {}).filter(([name]) => isEphemeral(name));
   const all = [...runner.givenVariables(call, { variables: Object.fromEntries(ephemeral) }), ...given];
-  return call.take(await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all));
+  return call.take(await read(ephemeralEnv, all));
 }
 
 function digestOfVariables({ variables }: PlanToReview["plan"]): string {

@@ -20,7 +20,9 @@ import {
   type VariableOption,
   variablesOption,
 } from "@landform/project";
+import type { EnvironmentInputs, SelectedEnvironment } from "@landform/stacks";
 import { Call } from "./call.js";
+import { inputsOf, recordInit } from "./environment.js";
 import { installListeners } from "./events.js";
 import type { MemoryFiles } from "./memory-files.js";
 import type { CallOptions, EvaluateOptions, OpenOptions } from "./options.js";
@@ -36,6 +38,8 @@ export interface RunnerSettings {
   readonly isTemporary: boolean;
   /** Where relative paths on disk start: the project's directory, or the working directory if that one is temporary. */
   readonly base: string;
+  /** The environment that the option `root` names. */
+  readonly environment?: SelectedEnvironment | undefined;
 }
 
 /** Runs the operations of one open project: their order, loading, initialization and state locks. */
@@ -51,6 +55,7 @@ export class Runner {
   #isClosed = false;
   #hasBeenCalled = false;
   #hasInitialized = false;
+  #inputs: EnvironmentInputs | undefined;
 
   constructor(settings: RunnerSettings) {
     this.settings = settings;
@@ -80,8 +85,9 @@ export class Runner {
   queue<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
     return this.call(options, keys, (call) => {
       this.#checkNotReviewing(call);
-      const result = this.#queue.then(() => {
+      const result = this.#queue.then(async () => {
         call.checkSignal();
+        await this.#readOtherRoots(call);
         return work(call);
       });
       const ignore = (): void => undefined;
@@ -120,7 +126,13 @@ export class Runner {
       ...names.filter((name) => /^terraform\.tfvars(\.json)?$/.test(name)),
       ...names.filter((name) => !name.includes(path.sep) && isAutoVariablesFile(name)),
     ];
-    return [{ variableFiles: automatic }, defaults, options].flatMap((each) => this.givenVariables(call, each));
+    const given = [{ variableFiles: automatic }, defaults, options].flatMap((each) => this.givenVariables(call, each));
+    return [...(this.settings.environment?.variables ?? []), ...given, ...(this.#inputs?.variables ?? [])];
+  }
+
+  /** Read the outputs that the environment takes from other roots, which may have been applied since the last operation. */
+  async #readOtherRoots(call: Call): Promise<void> {
+    this.#inputs = await inputsOf(call, this.settings);
   }
 
   givenVariables(call: Call, { variables, variableFiles = [] }: EvaluateOptions): readonly VariableOption[] {
@@ -133,7 +145,7 @@ export class Runner {
   }
 
   projectOptions(variables: readonly VariableOption[]): ProjectOptions {
-    return { ...this.settings.project, workspace: this.workspace, variables };
+    return { ...this.#inputs?.project, ...this.settings.project, workspace: this.workspace, variables };
   }
 
   /** Load the configuration as it is now, and initialize the project if it needs that. */
@@ -163,13 +175,17 @@ export class Runner {
       ...rest,
       ...(isFirst && { ...(upgrade && { upgrade }), ...(changedBackend && { changedBackend }) }),
       ...(pluginDirectories && { pluginDirectories: pluginDirectories.map(resolve) }),
-      backendConfig: backendConfig.map((item) => (item.includes("=") ? item : resolve(item))),
+      backendConfig: [
+        ...(this.settings.environment?.backendConfig ?? []),
+        ...backendConfig.map((item) => (item.includes("=") ? item : resolve(item))),
+      ],
       lockTimeoutMs: options.lockTimeoutMs ?? 0,
       signal: call.signal,
       ...installListeners(call.emit),
     });
     call.sources = initialized.value.lookup;
     call.check(initialized.diagnostics);
+    await recordInit(call, this.settings, initialized.value);
     this.workspace = initialized.value.workspace;
     call.checkSignal();
     return initialized.value;

@@ -37,5 +37,6 @@ export function choiceNeeded(dialect: Dialect): Diagnostic {
     severity: "error",
     summary: "Backend configuration changed",
     detail: `The backend settings differ from those that this directory was initialized with. Choose what happens to the state:\n  ${commandOf(dialect)} init -migrate-state   copies it to the new backend\n  ${commandOf(dialect)} init -reconfigure     switches without copying`,
+    extra: { kind: "backendChanged" },
   };
 }

@@ -56,7 +56,8 @@ export async function settingsWith(
   });
   if (changed.length === 0) return inUse;
   const detail = `These backend arguments have changed since the last init: ${changed.join(", ")}. To use the state that they name now, run init with -reconfigure.`;
-  return { value: undefined, diagnostics: [{ severity: "error", summary: "Backend initialization required", detail }] };
+  const summary = "Backend initialization required";
+  return { value: undefined, diagnostics: [{ severity: "error", summary, detail, extra: { kind: "backendChanged" } }] };
 }
 
 const noBlock: Diagnostic = {

@@ -12,17 +12,18 @@ import type { ProjectPlan } from "./plan-origin.js";
 /**
  * Read the variables for applying a saved plan: its own values, and the current values of ephemeral variables, which no
  * plan stores. `sources` has the variables files, for snippets. A plan that was made together with those of other roots
- * can have unknown variables, which get their current values in `plan`.
+ * can have unknown variables, which get their current values in `plan`. The values of the `checked` options must match the plan.
  */
 export async function readSavedPlanInputs(
   project: Project,
   plan: ProjectPlan,
   options: readonly VariableOption[],
+  checked = options,
 ): Promise<WithDiagnostics<InputValues> & { readonly sources: Project["sources"]; readonly plan: ProjectPlan }> {
   const sources = new Map(project.sources);
   const diags = new DiagnosticList();
   const collected = await collectInputs({ directory: project.directory, env: project.env, options, sources });
-  const { value: explicit } = await collectInputs({ directory: "", env: {}, options, sources: new Map() });
+  const { value: explicit } = await collectInputs({ directory: "", env: {}, options: checked, sources: new Map() });
   diags.addAll(collected.diagnostics);
   const declared = project.root.module.variables;
   // The plan's values override those in automatically loaded files without comment.

@@ -5,12 +5,13 @@ import { compareStrings } from "@landform/cty";
 import { addToGroup, DiagnosticList, groupBy } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import { attempt, namesIn } from "../file-reader.js";
-import { findRoots, sharesFilesWith } from "../find/find-roots.js";
-import { type Directory, listDirectories } from "../find/list-directories.js";
+import { sharesFilesWith } from "../find/find-roots.js";
+import type { Directory } from "../find/list-directories.js";
 import type { ModuleScanner } from "../find/module-scanner.js";
 import { pathOf } from "../find/path-patterns.js";
-import { expandRoots, noSettings } from "../find/root-instances.js";
-import { readRootsFile, rootsFileName } from "../find/roots-file.js";
+import { noSettings } from "../find/root-instances.js";
+import { RootsDirectory } from "../find/roots-directory.js";
+import { rootsFileName } from "../find/roots-file.js";
 import { unitFileNames } from "../units/unit-file.js";
 import { automaticNames } from "./given-values.js";
 import { type PlainRoot, rootRun } from "./root-runs.js";
@@ -106,8 +107,7 @@ export class Layout {
 
   #findRoots(): ReadonlySet<string> {
     const ignored = new DiagnosticList();
-    const file = readRootsFile(this.#top, ignored, this.#scanner.files);
-    const { paths } = findRoots(this.#top, this.#directories, file, this.#scanner, ignored);
+    const { paths } = new RootsDirectory(this.#top, ignored, this.#scanner).search(this.#directories, ignored);
     return new Set(paths.map((name) => path.join(this.#top, name)));
   }
 
@@ -123,14 +123,13 @@ export class Layout {
 
   /** A roots file describes the directories below it, except those that a nearer one describes. */
   #readRootsFile(base: string, unitDirectories: ReadonlySet<string>): void {
-    const { files } = this.#scanner;
     const ignored = new DiagnosticList();
     const filename = path.join(base, rootsFileName);
-    const file = readRootsFile(base, ignored, files);
-    const { paths } = findRoots(base, listDirectories(base, file, ignored, files), file, this.#scanner, ignored);
+    const directory = new RootsDirectory(base, ignored, this.#scanner);
+    const { paths } = directory.search(directory.list(ignored), ignored);
     const plain = paths.filter((name) => !unitDirectories.has(path.join(base, name)));
-    const roots = expandRoots(base, plain, file, ignored).filter(({ settings }) => settings.range !== undefined);
-    for (const each of [filename, ...file.filesRead]) this.filesRead.add(each);
+    const roots = directory.expand(plain, ignored).filter(({ settings }) => settings.range !== undefined);
+    for (const each of [filename, ...directory.file.filesRead]) this.filesRead.add(each);
     for (const [module, instances] of groupBy(roots, (root) => path.join(base, pathOf(root)))) {
       const described = instances.map(({ name, settings }): PlainRoot => {
         for (const each of settings.filesRead ?? []) this.filesRead.add(each);

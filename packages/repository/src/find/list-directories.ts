@@ -19,16 +19,21 @@ export interface Directory {
   readonly links: readonly string[];
 }
 
+export interface Exclusions extends Pick<RootsFile, "exclude"> {
+  /** The path to the listed directory from that of the roots file. */
+  readonly prefix?: string;
+}
+
 /** The directories at or below the absolute path `base` that the roots file does not exclude. */
 export function listDirectories(
   base: string,
-  file: Pick<RootsFile, "exclude">,
+  { exclude, prefix = "." }: Exclusions,
   diags: DiagnosticSink,
   files: FileReader = disk,
 ): readonly Directory[] {
-  const unusedExclusions = new Set(file.exclude);
+  const unusedExclusions = new Set(exclude);
   const isExcluded = (name: string): boolean => {
-    const patterns = file.exclude.filter((pattern) => isAtOrBelow(name, pattern));
+    const patterns = exclude.filter((pattern) => isAtOrBelow(path.posix.join(prefix, name), pattern));
     for (const pattern of patterns) unusedExclusions.delete(pattern);
     return patterns.length > 0;
   };
@@ -46,7 +51,7 @@ export function listDirectories(
     : [];
   const directories = [...visible, ...hiddenUnits];
   const names = directories.flatMap((each) =>
-    isUnit(each) || each.entries.some(isConfigurationFile) ? each.name : [],
+    isUnit(each) || each.entries.some(isConfigurationFile) ? path.posix.join(prefix, each.name) : [],
   );
   for (const pattern of unusedExclusions) checkLetterCase(pattern, names, diags);
   return directories;

@@ -11,6 +11,8 @@ const terragruntFiles = /^(?:terragrunt\.(?:hcl|hcl\.json)|\.terragrunt-(?:exclu
 /** Each function reads the files on its first call. */
 interface ScannedModule {
   readonly hasConfiguration: boolean;
+  /** It has TypeScript files, whose blocks are not found. */
+  readonly hasPrograms: boolean;
   readonly hasTerragruntFile: boolean;
   hasBackend(): boolean;
   /** It has a backend or a local state. */
@@ -70,6 +72,7 @@ function scanModule(directory: string, names: readonly string[], files: FileRead
   const hasBackend = kept(() => bodiesWith("terraform").some(declaresBackend));
   return {
     hasConfiguration: primary.length + programs.length > 0,
+    hasPrograms: programs.length > 0,
     hasTerragruntFile: names.some((name) => terragruntFiles.test(name)),
     hasBackend,
     hasOwnState: () => names.some((name) => /^terraform\.tfstate(?:\.d)?$/.test(name)) || hasBackend(),

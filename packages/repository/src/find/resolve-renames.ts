@@ -44,6 +44,33 @@ export function resolveRenames(
   });
 }
 
+/** The name of a root as it was in one commit, which tells it apart from the root that has that name now. */
+export function nameAtCommit(name: string, commit: string): string {
+  return `${name}#${commit}`;
+}
+
+/** The reverse of `nameAtCommit`. `commit` is undefined for any other name. */
+export function splitCommit(text: string): { readonly name: string; readonly commit: string | undefined } {
+  const [, name = text, commit] = /^(.+)#([\da-f]{7,64})$/.exec(text) ?? [];
+  return { name, commit };
+}
+
+/** A root with another backend or workspace counts as renamed from its earlier self. The last block comes first. */
+export function resolveRelocations(
+  { relocations, renames, removals }: Pick<RootsFile, "relocations" | "renames" | "removals">,
+  roots: readonly NamedRoot[],
+  diags: DiagnosticSink,
+): readonly FormerName[] {
+  return relocations.toReversed().flatMap(({ root, commit, range }) => {
+    const to = latestName(root, renames);
+    const from = nameAtCommit(root, commit);
+    if (roots.some(({ name }) => name === to)) return { from, to, block: { from, to, range } };
+    const detail = `There is no root "${root}". Write its path from the directory of ${rootsFileName}, with @NAME if it is an instance.`;
+    if (!removals.some((block) => coversRoot(block.from, to))) diags.add(rootError("Root not found", detail, range));
+    return [];
+  });
+}
+
 /** The name that a root or directory has after all `renames`. */
 export function latestName(name: string, renames: readonly RootRename[]): string {
   const names = new Set([name]);

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { formatValue } from "@landform/hcl";
 import { currentWorkspace, type VariableOption } from "@landform/project";
@@ -44,7 +45,7 @@ export async function placeOf(root: RootInstance, options: SharedOptions): Promi
     directory,
     instance,
     env,
-    workspace: workspace ?? (await currentWorkspace(env, directory)),
+    workspace: workspace ?? (await selectedWorkspace(env, directory)),
     variables: [...own, ...options.variables],
     backendConfig: [
       ...(options.backendConfig ?? []),
@@ -52,4 +53,22 @@ export async function placeOf(root: RootInstance, options: SharedOptions): Promi
       ...backendArguments,
     ],
   };
+}
+
+/** An empty file in an instance's data directory. It says that the roots file has selected the workspace there. */
+export const declaredWorkspaceMark = "workspace-from-roots-file";
+
+/** A workspace that the roots file no longer names does not stay selected. */
+async function selectedWorkspace(env: Environment, directory: string): Promise<string> {
+  const isOutdated = !!env.TF_DATA_DIR && existsSync(path.resolve(directory, env.TF_DATA_DIR, declaredWorkspaceMark));
+  return isOutdated ? env.TF_WORKSPACE || "default" : currentWorkspace(env, directory);
+}
+
+/** The instance whose data directory a `TF_DATA_DIR` is, and what the variable would be without it. */
+export function splitDataDirectory(value: string | undefined): {
+  readonly parent: string | undefined;
+  readonly instance: string | undefined;
+} {
+  const [, parent = value, instance] = /^(.*)[\\/]instances[\\/]([^\\/]+)[\\/]?$/.exec(value ?? "") ?? [];
+  return { parent, instance };
 }

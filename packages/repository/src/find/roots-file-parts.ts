@@ -1,26 +1,30 @@
+import path from "node:path";
 import { parseFile } from "@landform/config";
 import { DiagnosticList, hasErrors, type SourceRange } from "@landform/diagnostics";
 import { matchesPattern, type NamedRoot, pathOf } from "./path-patterns.js";
 import { coversRoot, latestName } from "./resolve-renames.js";
 import { splitLabel } from "./root-instances.js";
-import { parseRootsFile, rootName } from "./roots-file.js";
+import { parseRootsFile, rootName, rootsFileName } from "./roots-file.js";
+import type { RootNaming } from "./working-directory.js";
 
 /**
- * The roots for which two versions of the roots file at the path `file` differ. A `root`, `moved` or `removed` block
+ * The roots for which two versions of the roots file differ. A `root`, `moved` or `removed` block
  * concerns the roots that it names, and everything else concerns all.
  */
 export function rootsWithOtherParts(
   before: string,
   after: string,
-  file: string,
+  naming: RootNaming,
   roots: readonly NamedRoot[],
 ): readonly NamedRoot[] {
-  const directories = new Set(roots.map(pathOf));
+  const file = path.join(naming.base, rootsFileName);
+  const inFile = ({ name, settings }: NamedRoot): NamedRoot => ({ name: naming.inFile(name), settings });
+  const directories = new Set(roots.map(inFile).map(pathOf));
   const [earlier, later] = [partsOf(before, file, directories), partsOf(after, file, directories)];
   if (earlier === undefined || later === undefined) return roots;
   const textFor = (root: NamedRoot, parts: readonly Part[]): string =>
     parts.flatMap(({ text, concerns }) => (concerns(root) ? text : [])).join("\n");
-  return roots.filter((root) => textFor(root, earlier) !== textFor(root, later));
+  return roots.filter((root) => textFor(inFile(root), earlier) !== textFor(inFile(root), later));
 }
 
 /** An argument or a block at the top of the file. */
@@ -34,7 +38,7 @@ function partsOf(text: string, file: string, directories: ReadonlySet<string>): 
   const bytes = Buffer.from(text);
   const { value: body, source, diagnostics } = parseFile(bytes, file);
   if (body.kind !== "native" || hasErrors(diagnostics)) return undefined;
-  const { blocks, moves, renames, removals } = parseRootsFile(bytes, file, new DiagnosticList());
+  const { blocks, moves, renames, relocations, removals } = parseRootsFile(bytes, file, new DiagnosticList());
   const naming =
     (...names: readonly string[]): Part["concerns"] =>
     (root) =>
@@ -47,6 +51,7 @@ function partsOf(text: string, file: string, directories: ReadonlySet<string>): 
     ...blocks.map(({ range, label }) => [range.start.byte, labelled(label)] as const),
     ...moves.map(({ range, from, to }) => [range.start.byte, naming(from.root, to.root)] as const),
     ...renames.map(({ range, to }) => [range.start.byte, naming(to)] as const),
+    ...relocations.map(({ range, root }) => [range.start.byte, naming(root)] as const),
     ...removals.map(({ range, from }) => [range.start.byte, naming(from)] as const),
   ]);
   const part = ({ start }: SourceRange, { end }: SourceRange): Part => ({

@@ -8,11 +8,11 @@ import { functionTable } from "@landform/lang";
 import { functionAccess } from "@landform/project";
 import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
-import type { RootMove, RootRemoval, RootRename } from "../root-move.js";
+import type { RootMove, RootRelocation, RootRemoval, RootRename } from "../root-move.js";
 import { knownValue, textsOf } from "./literal-values.js";
 import { decodeMovedBlock } from "./moved-blocks.js";
 import { rootName } from "./root-name.js";
-import { checkDistinctRoots, decodeRemoval, decodeRename, namesWholeRoots } from "./whole-root-blocks.js";
+import { checkDistinctRoots, decodeRemoval, decodeWholeMove, namesWholeRoots } from "./whole-root-blocks.js";
 
 export { rootName };
 
@@ -26,6 +26,7 @@ export interface RootsFile {
   readonly blocks: readonly RootBlock[];
   readonly moves: readonly RootMove[];
   readonly renames: readonly RootRename[];
+  readonly relocations: readonly RootRelocation[];
   readonly removals: readonly RootRemoval[];
   /** The absolute paths that functions outside `root` blocks have read. */
   readonly filesRead: ReadonlySet<string>;
@@ -72,7 +73,7 @@ export function readRootsFile(directory: string, diags: DiagnosticSink, files: F
   const file = path.join(directory, rootsFileName);
   const bytes = readIfPresent(file, files, diags);
   if (bytes !== undefined) return parseRootsFile(bytes, file, diags);
-  const noBlocks = { blocks: [], moves: [], renames: [], removals: [] };
+  const noBlocks = { blocks: [], moves: [], renames: [], relocations: [], removals: [] };
   return { exclude: [], locals: new Map(), ...noBlocks, filesRead: new Set(), sources: new Map() };
 }
 
@@ -87,7 +88,8 @@ export function parseRootsFile(bytes: Uint8Array, file: string, diags: Diagnosti
   const scope = scopeWith({ local: objectValue(locals) });
   const roots = textsOf(attributes.get("roots"), scope, diags);
   const ofRoots = ofType("moved").filter((block) => namesWholeRoots(block, scope));
-  const renames = ofRoots.flatMap((block) => decodeRename(block, scope, diags));
+  const wholeMoves = ofRoots.flatMap((block) => decodeWholeMove(block, scope, diags));
+  const renames = wholeMoves.filter((block) => "from" in block);
   const removals = ofType("removed").flatMap((block) => decodeRemoval(block, scope, diags));
   checkDistinctRoots([...renames, ...removals], diags);
   return {
@@ -97,6 +99,7 @@ export function parseRootsFile(bytes: Uint8Array, file: string, diags: Diagnosti
     blocks: [...byLabel(ofType("root"), rootName, diags)].map(([label, block]) => decodeBlock(label, block, diags)),
     moves: ofType("moved").flatMap((block) => (ofRoots.includes(block) ? [] : decodeMovedBlock(block, scope, diags))),
     renames,
+    relocations: wholeMoves.filter((block) => "commit" in block),
     removals,
     filesRead,
     sources: new Map([[file, parsed.source]]),

@@ -2,7 +2,7 @@ import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Block, contentOf, type Scope } from "@landform/hcl";
 import { rootError } from "../root.js";
-import type { RootRemoval, RootRename } from "../root-move.js";
+import type { RootRelocation, RootRemoval, RootRename } from "../root-move.js";
 import { isTrue, textOf } from "./literal-values.js";
 import { rootName } from "./root-name.js";
 
@@ -18,15 +18,30 @@ export function namesWholeRoots({ body }: Block, scope: Scope): boolean {
   return ["from", "to"].every((name) => textOf(attributes.get(name), scope, ignored)?.includes(":") === false);
 }
 
+const movedSchema = { attributes: [...required("from", "to").attributes, { name: "commit" }], blocks: [] };
+
 /** Decode a `moved` block for which `namesWholeRoots` holds. Empty after errors. */
-export function decodeRename(block: Block, scope: Scope, diags: DiagnosticSink): readonly RootRename[] {
-  const { attributes } = contentOf(block.body, required("from", "to"), diags);
+export function decodeWholeMove(
+  { body, headerRange: range }: Block,
+  scope: Scope,
+  diags: DiagnosticSink,
+): readonly (RootRename | RootRelocation)[] {
+  const fail = (detail: string): readonly never[] => {
+    diags.add(rootError("Invalid move between roots", detail, range));
+    return [];
+  };
+  const { attributes } = contentOf(body, movedSchema, diags);
   const [from, to] = ["from", "to"].map((name) => decodeRoot(attributes.get(name), scope, diags));
+  const commit = textOf(attributes.get("commit"), scope, diags);
   if (from === undefined || to === undefined) return [];
-  if (from !== to) return [{ from, to, range: block.headerRange }];
-  const detail = '"from" and "to" name the same root. Write its old path in "from".';
-  diags.add(rootError("Invalid move between roots", detail, block.headerRange));
-  return [];
+  if (from !== to)
+    return commit === undefined ? [{ from, to, range }] : fail('A renamed root needs no "commit". Remove it.');
+  if (commit === undefined)
+    return fail(
+      '"from" and "to" name the same root. Write its old path in "from". If only its backend or workspace has changed, set "commit" to a commit that had the old one.',
+    );
+  if (!/^[\da-f]{7,64}$/.test(commit)) return fail('"commit" must be the hash of a commit, with at least 7 digits.');
+  return [{ root: from, commit, range }];
 }
 
 /** Decode a `removed` block. Empty after errors. */

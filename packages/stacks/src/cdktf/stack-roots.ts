@@ -1,7 +1,6 @@
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import type { ModuleScanner, RootsFile } from "@landform/repository";
-import { isAtOrBelow, labelledPaths, matchesPattern } from "@landform/repository";
+import { isAtOrBelow, matchesPattern, type RootsDirectory } from "@landform/repository";
 import type { CdktfApp } from "./synthesize.js";
 
 /**
@@ -11,11 +10,10 @@ import type { CdktfApp } from "./synthesize.js";
 export function rootsOfApp(
   { output, stacks }: CdktfApp,
   found: readonly string[],
-  base: string,
-  file: RootsFile,
-  scanner: ModuleScanner,
+  app: RootsDirectory,
 ): readonly string[] {
-  const labelled = labelledPaths(file, found);
+  const { path: base, file, scanner } = app;
+  const labelled = app.labelled(found);
   const others = found.filter((name) => {
     const directory = path.join(base, name);
     if (`${directory}${path.sep}`.startsWith(path.join(output, "stacks", path.sep))) return false;

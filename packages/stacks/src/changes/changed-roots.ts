@@ -6,7 +6,9 @@ import {
   ChangeIndex,
   coversRoot,
   FileTree,
+  isOutside,
   pathOf,
+  RootNaming,
   readsOf,
   rootsFileName,
   rootsWithOtherParts,
@@ -16,8 +18,8 @@ import {
 import { isWithin } from "@landform/system";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
-import { type GitChanges, GitFailure, gitChanges } from "./git-changes.js";
-import { definesRoot, removedRoots } from "./removed-roots.js";
+import { type GitChanges, GitFailure } from "./git-changes.js";
+import { changesOf, definesRoot, removedRoots } from "./removed-roots.js";
 
 export interface ChangedRoots {
   readonly names: readonly string[];
@@ -39,15 +41,15 @@ export interface ChangedRoots {
  */
 export async function changedRoots(set: RootSet, revision: string): Promise<WithDiagnostics<ChangedRoots>> {
   try {
-    const [first] = set.roots.values();
-    const env = first?.options.env ?? set.past?.env ?? {};
-    const changes = withoutGenerated(await gitChanges(set.directory, revision, env), set);
+    const changes = withoutGenerated(await changesOf(set, revision), set);
     if (changes.files.length === 0) return { value: { names: [], removed: [] }, diagnostics: [] };
-    const removed = await removedRoots(set, changes);
+    const allRemoved = await removedRoots(set, changes);
+    const removed = allRemoved.filter((name) => !isOutside(name));
     const { names, doubts, unread, ...unclear } = await findReaders(set, changes);
+    const here = path.join(changes.base, set.past?.naming.inFile(".") ?? ".");
     const others = unread
-      .filter((file) => !removed.some((name) => isWithin(file, path.join(changes.base, name))))
-      .map((file) => path.relative(changes.base, file));
+      .filter((file) => !allRemoved.some((name) => isWithin(file, path.join(here, name))))
+      .map((file) => path.relative(here, file));
     const { renames = [], removals = [] } = set.past ?? {};
     const destroyed = [...set.roots.values()].flatMap(({ name, former }) => (former ? name : []));
     const unexplained = removed.filter(
@@ -97,7 +99,7 @@ async function findReaders(set: RootSet, changes: GitChanges) {
   const rootsFile = path.join(changes.base, rootsFileName);
   const hasOtherFiles = changes.files.some((file) => !definesRoot(file) && file !== rootsFile);
   const unread = new Set(changes.files);
-  const redefined = await redefinedRoots(roots, changes);
+  const redefined = await redefinedRoots(roots, set, changes);
   unread.delete(rootsFile);
   const [names, doubts]: [string[], string[]] = [[], []];
   for (const { root, reads } of readers) {
@@ -105,7 +107,8 @@ async function findReaders(set: RootSet, changes: GitChanges) {
     for (const file of read) unread.delete(file);
     const hasChanged = read.length > 0 || redefined.has(root.name);
     const isInDoubt = !hasChanged && reads.doubt !== undefined && (hasOtherFiles || reads.isIncomplete);
-    if (isInDoubt) doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
+    if (isInDoubt && !isOutside(root.name))
+      doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
     if (isInDoubt || hasChanged) names.push(root.name);
   }
   // A pipeline may build ignored files from changed ones. If only configuration has changed, assume that it builds only
@@ -115,7 +118,7 @@ async function findReaders(set: RootSet, changes: GitChanges) {
   const built = hasOtherFiles ? changes.ignored : changes.ignored.filter(isConfiguration);
   const ignored = new ChangeIndex({ ...changes, files: built }, modules, tree);
   const namesWhere = (test: (each: (typeof readers)[number]) => boolean): readonly string[] =>
-    readers.filter(test).map(({ root }) => root.name);
+    readers.filter((each) => !isOutside(each.root.name) && test(each)).map(({ root }) => root.name);
   return {
     names,
     doubts,
@@ -128,12 +131,17 @@ async function findReaders(set: RootSet, changes: GitChanges) {
 }
 
 /** The names of the roots that a change of the roots file concerns. */
-async function redefinedRoots(roots: readonly Root[], changes: GitChanges): Promise<ReadonlySet<string>> {
+async function redefinedRoots(
+  roots: readonly Root[],
+  { past }: RootSet,
+  changes: GitChanges,
+): Promise<ReadonlySet<string>> {
   const file = path.join(changes.base, rootsFileName);
   if (!changes.files.includes(file)) return new Set();
   const now = textOfFile(file);
   const earlier = await changes.textsOf(rootsFileName);
-  return new Set(earlier.flatMap((text) => rootsWithOtherParts(text, now, file, roots)).map(({ name }) => name));
+  const naming = past?.naming ?? new RootNaming(changes.base, changes.base);
+  return new Set(earlier.flatMap((text) => rootsWithOtherParts(text, now, naming, roots)).map(({ name }) => name));
 }
 
 /**

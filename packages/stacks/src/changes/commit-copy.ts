@@ -4,6 +4,7 @@ import path from "node:path";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { pathOf, rootsFileName } from "@landform/repository";
 import { comparablePath, isWithin, linkDirectory, writeInPlace } from "@landform/system";
+import { argumentsRecordBeside } from "../link/backend-arguments.js";
 import type { Root } from "../root.js";
 import { type Git, GitFailure } from "./git-changes.js";
 import { definesRoot } from "./removed-roots.js";
@@ -139,6 +140,8 @@ export async function linkOwnStates(root: Root, base: string): Promise<void> {
 async function copyBackendRecord(original: string, { options, backendConfig = [] }: Root): Promise<void> {
   const record = path.join(options.env?.TF_DATA_DIR || ".terraform", "terraform.tfstate");
   const [from, to] = [path.join(original, record), path.join(options.directory, record)];
+  // Arguments that a roots file has given to `init` are those of the present commit.
+  if (existsSync(argumentsRecordBeside(from))) return;
   if (backendConfig.length > 0 || !existsSync(from) || existsSync(to)) return;
   mkdirSync(path.dirname(to), { recursive: true });
   await copyFile(from, to);

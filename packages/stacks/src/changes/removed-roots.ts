@@ -4,23 +4,12 @@ import { callsFileFunction, isConfigurationFile } from "@landform/analysis";
 import { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { withTemporaryDirectory } from "@landform/installer";
-import {
-  expandRoots,
-  findRoots,
-  labelledPaths,
-  listDirectories,
-  ModuleScanner,
-  pathOf,
-  type RootInstance,
-  readRootsFile,
-  rootsFileName,
-  textOfFile,
-} from "@landform/repository";
+import { pathOf, type RootInstance, RootNaming, RootsDirectory, rootsFileName, textOfFile } from "@landform/repository";
 import { isWithin } from "@landform/system";
 import type { RootSet } from "../root.js";
 import { directoriesWithStacks, type SearchedDirectories, usableDirectories } from "../units/find-stacks.js";
 import type { GenerateOptions } from "../units/generate-stacks.js";
-import type { GitChanges } from "./git-changes.js";
+import { type GitChanges, gitChanges } from "./git-changes.js";
 
 const definitions = ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json", "*.tf.*ts", "*.hcl", "*.hcl.json"];
 const localStates = ["terraform.tfstate", "terraform.tfstate.d"];
@@ -31,9 +20,15 @@ export function definesRoot(file: string): boolean {
   return isConfigurationFile(file) || /(?:terragrunt|\.terraform\.lock)\.hcl(?:\.json)?$/.test(file);
 }
 
+/** What differs from a revision, as seen from the directory of the roots file. Rejects with a `GitFailure`. */
+export function changesOf(set: Pick<RootSet, "directory" | "roots" | "past">, revision: string): Promise<GitChanges> {
+  const [first] = set.roots.values();
+  return gitChanges(set.past?.naming.base ?? set.directory, revision, first?.options.env ?? set.past?.env ?? {});
+}
+
 /** The names of the roots that the revision had and the working tree lacks. Rejects with a `GitFailure`. */
 export async function removedRoots(
-  set: Pick<RootSet, "roots" | "stacks">,
+  set: Pick<RootSet, "roots" | "stacks" | "past">,
   changes: GitChanges,
 ): Promise<readonly string[]> {
   const { base, files, deleted } = changes;
@@ -48,6 +43,8 @@ export async function removedRoots(
     readsFiles(base) ||
     isStackChanged;
   if (!mayHaveRemoved) return [];
+  const ignored = new DiagnosticList();
+  const current = new RootsDirectory(base, ignored);
   const stackUnits = new Set<string>();
   const before = await withTemporaryDirectory(async (directory) => {
     const earlier = await changes.checkOut(definitions, directory);
@@ -59,23 +56,22 @@ export async function removedRoots(
       const { env = {}, cliConfig } = [...set.roots.values()][0]?.options ?? {};
       return { env, cliConfig, dialect: dialects.tofu, command: "plan", args: [], listsOnly: true };
     };
-    const ignored = new DiagnosticList();
-    const searched = await directoriesWithStacks(earlier, readRootsFile(earlier, ignored), listOptions, ignored);
+    const old = new RootsDirectory(earlier, ignored);
+    const searched = await directoriesWithStacks(old, listOptions, ignored);
     if (isStackChanged)
       for (const each of searched.stacks?.components.keys() ?? [])
         stackUnits.add(path.join(base, path.relative(earlier, each)));
-    const scanner = new ModuleScanner();
-    return rootsIn(earlier, searched, (name, mayBeSource) => {
+    return rootsIn(old, searched, (name, mayBeSource) => {
       const states = localStates.map((each) => path.join(base, name, each));
       const hadState = states.some((state) => existsSync(state) || deleted.some((file) => isWithin(file, state)));
       // Git may never have seen its local state.
-      return !scanner.scan(path.join(base, name)).hasConfiguration && (hadState || !mayBeSource());
+      return !current.scanner.scan(path.join(base, name)).hasConfiguration && (hadState || !mayBeSource());
     });
   });
-  const ignored = new DiagnosticList();
-  const directories = usableDirectories(base, listDirectories(base, readRootsFile(base, ignored), ignored), set.stacks);
-  const now = rootsIn(base, { directories }, () => false);
-  const kept = [...set.roots.values()].flatMap(({ name, former }) => (former ? [] : name));
+  const directories = usableDirectories(base, current.list(ignored), set.stacks);
+  const now = rootsIn(current, { directories }, () => false);
+  const { shown, inFile } = set.past?.naming ?? new RootNaming(base, base);
+  const kept = [...set.roots.values()].flatMap(({ name, former }) => (former ? [] : inFile(name)));
   const present = new Set([...kept, ...now.flatMap((root) => [root.name, pathOf(root)])]);
   // A sparse checkout lacks directories that have not changed.
   const isCheckedOut = (directory: string): boolean =>
@@ -86,7 +82,7 @@ export async function removedRoots(
     (isCheckedOut(directory) || stackUnits.has(directory)) && !failed.some((each) => isWithin(directory, each));
   return before
     .filter((root) => !present.has(root.name) && isGone(path.join(base, pathOf(root))))
-    .map(({ name }) => name);
+    .map(({ name }) => shown(name));
 }
 
 /**
@@ -94,22 +90,19 @@ export async function removedRoots(
  * repository with units, a module without a backend may be a unit's source, so `counts` decides whether it is a root.
  */
 function rootsIn(
-  base: string,
+  directory: RootsDirectory,
   { directories }: SearchedDirectories,
   counts: (name: string, mayBeSource: () => boolean) => boolean,
 ): readonly RootInstance[] {
-  const [ignored, scanner] = [new DiagnosticList(), new ModuleScanner()];
-  const file = readRootsFile(base, ignored);
-  const { paths } = findRoots(base, directories, file, scanner, ignored);
+  const { path: base, file, scanner } = directory;
+  const ignored = new DiagnosticList();
+  const { paths } = directory.search(directories, ignored);
   const found = paths.map((name) => ({
     name,
     ...scanner.scan(path.join(base, name)),
   }));
   const hasUnits = found.some(({ hasTerragruntFile }) => hasTerragruntFile);
-  const labelled = labelledPaths(
-    file,
-    found.map(({ name }) => name),
-  );
+  const labelled = directory.labelled(paths);
   const mayBeSource = (name: string): boolean => {
     const own = path.posix.basename(name);
     return directories.some(({ name: other, entries }) => {
@@ -128,10 +121,8 @@ function rootsIn(
       hasBackend() ||
       counts(name, () => mayBeSource(name)),
   );
-  return expandRoots(
-    base,
+  return directory.expand(
     roots.map(({ name }) => name),
-    file,
     ignored,
   );
 }

@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
-import { parseRootsFile, type RootRemoval, rootsFileName } from "@landform/repository";
+import { parseRootsFile, type RootRemoval, rootsFileName, splitCommit } from "@landform/repository";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import { type CommitCopy, copyOfCommit, linkOutsideState, linkOwnStates } from "./commit-copy.js";
@@ -12,13 +12,21 @@ import { definesRoot } from "./removed-roots.js";
 export interface FormerRoots {
   readonly kind: "found";
   readonly commit: string;
-  /** The set's directory in the copy of that commit. */
+  /** The roots file's directory in the copy of that commit. */
   readonly directory: string;
   readonly roots: readonly Root[];
 }
 
 /** `absent`: the whole history has no such root. Otherwise `reason` is a sentence. */
 export type Search = FormerRoots | { readonly kind: "absent" } | { readonly kind: "unknown"; readonly reason: string };
+
+/** A commit, or what has changed since one. */
+export interface Change {
+  /** The commit that it starts from. */
+  readonly before: string;
+  /** Absolute paths. */
+  readonly files: ReadonlySet<string>;
+}
 
 /** A commit has to be copied to see whether it has an instance or a unit of a stack, so the search is bounded. */
 const mostCopies = 10;
@@ -34,18 +42,19 @@ export class RootHistory {
   readonly #git: Git;
   readonly #opened = new Map<string, Promise<Search>>();
   readonly #found = new Map<string, Search>();
+  readonly #rootDirectories = new Map<string, Promise<ReadonlySet<string>>>();
   readonly #copies = new Map<string, Promise<CommitCopy>>();
 
-  constructor(directory: string, past: RootsPast) {
-    this.#directory = directory;
+  constructor(past: RootsPast) {
+    this.#directory = past.naming.base;
     this.#past = past;
-    this.#git = gitIn(directory, past.env);
+    this.#git = gitIn(this.#directory, past.env);
   }
 
   /** Undefined for a set that has been put together without `openRoots`. */
-  static of({ directory, past }: Pick<RootSet, "directory" | "past">): RootHistory | undefined {
+  static of({ past }: Pick<RootSet, "past">): RootHistory | undefined {
     if (past === undefined) return undefined;
-    const history = histories.get(past) ?? new RootHistory(path.resolve(directory), past);
+    const history = histories.get(past) ?? new RootHistory(past);
     histories.set(past, history);
     return history;
   }
@@ -84,9 +93,10 @@ export class RootHistory {
   /** The `removed` blocks that the revision `since` already had. */
   async earlierRemovals(): Promise<readonly RootRemoval[]> {
     const start = await this.#start();
-    const text = start && (await this.#try(["cat-file", "blob", `${start}:./${rootsFileName}`]));
+    const text = start && (await this.rootsFileAt(start));
     const file = path.join(this.#directory, rootsFileName);
-    return text ? parseRootsFile(Buffer.from(text), file, new DiagnosticList()).removals : [];
+    const removals = text ? parseRootsFile(Buffer.from(text), file, new DiagnosticList()).removals : [];
+    return removals.map((block) => ({ ...block, from: this.#past.naming.shown(block.from) }));
   }
 
   /** The commits just before the latest few that may have removed a root, newest first. */
@@ -102,7 +112,48 @@ export class RootHistory {
     return listed === undefined ? [] : ["HEAD", ...parents.slice(0, 5)];
   }
 
-  async #search(name: string): Promise<Search> {
+  /** The changes since the revision `since`. Without one: the uncommitted changes and those of the latest commits, newest first. */
+  async recentChanges(): Promise<readonly Change[]> {
+    const top = (await this.#try(["rev-parse", "--show-cdup"]))?.trim();
+    if (top === undefined) return [];
+    const filesIn = (list = ""): ReadonlySet<string> =>
+      new Set(list.split(/[\0\n]/).flatMap((name) => (name ? path.resolve(this.#directory, top, name) : [])));
+    const names = ["--name-only", "--no-renames", "--no-relative", "-z"];
+    const start = this.#past.since === undefined ? await this.#commitOf("HEAD") : await this.#start();
+    if (start === undefined) return [];
+    const added = await this.#try(["ls-files", "--others", "--exclude-standard", "--full-name", "-z"]);
+    const latest = { before: start, files: filesIn(`${await this.#try(["diff", ...names, start, "--"])}\0${added}`) };
+    if (this.#past.since !== undefined) return [latest];
+    const log = ["log", "--first-parent", "-m", "-100", "--no-show-signature", "--format=%x00/%P%x00", ...names];
+    const commits = ((await this.#try([...log, "HEAD", "--"])) ?? "").split("\0/").flatMap((entry) => {
+      const [, before, list] = /^([\da-f]+)[^\0]*\0(.*)$/s.exec(entry) ?? [];
+      return before === undefined ? [] : { before, files: filesIn(list) };
+    });
+    return [latest, ...commits];
+  }
+
+  /** Whether a commit has the files of a root in the directory with this name. */
+  async hadRoot(commit: string, name: string): Promise<boolean> {
+    const listing = this.#rootDirectories.get(commit) ?? this.#listRootDirectories(commit);
+    this.#rootDirectories.set(commit, listing);
+    return (await listing).has(this.#past.naming.inFile(name));
+  }
+
+  /** The text of the roots file in a commit. Empty if it had none. */
+  async rootsFileAt(commit: string): Promise<string> {
+    return (await this.#try(["cat-file", "blob", `${commit}:./${rootsFileName}`])) ?? "";
+  }
+
+  async #listRootDirectories(commit: string): Promise<ReadonlySet<string>> {
+    const files = (await this.#try(["ls-tree", "-r", "--name-only", "-z", commit])) ?? "";
+    return new Set(files.split("\0").filter(definesRoot).map(path.posix.dirname));
+  }
+
+  async #search(shown: string): Promise<Search> {
+    const { commit: named } = splitCommit(shown);
+    const exact = named && (await this.#commitOf(named));
+    if (named !== undefined) return exact ? this.at(exact, shown) : { kind: "absent" };
+    const name = this.#past.naming.inFile(shown);
     const directories = [...new Set([name, name.replace(/@[^/]*$/, "")])];
     const isOfStack = name.split("/").includes(".terragrunt-stack");
     const files = directories.map((each) => `:(glob)${each.replace(/[[\]?*\\]/g, "\\$&")}/*`);
@@ -113,7 +164,7 @@ export class RootHistory {
     let copies = 0;
     for (const commit of new Set(commits)) {
       if (!commit || !(isOfStack || (await this.#hasRootFiles(commit, directories)))) continue;
-      const found = await this.at(commit, name);
+      const found = await this.at(commit, shown);
       if (found.kind !== "absent" || ++copies === mostCopies) return found;
     }
     return { kind: "absent" };
@@ -135,7 +186,8 @@ export class RootHistory {
     return listed.split("\0").some(definesRoot);
   }
 
-  async #open(commit: string, name: string): Promise<Search> {
+  async #open(commit: string, wanted: string): Promise<Search> {
+    const { name } = splitCommit(wanted);
     const base = await realpath(this.#directory);
     const copying = this.#copies.get(commit) ?? copyOfCommit(base, commit, this.#git);
     this.#copies.set(commit, copying);
@@ -150,11 +202,13 @@ export class RootHistory {
       };
     const roots = [...value.roots.values()];
     for (const root of roots) {
-      await linkOwnStates(root, base);
+      await linkOwnStates(root, path.join(base, this.#past.naming.inFile(".")));
       const file = (await loadRoot(root, new Set(), "graph")).location?.file;
       if (file !== undefined) await linkOutsideState(file, copy);
     }
-    return roots.length === 0 ? { kind: "absent" } : { kind: "found", commit, directory, roots };
+    const named =
+      name === wanted ? roots : roots.filter((root) => root.name === name).map((root) => renamed(root, wanted));
+    return named.length === 0 ? { kind: "absent" } : { kind: "found", commit, directory, roots: named };
   }
 
   async #start(): Promise<string | undefined> {
@@ -182,6 +236,12 @@ export class RootHistory {
   #try(args: readonly string[]): Promise<string | undefined> {
     return this.#git(args).catch(ignoreFailure);
   }
+}
+
+/** Its options already select the state of its instance. */
+export function renamed(root: Root, name: string): Root {
+  const { instance: _, ...settings } = root.settings;
+  return { ...root, name, settings };
 }
 
 function ignoreFailure(error: unknown): undefined {

@@ -9,7 +9,11 @@ import { rootError } from "../root.js";
 // roots file, we record the names of those arguments in a second file.
 
 function recordOf({ dataDirectory }: Project): string {
-  return path.join(path.dirname(dataDirectory.backendState), "backend-arguments.json");
+  return argumentsRecordBeside(dataDirectory.backendState);
+}
+
+export function argumentsRecordBeside(backendRecord: string): string {
+  return path.join(path.dirname(backendRecord), "backend-arguments.json");
 }
 
 /** The backend that `init` set up, or an error if the root's `backendConfig` has changed, gained or lost an argument since. */

@@ -3,7 +3,7 @@ import path from "node:path";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { Project } from "@landform/project";
-import { readRootsFile, rootName } from "@landform/repository";
+import { RootsDirectory, rootName, splitDataDirectory } from "@landform/repository";
 import { isEmptyState } from "@landform/state";
 import { mergeEnvironments } from "@landform/system";
 import { openRoots } from "../open-roots.js";
@@ -39,10 +39,9 @@ export async function guardOneRoot(
   options: Pick<RootsOptions, "project" | "dialect" | "program">,
 ): Promise<readonly Diagnostic[]> {
   const diags = new DiagnosticList();
-  const { moves: blocks, renames } = readRootsFile(base, diags);
+  const { moves: blocks, renames, relocations } = new RootsDirectory(base, diags).file;
   if (diags.hasErrors) return diags.items;
-  const [, dataDirectory = project.env.TF_DATA_DIR, instance] =
-    /^(.*)[\\/]instances[\\/]([^\\/]+)[\\/]?$/.exec(project.env.TF_DATA_DIR ?? "") ?? [];
+  const { parent: dataDirectory, instance } = splitDataDirectory(project.env.TF_DATA_DIR);
   const isHere = (name: string): boolean => isSameDirectory(path.join(base, rootName(name)), directory);
   const isOwn = (name: string): boolean => {
     const [, place, named] = /^(.+)@([^/]+)$/.exec(name) ?? [];
@@ -60,7 +59,8 @@ export async function guardOneRoot(
     ),
   ];
   const startsEmpty = isEmptyState(plan.previousRunState) && managedChanges(plan).length > 0;
-  const renamed = startsEmpty ? renames.find(({ to }) => isOwn(to)) : undefined;
+  const arriving = [...renames, ...relocations.map(({ root, range }) => ({ from: root, to: root, range }))];
+  const renamed = startsEmpty ? arriving.find(({ to }) => isOwn(to)) : undefined;
   const [touched] = touchedDestinations(
     plan,
     blocks.filter(({ to }) => isOwn(to.root)),
@@ -86,7 +86,9 @@ export async function guardOneRoot(
     signal,
     rootParallelism: defaultRootParallelism,
   });
-  for (const name of renamed ? [...set.roots.keys()].filter(isOwn) : []) {
+  const isPlanned = (name: string): boolean =>
+    isOwn(name) && (set.roots.get(name)?.settings.workspace ?? project.workspace) === project.workspace;
+  for (const name of renamed ? [...set.roots.keys()].filter(isPlanned) : []) {
     const { value: pending, diagnostics } = await states.pendingRename(name, plan.previousRunState);
     if (pending) return [pendingRenameError(pending, pending.commit === undefined)];
     if (diagnostics.length > 0) return diagnostics;

@@ -1,25 +1,19 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
 import { groupBy } from "@landform/diagnostics";
-import { planSchemas } from "@landform/project";
 import { coversRoot, pathOf } from "@landform/repository";
-import { decodeObject, isEmptyState, isObjectError, type State } from "@landform/state";
-import { GitFailure, gitChanges } from "../changes/git-changes.js";
-import { removedRoots } from "../changes/removed-roots.js";
+import { isEmptyState } from "@landform/state";
+import { GitFailure } from "../changes/git-changes.js";
+import { changesOf, removedRoots } from "../changes/removed-roots.js";
 import { RootHistory } from "../changes/root-history.js";
 import type { Root, RootSet } from "../root.js";
 import type { LikelyRename, RootPlan } from "../roots-plan.js";
-import { addressesIn } from "./follow-moves.js";
 import type { FormerStates } from "./former-states.js";
 import { managedChanges } from "./guard-moves.js";
-import { isSameObject } from "./likely-pairs.js";
-import { resourceAt } from "./moved-states.js";
+import { relocatedRoots } from "./relocated-roots.js";
+import { countObjects, countSame } from "./same-objects.js";
 
 type Roots = Pick<RootSet, "directory" | "roots" | "stacks" | "past">;
 
-/**
- * By name, the planned roots that start from an empty state and would create most of what a removed root without a block still
- * has, at the same addresses. Neither has another partner that fits as well.
- */
+/** By name, the planned roots that start from an empty state and would create the objects of a state that is left behind. */
 export async function likelyRenames(
   plans: readonly Pick<RootPlan, "name" | "shown">[],
   set: Roots,
@@ -28,11 +22,25 @@ export async function likelyRenames(
   const fresh = plans.filter(
     ({ shown }) => shown && isEmptyState(shown.plan.previousRunState) && managedChanges(shown.plan).length > 0,
   );
+  const renames = await renamedRoots(fresh, set, states);
+  const others = fresh.filter(({ name }) => !renames.has(name));
+  return new Map([...renames, ...(await relocatedRoots(others, set, states))]);
+}
+
+/**
+ * Pair each root with a removed one without a block, if it would create most of that root's objects at the same addresses.
+ * Neither has another partner that fits as well.
+ */
+export async function renamedRoots(
+  fresh: readonly Pick<RootPlan, "name" | "shown">[],
+  set: Roots,
+  states: FormerStates,
+): Promise<ReadonlyMap<string, LikelyRename>> {
   const pairs: { old: Root; to: string; count: number; score: number }[] = [];
-  for (const old of fresh.length === 0 ? [] : await recentlyRemoved(set)) {
+  for (const { root: old } of fresh.length === 0 ? [] : await recentlyRemoved(set)) {
     const found = await states.of(old);
     if (found.kind !== "held") continue;
-    const count = addressesIn(found.state).filter(({ resource }) => resource.mode === "managed").length;
+    const count = countObjects(found.state);
     for (const plan of fresh) {
       const same = await countSame(found.state, plan);
       if (same * 2 > count) pairs.push({ old, to: plan.name, count, score: same + likeness(old.name, plan.name) });
@@ -48,47 +56,38 @@ export async function likelyRenames(
       const suffix = old.name.slice(pathOf(old).length);
       const isWholeDirectory = suffix !== "" && to.endsWith(suffix) && !directories.has(pathOf(old));
       const block = isWholeDirectory ? { from: pathOf(old), to: to.slice(0, -suffix.length) } : { from: old.name, to };
-      return [to, { from: old.name, count, block }];
+      const { inFile = String } = set.past?.naming ?? {};
+      return [
+        to,
+        { kind: "renamed", from: old.name, count, block: { from: inFile(block.from), to: inFile(block.to) } },
+      ];
     }),
   );
 }
 
 /** The roots without a block that have been removed since the set's revision, or else by one of the latest commits that removed any. */
-async function recentlyRemoved(set: Roots): Promise<readonly Root[]> {
+export async function recentlyRemoved(
+  set: Roots,
+): Promise<readonly { readonly root: Root; readonly commit: string }[]> {
   const history = RootHistory.of(set);
   if (history === undefined || set.past === undefined) return [];
-  const { since, env, renames, removals } = set.past;
+  const { since, renames, removals } = set.past;
   const names = new Set<string>();
   for (const revision of since === undefined ? await history.beforeRemovals() : [since]) {
     try {
-      for (const name of await removedRoots(set, await gitChanges(set.directory, revision, env))) names.add(name);
+      for (const name of await removedRoots(set, await changesOf(set, revision))) names.add(name);
     } catch (error) {
       if (!(error instanceof GitFailure)) throw error;
     }
   }
-  const roots: Root[] = [];
+  const roots: { root: Root; commit: string }[] = [];
   for (const name of names) {
     if ([...renames, ...removals].some(({ from }) => coversRoot(from, name))) continue;
     const found = await history.find(name, false);
-    if (found.kind === "found") roots.push(...found.roots.filter((root) => root.name === name));
+    if (found.kind !== "found") continue;
+    for (const root of found.roots) if (root.name === name) roots.push({ root, commit: found.commit });
   }
   return roots;
-}
-
-/** How many of the objects that a plan creates `state` has too. */
-async function countSame(state: State, { shown }: Pick<RootPlan, "shown">): Promise<number> {
-  if (shown === undefined) return 0;
-  const stored = new Set(addressesIn(state).map(formatAbsResourceInstance));
-  const candidates = managedChanges(shown.plan).filter(({ address }) => stored.has(formatAbsResourceInstance(address)));
-  if (candidates.length === 0) return 0;
-  const schemas = await planSchemas(shown.project, shown.plan);
-  return candidates.filter(({ address, provider, change }) => {
-    const object = resourceAt(state, address)?.instances.get(address.key)?.current;
-    const block = schemas.blockOf(provider.provider, address.resource);
-    const decoded = object && block && decodeObject(object, { schema: { block, version: 0 } });
-    // An object of an older schema has only its address to go by.
-    return decoded === undefined || isObjectError(decoded) || isSameObject(decoded.value, change.after);
-  }).length;
 }
 
 /** Below 1. It breaks ties by the steps that two names share, as when one unit is renamed in each environment. */

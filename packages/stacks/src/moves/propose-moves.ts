@@ -9,12 +9,12 @@ import {
 import { shellWord } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import { hideKeys } from "@landform/project";
+import type { MoveEnd, RootNaming } from "@landform/repository";
 import type { ObjectMove, RootMove } from "../root-move.js";
-import type { RootPlan } from "../roots-plan.js";
+import type { LikelyRename, MovedBlock, RootPlan } from "../roots-plan.js";
 import { addressesIn, formatEnd, formatPlace, movedAddress } from "./follow-moves.js";
 import { managedChanges } from "./guard-moves.js";
 import { likelyPairs, type PlannedObject } from "./likely-pairs.js";
-import type { MovedBlock } from "./write-moves.js";
 
 type Block = Omit<RootMove, "range">;
 
@@ -27,17 +27,18 @@ export interface ProposedMoves {
 }
 
 /** The `moved` blocks for the objects that these plans destroy in one root and create in another, and for renamed roots. */
-export function proposeMoves(roots: readonly RootPlan[]): ProposedMoves {
+export function proposeMoves(roots: readonly RootPlan[], naming?: RootNaming): ProposedMoves {
+  const inFile = (end: MoveEnd): string => formatEnd({ ...end, root: naming?.inFile(end.root) ?? end.root });
   const { blocks, lost } = findBlocks(roots);
   const projects = new Map(roots.map(({ name, shown }) => [name, shown?.project]));
   const shown = (object: PlannedObject): string => {
     const project = projects.get(object.root);
     return project ? hideKeys(formatPlace(object), project) : formatPlace(object);
   };
-  const renames = roots.flatMap(({ likelyRename }) => likelyRename ?? []);
-  const ofRoots = new Map(renames.map(({ block }) => [block.from, block]));
+  const renames = roots.flatMap(({ likelyRename }) => (likelyRename?.block ? likelyRename : []));
+  const ofRoots = new Map(renames.flatMap(({ block }) => (block ? [[block.from, block]] : [])));
   return {
-    blocks: [...ofRoots.values(), ...blocks.map(({ from, to }) => ({ from: formatEnd(from), to: formatEnd(to) }))],
+    blocks: [...ofRoots.values(), ...blocks.map(({ from, to }) => ({ from: inFile(from), to: inFile(to) }))],
     kept: renames.reduce((sum, { count }) => sum + count, objectsIn(roots, "delete").length - lost.length),
     destroyed: lost.map(shown),
   };
@@ -90,14 +91,25 @@ export function withMovesHints(roots: readonly RootPlan[], chdir = "."): readonl
   const { blocks } = findBlocks(roots);
   const command = `landform${chdir === "." ? "" : ` -chdir=${shellWord(chdir)}`} moves -all`;
   return roots.map((root) => {
-    if (root.likelyRename !== undefined) {
-      const note = `This root looks like the removed ${root.likelyRename.from}, and would create its objects a second time. If it has been renamed, run "${command} -write".`;
-      return { ...root, notes: [...root.notes, note] };
-    }
+    if (root.likelyRename !== undefined)
+      return { ...root, notes: [...root.notes, leftStateNote(root.likelyRename, `${command} -write`)] };
     const sources = [...new Set(blocks.flatMap(({ from, to }) => (to.root === root.name ? from.root : [])))];
     const hint = `Some objects to create look like objects to destroy in ${sources.join(" and ")}. If they have moved here, run "${command}".`;
     return sources.length === 0 ? root : { ...root, notes: [...root.notes, hint] };
   });
+}
+
+export function leftStateNote({ kind, from, block }: LikelyRename, command: string): string {
+  if (kind === "renamed")
+    return `This root looks like the removed ${from}, and would create its objects a second time. If it has been renamed, run "${command}".`;
+  const cause =
+    kind === "relocated"
+      ? "This root had another backend or workspace before"
+      : `The state that ${from} had before it got instances belongs to none of them`;
+  const advice = block
+    ? `To move that state here, run "${command}".`
+    : `To keep them, add a moved block from "${from}" to the instance that takes them over.`;
+  return `${cause}, so its objects would stay behind and be created a second time. ${advice}`;
 }
 
 function objectsIn(roots: readonly RootPlan[], action: Action): readonly PlannedObject[] {

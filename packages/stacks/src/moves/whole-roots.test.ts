@@ -91,6 +91,11 @@ async function setUp(files) {
     plan: async (settings) => (await all()).plan(settings),
     apply: async (settings = {}) => (await all()).apply(settings),
     planAlone: async (name) => (await open({ directory: path.join(directory, name), env, providers })).plan(),
+    clone() {
+      const clone = path.join(top, `clone-${++clones}`);
+      git("clone", "-q", directory, clone);
+      return clone;
+    },
     shallowClone() {
       const clone = path.join(top, `clone-${++clones}`);
       git("clone", "-q", "--depth=1", `file://${directory}`, clone);
@@ -363,4 +368,116 @@ it.each([
 ])("refuses a roots file with: $want", async ({ text, want }) => {
   const { directory } = rootsDirectory({ "a/main.tf": "", [file]: text });
   await expect(openAll({ directory, env: quietEnv, init: false })).rejects.toThrow(want);
+});
+
+describe("a command below the roots file", () => {
+  const start = { ...shared, ...unit("prod/db", "", thing("a")), ...root("dev/db", thing("b")), [file]: "" };
+  const below = (repo, name) => repo.all(path.join(repo.directory, name));
+
+  it("follows its moved blocks, and selects only the roots there", async () => {
+    const repo = await setUp(start);
+    repo.commit({
+      "prod/db": null,
+      ...unit("prod/orders", "", thing("a")),
+      ...root("dev/db", thing("b", '"new"')),
+      [file]: moved("prod/db", "prod/orders"),
+    });
+    const roots = await below(repo, "prod/orders");
+    expect(roots.names).toEqual(["."]);
+    const plan = await roots.plan();
+    expect(notesOf(plan)).toEqual([".: This root was ../db, whose state moves here."]);
+    await (await below(repo, "prod/orders")).apply(await plan.bytes());
+    expect([repo.calls, repo.names("prod/db"), repo.names("prod/orders")]).toEqual([[], [], ["a"]]);
+  });
+
+  it("destroys only the removed roots there", async () => {
+    const repo = await setUp({ ...start, ...root("dev/web", thing("c")), ...root("prod/web", thing("d")) });
+    repo.commit({ "dev/web": null, "prod/web": null, [file]: removed("dev/web") + removed("prod/web") });
+    await (await below(repo, "dev")).apply();
+    expect(repo.calls).toEqual(["delete c"]);
+  });
+
+  it("does not destroy a state that a root elsewhere has taken over", async () => {
+    const repo = await setUp({ ...start, ...root("dev/web", thing("c")) });
+    const heir = { "prod/web/main.tf": root("dev/web", thing("c"))["dev/web/main.tf"] };
+    repo.commit({ "dev/web": null, ...heir, [file]: removed("dev/web") });
+    await (await below(repo, "dev")).apply();
+    expect([repo.calls, repo.names("dev/web")]).toEqual([[], ["c"]]);
+  });
+
+  it("selects the roots there that have changed, and reaches others only when asked to", async () => {
+    const repo = await setUp({ ...start, ...root("prod/app", reads("dev/db"), thing("c")) });
+    repo.commit({ ...root("dev/db", thing("b", '"new"')), ...unit("prod/db", "", thing("a", '"new"')) });
+    const selected = async (settings) =>
+      (await (await below(repo, "prod")).plan(settings)).roots.map(({ name }) => name);
+    expect(await selected({ changedSince: "HEAD~1" })).toEqual(["db"]);
+    expect(await selected({ roots: ["**"] })).toEqual(["db", "app"]);
+    expect(await selected({ roots: ["app"], withDependencies: true })).toEqual(["../dev/db", "app"]);
+  });
+
+  it("refuses a directory that is excluded, and a root that has a nearer roots file", async () => {
+    const repo = await setUp(start);
+    repo.write({ [file]: 'exclude = ["dev"]' });
+    await expect(below(repo, "dev")).rejects.toThrow("No root modules found");
+    repo.write({ [file]: "", [`dev/${file}`]: 'root "db" { workspace = "blue" }' });
+    await expect(repo.plan()).rejects.toThrow("Root has another roots file");
+    expectSilence(await repo.plan({ roots: ["prod"] }));
+  });
+});
+
+describe("a root that gets another state", () => {
+  const code = `variable "env" { default = "prod" }\nresource "log_thing" "a" {\n name = var.env\n value = "v"\n}\n`;
+  const app = (key) => ({
+    "app/main.tf": `${required}terraform {\n backend "local" {\n path = "STATES/${key}.json"\n workspace_dir = "STATES/ws"\n}\n}\n${code}`,
+  });
+  const fresh = async (repo, settings) => (await repo.all(repo.clone())).plan(settings);
+  const relocation = (name, commit) => `moved {\n from = "${name}"\n to = "${name}"\n commit = "${commit}"\n}\n`;
+
+  it.each([
+    { what: "key", after: app("new"), key: "new" },
+    {
+      what: "key in the roots file",
+      after: { [file]: 'root "app" { backend_config = { path = "STATES/new.json" } }' },
+      key: "new",
+    },
+    { what: "workspace", after: { [file]: 'root "app" { workspace = "blue" }' }, key: "ws/blue/terraform.tfstate" },
+  ])("is reported after a new $what, and a block moves the state", async ({ after, key }) => {
+    const repo = await setUp(app("old"));
+    const commit = repo.git("rev-parse", "--short", "HEAD").toString().trim();
+    repo.commit(after);
+    repo.commit({ "README.md": "" });
+    for (const settings of [{}, { changedSince: commit }])
+      expect(notesOf(await fresh(repo, settings))).toEqual([
+        expect.stringContaining("had another backend or workspace"),
+      ]);
+    repo.commit({ [file]: `${after[file] ?? ""}\n${relocation("app", commit)}` });
+    await (await repo.all()).apply(await (await repo.plan()).bytes());
+    expect([repo.calls, repo.names("old"), repo.names(key)]).toEqual([[], [], ["a"]]);
+    expectSilence(await repo.plan());
+  });
+
+  it("is reported after a new key of all units", async () => {
+    const repo = await setUp({ ...shared, ...unit("db", "", thing("a")) });
+    repo.commit({ "root.hcl": shared["root.hcl"].replace(".json", "-new.json") });
+    expect(notesOf(await fresh(repo))).toEqual([expect.stringContaining("had another backend or workspace")]);
+  });
+
+  it.each([
+    { prod: "prod", want: [expect.stringMatching(/^app@prod: The state that app had before .* moves -all -write/)] },
+    { prod: "default", want: [] },
+  ])("is reported after it has become instances, unless one keeps it: $prod", async ({ prod, want }) => {
+    const repo = await setUp(app("old"));
+    const workspace = `workspace = each.key == "prod" ? "${prod}" : each.key`;
+    repo.commit({
+      [file]: `root "app" {\n for_each = ["dev", "prod"]\n ${workspace}\n variables = { env = each.key }\n}`,
+    });
+    expect(notesOf(await repo.plan())).toEqual(want);
+  });
+});
+
+it("initializes a renamed directory that has brought its backend settings along", async () => {
+  const repo = await setUp(root("old", thing("a")));
+  repo.git("mv", "old", "new");
+  repo.write(root("new", thing("a")));
+  expect(notesOf(await repo.plan())).toEqual([expect.stringContaining("This root looks like the removed old")]);
 });

@@ -5,16 +5,16 @@ import { formatValue } from "@landform/hcl";
 import { appendBlocks } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
 import { rootError } from "../root.js";
-
-/** A `moved` block of the roots file, with each end as `ROOT:ADDRESS` or `ROOT`. */
-export interface MovedBlock {
-  readonly from: string;
-  readonly to: string;
-}
+import type { MovedBlock } from "../roots-plan.js";
 
 export function rootsMovesText(blocks: readonly MovedBlock[]): string {
-  const quoted = (text: string): string => formatValue(stringValue(text));
-  return blocks.map(({ from, to }) => `moved {\n  from = ${quoted(from)}\n  to   = ${quoted(to)}\n}\n`).join("\n");
+  const textOf = (block: MovedBlock): string => {
+    const members = Object.entries(block);
+    const width = Math.max(...members.map(([name]) => name.length));
+    const lines = members.map(([name, text]) => `  ${name.padEnd(width)} = ${formatValue(stringValue(text))}\n`);
+    return `moved {\n${lines.join("")}}\n`;
+  };
+  return blocks.map(textOf).join("\n");
 }
 
 /** Add the blocks to the roots file of `directory`, which is created if it is missing. */

@@ -13,7 +13,9 @@ import {
 } from "@landform/project";
 import { backendOfRoot, recordBackendArguments } from "../link/backend-arguments.js";
 import { readOutputs } from "../link/load-root.js";
+import { recordWorkspace } from "../link/record-workspace.js";
 import type { Outputs } from "../loaded-root.js";
+import { followsBlock, isMovedByPlan, withRootsAdvice } from "../moves/changed-backend.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
 import type { UnitCommands } from "../root-unit.js";
@@ -54,17 +56,18 @@ function initEach(
 ): Promise<ByRoot<boolean>> {
   const { onlyIfNeeded = false, ...given } = options;
   const settings = { ...given, downloads: downloadsBelow(set.directory) };
-  const init = async (root: Root): Promise<RootResult<boolean>> => {
+  const init = async (root: Root, changedBackend = settings.changedBackend): Promise<RootResult<boolean>> => {
     // Each command initializes the units that need it.
     if (root.unit) return onlyIfNeeded ? { value: true, diagnostics: [] } : initUnit(root.unit, settings);
     const project = onlyIfNeeded ? (await openProject(root.options)).value : undefined;
-    if (project !== undefined && !lacksEmbeddedLocks(project) && !(await needsInit(project)))
-      return { value: true, diagnostics: [] };
+    const isReady = project !== undefined && !lacksEmbeddedLocks(project) && !(await needsInit(project));
+    if (isReady && !(await followsBlock(root, project, set))) return { value: true, diagnostics: [] };
     const backendConfig = [...(settings.backendConfig ?? []), ...(root.backendConfig ?? [])];
     const { value, diagnostics } = await initProject({
       ...root.options,
       ...settings,
       ...(!onlyIfNeeded && { partialProgramsFor: "init" }),
+      ...(changedBackend && { changedBackend }),
       backendConfig,
       lockTimeoutMs: run.lockTimeoutMs,
       signal: run.signal,
@@ -72,16 +75,21 @@ function initEach(
     // The modules that have just been downloaded may require another release.
     const changed =
       diagnostics.some(({ extra }) => extra?.kind === "requiredVersion") && (await set.chooseAgain?.(root));
-    if (changed) return init(changed);
+    if (changed) return init(changed, changedBackend);
+    const hasOtherBackend =
+      changedBackend === undefined && diagnostics.some(({ extra }) => extra?.kind === "backendChanged");
+    if (hasOtherBackend && (await isMovedByPlan(root, set))) return init(root, "forget");
     const { workspace } = value;
     if (workspace !== root.options.workspace)
       reselected.set(root.name, { ...root, options: { ...root.options, workspace } });
     // `init` without `-backend-config` reuses the arguments of the previous one.
-    const isSetUp = !hasErrors(diagnostics) && (backendConfig.length > 0 || settings.changedBackend !== undefined);
+    const isSetUp = !hasErrors(diagnostics) && (backendConfig.length > 0 || changedBackend !== undefined);
     const unrecorded = isSetUp ? await recordBackendArguments(value, root.backendConfig ?? []) : [];
-    return { value: true, diagnostics: [...diagnostics, ...unrecorded], sources: value.lookup };
+    const unselected = hasErrors(diagnostics) ? [] : await recordWorkspace(value, root.settings);
+    const shown = hasOtherBackend ? diagnostics.map((each) => withRootsAdvice(each, root)) : diagnostics;
+    return { value: true, diagnostics: [...shown, ...unrecorded, ...unselected], sources: value.lookup };
   };
-  return eachRoot(set, selection, { ...run, rootParallelism: 1 }, init);
+  return eachRoot(set, selection, { ...run, rootParallelism: 1 }, (root) => init(root));
 }
 
 /** Install only the modules, which needs neither a backend nor providers. */

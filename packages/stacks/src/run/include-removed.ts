@@ -5,13 +5,14 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import {
   coversRoot,
   isAtOrBelow,
+  isOutside,
   latestName,
-  matchesRoot,
+  matchesFrom,
   type RootRemoval,
   unitFileNames,
 } from "@landform/repository";
-import { GitFailure, gitChanges } from "../changes/git-changes.js";
-import { removedRoots } from "../changes/removed-roots.js";
+import { GitFailure } from "../changes/git-changes.js";
+import { changesOf, removedRoots } from "../changes/removed-roots.js";
 import { type FormerRoots, RootHistory } from "../changes/root-history.js";
 import { graphOf, linkLoaded } from "../link/link-roots.js";
 import { FormerStates, reasonOf, sketchAll } from "../moves/former-states.js";
@@ -85,7 +86,7 @@ export async function includeRemoved(
       latestName(name, past.renames) !== name ||
       (name !== removal.from && past.removals.some(({ from }) => from === name));
     const meant = found.roots.filter(({ unit }) => removal.range !== undefined || unit !== undefined);
-    for (const root of meant.filter((each) => !hasOwnFate(each) && isAskedFor(each, options.roots))) {
+    for (const root of meant.filter((each) => !hasOwnFate(each) && isAskedFor(each, set, options.roots))) {
       const ready = await toDestroy(root, removal, found);
       if (ready !== undefined) roots.set(root.name, ready);
     }
@@ -101,9 +102,10 @@ function unchecked({ from, range }: Removal, reason: string): Diagnostic {
 }
 
 /** A job for one environment may have no access to the states of the others. */
-function isAskedFor(root: Root, patterns: readonly string[] = []): boolean {
+function isAskedFor(root: Root, { directory }: RootSet, patterns: readonly string[] = []): boolean {
   const included = includedPatterns(patterns);
-  return included.length === 0 || included.some((each) => matchesRoot(root, each, isAtOrBelow));
+  if (included.length === 0) return !isOutside(root.name);
+  return included.some((each) => matchesFrom(directory, root, each, isAtOrBelow));
 }
 
 function includedPatterns(patterns: readonly string[]): readonly string[] {
@@ -116,14 +118,14 @@ async function removalsToCheck(
   options: RemovalOptions,
 ): Promise<readonly Removal[]> {
   const { changedSince, destroysAll, roots: patterns = [] } = options;
-  const { removals = [], renames = [], env = {} } = set.past ?? {};
+  const { removals = [], renames = [] } = set.past ?? {};
   const blocks = removals.filter(
     ({ from, destroy }) => destroy && ![...set.roots.keys()].some((name) => coversRoot(from, name)),
   );
   const earlier = blocks.length > 0 && changedSince !== undefined ? await history.earlierRemovals() : [];
   const wanted: Removal[] = blocks.filter(({ from }) => !earlier.some((each) => each.destroy && each.from === from));
   if (destroysAll && changedSince !== undefined) {
-    const removed = await gitChanges(set.directory, changedSince, env)
+    const removed = await changesOf(set, changedSince)
       .then((changes) => removedRoots(set, changes))
       .catch((error): readonly string[] => {
         // The selection reports it.
@@ -138,9 +140,14 @@ async function removalsToCheck(
     wanted.push(...removed.flatMap((from) => (hasBlock(from) || isOnlyExcluded(from) ? [] : { from })));
   }
   const included = includedPatterns(patterns);
-  const mayBeSelected = ({ from }: Removal): boolean =>
-    included.some((each) => each.includes("@") || isAtOrBelow(from.replace(/@[^/]*$/, ""), each));
-  return included.length === 0 ? wanted : wanted.filter(mayBeSelected);
+  if (included.length === 0) return wanted.filter(({ from }) => !isOutside(from));
+  const mayBeSelected = ({ from }: Removal): boolean => {
+    const directory = { name: from.replace(/@[^/]*$/, ""), settings: {} };
+    return included.some((each) =>
+      matchesFrom(set.directory, directory, each.replace(/@[^/]*$/, "") || "**", isAtOrBelow),
+    );
+  };
+  return wanted.filter(mayBeSelected);
 }
 
 /** The dependencies between the roots in the copy of a commit. */
@@ -178,7 +185,10 @@ export async function initialized(root: Root, set: RootSet, run: RootsRun): Prom
     roots: new Map([[root.name, root]]),
   };
   const { onLeftOut: _, onStage: __, ...quiet } = run;
-  const ready = problems.length === 0 ? await initNeededRoots(alone, {}, { ...quiet, options: {}, report }) : alone;
+  const ready =
+    problems.length === 0
+      ? await initNeededRoots(alone, { names: [root.name] }, { ...quiet, options: {}, report })
+      : alone;
   return { ...(ready.roots.get(root.name) ?? root), problems };
 }
 

@@ -42,11 +42,13 @@ export async function remainsOf(
         : "";
     if (block)
       return settled(`As its removed block says, nothing is destroyed. Its state stays, with ${objects}.${readers}`);
+    const nameInFile = set.past?.naming.inFile(name) ?? name;
     const isRenamed = plans.some(({ likelyRename }) => likelyRename?.from === name);
     return {
       name,
       note: `${gone} Nothing is destroyed, and no root manages ${objects}.${readers}`,
       isOpen: !isRenamed,
+      ...(nameInFile !== name && { nameInFile }),
     };
   };
   const remains: Remains[] = [];
@@ -74,18 +76,29 @@ const mostBlocks = 20;
 
 /** The blocks that a plan lacks for its renamed and removed roots. */
 export function missingBlocks({ roots, remains = [] }: RootsPlan): readonly BlocksAdvice[] {
-  const renames = [
-    ...new Set(roots.flatMap(({ likelyRename }) => (likelyRename ? rootsMovesText([likelyRename.block]) : []))),
-  ];
+  const blocksOf = (isRenamed: boolean): readonly string[] => {
+    const found = roots.flatMap(({ likelyRename: { kind, block } = {} }) =>
+      block && (kind === "renamed") === isRenamed ? rootsMovesText([block]) : [],
+    );
+    return [...new Set(found)];
+  };
   const removals = remains
     .filter(({ isOpen }) => isOpen)
-    .map(({ name }) => `removed {\n  from    = ${formatValue(stringValue(name))}\n  destroy = true\n}\n`);
+    .map(
+      ({ name, nameInFile = name }) =>
+        `removed {\n  from    = ${formatValue(stringValue(nameInFile))}\n  destroy = true\n}\n`,
+    );
   const advice = (title: string, text: string, blocks: readonly string[]) => {
     const more = blocks.length > mostBlocks ? [`# And ${blocks.length - mostBlocks} more.\n`] : [];
     return blocks.length === 0 ? [] : { title, text, blocks: [...blocks.slice(0, mostBlocks), ...more].join("\n") };
   };
   return [
-    advice("A renamed root would be created again", `To keep its objects, add this to ${rootsFileName}:`, renames),
+    advice(
+      "A renamed root would be created again",
+      `To keep its objects, add this to ${rootsFileName}:`,
+      blocksOf(true),
+    ),
+    advice("A state would stay behind", `To move it, add this to ${rootsFileName}:`, blocksOf(false)),
     advice(
       "Objects of a removed root stay behind",
       `To destroy them, add this to ${rootsFileName}. To leave them as they are, write false instead.`,

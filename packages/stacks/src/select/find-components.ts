@@ -2,7 +2,7 @@ import path from "node:path";
 import { compareStrings, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
-import { listDirectories, readRootsFile } from "@landform/repository";
+import { findRootsFile, RootsDirectory } from "@landform/repository";
 import {
   applyFilters,
   type Filterable,
@@ -54,8 +54,8 @@ export async function findComponents(options: RootsOptions, changedSince: string
   const base = path.resolve(options.directory);
   const { filters = [] } = options.units;
   const diags = new DiagnosticList();
-  const rootsFile = readRootsFile(options.directory, diags);
-  const directories = listDirectories(base, rootsFile, diags);
+  const roots = new RootsDirectory(findRootsFile(options.directory) ?? options.directory, diags);
+  const directories = roots.list(diags, base);
   // No unit runs, so the options that only change such a run are no errors.
   const { startDirectory: _, ...readerOptions } = await runnerOptions(options);
   const reader = new UnitReader(readerOptions);
@@ -74,7 +74,7 @@ export async function findComponents(options: RootsOptions, changedSince: string
   ]);
   const listed = changedSince === undefined ? found : await withChanges(found, options, changedSince, diags);
   const all = listed.toSorted((a, b) => compareStrings(a.path, b.path));
-  const sources = sourceLookup(new Map([...rootsFile.sources, ...reader.sources]));
+  const sources = sourceLookup(new Map([...roots.file.sources, ...reader.sources]));
   return { all, selected: applyFilters(filters, all, base), diagnostics: diags.items, sources };
 }
 

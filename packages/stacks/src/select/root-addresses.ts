@@ -1,8 +1,8 @@
 import { matchesPattern, parsePattern } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { addressProblems, type PlanningOptions, type Project, type ProjectPlan } from "@landform/project";
-import { matchesRoot } from "@landform/repository";
-import { type Root, type RootSet, rootError } from "../root.js";
+import { isOutside, matchesRoot, type NamedRoot } from "@landform/repository";
+import { namesHere, type Root, type RootSet, rootError } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
 
 /** The options that take `ROOT:ADDRESS`, in which `ROOT` is a name or a pattern. */
@@ -24,11 +24,11 @@ export function rootNameProblems(
     const { root: pattern } = splitRootAddress(text);
     if (pattern === undefined)
       return rootError("Address names no root", `${text} does not say which root it is in. Write it as ROOT:${text}.`);
-    const named = [...roots.values()].filter((root) => matchesRoot(root, pattern));
+    const named = [...roots.values()].filter((root) => isNamed(root, pattern));
     if (named.length === 0)
       return rootError(
         "Root not found",
-        `"${pattern}" in ${text} matches no root. The roots are: ${[...roots.keys()].join(", ")}.`,
+        `"${pattern}" in ${text} matches no root. The roots are: ${namesHere({ roots }).join(", ")}.`,
       );
     if (excludes.includes(text) || named.some(({ name }) => selected.has(name))) return [];
     return rootError(
@@ -72,10 +72,15 @@ export function ownAddresses<Options extends Addressed>(
   };
 }
 
+/** A pattern such as `**` stays at or below the working directory. */
+function isNamed(root: NamedRoot, pattern: string): boolean {
+  return isOutside(root.name) === isOutside(pattern) && matchesRoot(root, pattern);
+}
+
 function addressesIn(root: Root, texts: readonly string[] = []): readonly string[] {
   return texts
     .map(splitRootAddress)
-    .flatMap(({ root: pattern, address }) => (pattern === undefined || matchesRoot(root, pattern) ? address : []));
+    .flatMap(({ root: pattern, address }) => (pattern === undefined || isNamed(root, pattern) ? address : []));
 }
 
 /** What remains of a `-replace` address or pattern after `plan` has been applied. */

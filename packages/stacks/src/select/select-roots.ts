@@ -1,21 +1,21 @@
 import path from "node:path";
 import { reachable } from "@landform/dag";
 import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
-import { isAtOrBelow, matchesRoot } from "@landform/repository";
+import { isAtOrBelow, isOutside, matchesFrom } from "@landform/repository";
 import type { Filter } from "@landform/terragrunt";
 import type { ChangedRoots } from "../changes/changed-roots.js";
 import type { Dependents } from "../changes/find-dependents.js";
 import { type LinkedRoot, type LinkedRoots, linkRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
 import { conflictsIn, inDependencyOrder } from "../link/root-conflicts.js";
-import { type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
+import { namesHere, type Root, type RootSet, type RootsRun, rootError, someNames } from "../root.js";
 import { withPreparedUnits } from "../units/unit-runs.js";
 import { filterRoots } from "./filter-roots.js";
 import { isTargeted, ownAddressProblems, rootNameProblems } from "./root-addresses.js";
 import { emptySelectionNotes, exclusionNotes } from "./selection-notes.js";
 import { sharedPrograms } from "./shared-programs.js";
 
-/** Which roots an operation works on. All of them by default. */
+/** Which roots an operation works on. By default, all at or below the working directory. */
 export interface RootSelection {
   /** Paths or patterns, each of which selects the roots at or below it. `=` at the start omits those below, `!` before that leaves the roots out, and `@NAME` at the end selects one instance. */
   readonly roots?: readonly string[] | undefined;
@@ -126,7 +126,7 @@ export async function selectNames(set: RootSet, selection: RootSelection, run: R
 
 /**
  * The roots that have changed since a revision, or all without one, with those of `also` that exist and with their
- * dependents. No root is initialized or prepared for this. Undefined after errors, which have been reported.
+ * dependents at or below the working directory. No root is initialized or prepared for this. Undefined after errors, which have been reported.
  */
 export async function affectedRoots(
   set: RootSet,
@@ -135,11 +135,11 @@ export async function affectedRoots(
   run: RootsRun,
 ): Promise<(ChangedRoots & Partial<Pick<Dependents, "unlinked">>) | undefined> {
   const changed = await matchRoots(set, { changedSince }, run);
-  const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name))];
+  const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name) && !isOutside(name))];
   if (changed === undefined || changedSince === undefined || start.length === 0) return changed;
   const { findDependents } = await import("../changes/find-dependents.js");
   const { names, ...others } = await findDependents(set, start, changed.searched, run);
-  const matched = await matchRoots(set, { names }, run);
+  const matched = await matchRoots(set, { names: names.filter((name) => !isOutside(name)) }, run);
   return matched && { ...changed, names: matched.names, ...others };
 }
 
@@ -167,20 +167,26 @@ async function matchRoots(
   const matches = (name: string, pattern: string): boolean => {
     const root = set.roots.get(name);
     if (root === undefined) return false;
-    return pattern.startsWith("=") ? matchesRoot(root, pattern.slice(1)) : matchesRoot(root, pattern, isAtOrBelow);
+    if (pattern.startsWith("=")) return matchesFrom(set.directory, root, pattern.slice(1));
+    return matchesFrom(set.directory, root, pattern, isAtOrBelow);
   };
   const included = patterns.filter((each) => !each.startsWith("!"));
   const excluded = patterns.flatMap((each) => (each.startsWith("!") ? each.slice(1) : []));
   // Scripts for Terragrunt leave out directories that have no unit.
   const unmatched = [...included, ...excluded.filter((each) => !each.startsWith("="))]
     .filter((pattern) => !names.some((name) => matches(name, pattern)))
-    .map((pattern) => rootError("Root not found", `"${pattern}" matches no root. The roots are: ${names.join(", ")}.`));
+    .map((pattern) =>
+      rootError("Root not found", `"${pattern}" matches no root. The roots are: ${namesHere(set).join(", ")}.`),
+    );
   const problems = [...changed.diagnostics, ...unmatched];
   run.report(undefined, problems);
   if (hasErrors(problems)) return undefined;
-  const wanted = new Set(
-    changed.value.names.filter((name) => included.length === 0 || included.some((each) => matches(name, each))),
-  );
+  // Filters reach outside only by following edges.
+  const isIncluded = (name: string): boolean =>
+    included.length > 0
+      ? included.some((each) => matches(name, each))
+      : !isOutside(name) || filters.length > 0 || !!only;
+  const wanted = new Set(changed.value.names.filter(isIncluded));
   for (const name of wanted) for (const other of set.roots.get(name)?.settings.wants ?? []) wanted.add(other);
   const leftOut = names.filter((name) => excluded.some((each) => matches(name, each)));
   const asked = [...set.roots.values()].filter(({ name }) => wanted.has(name) && !leftOut.includes(name));
@@ -188,7 +194,7 @@ async function matchRoots(
   const matched = runnable.filter((root) => isTargeted(root, run.options));
   const namesOf = (roots: readonly Root[]): readonly string[] => roots.map(({ name }) => name);
   const steps = {
-    changed: changed.value.names,
+    changed: changed.value.names.filter((name) => !isOutside(name) || wanted.has(name)),
     included: [...wanted],
     notLeftOut: namesOf(asked),
     notExcluded: namesOf(runnable),

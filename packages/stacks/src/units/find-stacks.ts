@@ -1,7 +1,6 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import type { RootsFile } from "@landform/repository";
-import { type Directory, listDirectories, rootsFileName } from "@landform/repository";
+import { type Directory, type RootsDirectory, rootsFileName } from "@landform/repository";
 import { someNames } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { GenerateOptions } from "./generate-stacks.js";
@@ -18,12 +17,12 @@ export interface SearchedDirectories {
  * stack files copy are left out, and so are the copies that they no longer declare.
  */
 export async function directoriesWithStacks(
-  base: string,
-  file: RootsFile,
+  roots: RootsDirectory,
   options: () => Promise<GenerateOptions>,
   diags: DiagnosticSink,
+  base = roots.path,
 ): Promise<SearchedDirectories> {
-  const first = listDirectories(base, file, diags);
+  const first = roots.list(diags, base);
   const tops = first
     .filter(
       ({ name, entries }) =>
@@ -33,8 +32,9 @@ export async function directoriesWithStacks(
   if (tops.length === 0) return { directories: first };
   const { generateStacks } = await import("./generate-stacks.js");
   const stacks = await generateStacks(tops, await options());
-  const all = listDirectories(base, file, new DiagnosticList());
-  const hasBlock = (name: string): boolean => [...file.renames, ...file.removals].some(({ from }) => from === name);
+  const all = roots.list(new DiagnosticList(), base);
+  const blocks = [...roots.file.renames, ...roots.file.removals];
+  const hasBlock = (name: string): boolean => blocks.some(({ from }) => from === roots.nameOf(path.join(base, name)));
   const undeclared = all.flatMap(({ name, entries }) =>
     entries.includes("terragrunt.hcl") && !hasBlock(name) && kindOf(path.join(base, name), stacks) === "undeclared"
       ? name

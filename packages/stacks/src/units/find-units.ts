@@ -3,8 +3,8 @@ import path from "node:path";
 import { abridge, type DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { loadCliConfig } from "@landform/installer";
-import type { ModuleScanner } from "@landform/repository";
-import { labelledPaths, type RootsFile, rootsFileName, unitFileNames } from "@landform/repository";
+import { type RootsDirectory, rootsFileName, unitFileNames } from "@landform/repository";
+import { isWithin } from "@landform/system";
 import { type Root, rootError } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { RootsOptions } from "../roots-options.js";
@@ -23,21 +23,21 @@ export interface FoundUnits {
  */
 export async function findUnits(
   { names, stacks }: { readonly names: readonly string[]; readonly stacks: GeneratedStacks | undefined },
-  file: RootsFile,
+  roots: RootsDirectory,
   options: RootsOptions,
-  scanner: ModuleScanner,
   diags: DiagnosticList,
 ): Promise<FoundUnits> {
-  const base = path.resolve(options.directory);
+  const { path: base, file, scanner } = roots;
   const present = (name: string, candidates: readonly string[]): readonly string[] =>
     scanner.scan(path.join(base, name)).hasTerragruntFile
       ? candidates.map((each) => path.join(base, name, each)).filter((each) => existsSync(each))
       : [];
   // Terragrunt reads these only where it is started. Its form of a command turns them into filters, and sets the variable.
-  const refused = names.includes(".") && !options.env.TG_NO_FILTERS_FILE ? present(".", refusedFileNames) : [];
+  const here = roots.nameOf(options.directory);
+  const refused = names.includes(here) && !options.env.TG_NO_FILTERS_FILE ? present(here, refusedFileNames) : [];
   const files = names.flatMap((name) => present(name, unitFileNames).slice(0, 1));
   for (const each of refused) {
-    const detail = `${path.relative(base, each)} selects units only for Terragrunt's form of a command, such as "run --all plan". Use that form, or set TG_NO_FILTERS_FILE=true to ignore the file.`;
+    const detail = `${path.basename(each)} selects units only for Terragrunt's form of a command, such as "run --all plan". Use that form, or set TG_NO_FILTERS_FILE=true to ignore the file.`;
     diags.add(rootError("Unsupported Terragrunt file", detail));
   }
   if (files.length + (stacks?.failures.size ?? 0) === 0 || diags.hasErrors) return { plain: names, units: [] };
@@ -50,9 +50,11 @@ export async function findUnits(
     scanner,
     diags,
   );
-  const labelled = labelledPaths(file, names);
-  const rangesOf = ({ name }: Root) =>
-    file.blocks.flatMap(({ label, range }) => (label === name || label.startsWith(`${name}@`) ? range : []));
+  const labelled = roots.labelled(names);
+  const rangesOf = (unit: Root) => {
+    const name = roots.nameOf(path.resolve(options.directory, unit.name));
+    return file.blocks.flatMap(({ label, range }) => (label === name || label.startsWith(`${name}@`) ? range : []));
+  };
   for (const range of units.flatMap(rangesOf))
     diags.add(
       rootError(
@@ -67,8 +69,9 @@ export async function findUnits(
   const doubtful = file.roots
     ? []
     : others.filter((name) => !labelled.has(name) && !scanner.scan(path.join(base, name)).hasOwnState());
-  if (doubtful.length > 0) {
-    const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${abridge(doubtful, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
+  const near = doubtful.filter((name) => isWithin(path.join(base, name), path.resolve(options.directory)));
+  if (near.length > 0) {
+    const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${abridge(near, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
     diags.add({ severity: "warning", summary: "Modules are not taken for roots", detail });
   }
   return { plain: others.filter((name) => !doubtful.includes(name)), units };

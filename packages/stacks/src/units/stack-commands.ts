@@ -2,7 +2,7 @@ import { readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { DiagnosticList, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
-import { readRootsFile } from "@landform/repository";
+import { findRootsFile, RootsDirectory } from "@landform/repository";
 import { withSlashes } from "@landform/system";
 import { stackDirectoryName } from "@landform/terragrunt";
 import { rootError } from "../root.js";
@@ -15,15 +15,15 @@ import { hasObjects, isStateFile } from "./local-states.js";
 export async function generateStacksBelow(options: RootsOptions) {
   const base = path.resolve(options.directory);
   const diags = new DiagnosticList();
-  const file = readRootsFile(options.directory, diags);
+  const roots = new RootsDirectory(findRootsFile(options.directory) ?? options.directory, diags);
   const { stacks } = diags.hasErrors
     ? {}
-    : await directoriesWithStacks(base, file, () => runnerOptions(options), diags);
+    : await directoriesWithStacks(roots, () => runnerOptions(options), diags, base);
   for (const { diagnostics } of stacks?.failures.values() ?? []) diags.addAll(diagnostics);
   return {
     value: [...(stacks?.components.keys() ?? [])].map((each) => withSlashes(path.relative(base, each)) || "."),
     diagnostics: diags.items,
-    sources: sourceLookup(new Map([...file.sources, ...(stacks?.sources ?? [])])),
+    sources: sourceLookup(new Map([...roots.file.sources, ...(stacks?.sources ?? [])])),
   };
 }
 

@@ -6,7 +6,7 @@ import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/
 import type { VariableOption } from "@landform/project";
 import { localModuleOf, type ModuleScanner, unitOptions } from "@landform/repository";
 import { ancestorsOf } from "@landform/system";
-import type { Unit, UnitOutline } from "@landform/terragrunt";
+import { relativePath, type Unit, type UnitOutline } from "@landform/terragrunt";
 import { defaultRootParallelism, type ModuleFetcher, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
 import type { GeneratedStacks } from "../root-stacks.js";
@@ -39,7 +39,7 @@ export async function unitRoots(
   diags: DiagnosticSink,
 ): Promise<UnitRoots> {
   const runner = new UnitRunner({ ...options, downloads: downloadsBelow(base) });
-  const nameOf = (file: string): string => path.relative(base, path.dirname(file)).replaceAll(path.sep, "/") || ".";
+  const nameOf = (file: string): string => relativePath(options.startDirectory ?? base, path.dirname(file));
   const tree: UnitTree = { runner, outputs: new UnitOutputs(runner), nameOf, variables: options.variables };
   const limiter = new Limiter(defaultRootParallelism);
   const included = new Set(

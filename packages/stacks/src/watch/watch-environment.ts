@@ -5,20 +5,19 @@ import { dialects } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { loadCliConfig } from "@landform/installer";
 import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
-import { PlanWatch, type WatchedDisk } from "@landform/project/watch";
+import { type OpenRound, PlanWatch, type WatchedDisk, type WatchedProject } from "@landform/project/watch";
 import {
-  expandRoots,
   noSettings,
   placeOf,
   type RootInstance,
   type RootPlace,
-  readRootsFile,
+  RootsDirectory,
   rootError,
-  rootName,
   rootsFileName,
   unsavedReader,
 } from "@landform/repository";
 import { mergeEnvironments, type Environment as ProcessEnvironment } from "@landform/system";
+import type { SelectedEnvironment } from "../environment/open-environment.js";
 import { withOtherStates } from "../secrets/other-states.js";
 
 export interface EnvironmentWatchOptions {
@@ -69,9 +68,28 @@ export async function watchEnvironment(environment: Environment, options: Enviro
   });
 }
 
+/** The rounds of a watch in the environment of `-root`. Its variables come from the roots file as it is at each plan. */
+export function environmentRounds({ name, roots, directory }: SelectedEnvironment, project: WatchedProject): OpenRound {
+  return async (disk) => {
+    const diags = new DiagnosticList();
+    const listed = { root: { base: roots.path, name }, directory, origin: "rootsFile", variableFiles: [] } as const;
+    const { root, sources } = rootOf(listed, disk, diags);
+    if (root === undefined || diags.hasErrors)
+      return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
+    const { variables } = await placeOf(root, { directory: roots.path, env: {}, variables: project.variables ?? [] });
+    const optionalVariables = [...(root.settings.variables?.keys() ?? [])];
+    return { project: { ...project, variables }, diagnostics: [], rootsDirectory: roots.path, optionalVariables };
+  };
+}
+
 /** The root that an environment stands for, with its settings as the files have them now. */
 function rootOf(
-  { root: listed, directory, origin, variableFiles }: Environment,
+  {
+    root: listed,
+    directory,
+    origin,
+    variableFiles,
+  }: Pick<Environment, "root" | "directory" | "origin" | "variableFiles">,
   disk: WatchedDisk,
   diags: DiagnosticList,
 ) {
@@ -81,16 +99,14 @@ function rootOf(
   if (listed === undefined) return { root: withInferred({ name: ".", settings: noSettings }), base: directory };
   const { base, name } = listed;
   disk.watched.file(path.join(base, rootsFileName));
-  const file = readRootsFile(base, diags, unsavedReader(disk.unsaved));
-  const root = expandRoots(base, [rootName(path.relative(base, directory))], file, diags).find(
-    (each) => each.name === name,
-  );
+  const roots = new RootsDirectory(base, diags, unsavedReader(disk.unsaved));
+  const root = roots.expand([roots.nameOf(directory)], diags).find((each) => each.name === name);
   for (const each of root?.settings.filesRead ?? []) disk.watched.file(each);
   if (root === undefined && !diags.hasErrors)
     diags.add(
       rootError("Root not found", `${rootsFileName} no longer has a root "${name}". Choose another environment.`),
     );
-  return { root: root && withInferred(root), base, sources: () => sourceLookup(file.sources) };
+  return { root: root && withInferred(root), base, sources: () => sourceLookup(roots.file.sources) };
 }
 
 async function chooseTool(place: Pick<RootPlace, "directory" | "env" | "variables">, backendConfig: readonly string[]) {

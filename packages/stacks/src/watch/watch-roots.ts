@@ -2,7 +2,7 @@ import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { RequestOptions } from "@landform/project";
 import { type OpenRound, PlanWatch, type WatchedDisk, type WatchOptions } from "@landform/project/watch";
-import { expandRoots, pathOf, placeOf, readRootsFile, unsavedReader } from "@landform/repository";
+import { placeOf, RootsDirectory, unsavedReader } from "@landform/repository";
 import { mergeEnvironments } from "@landform/system";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { sharedVariableNames } from "../link/load-root.js";
@@ -32,7 +32,9 @@ export function watchRoots(
   const upstreams = new UpstreamRoots(set, run);
   const roots = set.selected.flatMap((name) => set.roots.get(name) ?? []);
   return roots.map((root) => {
-    const rounds = root.unit?.rounds() ?? rootRounds(root, { directory: set.directory, variables }, upstreams);
+    const rounds =
+      root.unit?.rounds() ??
+      rootRounds(root, { directory: set.past?.naming.base ?? set.directory, variables }, upstreams);
     const project: OpenRound = async (disk, signal) => {
       const round = await rounds(disk, signal);
       const optionalVariables = [
@@ -46,6 +48,7 @@ export function watchRoots(
   });
 }
 
+/** `directory` is that of the roots file. */
 type Shared = Pick<RootSet, "directory" | "variables">;
 
 function rootRounds(root: LinkedRoot, shared: Shared, upstreams: UpstreamRoots): OpenRound {
@@ -70,8 +73,9 @@ function rootRounds(root: LinkedRoot, shared: Shared, upstreams: UpstreamRoots):
 /** The root's variables, if the roots file is unsaved. */
 async function draftVariables(root: LinkedRoot, shared: Shared, disk: WatchedDisk, diags: DiagnosticList) {
   if (root.settings.variables === undefined) return root.options.variables;
-  const base = path.resolve(shared.directory);
-  const file = readRootsFile(base, diags, unsavedReader(disk.unsaved));
-  const drafted = expandRoots(base, [pathOf(root)], file, diags).find(({ name }) => name === root.name);
+  const roots = new RootsDirectory(path.resolve(shared.directory), diags, unsavedReader(disk.unsaved));
+  const drafted = roots
+    .expand([roots.nameOf(root.options.directory)], diags)
+    .find(({ settings }) => settings.instance === root.settings.instance);
   return drafted && (await placeOf(drafted, { ...shared, env: root.options.env ?? {} })).variables;
 }

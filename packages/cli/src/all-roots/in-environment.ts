@@ -1,0 +1,60 @@
+import { openProject, type Project } from "@landform/project";
+import {
+  backendProblems,
+  environmentInputs,
+  ownVariables,
+  recordEnvironmentInit,
+  type SelectedEnvironment,
+  savedPlanProblems,
+  stateOwnerText,
+} from "@landform/stacks";
+import { environmentRounds } from "@landform/stacks/watch";
+import type { Command, CommandContext } from "../command.js";
+import { projectOptions } from "../project-options.js";
+import { report } from "../views/report.js";
+
+/** The commands that evaluate the configuration, and so need the outputs of other roots. */
+const evaluating = /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|upgrade|moves|why|query)$/;
+const withoutBackend = /^(?:init|validate|get|fmt|lint|test|version|modules(?:_lock)?|providers_.+|synth|types)$/;
+
+/** Run a command with the backend and the variables that the roots file gives the environment of `-root`. */
+export async function runInEnvironment(
+  environment: SelectedEnvironment,
+  name: string,
+  run: (context: CommandContext) => ReturnType<Command["run"]>,
+  context: CommandContext,
+): Promise<number> {
+  const shared = await projectOptions(context);
+  if (!withoutBackend.test(name) && report(context, await backendProblems(environment, shared))) return 1;
+  const { value: inputs, diagnostics = [] } = evaluating.test(name)
+    ? await environmentInputs(environment, {
+        dialect: context.dialectChooser.asked,
+        program: context.program,
+        launchDirectory: context.originalDirectory,
+        project: () => ({ providers: shared.providers ?? [], log: context.log }),
+        mayBeMissing: name === "destroy",
+      })
+    : {};
+  if (report(context, diagnostics)) return 1;
+  const inner: CommandContext = {
+    ...context,
+    variables: environment.variables,
+    environmentVariables: { first: environment.variables, last: inputs?.variables ?? [] },
+    environmentRounds: (options) =>
+      environmentRounds(environment, { ...options, variables: ownVariables(options.variables ?? [], environment) }),
+    forProjects: { ...context.forProjects, ...inputs?.project, instance: environment.instance },
+  };
+  const exitCode = await run(inner);
+  const skipsBackend = context.typedArguments?.some((each) => /^--?(?:backend|cloud)=false$/.test(each));
+  if (name !== "init" || exitCode !== 0 || skipsBackend) return exitCode;
+  const { value: project } = await openProject(await projectOptions(inner));
+  return report(context, await recordEnvironmentInit(environment, project)) ? 1 : 0;
+}
+
+export async function describeStateOwner(project: Project, context: CommandContext): Promise<string | undefined> {
+  return stateOwnerText(project, await projectOptions(context));
+}
+
+export async function checkSavedPlan(project: Project, environment: SelectedEnvironment, context: CommandContext) {
+  return savedPlanProblems(project, environment, await projectOptions(context));
+}

@@ -1,0 +1,65 @@
+// The global option -root, which runs a command in one environment.
+import path from "node:path";
+import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import type { SelectedEnvironment } from "@landform/stacks";
+import type { Environment } from "@landform/system";
+import { takeFlags } from "./arguments/flags.js";
+import { type GlobalOptions, severalRoots } from "./arguments/global-options.js";
+import { takeSwitch } from "./arguments/view-flags.js";
+
+/** These select among many roots with a `-root` of their own. */
+const withOwnRoot = /^(?:ci|stack)$/;
+/** These have no use for an environment, so the option only changes their directory. */
+const withoutEnvironment = /^(?:fmt|lint|login|logout|lsp|migrate|server|worker|find|list|hcl)$/;
+
+/** Put `-root` where the command reads it: users write it before or after the command's name. */
+export function placeRootOption(options: GlobalOptions, commandLength: number): GlobalOptions {
+  const { root, rest } = options;
+  const [name = ""] = rest;
+  if (withOwnRoot.test(name) || takeSwitch(rest, "all").value === true) {
+    const { root: _, ...others } = options;
+    return root === undefined ? options : { ...others, rest: rest.toSpliced(commandLength, 0, `-root=${root}`) };
+  }
+  if (withoutEnvironment.test(name) || !rest.some((word) => /^--?root(?:=|$)/.test(word))) return options;
+  const { taken, rest: own } = takeFlags(rest, ["root"]);
+  const [first, ...others] = new Set([root ?? [], taken.map(({ value }) => value)].flat());
+  if (others.length > 0) return { ...options, error: severalRoots };
+  return first ? { ...options, root: first, rest: own } : options;
+}
+
+/** Where a command runs, and with which arguments. */
+export interface CommandPlace {
+  /** Absolute. */
+  readonly directory: string;
+  readonly env: Environment;
+  readonly options: GlobalOptions;
+  readonly environment?: SelectedEnvironment;
+  /** Why `-root` names no environment. */
+  readonly failure?: { readonly diagnostics: readonly Diagnostic[]; readonly sources: SourceLookup };
+}
+
+/** Follow `-root`, or a `TF_DATA_DIR` that names an instance. Other commands load no code for this. */
+export async function placeOfCommand(
+  options: GlobalOptions,
+  directory: string,
+  env: Environment,
+): Promise<CommandPlace> {
+  if (options.root === undefined) {
+    const mayBeInstance = path.basename(path.dirname(env.TF_DATA_DIR ?? "")) === "instances";
+    if (!mayBeInstance) return { directory, env, options };
+    const { withInstanceWorkspace } = await import("./groups/all-roots.js");
+    return { directory, env: await withInstanceWorkspace(directory, env), options };
+  }
+  const { openEnvironment } = await import("./groups/all-roots.js");
+  const { value: environment, ...failure } = await openEnvironment(options.root, directory, env);
+  if (environment === undefined) return { directory, env, options, failure };
+  const backendConfig = options.rest[0] === "init" ? environment.backendConfig : [];
+  const rest = options.rest.toSpliced(1, 0, ...backendConfig.map((each) => `-backend-config=${each}`));
+  return { directory: environment.directory, env: environment.env, options: { ...options, rest }, environment };
+}
+
+/** The options that have selected the environment, for the commands that messages suggest. */
+export function placeOptions({ chdir, root }: GlobalOptions): string {
+  const word = (text: string): string => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+  return [...(chdir === undefined ? [] : [`-chdir=${word(chdir)}`]), `-root=${word(root ?? "")}`].join(" ");
+}

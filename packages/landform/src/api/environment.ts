@@ -1,0 +1,52 @@
+// The option `root` of `open`. The code for many roots is loaded only if it is set.
+import type { Project } from "@landform/project";
+import type { EnvironmentInputs, SelectedEnvironment } from "@landform/stacks";
+import type { Environment } from "@landform/system";
+import type { Call } from "./call.js";
+import type { OpenOptions } from "./options.js";
+import type { RunnerSettings } from "./runner.js";
+
+type Settings = Pick<RunnerSettings, "environment" | "project" | "options">;
+
+/** The options that would lead to another state than the environment's. */
+const conflicting = ["workspace", "backend", "files"] as const;
+
+export async function environmentOf(
+  call: Call,
+  options: OpenOptions,
+  directory: string,
+  env: Environment,
+): Promise<SelectedEnvironment | undefined> {
+  if (options.root === undefined) return undefined;
+  call.checkString('The option "root"', options.root);
+  for (const name of conflicting.filter((each) => options[each] !== undefined))
+    call.fail("Invalid option", `"root" selects the state, so it cannot be combined with "${name}". Remove one.`);
+  const opened = await (await import("@landform/stacks")).openEnvironment(options.root, directory, env);
+  call.sources = opened.sources;
+  return call.take(opened);
+}
+
+/** The values of the environment's `input` blocks, as the other roots' states have them now. */
+export async function inputsOf(call: Call, settings: Settings): Promise<EnvironmentInputs | undefined> {
+  const { environment, project, options } = settings;
+  if (environment === undefined || environment.root.settings.inputs.length === 0) return undefined;
+  const { environmentInputs } = await import("@landform/stacks");
+  const { providers = [] } = project;
+  const dialect = typeof options.dialect === "string" ? options.dialect : undefined;
+  return call.take(
+    await environmentInputs(environment, { dialect, project: () => ({ providers }), mayBeMissing: false }),
+  );
+}
+
+export async function checkBackend(call: Call, { environment, project }: Settings): Promise<void> {
+  if (environment) call.check(await (await import("@landform/stacks")).backendProblems(environment, project));
+}
+
+export async function checkSavedPlan(call: Call, { environment, project }: Settings, planned: Project): Promise<void> {
+  if (environment)
+    call.check(await (await import("@landform/stacks")).savedPlanProblems(planned, environment, project));
+}
+
+export async function recordInit(call: Call, { environment }: Settings, initialized: Project): Promise<void> {
+  if (environment) call.check(await (await import("@landform/stacks")).recordEnvironmentInit(environment, initialized));
+}

@@ -1,0 +1,135 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import { sourceLookup } from "@landform/hcl";
+import { isWithin } from "@landform/system";
+import { isAtOrBelow, matchesPattern, pathOf } from "../find/path-patterns.js";
+import type { RootInstance } from "../find/root-instances.js";
+import { RootsDirectory } from "../find/roots-directory.js";
+import { findRootsFile, isOutside, matchesFrom, RootNaming } from "../find/working-directory.js";
+import { rootError, someNames } from "../root.js";
+import { repositoryTop } from "./open-repository.js";
+
+/** A root or one of its instances. `root.name` is its path from `roots`. */
+export interface NamedEnvironment {
+  readonly roots: RootsDirectory;
+  readonly root: RootInstance;
+}
+
+export interface EnvironmentSearch {
+  /** Undefined after errors. */
+  readonly value: NamedEnvironment | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly sources: SourceLookup;
+}
+
+/**
+ * The one environment that `name` stands for when it is typed in the absolute path `directory`. Its path starts there, at the
+ * roots file or at the top of the checkout. `@NAME` alone is that instance of the root in `directory`, or else of one below.
+ */
+export function findEnvironment(name: string, directory: string): EnvironmentSearch {
+  const diags = new DiagnosticList();
+  const sources = new Map<string, Uint8Array>();
+  const [, typedPath = name, instance] = /^(.*)@([^/@]+)$/s.exec(name) ?? [];
+  const isDirectory = instance === undefined || startsOf(name, directory).some(existsSync);
+  const candidates = startsOf(isDirectory ? name : typedPath, directory).flatMap((each) => {
+    const found = environmentsIn(each, diags, directory);
+    for (const [file, text] of found.roots.file.sources) sources.set(file, text);
+    return found.instances.map((root) => ({ roots: found.roots, root }));
+  });
+  const finish = (value: NamedEnvironment | undefined): EnvironmentSearch => ({
+    value: hasErrors(diags.items) ? undefined : value,
+    diagnostics: diags.items,
+    sources: sourceLookup(sources),
+  });
+  if (diags.hasErrors) return finish(undefined);
+  const isSearch = name.includes("*") || (typedPath === "" && !candidates.some(({ root }) => root.settings.instance));
+  const fitting = isSearch
+    ? environmentsFrom(directory).filter((each) => matchesFrom(directory, shownRoot(each, directory), name))
+    : candidates.filter(({ root }) => isDirectory || root.settings.instance === instance);
+  if (fitting.length === 1) return finish(fitting[0]);
+  const namesOf = (list: readonly NamedEnvironment[]): string =>
+    someNames(list.map((each) => shownRoot(each, directory).name.replace(/^\.@/, "@")));
+  if (fitting.length > 1) {
+    diags.add(rootError("Ambiguous root", `"${name}" fits several environments. Name one: ${namesOf(fitting)}.`));
+    return finish(undefined);
+  }
+  const choices = candidates.length > 0 ? candidates : nearEnvironments(name, directory);
+  const advice = choices.length > 0 ? `Name one of these: ${namesOf(choices)}.` : "There is no root here or below.";
+  diags.add(rootError("Root not found", `"${name}" is not the name of an environment. ${advice}`));
+  return finish(undefined);
+}
+
+/** The names of the environments at or below the absolute path `directory`, as they are typed there. */
+export function environmentNames(directory: string): readonly string[] {
+  const names = environmentsFrom(directory).map((each) => shownRoot(each, directory).name);
+  return names.filter((name) => !isOutside(name)).map((name) => name.replace(/^\.@/, "@"));
+}
+
+/**
+ * The environments of the root in the absolute path `directory`. Empty if that is no root. Without a roots file, roots are
+ * found as by a command that runs in `from`.
+ */
+export function environmentsIn(
+  directory: string,
+  diags: DiagnosticList,
+  from = directory,
+): { readonly roots: RootsDirectory; readonly instances: readonly RootInstance[] } {
+  const fallback = isWithin(directory, from) ? from : repositoryTop(directory);
+  const roots = new RootsDirectory(findRootsFile(directory) ?? fallback, diags);
+  const name = roots.nameOf(directory);
+  return { roots, instances: isRoot(roots, name) ? roots.expand([name], diags) : [] };
+}
+
+/** The directories that a typed path can mean. One that starts with a dot means only what it does in a shell. */
+function startsOf(typed: string, directory: string): readonly string[] {
+  const isExplicit = typed === "" || /^\.\.?(?:[\\/]|$)/.test(typed);
+  const starts = isExplicit
+    ? [directory]
+    : [directory, findRootsFile(directory) ?? directory, repositoryTop(directory)];
+  return [...new Set(starts.map((start) => path.resolve(start, typed)))];
+}
+
+/** Searching all directories is needed only to tell a root without a backend from a module. */
+function isRoot(roots: RootsDirectory, name: string): boolean {
+  const { hasConfiguration, hasTerragruntFile, hasOwnState } = roots.scanner.scan(path.join(roots.path, name));
+  if (!hasConfiguration && !hasTerragruntFile) return false;
+  if (roots.file.roots?.some((pattern) => matchesPattern(name, pattern))) return true;
+  const isEvident = hasTerragruntFile || hasOwnState() || roots.labelled([name]).has(name);
+  if (isEvident && roots.file.roots === undefined) return true;
+  const ignored = new DiagnosticList();
+  return roots.search(roots.list(ignored), ignored).paths.includes(name);
+}
+
+/** All environments that a command in `directory` can name. Units are not evaluated. */
+function environmentsFrom(directory: string): readonly NamedEnvironment[] {
+  const ignored = new DiagnosticList();
+  const outer = new RootsDirectory(findRootsFile(directory) ?? directory, ignored);
+  const { paths } = outer.search(outer.list(ignored), ignored);
+  const scan = (name: string) => outer.scanner.scan(path.join(outer.path, name));
+  const hasUnits = paths.some((name) => scan(name).hasTerragruntFile);
+  const labelled = outer.labelled(paths);
+  // Among units, a module without a state is a unit's source.
+  const isRun = (name: string): boolean =>
+    !hasUnits || scan(name).hasTerragruntFile || scan(name).hasOwnState() || labelled.has(name);
+  const byFile = new Map([[outer.path, outer]]);
+  return paths.filter(isRun).flatMap((name) => {
+    const own = path.join(outer.path, name);
+    const base = findRootsFile(own) ?? outer.path;
+    const roots = byFile.get(base) ?? new RootsDirectory(base, ignored);
+    byFile.set(base, roots);
+    return roots.expand([roots.nameOf(own)], ignored).map((root) => ({ roots, root }));
+  });
+}
+
+/** The environments below the path `name`, or else all. */
+function nearEnvironments(name: string, directory: string): readonly NamedEnvironment[] {
+  const all = environmentsFrom(directory);
+  const below = all.filter((each) => matchesFrom(directory, shownRoot(each, directory), name, isAtOrBelow));
+  return below.length > 0 ? below : all;
+}
+
+function shownRoot({ roots, root }: NamedEnvironment, directory: string): RootInstance {
+  const instance = root.name.slice(pathOf(root).length);
+  return { ...root, name: new RootNaming(roots.path, directory).shown(pathOf(root)) + instance };
+}

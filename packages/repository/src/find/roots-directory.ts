@@ -1,0 +1,82 @@
+import path from "node:path";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { withSlashes } from "@landform/system";
+import { disk, type FileReader } from "../file-reader.js";
+import { rootError } from "../root.js";
+import { type FoundRoots, findRoots, labelledPaths } from "./find-roots.js";
+import { type Directory, listDirectories } from "./list-directories.js";
+import { ModuleScanner } from "./module-scanner.js";
+import { pathOf } from "./path-patterns.js";
+import { expandRoots, type RootInstance } from "./root-instances.js";
+import { type RootsFile, readRootsFile, rootsFileName } from "./roots-file.js";
+
+/** A directory with the roots below it, as its optional roots file describes them. Names are paths from that directory. */
+export class RootsDirectory {
+  /** Absolute. */
+  readonly path: string;
+  /** As the caller has written it. */
+  readonly spelled: string;
+  readonly file: RootsFile;
+  readonly scanner: ModuleScanner;
+
+  /** Diagnostics name the roots file by way of `directory`, which may be relative. */
+  constructor(directory: string, diags: DiagnosticSink, reader: FileReader | ModuleScanner = disk) {
+    this.path = path.resolve(directory);
+    this.spelled = directory;
+    this.scanner = reader instanceof ModuleScanner ? reader : new ModuleScanner(reader);
+    this.file = readRootsFile(directory, diags, this.scanner.files);
+  }
+
+  /** The directories that are not excluded. With `start`, only those at or below it, which are then named from there. */
+  list(diags: DiagnosticSink, start = this.path): readonly Directory[] {
+    const prefix = this.nameOf(start);
+    return listDirectories(path.resolve(start), { exclude: this.file.exclude, prefix }, diags, this.scanner.files);
+  }
+
+  /** The roots among `directories`. A root that has a nearer roots file is among the doubts. */
+  search(directories: readonly Directory[], diags: DiagnosticSink): FoundRoots {
+    const { paths, doubts } = findRoots(this.path, directories, this.file, this.scanner, diags);
+    const nearer = nestedRootsFiles(directories).flatMap((nested) =>
+      paths.filter((name) => contains(nested, name)).map((name) => [name, hasNearerFile(name, nested)] as const),
+    );
+    return { paths, doubts: new Map([...doubts, ...nearer]) };
+  }
+
+  /** The subdirectory with a roots file that has all of `paths`, if this directory has no roots file itself. */
+  soleRootsFileBelow(directories: readonly Directory[], paths: readonly string[]): string | undefined {
+    if (this.file.sources.size > 0 || paths.length === 0) return undefined;
+    return nestedRootsFiles(directories).find((nested) => paths.every((name) => contains(nested, name)));
+  }
+
+  /** Those of `paths` that a `root` block names in full. */
+  labelled(paths: readonly string[]): ReadonlySet<string> {
+    return labelledPaths(this.file, paths);
+  }
+
+  /** One root for each instance of these directories. Their settings still name other roots by paths and patterns. */
+  expand(paths: readonly string[], diags: DiagnosticSink): readonly RootInstance[] {
+    return expandRoots(this.path, paths, this.file, diags);
+  }
+
+  directoryOf(root: RootInstance): string {
+    return path.join(this.path, pathOf(root));
+  }
+
+  nameOf(directory: string): string {
+    return withSlashes(path.relative(this.path, directory)) || ".";
+  }
+}
+
+/** The subdirectories that have a roots file of their own, each before those below it. */
+function nestedRootsFiles(directories: readonly Directory[]): readonly string[] {
+  return directories.flatMap(({ name, entries }) => (name !== "." && entries.includes(rootsFileName) ? name : []));
+}
+
+function contains(directory: string, name: string): boolean {
+  return name === directory || name.startsWith(`${directory}/`);
+}
+
+function hasNearerFile(name: string, nested: string): Diagnostic {
+  const detail = `${name} belongs to ${nested}/${rootsFileName}, and one command follows one roots file. Run the command in ${nested}, or merge the files into one above all your roots.`;
+  return rootError("Root has another roots file", detail);
+}

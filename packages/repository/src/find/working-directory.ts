@@ -1,0 +1,63 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { ancestorsOf, withSlashes } from "@landform/system";
+import { matchesPattern, matchesRoot, type NamedRoot, pathOf } from "./path-patterns.js";
+import { rootsFileName } from "./roots-file.js";
+
+/**
+ * The directory of the nearest roots file at or above `directory`, up to the top of the checkout. It is relative if
+ * `directory` is.
+ */
+export function findRootsFile(directory: string): string | undefined {
+  const start = path.resolve(directory);
+  for (const each of ancestorsOf(start)) {
+    if (existsSync(path.join(each, rootsFileName))) return path.join(directory, path.relative(start, each));
+    if (existsSync(path.join(each, ".git"))) break;
+  }
+  return undefined;
+}
+
+/** Translates between the two names of a root: its path from the roots file, and its path from the working directory. */
+export class RootNaming {
+  /** The absolute path of the roots file's directory. */
+  readonly base: string;
+  /** The absolute path of the working directory. */
+  readonly directory: string;
+
+  constructor(base: string, directory: string) {
+    this.base = path.resolve(base);
+    this.directory = path.resolve(directory);
+  }
+
+  /** The name that a command shows for a root that the roots file calls `name`. */
+  readonly shown = (name: string): string => rebase(name, this.base, this.directory);
+
+  /** The reverse of `shown`. */
+  readonly inFile = (name: string): string => rebase(name, this.directory, this.base);
+}
+
+function rebase(name: string, from: string, to: string): string {
+  if (from === to) return name;
+  const at = name.search(/@[^/@]*$/);
+  const isDirectory = at < 0 || existsSync(path.join(from, name));
+  const directory = isDirectory ? name : name.slice(0, at);
+  const relative = withSlashes(path.relative(to, path.resolve(from, directory))) || ".";
+  return relative + name.slice(directory.length);
+}
+
+/** Whether a root with this shown name is neither in nor below the working directory. */
+export function isOutside(name: string): boolean {
+  return /^\.\.(?:[/@#]|$)/.test(name);
+}
+
+/** Match a root against a pattern that was typed in `directory`. Only a pattern that starts with `..` reaches outside. */
+export function matchesFrom(
+  directory: string,
+  root: NamedRoot,
+  pattern: string,
+  matchesPath = matchesPattern,
+): boolean {
+  if (!isOutside(pattern)) return !isOutside(root.name) && matchesRoot(root, pattern, matchesPath);
+  const absolute = (relative: string): string => withSlashes(path.resolve(directory, relative));
+  return matchesRoot(root, pattern, (_, wanted) => matchesPath(absolute(pathOf(root)), absolute(wanted)));
+}

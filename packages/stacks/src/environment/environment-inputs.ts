@@ -1,0 +1,81 @@
+import { type Value, withoutMarksDeep } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { formatValue } from "@landform/hcl";
+import type { ProjectOptions, VariableOption } from "@landform/project";
+import { readOutputs } from "../link/load-root.js";
+import { secretNames } from "../link/upstream.js";
+import type { Outputs } from "../loaded-root.js";
+import { stateProject } from "../moves/read-state.js";
+import { openSome } from "../open-roots.js";
+import { rootError } from "../root.js";
+import type { RootsOptions } from "../roots-options.js";
+import type { RootLink } from "../roots-plan.js";
+import { linkedOptions } from "../secrets/other-states.js";
+import type { SelectedEnvironment } from "./open-environment.js";
+
+export interface EnvironmentInputs {
+  /** They override all other values. */
+  readonly variables: readonly VariableOption[];
+  /** These conceal the values that are secrets of the other roots. */
+  readonly project: Pick<ProjectOptions, "otherStates" | "stateReads" | "secretVariables">;
+}
+
+interface InputOptions extends Pick<RootsOptions, "dialect" | "program" | "launchDirectory" | "project"> {
+  /** A destroy can do without an output, since the root that had it may already be gone. */
+  readonly mayBeMissing: boolean;
+}
+
+/** The values of an environment's `input` blocks, from the stored outputs of the other roots. */
+export async function environmentInputs(
+  { name, roots, root, commonEnv }: SelectedEnvironment,
+  { mayBeMissing, ...given }: InputOptions,
+): Promise<WithDiagnostics<EnvironmentInputs>> {
+  if (root.settings.inputs.length === 0) return { value: { variables: [], project: {} }, diagnostics: [] };
+  const diags = new DiagnosticList();
+  const options: RootsOptions = {
+    ...given,
+    directory: roots.path,
+    env: commonEnv,
+    variables: [],
+    units: { command: "output", args: [], print() {} },
+  };
+  const opened = await openSome({ ...options, offline: true }, name);
+  diags.addAll(errorsIn(opened.diagnostics));
+  const read = new Map<string, Outputs | undefined>();
+  const values = new Map<string, Value>();
+  const links: RootLink[] = [];
+  for (const { variable, root: source, output } of opened.value.roots.get(name)?.settings.inputs ?? []) {
+    if (!read.has(source)) read.set(source, await storedOutputs(source, options, diags));
+    const outputs = read.get(source);
+    const value = outputs?.get(output)?.value;
+    const detail = `var.${variable} of ${name} needs the output "${output}" of ${source}, whose state does not have it. Apply ${source} first.`;
+    if (outputs !== undefined && value === undefined && !mayBeMissing) diags.add(rootError("Missing output", detail));
+    if (outputs === undefined || value === undefined) continue;
+    values.set(variable, withoutMarksDeep(value).value);
+    links.push({ kind: "variable", variable, root: source, output, secretOutputs: secretNames(outputs) });
+  }
+  const secrets = links.flatMap((link) =>
+    link.kind === "variable" && link.secretOutputs?.includes(link.output) ? link.variable : [],
+  );
+  const text = [...values].map(([variable, value]) => `${variable} = ${formatValue(value)}\n`).join("");
+  const file = { kind: "file", path: "<outputs of other roots>", content: Buffer.from(text) } as const;
+  const project = { ...linkedOptions(links), secretVariables: new Set(secrets) };
+  return { value: { variables: [file], project }, diagnostics: diags.items };
+}
+
+async function storedOutputs(name: string, options: RootsOptions, diags: DiagnosticList): Promise<Outputs | undefined> {
+  const report = (found: readonly Diagnostic[]): void =>
+    diags.addAll(errorsIn(found).map((each) => ({ ...each, note: `This is about the root ${name}.` })));
+  const opened = await openSome(options, name);
+  report(opened.diagnostics);
+  const root = opened.value.roots.get(name);
+  const { value: project, diagnostics = [] } = root ? await stateProject(root) : {};
+  report(diagnostics);
+  const stored = project && (await readOutputs({ name, project }, { report() {} }));
+  report(stored?.diagnostics ?? []);
+  return stored?.value;
+}
+
+function errorsIn(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return diagnostics.filter(({ severity }) => severity === "error");
+}

@@ -1,0 +1,91 @@
+// Compares the state that a command has opened with those of the environments.
+import { isSameLocation, type StateLocation, stateLocation } from "@landform/backends";
+import type { Diagnostic } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
+import { type Project, type ProjectOptions, settingsWith } from "@landform/project";
+import { backendOfRoot, recordBackendArguments } from "../link/backend-arguments.js";
+import { recordWorkspace } from "../link/record-workspace.js";
+import { openUninitialized, sketchRoot } from "../link/sketch-root.js";
+import { type Root, rootError, someNames } from "../root.js";
+import { instancesIn, type SelectedEnvironment } from "./open-environment.js";
+
+/** What all projects of a command share, such as the dialect. */
+type Shared = Pick<ProjectOptions, "dialect" | "providers" | "cliConfig" | "log">;
+
+/** A sentence that names the environment which owns the state of `project`. Undefined if its directory has no instances. */
+export async function stateOwnerText(project: Project, shared: Shared): Promise<string | undefined> {
+  const instances = await instancesIn(project.directory, project.env);
+  const location = instances.length > 0 ? await locationOf(project) : undefined;
+  if (location === undefined) return undefined;
+  const unknown: string[] = [];
+  for (const environment of instances) {
+    const other = (await sketchRoot(rootOf(environment, shared))).location;
+    if (other === undefined) unknown.push(environment.name);
+    else if (isSameLocation(location, other)) return `This state belongs to the environment ${environment.name}.`;
+  }
+  if (unknown.length > 0) return `This state may belong to ${someNames(unknown)}. Select an environment with -root.`;
+  const names = someNames(instances.map(({ name }) => name));
+  return `This state belongs to none of the environments ${names}. Select one with -root.`;
+}
+
+/** An error if the project of a saved plan has another state than `environment`. */
+export async function savedPlanProblems(
+  project: Project,
+  environment: SelectedEnvironment,
+  shared: Shared,
+): Promise<readonly Diagnostic[]> {
+  const planned = await locationOf(project);
+  const own = (await sketchRoot(rootOf(environment, shared))).location;
+  if (planned === undefined || own === undefined || isSameLocation(planned, own)) return [];
+  const detail = `This plan was made for another state than that of ${environment.name}. Select the plan's environment, or create a new plan.`;
+  return [rootError("Plan file is for another environment", detail)];
+}
+
+/** An error if the last `init` has not set up the backend arguments that the roots file gives now. */
+export async function backendProblems(
+  environment: SelectedEnvironment,
+  shared: Shared,
+): Promise<readonly Diagnostic[]> {
+  if (environment.root.settings.range === undefined) return [];
+  const { project } = await openUninitialized(rootOf(environment, shared), undefined);
+  // The command reports the errors of the configuration, and those that it would have without -root.
+  if (project.rootErrors.length > 0) return [];
+  const { diagnostics } = await backendOfRoot(project, environment.backendConfig);
+  if (diagnostics.length === 0 || (await settingsWith(project, [])).value === undefined) return [];
+  const advice = `To use the state that they name now, run "${commandOf(shared.dialect)} init -reconfigure". To take the old state along, use -migrate-state instead.`;
+  const detail = `The backend arguments of ${environment.name} have changed since the last init. ${advice}`;
+  return diagnostics.map((each) => (each.extra?.kind === "backendChanged" ? { ...each, detail } : each));
+}
+
+/** Call this when `init` has set up the environment's backend. */
+export async function recordEnvironmentInit(
+  { root, backendConfig }: SelectedEnvironment,
+  project: Project,
+): Promise<readonly Diagnostic[]> {
+  return [
+    ...(await recordWorkspace(project, root.settings)),
+    ...(await recordBackendArguments(project, backendConfig)),
+  ];
+}
+
+function rootOf(environment: SelectedEnvironment, shared: Shared): Root {
+  const { name, directory, env, workspace, instance, variables, backendConfig, root } = environment;
+  const { dialect, providers = [], cliConfig, log } = shared;
+  const options = {
+    dialect,
+    providers,
+    ...(cliConfig && { cliConfig }),
+    ...(log && { log }),
+    directory,
+    env,
+    workspace,
+    instance,
+    variables,
+  };
+  return { name, options, modules: [], settings: root.settings, backendConfig };
+}
+
+async function locationOf(project: Project): Promise<StateLocation | undefined> {
+  const { value: backend } = await settingsWith(project, []);
+  return backend && stateLocation({ ...project, type: backend.type.name, config: backend.config });
+}

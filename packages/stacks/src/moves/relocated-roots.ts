@@ -1,0 +1,115 @@
+import path from "node:path";
+import { groupBy } from "@landform/diagnostics";
+import { nameAtCommit, pathOf, rootsFileName, rootsWithOtherParts, textOfFile } from "@landform/repository";
+import { type Change, RootHistory, renamed } from "../changes/root-history.js";
+import type { Root, RootSet, RootsPast } from "../root.js";
+import type { LikelyRename, RootPlan } from "../roots-plan.js";
+import type { FormerStates } from "./former-states.js";
+import { countObjects, countSame } from "./same-objects.js";
+
+type Planned = Pick<RootPlan, "name" | "shown">;
+
+interface FreshRoot extends Planned {
+  readonly root: Root;
+}
+
+interface Search {
+  readonly set: Pick<RootSet, "roots">;
+  readonly past: RootsPast;
+  readonly history: RootHistory;
+  readonly states: FormerStates;
+}
+
+/** Each commit has to be copied to see where its roots had their states, so the search is bounded. */
+const mostCommits = 3;
+
+/**
+ * By name, those of the planned roots with an empty state whose directory had another state in a recent commit, if that state
+ * still has objects and belongs to no root.
+ */
+export async function relocatedRoots(
+  fresh: readonly Planned[],
+  set: Pick<RootSet, "roots" | "past">,
+  states: FormerStates,
+): Promise<ReadonlyMap<string, LikelyRename>> {
+  const found = new Map<string, LikelyRename>();
+  const history = RootHistory.of(set);
+  if (history === undefined || set.past === undefined || fresh.length === 0) return found;
+  const search = { set, past: set.past, history, states };
+  const roots = fresh.flatMap((plan): FreshRoot[] => {
+    const root = set.roots.get(plan.name);
+    return root && !root.former ? [{ ...plan, root }] : [];
+  });
+  const tries = new Map<string, number>();
+  for (const change of await history.recentChanges()) {
+    const open = roots.filter(({ name }) => !found.has(name) && (tries.get(name) ?? 0) < mostCommits);
+    const concerned = await concernedBy(change, open, search);
+    for (const { name } of concerned) tries.set(name, (tries.get(name) ?? 0) + 1);
+    for (const [directory, members] of groupBy(concerned, ({ root }) => pathOf(root)))
+      for (const [name, left] of await statesLeftIn(directory, change.before, members, search)) found.set(name, left);
+  }
+  return found;
+}
+
+/** The roots for which `change` has touched a file that can say where their state is. */
+async function concernedBy(
+  { before, files }: Change,
+  roots: readonly FreshRoot[],
+  { past: { naming }, history }: Search,
+): Promise<readonly FreshRoot[]> {
+  const rootsFile = path.join(naming.base, rootsFileName);
+  const redefined =
+    roots.length > 0 && files.has(rootsFile)
+      ? rootsWithOtherParts(
+          await history.rootsFileAt(before),
+          textOfFile(rootsFile),
+          naming,
+          roots.map(({ root }) => root),
+        )
+      : [];
+  return roots.filter((each) => redefined.includes(each.root) || backendFiles(each).some((file) => files.has(file)));
+}
+
+function backendFiles({ root, shown }: FreshRoot): readonly string[] {
+  if (root.unit) return root.unit.paths;
+  const { backend, cloud } = shown?.project.root.module ?? {};
+  const block = backend ?? cloud;
+  return [...(block ? [path.resolve(block.range.filename)] : []), ...(root.settings.filesRead ?? [])];
+}
+
+/** Compare the roots that `directory` had in `commit` with its `fresh` roots. */
+async function statesLeftIn(
+  directory: string,
+  commit: string,
+  fresh: readonly FreshRoot[],
+  { set, past, history, states }: Search,
+): Promise<ReadonlyMap<string, LikelyRename>> {
+  const left = new Map<string, LikelyRename>();
+  const earlier = (await history.hadRoot(commit, directory)) ? await history.at(commit, directory) : undefined;
+  const { inFile } = past.naming;
+  for (const old of earlier?.kind === "found" ? earlier.roots : []) {
+    const same = fresh.find(({ name }) => name === old.name);
+    const isSplit = old.name === directory && fresh.some(({ root }) => root.settings.instance !== undefined);
+    const hasBlock = past.renames.some(({ from }) => from === old.name);
+    if (hasBlock || (same === undefined && !isSplit) || (isSplit && set.roots.has(old.name))) continue;
+    const state = await states.of(renamed(old, nameAtCommit(old.name, commit)));
+    const count = state.kind === "held" ? countObjects(state.state) : 0;
+    if (state.kind !== "held" || count === 0) continue;
+    const from = old.name;
+    if (same !== undefined) {
+      const block = { from: inFile(from), to: inFile(from), commit: commit.slice(0, 12) };
+      left.set(from, { kind: "relocated", from, count, block });
+      continue;
+    }
+    const scores = await Promise.all(fresh.map((plan) => countSame(state.state, plan)));
+    const heirs = fresh.filter((_, index) => scores[index] === Math.max(...scores));
+    const instances = [...set.roots.values()].filter((root) => pathOf(root) === directory);
+    // An instance that has not been planned may fit better.
+    const isClear = heirs.length === 1 && fresh.length === instances.length;
+    for (const { name } of heirs) {
+      const block = { from: inFile(from), to: inFile(name) };
+      left.set(name, { kind: "split", from, count, ...(isClear && { block }) });
+    }
+  }
+  return left;
+}
