@@ -38,7 +38,7 @@ export async function unitRoots(
   scanner: ModuleScanner,
   diags: DiagnosticSink,
 ): Promise<UnitRoots> {
-  const runner = new UnitRunner({ ...options, downloads: downloadsBelow(base) });
+  const runner = new UnitRunner({ ...options, downloads: downloadsBelow(options.startDirectory ?? base) });
   const nameOf = (file: string): string => relativePath(options.startDirectory ?? base, path.dirname(file));
   const tree: UnitTree = { runner, outputs: new UnitOutputs(runner), nameOf, variables: options.variables };
   const limiter = new Limiter(defaultRootParallelism);
