@@ -40,7 +40,7 @@ describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_s
     const { "landform.roots.hcl": roots = "", ...files } = filesOf(page);
     const box = sandbox(files);
     const shell = shellIn(box, signedIn());
-    const [workspaces, together] = codeBlocks(page, "sh");
+    const [workspaces, together, alone] = codeBlocks(page, "sh");
     await shell(`landform lint\n${workspaces}`);
 
     box.write({
@@ -52,5 +52,6 @@ describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_s
     const serversOf = async (name: string) =>
       JSON.parse(await moto.ask(`/acme-state/env:/${name}/app/terraform.tfstate`)).resources[0].instances.length;
     expect([await serversOf("staging"), await serversOf("production")]).toEqual([2, 3]);
+    expect(await shell(alone)).toMatch(/"staging-0".*No changes/s);
   });
 });
