@@ -2,3 +2,4 @@
 
 export { Draft, type FileChange } from "./files/draft.js";
 export { writeDraft } from "./files/write-draft.js";
+export { checkMovedBlocks } from "./proof/check-moves.js";

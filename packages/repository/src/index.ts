@@ -1,6 +1,8 @@
 // How the modules of a repository are run, as far as its files say. Start with environments/open-repository.ts.
 
 export {
+  type BackendFacts,
+  type EnvironmentsBeside,
   type EnvironmentVariant,
   environmentsBeside,
   type Invocation,
@@ -41,7 +43,7 @@ export { rootValues } from "./reads/root-values.js";
 export { type RootSettings, rootError, someNames, type WiredInput } from "./root.js";
 export type { MoveEnd, RootMove, RootRemoval, RootRename } from "./root-move.js";
 export { copyFilter } from "./units/copy-filter.js";
-export { inputPlaces } from "./units/input-places.js";
+export { inputPlaces, membersWritten } from "./units/input-places.js";
 export {
   ambiguousFiles,
   extraArguments,

@@ -37,6 +37,7 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
     inputExpressions: scope.inputExpressions(),
     generated: [...generated.map(({ file }) => file), backendFile].filter((file) => file !== undefined),
     generatesUnknownFiles: lacksInclude || isIncomplete(/\.(?:tf|tofu)(?:\.json)?$/),
+    backendConfig: state?.values.get("config"),
     extraArguments: blocks.filter((section) => isSettled(section)).map((section) => decodeArguments(section, ignored)),
     hasUnknownArguments:
       lacksInclude || isIncomplete(/\.tfvars(?:\.json)?$/) || blocks.some((section) => !isSettled(section)),
@@ -104,6 +105,7 @@ export function unreadableUnit(file: string): Omit<UnitDraft, "filesRead"> {
     inputExpressions: [],
     generated: [],
     generatesUnknownFiles: true,
+    backendConfig: undefined,
     extraArguments: [],
     hasUnknownArguments: true,
     excludeFromCopy: [],

@@ -48,6 +48,8 @@ export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputE
   readonly generated: readonly GeneratedFile[];
   /** It may generate configuration that `generated` lacks. */
   readonly generatesUnknownFiles: boolean;
+  /** The `config` of its `remote_state`, which may have unknown parts. */
+  readonly backendConfig: Value | undefined;
   /** The `extra_arguments` blocks that are known. */
   readonly extraArguments: readonly ExtraArguments[];
   /** Unknown arguments, or a generated variable file with an unknown text, may override any input. */

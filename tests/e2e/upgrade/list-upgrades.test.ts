@@ -27,6 +27,16 @@ async function setUp() {
   return { box, run, env, registry, git: repository.source };
 }
 
+const withFixedNames = (text) => text.replace(/(?<=module-repository-)\w{6}/g, "xxxxxx");
+
+/** Each constraint that rules out a newest release, with its place. */
+const heldBy = ({ stdout }) =>
+  JSON.parse(stdout).upgrades.flatMap(({ root, name, held_by: constraints }) =>
+    constraints.map(({ constraint, file, line, download }) =>
+      `${root} ${name}: ${constraint} at ${file}:${line} ${download ?? ""}`.trim(),
+    ),
+  );
+
 describe("upgrade without names", { tags: ["long"] }, () => {
   it("lists registry modules, Git tags and providers before init, and writes nothing", async () => {
     const { box, run, git } = await setUp();
@@ -37,13 +47,15 @@ describe("upgrade without names", { tags: ["long"] }, () => {
     });
     const { stdout, ...rest } = await run("upgrade");
     expect(rest).toEqual({ code: 0, stderr: "" });
-    expect(stdout).toMatchInlineSnapshot(`
-      "Name                    Present  Allowed  Newest  Held back by
-      module.net              -        1.1.0    2.0.0   "~> 1.0" at main.tf:8
-      module.app.module.git0  v1.0.0   v1.0.0   v2.0.0  "ref=v1.0.0" at app/main.tf:2
-      example.com/acme/cloud  -        2.0.0    3.0.0   "~> 2.0" at main.tf:3
-                                                        "< 3.0.0" at versions.tf:3 of module.app.module.git0
-                                                        "< 3.0.0" at versions.tf:3 of module.net
+    expect(withFixedNames(stdout)).toMatchInlineSnapshot(`
+      "Source                    Newest  In use
+      acme/net/cloud            2.0.0   1.1.0 (1 call)
+      module-repository-xxxxxx  v2.0.0  v1.0.0 (1 call), v2.0.0 (1 call),
+                                        main (1 call, no release)
+      example.com/acme/cloud    3.0.0   2.0.0 (1 root)
+
+      example.com/acme/cloud is held back by "< 3.0.0" at versions.tf:3 of module.app.module.git0.
+      example.com/acme/cloud is held back by "< 3.0.0" at versions.tf:3 of module.net.
       "
     `);
     expect(readdirSync(box.directory).sort()).toEqual(["app", "backend.tf", "main.tf"]);
@@ -58,6 +70,32 @@ describe("upgrade without names", { tags: ["long"] }, () => {
       {
         "complete": true,
         "format_version": "1.0",
+        "sources": [
+          {
+            "in_use": [
+              {
+                "calls": 1,
+                "release": true,
+                "version": "1.0.0",
+              },
+            ],
+            "kind": "module",
+            "newest": "2.0.0",
+            "source": "acme/net/cloud",
+          },
+          {
+            "in_use": [
+              {
+                "calls": 1,
+                "release": true,
+                "version": "1.0.0",
+              },
+            ],
+            "kind": "provider",
+            "newest": "3.0.0",
+            "source": "example.com/acme/cloud",
+          },
+        ],
         "upgrades": [
           {
             "address": "acme/net/cloud",
@@ -102,7 +140,7 @@ describe("upgrade without names", { tags: ["long"] }, () => {
       ["example.com/acme/cloud", "1.0.0", "2.0.0"],
     ]);
     box.write({ "main.tf": call("net", "acme/net/cloud", "2.0.0") });
-    expect((await run("upgrade")).stdout).toContain("example.com/acme/cloud  1.0.0    3.0.0    3.0.0\n");
+    expect((await run("upgrade")).stdout).toMatch(/cloud +3.0.0 +1.0.0 \(1 root\)\n$/);
   });
 
   it("lists every root and unit with -all, and one unit without", async () => {
@@ -123,24 +161,29 @@ describe("upgrade without names", { tags: ["long"] }, () => {
     const before = files();
     const all = await run("upgrade", "-all");
     expect(all.code, all.stderr).toBe(0);
-    expect(all.stdout).toMatchInlineSnapshot(`
-      "Root      Name                    Present  Allowed  Newest  Held back by
-      git       source                  v1.0.0   v1.0.0   v2.0.0  "ref=v1.0.0" at git/terragrunt.hcl:1
-      git       example.com/acme/cloud  -        2.0.0    3.0.0   "< 3.0.0" at versions.tf:3 of the source
-      included  source                  v1.1.0   v1.1.0   v2.0.0  "ref=v1.1.0" at common.hcl:1
-      included  example.com/acme/cloud  -        2.0.0    3.0.0   "< 3.0.0" at versions.tf:3 of the source
-      local     module.net              1.1.0    1.1.0    2.0.0   "1.1.0" at modules/app/main.tf:3
-      local     example.com/acme/cloud  1.0.0    1.0.0    3.0.0   "1.0.0" at local/terragrunt.hcl:4
-                                                                  "< 3.0.0" at versions.tf:3 of module.net
-      plain     module.net              1.0.0    1.0.0    2.0.0   "1.0.0" at plain/main.tf:6
-      plain     example.com/acme/cloud  -        2.0.0    3.0.0   "< 3.0.0" at versions.tf:3 of module.net
-      registry  source                  1.1.0    1.1.0    2.0.0   "version=1.1.0" at registry/terragrunt.hcl:1
-      registry  example.com/acme/cloud  -        2.0.0    3.0.0   "< 3.0.0" at versions.tf:3 of the source
+    expect(withFixedNames(all.stdout)).toMatchInlineSnapshot(`
+      "Source                    Newest  In use
+      acme/net/cloud            2.0.0   1.0.0 (1 call), 1.1.0 (2 calls)
+      module-repository-xxxxxx  v2.0.0  v1.0.0 (1 call), v1.1.0 (1 call)
+      example.com/acme/cloud    3.0.0   1.0.0 (1 root), 2.0.0 (4 roots)
       "
     `);
-    expect((await run("-chdir=git", "upgrade")).stdout).toMatch(
-      /^source +v1.0.0 +v1.0.0 +v2.0.0 +"ref=v1.0.0" at terragrunt.hcl:1$/m,
-    );
+    expect(heldBy(await run("upgrade", "-all", "-json"))).toMatchInlineSnapshot(`
+      [
+        "git source: ref=v1.0.0 at git/terragrunt.hcl:1",
+        "git example.com/acme/cloud: < 3.0.0 at versions.tf:3 source",
+        "included source: ref=v1.1.0 at common.hcl:1",
+        "included example.com/acme/cloud: < 3.0.0 at versions.tf:3 source",
+        "local module.net: 1.1.0 at modules/app/main.tf:3",
+        "local example.com/acme/cloud: 1.0.0 at local/terragrunt.hcl:4",
+        "local example.com/acme/cloud: < 3.0.0 at versions.tf:3 module.net",
+        "plain module.net: 1.0.0 at plain/main.tf:6",
+        "plain example.com/acme/cloud: < 3.0.0 at versions.tf:3 module.net",
+        "registry source: version=1.1.0 at registry/terragrunt.hcl:1",
+        "registry example.com/acme/cloud: < 3.0.0 at versions.tf:3 source",
+      ]
+    `);
+    expect(heldBy(await run("-chdir=git", "upgrade", "-json"))).toContain(". source: ref=v1.0.0 at terragrunt.hcl:1");
     const roots = await openAll({ directory: box.directory, env, init: false });
     const listed = await roots.listUpgrades({ roots: ["plain"] });
     expect(listed.map(({ root, name }) => `${root} ${name}`)).toEqual([
@@ -156,8 +199,8 @@ describe("upgrade without names", { tags: ["long"] }, () => {
     for (const tag of ["v1.0.0", "v1.2.0"]) catalog.release(tag, { "app/terragrunt.hcl": "", "app/main.tf": "" });
     const source = `${catalog.source}//app?ref=v1.0.0`;
     box.write({ "terragrunt.stack.hcl": `unit "app" {\n  source = "${source}"\n  path = "app"\n}\n` });
-    expect((await run("upgrade")).stdout.split("\n")[1]).toBe(
-      '.terragrunt-stack/app  unit.app  v1.0.0   v1.0.0   v1.2.0  "ref=v1.0.0" at terragrunt.stack.hcl:1',
+    expect(heldBy(await run("upgrade", "-json"))).toContain(
+      ".terragrunt-stack/app unit.app: ref=v1.0.0 at terragrunt.stack.hcl:1",
     );
   });
 
@@ -168,7 +211,7 @@ describe("upgrade without names", { tags: ["long"] }, () => {
     registry.isDown = true;
     const { code, stdout, stderr } = await run("upgrade");
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^module.git +v1.0.0/m);
+    expect(stdout).toMatch(/^module-repository-\w+ +v2.0.0 +v1.0.0/m);
     expect(stderr.match(/Error: .*/g)).toEqual(["Error: Failed to list releases"]);
   });
 });

@@ -71,11 +71,12 @@ describe("landform upgrade NAME", () => {
         .terraform.lock.hcl  the new releases are locked
 
       The upgrade changes:
-        module.app.terraform_data.rule is updated
-            input changes
-              .terraform/modules/app/main.tf:16  input = var.open
-              .terraform/modules/app/main.tf:9  default of open
-            the provider recomputes output
+
+      Plan: 0 to add, 1 to change, 0 to destroy.
+
+      Update (1)
+        .terraform/modules/app/main.tf:9  default of open
+          ~ module.app.terraform_data.rule: input true → false
 
       These defaults have changed. They are not undone, since a new default may be a fix:
         module.app: open was true, and is false

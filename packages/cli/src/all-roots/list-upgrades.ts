@@ -1,26 +1,33 @@
-// `upgrade` without names, in one root and with -all.
+// `upgrade -all`, and `upgrade` without names in one root.
 import { listUpgrades } from "@landform/edits/releases";
 import { operationCanceled } from "@landform/project";
 import { type Root, type RootsRun, selectNames } from "@landform/stacks";
-import { flag } from "../arguments/flags.js";
+import { upgradeFlags, upgradeMisuse, upgradeOptions } from "../arguments/upgrade-flags.js";
 import type { CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { report } from "../views/report.js";
+import { report, reportError } from "../views/report.js";
 import { upgradesDocument, upgradesText } from "../views/show-upgrades.js";
 import { rootsCommand } from "./roots-command.js";
 import { rootsHere } from "./roots-here.js";
 
 export const upgradesOfAllRoots = rootsCommand({
-  synopsis: "upgrade -all [options]",
-  summary: "List the modules and providers of every root that have newer releases",
-  options: [{ flag: "-json", text: "Print a JSON document." }],
-  flags: { json: flag.bool() },
-  mostArguments: 0,
+  synopsis: "upgrade -all [options] [SOURCE[=VERSION]...]",
+  summary: "List newer releases, or raise every call of a source and plan each environment that uses it",
+  options: upgradeOptions,
+  flags: upgradeFlags,
+  mostArguments: Number.POSITIVE_INFINITY,
   printsDocument: () => true,
-  async run({ context, set, selection, run, flags }) {
-    const names = await selectNames(set, { ...selection, withExcluded: true }, run);
-    const roots = names?.flatMap((name) => set.roots.get(name) ?? []);
-    return roots ? showUpgrades(context, roots, { json: flags.json, namesRoots: true }, run) : 1;
+  async run(job) {
+    const { context, set, selection, run, flags, args: names } = job;
+    const misuse = upgradeMisuse(names, flags);
+    if (misuse !== undefined) return reportError(context, "Invalid argument", misuse);
+    const selected = await selectNames(set, { ...selection, withExcluded: true }, run);
+    const roots = selected?.flatMap((name) => set.roots.get(name) ?? []);
+    if (roots === undefined) return 1;
+    const { json, since, write } = flags;
+    if (names.length === 0 && since === undefined) return showUpgrades(context, roots, { json, namesRoots: true }, run);
+    const { tryUpgradeInRoots } = await import("../operations/try-upgrade.js");
+    return tryUpgradeInRoots(job, roots, { names, since, write }, flags);
   },
 });
 
@@ -61,6 +68,7 @@ async function showUpgrades(
     report: (...found) => signal.aborted || run.report(...found),
   });
   if (signal.aborted) run.report(undefined, [operationCanceled]);
-  else context.terminal.out(json ? upgradesDocument(listing) : upgradesText(listing, namesRoots));
+  else
+    context.terminal.out(json ? upgradesDocument(listing) : upgradesText(listing, namesRoots, context.terminal.width));
   return listing.isComplete ? 0 : 1;
 }

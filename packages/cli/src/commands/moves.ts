@@ -98,9 +98,16 @@ async function conclude(
   found: FoundMoves,
   { write, json }: { readonly write: boolean; readonly json: boolean },
 ): Promise<boolean> {
-  const written = write && found.blocks.length > 0 ? await writeMovedBlocks(project, found.blocks) : undefined;
-  const problems = written?.diagnostics ?? [];
+  const isWanted = write && found.blocks.length > 0;
+  const refusals = isWanted ? await checkOtherEnvironments(context, project, found) : [];
+  const written = isWanted && refusals.length === 0 ? await writeMovedBlocks(project, found.blocks) : undefined;
+  const problems = written?.diagnostics ?? refusals;
   const file = hasErrors(problems) ? undefined : written?.value;
   context.terminal.out(json ? formatDocument({ ...movesDocument(found, file) }) : movesText(found, file));
   return !report(context, problems);
+}
+
+async function checkOtherEnvironments({ variables = [] }: CommandContext, project: Project, { blocks }: FoundMoves) {
+  const { checkMovedBlocks } = await import("@landform/edits");
+  return checkMovedBlocks({ project, variables }, blocks);
 }

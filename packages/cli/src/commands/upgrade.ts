@@ -2,6 +2,7 @@ import { parallelismFlag } from "@landform/project";
 import { listUpgradesHere } from "../all-roots/list-upgrades.js";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { parallelismProblems } from "../arguments/operation-flags.js";
+import { upgradeFlags, upgradeMisuse, upgradeOptions } from "../arguments/upgrade-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command } from "../command.js";
 import { unitFileFor } from "../unit/unit-file.js";
@@ -9,9 +10,7 @@ import { report } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 
 const flags = {
-  write: flag.bool(),
-  since: flag.optionalString(),
-  json: flag.bool(),
+  ...upgradeFlags,
   var: flag.list(),
   "var-file": flag.list(),
   input: flag.bool(true),
@@ -23,20 +22,12 @@ export const upgrade: Command = {
     synopsis: "upgrade [options] [NAME[=VERSION]...]",
     summary: "Find and try newer releases of modules and providers",
     description: [
-      "Without a name, lists the modules and providers that have newer releases: the present one, the newest that the constraints allow, the newest of all, and the constraints that hold it back. The list needs no init, state or cloud credentials.",
-      'With names, tries the upgrade aside and reports what it changes in the plan. NAME is a module call such as module.vpc, a provider such as aws, or "source" in a Terragrunt unit. VERSION defaults to the newest release. The state is only read, and without -write no file is changed.',
-      "The exit code is the verdict: 0 if the plan is empty, 2 for updates only, 3 if an object is replaced or destroyed, 4 if edits are needed first, and 1 after errors.",
+      "Without a name, lists the sources of modules and providers that have newer releases, with the versions in use. The list needs no init, state or cloud credentials.",
+      'With names, tries the upgrade in a temporary directory and reports what it changes in the plan. NAME is a module call such as module.vpc, a source from the list, a provider such as aws, or "source" in a Terragrunt unit. VERSION defaults to the newest release. The state is only read, and without -write no file is changed.',
+      "The exit code is the verdict: 0 if the plan is empty, 2 for updates only, 3 if an object is replaced or destroyed, 4 if edits are needed first, 5 if an environment that uses an edited file is unchecked, and 1 after errors. With -all, those environments are planned too.",
     ],
     options: [
-      {
-        flag: "-write",
-        text: "Make the edits: the versions, the lock files, moved blocks, and the arguments that keep objects from being replaced or destroyed.",
-      },
-      {
-        flag: "-since=REVISION",
-        text: "Compare with the files of a Git revision, for a branch that has the new versions already. It needs no names.",
-      },
-      { flag: "-json", text: "Print a JSON document." },
+      ...upgradeOptions,
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       { flag: "-parallelism=10", text: "The number of concurrent provider calls." },
@@ -46,8 +37,8 @@ export const upgrade: Command = {
     const ordered: OrderedFlag[] = [];
     const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
     const { args: names } = parsed;
-    const { write, since, json, parallelism } = parsed.flags;
-    const misuse = parsed.error ?? misuseOf(names, parsed.flags);
+    const { write, since, json, markdown, parallelism } = parsed.flags;
+    const misuse = parsed.error ?? upgradeMisuse(names, parsed.flags);
     if (misuse !== undefined) return usageError(given, upgrade.usage, misuse);
     const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
@@ -57,18 +48,7 @@ export const upgrade: Command = {
     return tryUpgradeHere(
       context,
       { names, since, write, parallelism },
-      { json, unitFile: unitFileFor("plan", [], context) },
+      { json, markdown, unitFile: unitFileFor("plan", [], context) },
     );
   },
 };
-
-function misuseOf(
-  names: readonly string[],
-  { write, since }: { readonly write: boolean; readonly since: string | undefined },
-): string | undefined {
-  const option = names.find((name) => name.startsWith("-"));
-  if (option !== undefined) return `Options go before the names, and ${option} follows one.`;
-  if (since === "") return "The option -since needs a Git revision, such as origin/main.";
-  const lacksNames = write && names.length === 0 && since === undefined;
-  return lacksNames ? "The option -write needs the names of what to upgrade, such as module.vpc or aws." : undefined;
-}

@@ -1,72 +1,183 @@
 import { abridge, escapeLine, groupBy, type TextStyle } from "@landform/diagnostics";
-import type { KeptArgument, Upgrade, UpgradeChange, UpgradedRelease } from "@landform/edits/upgrade";
-import type { CauseStep } from "@landform/plan-view/review";
-import { stepLines } from "./explanation.js";
+import type { KeptArgument, SuggestedArgument, Upgrade, UpgradeChange, UpgradedRelease } from "@landform/edits/upgrade";
+import {
+  counted,
+  markdownCode,
+  markdownProse,
+  type ReviewedPlan,
+  renderMarkdown,
+  renderSummary,
+} from "@landform/plan-view/review";
 
 const mostNames = 5;
 const longestLine = 160;
+/** GitHub's limit for a comment, less a margin. */
+const longestComment = 65_000;
 
-/** The report of `upgrade NAME`. `init` is the command that installs the new releases. */
-export function upgradeText(upgrade: Upgrade, init: string, style: TextStyle): string {
-  const { releases, isWritten, otherReaders } = upgrade;
-  const sections = [
-    releases.length === 0 ? ["No module or provider has another release."] : releases.map(releaseLine),
-    section(isWritten ? "These edits were made:" : "With -write, these edits are made:", editLines(upgrade)),
-    section("Repair these by hand, and run the command again:", upgrade.repairs.flatMap(repairLines)),
-    section(
-      upgrade.isCompared
-        ? "The upgrade changes:"
-        : "There is no plan from before the upgrade (see -since), so this is the whole plan:",
-      changeLines(upgrade.changes),
-    ),
-    section(
-      "These defaults have changed. They are not undone, since a new default may be a fix:",
-      upgrade.changedDefaults.map(({ module, variable, from, to }) =>
+export interface UpgradeReport {
+  readonly upgrade: Upgrade;
+  readonly reviews: readonly ReviewedPlan[];
+  /** The command that installs the new releases. */
+  readonly init: string;
+}
+
+interface Section {
+  readonly heading: string;
+  /** A line that starts with a space belongs to the one before it. */
+  readonly lines: readonly string[];
+}
+
+/** The report of `upgrade NAME` for a terminal. */
+export function upgradeText({ upgrade, reviews, init }: UpgradeReport, style: TextStyle, width: number): string {
+  const paragraph = (lines: readonly string[]): string => `${lines.map((line) => escapeLine(line)).join("\n")}\n\n`;
+  const shown = (sections: readonly Section[]): string =>
+    sections.map(({ heading, lines }) => paragraph([heading, ...lines.map((line) => `  ${line}`)])).join("");
+  const changes =
+    upgrade.changes.length === 0 ? "" : `${changesHeading(upgrade)}\n${renderSummary(reviews, { style, width })}\n`;
+  const next = upgrade.isWritten && upgrade.repairs.length === 0 ? `\nRun "${init}" to install the new releases.` : "";
+  const verdict = style.bold(`Verdict: ${verdictText(upgrade)}`);
+  return `${paragraph(releaseLines(upgrade))}${shown(editSections(upgrade))}${changes}${shown(closingSections(upgrade))}${verdict}${next}\n`;
+}
+
+/** The report for a pull request. The verdict comes first, and the whole fits into one comment. */
+export function upgradeMarkdown({ upgrade, reviews }: UpgradeReport): string {
+  const item = (line: string): string => `${line.startsWith(" ") ? "  " : ""}- ${markdownCode(oneLine(line.trim()))}`;
+  const list = (lines: readonly string[]): string => abridge(lines, 40).map(item).join("\n");
+  const sections = [...editSections(upgrade), ...closingSections(upgrade)];
+  const start = [
+    `**Verdict:** ${markdownProse(verdictText(upgrade))}`,
+    list(releaseLines(upgrade)),
+    ...sections.map(({ heading, lines }) => `${markdownProse(heading)}\n\n${list(lines)}`),
+  ].join("\n\n");
+  if (upgrade.changes.length === 0) return `${start}\n`;
+  const maxLength = Math.max(2000, longestComment - start.length - 200);
+  return `${start}\n\n${markdownProse(changesHeading(upgrade))}\n\n${renderMarkdown(reviews, { maxLength })}`;
+}
+
+function changesHeading({ isCompared }: Upgrade): string {
+  return isCompared
+    ? "The upgrade changes:"
+    : "There is no plan from before the upgrade (see -since), so this is the whole plan:";
+}
+
+function editSections(upgrade: Upgrade): readonly Section[] {
+  const suggested = (reason: SuggestedArgument["reason"]) =>
+    upgrade.suggestedArguments.filter((each) => each.reason === reason).flatMap(suggestionLines);
+  return [
+    {
+      heading: upgrade.isWritten ? "These edits were made:" : "With -write, these edits are made:",
+      lines: editLines(upgrade),
+    },
+    { heading: "Repair these by hand, and run the command again:", lines: upgrade.repairs.flatMap(repairLines) },
+    {
+      heading: "These arguments would keep objects, but each object needs its own value. Add them by hand:",
+      lines: suggested("differs"),
+    },
+    {
+      heading: "These arguments would keep objects, but are not written, since they may harm an unchecked environment:",
+      lines: suggested("unchecked"),
+    },
+  ].filter(({ lines }) => lines.length > 0);
+}
+
+function closingSections(upgrade: Upgrade): readonly Section[] {
+  const unchecked = upgrade.environments.filter(({ verdict }) => verdict === "unchecked");
+  const untried = unchecked.filter(({ error }) => error === undefined).map(({ name }) => name);
+  const failed = groupBy(
+    unchecked.filter(({ error }) => error !== undefined),
+    ({ error }) => error,
+  );
+  const advice = upgrade.environments.some(({ name }) => name === ".")
+    ? "Add -all in a directory above them, or run the command for each"
+    : "Run the command for each";
+  return [
+    {
+      heading: "These defaults have changed. They are not undone, since a new default may be a fix:",
+      lines: upgrade.changedDefaults.map(({ module, variable, from, to }) =>
         oneLine(`${module}: ${variable} ${from === undefined ? `is new, with ${to}` : `was ${from}, and is ${to}`}`),
       ),
-    ),
-    section(
-      "These moves fit, but nothing shows that each is the same object. Add a moved block for each one that is:",
-      upgrade.undecidedMoves.map(({ from, to }) => `${from} -> ${to}`),
-    ),
-    section("Planned without the upgrade too:", pendingLines(upgrade.pendingChanges)),
-    section(
-      "These environments read an edited file. Run the command for each before you apply it:",
-      otherReaders.length === 0 ? [] : [abridge(otherReaders, mostNames).join(", ")],
-    ),
-  ];
-  const next = isWritten && upgrade.repairs.length === 0 ? `\nRun "${init}" to install the new releases.` : "";
-  const text = sections.filter(({ length }) => length > 0).map((lines) => `${lines.map(escapeLine).join("\n")}\n\n`);
-  return `${text.join("")}${style.bold(`Verdict: ${verdictText(upgrade)}`)}${next}\n`;
+    },
+    {
+      heading:
+        "These moves fit, but nothing shows that each is the same object. Add a moved block for each one that is:",
+      lines: upgrade.undecidedMoves.map(({ from, to }) => `${from} -> ${to}`),
+    },
+    { heading: "Planned without the upgrade too:", lines: pendingLines(upgrade.pendingChanges) },
+    {
+      heading: "Unchecked, because their plans fail:",
+      lines: [...failed].flatMap(([error, alike]) => [
+        alike.map(({ name }) => (name === "." ? "this root" : name)).join(", "),
+        `    ${error}`,
+      ]),
+    },
+    { heading: `Unchecked, although they use these files too. ${advice}:`, lines: untried },
+  ].filter(({ lines }) => lines.length > 0);
 }
 
-function section(heading: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+/** The calls of one source that change alike share a line. */
+function releaseLines({ releases }: Upgrade): readonly string[] {
+  if (releases.length === 0) return ["No module or provider has another release."];
+  const groups = groupBy(releases, (release) => `${release.source} ${versionsText(release)}`);
+  return [...groups.values()].flatMap((alike) =>
+    alike
+      .slice(0, 1)
+      .map(
+        (first) =>
+          `${alike.length === 1 && first.kind !== "source" ? first.name : first.source}: ${versionsText(first)}`,
+      ),
+  );
 }
 
-function releaseLine({ name, from, to }: UpgradedRelease): string {
-  return from === undefined || from === to ? `${name}: ${to}` : `${name}: ${from} -> ${to}`;
+function versionsText({ from, to, fromTag, toTag }: UpgradedRelease): string {
+  const tagged = (version: string, tag: string | undefined): string =>
+    tag ? `${tag} (${version.slice(0, 7)})` : version;
+  return from === undefined || from === to ? tagged(to, toTag) : `${tagged(from, fromTag)} -> ${tagged(to, toTag)}`;
 }
 
 function editLines({ versionEdits, keptArguments, movedBlocks, files }: Upgrade): readonly string[] {
-  const listed = new Set([...versionEdits, ...keptArguments].map(({ file }) => file));
-  const others = files.filter((file) => !listed.has(file));
-  const movedFile = others.find((file) => /moved\.(?:tf|tofu)$/.test(file)) ?? "moved.tf";
+  const listed = new Set([...versionEdits, ...keptArguments, ...movedBlocks].map(({ file }) => file));
+  const locks = files.filter((file) => !listed.has(file));
+  const short = (version: string): string => `"${version.replace(/^([0-9a-f]{7})[0-9a-f]{25,}$/i, "$1...")}"`;
+  const versions = groupBy(versionEdits, ({ from, to }) =>
+    from === undefined ? short(to) : `${short(from)} -> ${short(to)}`,
+  );
   return [
-    ...versionEdits.map(
-      ({ file, line, name, from, to }) =>
-        `${file}:${line}  ${name}: ${from === undefined ? "" : `"${from}" -> `}"${to}"`,
+    ...[...versions].flatMap(([change, alike]) =>
+      alike.length > mostNames
+        ? [
+            `${counted(alike.length, "place")}  ${change}`,
+            `    ${abridge(
+              alike.map(({ file, line }) => `${file}:${line}`),
+              2,
+            ).join(", ")}`,
+          ]
+        : alike.map(({ file, line, name }) => `${file}:${line}  ${name}: ${change}`),
     ),
     ...keptArguments.flatMap(argumentLines),
-    ...movedBlocks.map(({ from, to }) => `${movedFile}  moved ${from} -> ${to}`),
-    ...others.filter((file) => file !== movedFile).map((file) => `${file}  the new releases are locked`),
+    ...movedBlocks.map(({ file, from, to }) => `${file}  moved ${from} -> ${to}`),
+    ...(locks.length === 0 ? [] : [`${abridge(locks, mostNames).join(", ")}  the new releases are locked`]),
   ];
 }
 
-function argumentLines({ file, line, block, name, value, keeps }: KeptArgument): readonly string[] {
-  const place = block === "inputs" ? file : `${file}:${line}`;
+function placeText({ file, line, block }: KeptArgument | SuggestedArgument): string {
+  return `${block === "inputs" ? file : `${file}:${line}`}  ${block}`;
+}
+
+function argumentLines(argument: KeptArgument): readonly string[] {
+  const { name, value, keeps } = argument;
   const kept = keeps.length === 0 ? [] : [`    keeps ${abridge(keeps, mostNames).join(", ")}`];
-  return [`${place}  ${oneLine(`${block}: ${name} = ${value}`)}`, ...kept];
+  return [`${placeText(argument)}: ${oneLine(`${name} = ${value}`)}`, ...kept];
+}
+
+function suggestionLines(argument: SuggestedArgument): readonly string[] {
+  const values = argument.values.map(
+    ({ environment, address, value }) => `    ${oneLine(value)} for ${address}${inEnvironments([environment])}`,
+  );
+  return [`${placeText(argument)}: ${argument.name}`, ...values];
+}
+
+function inEnvironments(names: readonly string[]): string {
+  return names.every((name) => name === ".") ? "" : ` in ${abridge(names, mostNames).join(", ")}`;
 }
 
 function repairLines({ file, line, text }: Upgrade["repairs"][number]): readonly string[] {
@@ -98,97 +209,39 @@ function headingOf({ address, action }: UpgradeChange): string {
   return `${address} ${address.startsWith("output.") && action === "destroy" ? "is removed" : actionWords[action]}`;
 }
 
-/** The losses come first. Changes that have the same causes share them. */
-function changeLines(changes: readonly UpgradeChange[]): readonly string[] {
-  const described = changes
-    .toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)))
-    .map((change) => ({ change, causes: stepLines(briefCauses(change), 4) }));
-  const groups = groupBy(described, ({ change, causes }) => JSON.stringify([change.action, causes]));
-  return [...groups.values()].flatMap((alike) => [
-    ...alike.map(({ change }) => headingOf(change)),
-    ...(alike[0]?.causes ?? []),
-  ]);
-}
-
-const mostSettings = 3;
-
-/**
- * Each cause with its line and the settings behind it, but not the way between them, which `-json` has. Of a loss, only what
- * decides it.
- */
-function briefCauses({ causes }: UpgradeChange): readonly CauseStep[] {
-  const decisive = causes.filter(({ isDecisive }) => isDecisive);
-  return (decisive.length > 0 ? decisive : causes).map(({ steps = [], ...cause }) => {
-    const lines = steps.filter(({ location }) => location !== undefined);
-    const settings = new Map(settingsIn(steps).map((each) => [each.location ?? each.text, each]));
-    const shown = [...lines, ...[...settings.values()].slice(0, mostSettings)];
-    return { ...cause, ...(shown.length > 0 && { steps: shown }) };
-  });
-}
-
-function settingsIn(steps: readonly CauseStep[] = []): readonly CauseStep[] {
-  return steps.flatMap((step) => (step.isSetting ? step : settingsIn(step.steps)));
-}
-
 /** Every object at risk is named. */
 function pendingLines(changes: readonly UpgradeChange[]): readonly string[] {
+  const named = (some: readonly UpgradeChange[]): readonly string[] =>
+    Array.from(
+      groupBy(some, headingOf),
+      ([heading, alike]) => heading + inEnvironments(alike.map(({ environment }) => environment)),
+    );
   const others = changes.filter((change) => !isLoss(change));
-  const named = others.length > mostNames ? [counted(others.length, "change")] : others.map(headingOf);
-  return [...changes.filter(isLoss).map(headingOf), ...named];
+  return [
+    ...named(changes.filter(isLoss)),
+    ...(named(others).length > mostNames ? [counted(others.length, "change")] : named(others)),
+  ];
 }
 
-function verdictText({ verdict, repairs, changes, pendingChanges }: Upgrade): string {
+function verdictText({ verdict, environments, repairs, changes, pendingChanges }: Upgrade): string {
   const losses = [...changes, ...pendingChanges].filter(isLoss).length;
   const own = changes.length === 0 ? " The upgrade itself changes nothing." : "";
+  const worst = environments.filter((each) => each.verdict === verdict).map(({ name }) => name);
   switch (verdict) {
     case "no_change":
-      return "no change. The plan is empty.";
+      if (environments.length === 0) return "no change. No environment uses a changed file.";
+      return environments.length === 1
+        ? "no change. The plan is empty."
+        : `no change. All ${environments.length} plans are empty.`;
     case "updates":
       return `updates only. No object is replaced or destroyed.${own}`;
+    case "unchecked":
+      return `unchecked. There is no plan for ${worst.length} of ${counted(environments.length, "environment")}.`;
     case "at_risk":
-      return `objects at risk. The plan replaces, destroys or forgets ${counted(losses, "object")}.${own}`;
+      return `objects at risk. The plan replaces, destroys or forgets ${counted(losses, "object")}${inEnvironments(worst)}.${own}`;
     case "needs_edits":
       return repairs.length > 0
         ? "needs edits. There is no plan before these repairs."
         : "needs edits. The files have the new versions, but not the edits above. Run the command with -write.";
   }
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
-export function upgradeDocument(upgrade: Upgrade): object {
-  return {
-    format_version: "1.0",
-    verdict: upgrade.verdict,
-    releases: upgrade.releases.map((each) => ({ ...each, from: each.from ?? null })),
-    version_edits: upgrade.versionEdits.map((each) => ({ ...each, from: each.from ?? null })),
-    kept_arguments: upgrade.keptArguments,
-    moved_blocks: upgrade.movedBlocks,
-    undecided_moves: upgrade.undecidedMoves,
-    repairs: upgrade.repairs.map(({ kind, file = null, line = null, name = null, likelyName = null, text }) => ({
-      kind,
-      file,
-      line,
-      name,
-      likely_name: likelyName,
-      text,
-    })),
-    compared: upgrade.isCompared,
-    changes: upgrade.changes.map(changeDocument),
-    pending_changes: upgrade.pendingChanges.map(changeDocument),
-    changed_defaults: upgrade.changedDefaults.map((each) => ({ ...each, from: each.from ?? null })),
-    files: upgrade.files,
-    other_readers: upgrade.otherReaders,
-    written: upgrade.isWritten,
-  };
-}
-
-function changeDocument({ address, action, movedFrom, causes }: UpgradeChange): object {
-  return { address, action, moved_from: movedFrom ?? null, causes: causes.map(causeDocument) };
-}
-
-function causeDocument({ text, location, steps = [] }: CauseStep): object {
-  return { text, location: location ?? null, causes: steps.map(causeDocument) };
 }

@@ -12,6 +12,7 @@ import {
 } from "@landform/cty";
 import { type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
 import { fromJson } from "../plain/json-expression.js";
+import { mayDeclareFrom } from "./moved-from.js";
 
 /**
  * A digest of all that a module and those below it give to providers, found without a state. If it is the same for two
@@ -37,7 +38,8 @@ export function fingerprint(values: ModuleValues): string {
   const below = [...children.values()].flatMap((node) =>
     values.childrenAt(node).map((child) => fingerprint(child.values)),
   );
-  return digest([path, repeated, providers, outputs, below]);
+  const brokenMoves = module.moved.filter((block) => mayDeclareFrom(values, block)).length;
+  return digest([path, repeated, providers, outputs, below, brokenMoves]);
 }
 
 export function digest(data: unknown): string {

@@ -3,8 +3,11 @@ export interface Proved<Candidate> {
   readonly dropped: readonly Candidate[];
 }
 
-/** Whether a batch holds. A failure can name the candidates that probably caused it. */
-export type Verdict<Candidate> = boolean | { readonly suspects: readonly Candidate[] };
+/** Whether a batch holds. A failure can name the candidates that probably caused it, or those that certainly did. */
+export type Verdict<Candidate> =
+  | boolean
+  | { readonly suspects: readonly Candidate[] }
+  | { readonly culprits: readonly Candidate[] };
 
 /**
  * Keep the candidates that hold together. All are tried at once, and a batch that fails is split, so the number of trials
@@ -18,12 +21,16 @@ export async function keepProved<Candidate>(
   let kept: readonly Candidate[] = [];
   const dropped: Candidate[] = [];
   const tryBatch = async (batch: readonly Candidate[]): Promise<void> => {
+    if (batch.length === 0) return;
     const verdict = await holds(batch, kept);
     if (verdict === true) kept = [...kept, ...batch];
     else if (batch.length === 1) dropped.push(...batch);
-    else for (const part of split(batch, verdict === false ? [] : verdict.suspects)) await tryBatch(part);
+    else if (verdict !== false && "culprits" in verdict) {
+      dropped.push(...verdict.culprits);
+      await tryBatch(batch.filter((candidate) => !verdict.culprits.includes(candidate)));
+    } else for (const part of split(batch, verdict === false ? [] : verdict.suspects)) await tryBatch(part);
   };
-  if (candidates.length > 0) await tryBatch(candidates);
+  await tryBatch(candidates);
   return { kept, dropped };
 }
 

@@ -1,10 +1,16 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { memoize } from "@landform/diagnostics";
-import { type EnvironmentVariant, environmentsBeside, repositoryTop } from "@landform/repository";
+import {
+  type EnvironmentsBeside,
+  type EnvironmentVariant,
+  environmentsBeside,
+  type Repository,
+  repositoryTop,
+} from "@landform/repository";
 import { ancestorsOf, isWithin } from "@landform/system";
 import type { Draft } from "../files/draft.js";
-import { otherWorkspaces } from "./other-workspaces.js";
+import { backendFacts } from "./backend-facts.js";
 import { directoryOf, invocationOf, namedFiles, type RunSetting } from "./planned.js";
 import { type EnvironmentOptions, RepositoryView } from "./repository-view.js";
 
@@ -25,7 +31,9 @@ export class OtherEnvironments<Run extends OwnRun> {
   readonly #options: EnvironmentOptions;
   readonly #views = new Map<string, Readonly<Record<"before" | "after", RepositoryView>>>();
   readonly #sharing = new Map<string, readonly string[]>();
-  readonly #workspacesOf = memoize((run: Run) => otherWorkspaces(run.first.project));
+  readonly #backendOf = memoize((run: Run) => backendFacts(run.first.project));
+  readonly #variables = new Map<string, string>();
+  readonly #beside = new Map<Run, Promise<EnvironmentsBeside>>();
 
   constructor(runs: readonly Run[], base: Draft, options: EnvironmentOptions) {
     this.#runs = runs;
@@ -50,14 +58,25 @@ export class OtherEnvironments<Run extends OwnRun> {
     const { others } = await this.#readersOf(files, owners, top);
     const { before, after } = this.#viewsOf(top);
     before.show(from);
-    after.show(to);
+    const withoutFiles = memoize((unread: readonly string[]) => ({ files: withFilesOf(from, unread, to) }));
     const names = new Set<string>();
     for (const other of others) {
       if (names.size >= most) break;
+      after.show(other.unreadFiles ? withoutFiles(other.unreadFiles) : to);
+      const read = files.filter((file) => !other.unreadFiles?.includes(file));
       const differs = (await before.digestOf(other, dialect)) !== (await after.digestOf(other, dialect));
-      if (differs || (await after.hidesChange(other, files))) names.add(other.name);
+      if (differs || (await after.hidesChange(other, read))) names.add(other.name);
     }
     return [...names];
+  }
+
+  /** The names of the environments that the command does not plan, and that use one of `files`, which `owners` use. */
+  async using(files: readonly string[], owners: readonly Run[]): Promise<readonly string[]> {
+    const top = this.#topOfFiles(files, owners);
+    if (top === undefined) return [outsideReaders];
+    const { others } = await this.#readersOf(files, owners, top);
+    const users = others.filter(({ unreadFiles = [] }) => files.some((file) => !unreadFiles.includes(file)));
+    return [...new Set(users.map(({ name }) => name))];
   }
 
   /** The names of the other environments that read a file of `owner`. */
@@ -69,6 +88,11 @@ export class OtherEnvironments<Run extends OwnRun> {
       this.#sharing.set(key, [...new Set([...runs, ...others].flatMap(({ name }) => name ?? []))]);
     }
     return this.#sharing.get(key) ?? [];
+  }
+
+  /** For a name that `changedBetween` has given, the environment variable whose other values it stands for. */
+  choosingVariable(name: string): string | undefined {
+    return this.#variables.get(name);
   }
 
   /** The files of other roots that may read one of these outputs. */
@@ -88,12 +112,49 @@ export class OtherEnvironments<Run extends OwnRun> {
     const runs: Run[] = [];
     const siblings: EnvironmentVariant[] = [];
     for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
-      const found = await environmentsBeside(invocationOf(run.first), await this.#workspacesOf(run), before.repository);
-      const readsFile = found.covered.filter((name) => others.delete(name)).length > 0;
+      const finding = this.#beside.get(run) ?? this.#findBeside(run, before.repository);
+      this.#beside.set(run, finding);
+      const found = await finding;
+      for (const name of found.covered) others.delete(name);
+      const readsFile = readers.some(({ name }) => found.covered.includes(name));
+      for (const { name, variable, unreadFiles = [] } of found.others) {
+        if (variable === undefined) continue;
+        this.#variables.set(name, variable);
+        for (const reader of readers.filter((each) => this.#hasOtherValue(each.directory, variable, run))) {
+          const other = others.get(reader.name);
+          if (other) others.set(reader.name, { ...other, unreadFiles: [...(other.unreadFiles ?? []), ...unreadFiles] });
+        }
+      }
       if (readsFile && !owners.includes(run)) runs.push(run);
       if (readsFile || owners.includes(run)) siblings.push(...found.others);
     }
     return { runs, others: [...siblings, ...others.values()] };
+  }
+
+  /** If the path of a run names the value of its variable, as `env/prod/app` does, units elsewhere are run with other values. */
+  #hasOtherValue(directory: string, variable: string, run: Run): boolean {
+    const hasValue = (place: string): boolean =>
+      place.split(/[\\/]/).some((step) => step === this.#options.env[variable]);
+    return hasValue(directoryOf(run.first)) && !hasValue(directory);
+  }
+
+  /** The environments in the directory of `run`, without the workspaces that further runs plan. */
+  async #findBeside(run: Run, repository: Repository): Promise<EnvironmentsBeside> {
+    const invocation = invocationOf(run.first, this.#options.env);
+    const { covered, others } = await environmentsBeside(invocation, await this.#backendOf(run), repository);
+    const alike = this.#runs
+      .map(({ first }) => invocationOf(first, invocation.env))
+      .filter(({ directory, instance }) => directory === invocation.directory && instance === invocation.instance);
+    const isPlanned = ({ workspace, files = [] }: EnvironmentVariant): boolean =>
+      workspace !== invocation.workspace &&
+      alike.some((each) => each.workspace === workspace && files.every((file) => each.variableFiles.includes(file)));
+    // A name such as "workspace prod" does not say which of several roots has it.
+    const isAmbiguous = alike.length < this.#runs.length && run.name !== undefined;
+    const unplanned = others.filter((each) => each.unreadFiles !== undefined || !isPlanned(each));
+    return {
+      covered,
+      others: unplanned.map((each) => (isAmbiguous ? { ...each, name: `${run.name} (${each.name})` } : each)),
+    };
   }
 
   #topOfFiles(files: readonly string[], owners: readonly Run[]): string | undefined {
@@ -117,6 +178,12 @@ export class OtherEnvironments<Run extends OwnRun> {
     views.before.show(this.#base);
     return views;
   }
+}
+
+/** The files of `draft`, but with these as `other` has them. */
+function withFilesOf(other: Draft, files: readonly string[], draft: Draft): Draft["files"] {
+  const isTaken = ([file]: readonly [string, Uint8Array]): boolean => files.includes(file);
+  return new Map([...[...draft.files].filter((each) => !isTaken(each)), ...[...other.files].filter(isTaken)]);
 }
 
 /** The checkout of these directories. Without one, the directory that has them all. Undefined if they are in several. */

@@ -9,7 +9,7 @@ export type Planned = WatchedPlan & { readonly project: Project; readonly plan: 
 /** How a root is run. A `Planned` is one. */
 export interface RunSetting extends Pick<WatchedPlan, "variables" | "unitFile"> {
   readonly project: Project;
-  /** It tells which variables are given without a file. */
+  /** Without it, a variable counts as given without a file even if a file overrides it. */
   readonly plan?: ProjectPlan | undefined;
 }
 
@@ -29,7 +29,7 @@ export function directoryOf({ unitFile, project }: RunSetting): string {
   return unitFile === undefined ? path.resolve(project.directory) : path.dirname(unitFile);
 }
 
-export function invocationOf(setting: RunSetting): Invocation {
+export function invocationOf(setting: RunSetting, env: Invocation["env"]): Invocation {
   const { workspace, instance } = setting.project;
   return {
     directory: directoryOf(setting),
@@ -37,12 +37,20 @@ export function invocationOf(setting: RunSetting): Invocation {
     instance,
     variableFiles: namedFiles(setting),
     variablesWithoutFile: givenWithoutFile(setting),
+    unitFile: setting.unitFile,
+    env,
   };
 }
 
-function givenWithoutFile({ plan, variables }: RunSetting): readonly string[] {
+function givenWithoutFile({ plan, variables, project }: RunSetting): readonly string[] {
+  if (plan === undefined) {
+    const isGiven = (name: string): boolean =>
+      project.env[`TF_VAR_${name}`] !== undefined ||
+      variables.some((each) => each.kind === "value" && each.name === name);
+    return [...project.root.module.variables.keys()].filter(isGiven);
+  }
   const inMemory = variables.flatMap((each) => (each.kind === "file" && each.content ? each.path : []));
-  return [...(plan?.variableSources ?? [])].flatMap(([name, source]) =>
+  return [...(plan.variableSources ?? [])].flatMap(([name, source]) =>
     source.kind === "file" && !inMemory.includes(source.filename) ? [] : name,
   );
 }

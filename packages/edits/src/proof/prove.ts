@@ -40,6 +40,8 @@ export interface Trial<Candidate, Run, Plan> {
 export interface Objection<Candidate> {
   /** The candidates that probably caused it. They are tried alone, which takes fewer plans than halving the batch. */
   readonly suspects?: readonly Candidate[];
+  /** The candidates that certainly caused it. They are rejected without another plan. */
+  readonly culprits?: readonly Candidate[];
 }
 
 export type Rejection<Candidate, Reason> =
@@ -86,15 +88,17 @@ export async function prove<Candidate, Run extends OwnRun, Plan, Reason extends 
     }
     // A batch is split at the first sign of trouble. A single candidate gets the whole answer.
     const otherEnvironments = await forbiddenChanges(proof, all, draft, candidate === undefined ? 1 : Infinity);
-    if (otherEnvironments.length > 0 && candidate === undefined) return false;
+    if (otherEnvironments.length > 0 && candidate === undefined)
+      return { suspects: batch.filter((each) => !proof.mayChangeOthers?.(each)) };
     const plans = await planReaders(proof, all, draft);
     const objection = await proof.judge({ batch, kept: earlier, draft, plans, keptPlans: best.plans });
     if (objection === undefined && otherEnvironments.length === 0) {
       best = { draft, plans };
       return true;
     }
-    if (candidate !== undefined) rejected.push({ kind: "tried", candidate, otherEnvironments, objection });
-    return { suspects: objection?.suspects ?? [] };
+    const culprits = candidate === undefined ? batch.filter((each) => objection?.culprits?.includes(each)) : batch;
+    for (const each of culprits) rejected.push({ kind: "tried", candidate: each, otherEnvironments, objection });
+    return culprits.length > 0 ? { culprits } : { suspects: objection?.suspects ?? [] };
   });
   const otherEnvironments = () => environments.changedBetween(base, best.draft, ownersOf(proof, kept));
   return { ...best, kept, rejected, otherEnvironments };

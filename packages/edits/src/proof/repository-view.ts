@@ -48,7 +48,7 @@ export class RepositoryView {
     this.#options = options;
   }
 
-  show({ files }: Draft): void {
+  show({ files }: Pick<Draft, "files">): void {
     if (files === this.#files) return;
     for (const file of new Set([...this.#files.keys(), ...files.keys()]))
       if (files.get(file) !== this.#files.get(file)) this.repository.edit(file, files.get(file));

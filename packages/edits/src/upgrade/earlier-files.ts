@@ -13,7 +13,7 @@ import type { UpgradeRoot } from "./scratch/upgrade-root.js";
  */
 export async function earlierFiles(
   revision: string,
-  { directory, env }: UpgradeRoot,
+  { directory, env }: Pick<UpgradeRoot, "directory" | "env">,
   temporary: string,
   diags: DiagnosticSink,
 ): Promise<UnsavedFiles | undefined> {

@@ -8,9 +8,12 @@ export type {
   KeptArgument,
   MovedAddresses,
   Repair,
+  SuggestedArgument,
   Upgrade,
   UpgradeChange,
+  UpgradedEnvironment,
   UpgradedRelease,
   UpgradeVerdict,
   VersionEdit,
 } from "./upgrade.js";
+export { type RootsUpgradeOptions, tryRootsUpgrade } from "./upgrade-roots.js";

@@ -1,5 +1,5 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { rawEquals, withoutMarksDeep } from "@landform/cty";
+import { rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import {
   type Action,
   differingLeaves,
@@ -24,6 +24,13 @@ export function objectName({ previousAddress, deposedKey }: ResourceInstanceChan
   return deposedKey === undefined ? name : `${name} (deposed object ${deposedKey})`;
 }
 
+/** From the mildest. An unchecked environment may have any plan, but one that is known to need attention says more. */
+const verdictOrder: readonly UpgradeVerdict[] = ["no_change", "updates", "unchecked", "at_risk", "needs_edits"];
+
+export function worstOf(verdicts: readonly UpgradeVerdict[]): UpgradeVerdict {
+  return verdictOrder.findLast((each) => verdicts.includes(each)) ?? "no_change";
+}
+
 export function verdictOf(plan: Plan): UpgradeVerdict {
   if (plan.changes.some(({ change }) => isLoss(change.action))) return "at_risk";
   return isApplyable(plan) || plan.deferred.length > 0 ? "updates" : "no_change";
@@ -34,6 +41,7 @@ export class Baseline {
   readonly isKnown: boolean;
   readonly #changes: ReadonlyMap<string, string>;
   readonly #losses: ReadonlySet<string>;
+  readonly #created: ReadonlyMap<string, Value>;
   readonly #outputs: ReadonlyMap<string, OutputChange>;
 
   constructor(plan: Plan | undefined) {
@@ -41,12 +49,19 @@ export class Baseline {
     this.isKnown = plan !== undefined;
     this.#changes = new Map(changes.map((change) => [objectName(change), summaryOf(change)]));
     this.#losses = new Set(changes.filter(({ change }) => isLoss(change.action)).map(objectName));
+    const created = changes.filter(({ change }) => change.action === "create");
+    this.#created = new Map(created.map((each) => [objectName(each), each.change.after]));
     this.#outputs = new Map(plan?.outputChanges.map((change) => [change.name, change]));
   }
 
   /** Whether the same is planned without the upgrade. */
   has(change: ResourceInstanceChange): boolean {
     return this.#changes.get(objectName(change)) === summaryOf(change);
+  }
+
+  /** The object as it is stored, or as it would be created without the upgrade. */
+  earlierValue(change: ResourceInstanceChange): Value | undefined {
+    return change.change.before.kind === "null" ? this.#created.get(objectName(change)) : change.change.before;
   }
 
   hasOutput({ name, action, after }: OutputChange): boolean {

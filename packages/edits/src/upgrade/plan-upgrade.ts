@@ -1,74 +1,56 @@
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { validateProject } from "@landform/project";
-import { type KeptObjects, keepObjects } from "./keep/keep-objects.js";
+import type { Draft } from "../files/draft.js";
 import { Baseline, verdictOf } from "./plan-difference.js";
-import type { RaisedVersions } from "./raise/raise-versions.js";
+import { PlannedEnvironment } from "./planned-environment.js";
 import { errorRepairs } from "./report/find-repairs.js";
 import type { UpgradeSnapshot } from "./scratch/snapshot.js";
-import type { Snapshots } from "./scratch/snapshots.js";
 import type { Repair } from "./upgrade.js";
 import type { UpgradedModule } from "./upgraded-modules.js";
 
 export type PlannedUpgrade =
-  | ({ readonly kind: "planned"; readonly baseline: Baseline } & KeptObjects)
-  | { readonly kind: "unplanned"; readonly repairs: readonly Repair[] };
+  | { readonly kind: "planned"; readonly environment: PlannedEnvironment }
+  | { readonly kind: "repairs"; readonly repairs: readonly Repair[] }
+  /** `isNew`: it plans without the upgrade. */
+  | { readonly kind: "failed"; readonly diagnostics: readonly Diagnostic[]; readonly isNew: boolean };
 
-export interface UpgradeToPlan extends Pick<RaisedVersions, "after" | "draft"> {
+export interface UpgradeToPlan extends Pick<PlannedEnvironment, "name" | "snapshot" | "hasNewProvider"> {
+  readonly draft: Draft;
   /** Undefined if the files from before the upgrade are not known. */
   readonly before: UpgradeSnapshot | undefined;
   readonly modules: readonly UpgradedModule[];
-  readonly hasNewProvider: boolean;
+  /** Plan the earlier files first, so that their providers do not run beside the new ones. An empty plan would not need them. */
+  readonly expectsChanges: boolean;
 }
 
-/** Plan the upgrade, compare that with the plan before it, and keep the objects that it would lose. Undefined after errors or an interrupt. */
-export async function planUpgrade(upgrade: UpgradeToPlan, snapshots: Snapshots): Promise<PlannedUpgrade | undefined> {
-  const { before, after: snapshot, draft } = upgrade;
-  const { signal } = snapshots.options;
-  const watched = await snapshot.plan(draft.files);
-  if (watched === undefined) return undefined;
-  const { project, plan, diagnostics } = watched;
+/** How Go's and Node's network libraries word their errors. A provider's diagnostic has no kind to tell them by. */
+const networkFailure =
+  /\b(?:dial tcp|no such host|connection (?:refused|reset)|i\/o timeout|TLS handshake|ENOTFOUND|EAI_AGAIN|ECONN[A-Z]+|ETIMEDOUT)\b/;
+
+/** Plan one environment with the new versions, and compare that with its plan before them. Its providers keep running. */
+export async function planUpgrade(upgrade: UpgradeToPlan): Promise<PlannedUpgrade> {
+  const { before, snapshot, draft } = upgrade;
+  const early = upgrade.expectsChanges ? await baselineOf(before) : undefined;
+  const { project, plan, diagnostics = [] } = (await snapshot.plan(draft.files)) ?? {};
   if (project === undefined || plan === undefined) {
     const isInvalid = project !== undefined && hasErrors((await validateProject(project)).diagnostics);
     await snapshot.stopProviders();
-    const isRepairable = diagnostics.every(hasPlace) && (isInvalid || (await baselineOf(before)).isKnown);
-    if (isRepairable) return { kind: "unplanned", repairs: errorRepairs(diagnostics, snapshot) };
-    snapshots.report(diagnostics, snapshot);
-    return undefined;
+    const isNew = isInvalid || (early ?? (await baselineOf(before))).isKnown;
+    if (isNew && diagnostics.every(isRepairable))
+      return { kind: "repairs", repairs: errorRepairs(diagnostics, snapshot) };
+    return { kind: "failed", diagnostics, isNew };
   }
   const verdict = verdictOf(plan);
-  // Only the search for edits plans again. Otherwise one set of providers runs at a time.
+  // Only the search for edits plans again.
   if (verdict !== "at_risk") await snapshot.stopProviders();
-  const baseline = verdict === "no_change" ? new Baseline(before && plan) : await baselineOf(before);
-  const first = {
-    draft,
-    candidates: [],
-    moved: [],
-    undecided: [],
-    project,
-    plan,
-    diagnostics,
-    sources: snapshot.sources,
-    losses: baseline.newLosses(plan),
-  };
-  const kept = await keepObjects(first, {
-    ...upgrade,
-    snapshot,
-    project,
-    plan,
-    baseline,
-    isCompared: baseline.isKnown,
-    signal,
-  });
-  if (signal?.aborted) return undefined;
-  snapshots.report(kept.trial.diagnostics, {
-    sources: kept.trial.sources,
-    shownName: (file) => snapshot.shownName(file),
-  });
-  return { kind: "planned", baseline, ...kept };
+  const baseline = early ?? (verdict === "no_change" ? new Baseline(before && plan) : await baselineOf(before));
+  const losses = baseline.newLosses(plan);
+  const initial = { draft, inputs: new Map(), project, plan, diagnostics, sources: snapshot.sources, losses };
+  return { kind: "planned", environment: new PlannedEnvironment({ ...upgrade, baseline, initial }) };
 }
 
-function hasPlace({ severity, subject }: Diagnostic): boolean {
-  return severity !== "error" || subject !== undefined;
+function isRepairable({ severity, subject, summary, detail }: Diagnostic): boolean {
+  return severity !== "error" || (subject !== undefined && !networkFailure.test(`${summary} ${detail}`));
 }
 
 /** The earlier files may not plan, as when the user has already repaired them for the new release. */

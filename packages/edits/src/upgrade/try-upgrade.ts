@@ -1,25 +1,27 @@
 import path from "node:path";
-import { formatMoveEndpoint } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import { moduleLocksName, SharedDownloads, withTemporaryDirectory } from "@landform/installer";
-import { hideKeys, operationCanceled } from "@landform/project";
+import type { ReviewedPlan } from "@landform/plan-view/review";
+import { operationCanceled } from "@landform/project";
+import type { Root } from "@landform/stacks";
 import { withSlashes } from "@landform/system";
 import type { Draft } from "../files/draft.js";
 import { writeDraft } from "../files/write-draft.js";
+import { OtherEnvironments } from "../proof/other-environments.js";
+import { checkEnvironments } from "./check-environments.js";
 import { earlierFiles } from "./earlier-files.js";
-import type { Trial } from "./keep/trials.js";
-import { verdictOf } from "./plan-difference.js";
-import { type PlannedUpgrade, planUpgrade } from "./plan-upgrade.js";
+import { keepObjects } from "./keep/keep-objects.js";
+import { verdictOf, worstOf } from "./plan-difference.js";
+import { namedDependencies } from "./raise/named-dependencies.js";
 import { type RaisedVersions, raiseVersions } from "./raise/raise-versions.js";
+import { ReleaseFinder, readDependencies } from "./releases/index.js";
 import { changedDefaults, describeChanges } from "./report/describe-changes.js";
-import { errorRepairs, interfaceRepairs } from "./report/find-repairs.js";
-import { listReleases } from "./report/list-releases.js";
-import { otherReaders } from "./report/other-readers.js";
-import type { SnapshotOptions, UpgradeSnapshot } from "./scratch/snapshot.js";
+import { describeEdits } from "./report/describe-edits.js";
+import type { SnapshotOptions } from "./scratch/snapshot.js";
 import { Snapshots } from "./scratch/snapshots.js";
 import type { UpgradeRoot } from "./scratch/upgrade-root.js";
-import type { MovedAddresses, Repair, Upgrade } from "./upgrade.js";
-import { type UpgradedModule, upgradedModules } from "./upgraded-modules.js";
+import type { Repair, Upgrade, UpgradedEnvironment } from "./upgrade.js";
+import { runSettingOf, type UpgradeScope, type UpgradeTarget } from "./upgrade-scope.js";
 
 export interface UpgradeOptions extends Pick<SnapshotOptions, "parallelism" | "originalDirectory" | "signal"> {
   /** Each is `NAME` or `NAME=VERSION`. */
@@ -27,132 +29,161 @@ export interface UpgradeOptions extends Pick<SnapshotOptions, "parallelism" | "o
   /** The Git revision that has the files from before the upgrade. */
   readonly since?: string | undefined;
   readonly write: boolean;
+  /** How many environments have running providers at once. */
+  readonly rootParallelism?: number;
 }
 
 export interface TriedUpgrade {
   /** Undefined after errors. No file has then been changed. */
   readonly value: Upgrade | undefined;
-  /** Their file names are relative to the root's directory. */
+  /** The upgrade's part of each environment's plan. */
+  readonly reviews: readonly ReviewedPlan[];
+  /** Their file names are relative to the directory of the command. */
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: SourceLookup;
 }
 
 /**
- * Try an upgrade in a temporary directory, and with `write` make its edits. The state is only read, and what `init` has
+ * Try an upgrade in one environment. The others that use an edited file are named as unchecked. `described` gives a unit as a
+ * set of roots has it, which is enough to raise its versions if it cannot be opened.
+ */
+export function tryUpgrade(
+  root: UpgradeRoot,
+  options: UpgradeOptions,
+  described?: () => Promise<Root | undefined>,
+): Promise<TriedUpgrade> {
+  const findScope: FindScope = async (_, { options: { temporary, downloads, signal } }) => {
+    const outline = async () => {
+      const unit = await described?.();
+      return (
+        unit &&
+        readDependencies(unit, { scratch: path.join(temporary, "outline"), downloads, signal, unitSources: new Map() })
+      );
+    };
+    const target: UpgradeTarget = {
+      name: ".",
+      root,
+      outline,
+      wanted: (...found) => namedDependencies(options.names, ...found),
+    };
+    return { directory: root.directory, env: root.env, targets: [target] };
+  };
+  return tryUpgradeIn(root, findScope, options);
+}
+
+/** Gets the files that the branch has changed, if there is one. Undefined after errors. */
+export type FindScope = (changedFiles: readonly string[], snapshots: Snapshots) => Promise<UpgradeScope | undefined>;
+
+/**
+ * Try an upgrade in a temporary directory, and with `write` make its edits. States are only read, and what `init` has
  * installed stays as it is.
  *
- *     raise the versions -> list what is gone -> plan -> compare with the plan before -> keep objects -> write
+ *     raise the versions -> list what is gone -> plan -> compare with the plans before -> keep objects -> write
  */
-export function tryUpgrade(root: UpgradeRoot, options: UpgradeOptions): Promise<TriedUpgrade> {
+export function tryUpgradeIn(
+  place: Pick<UpgradeScope, "directory" | "env">,
+  findScope: FindScope,
+  options: UpgradeOptions,
+): Promise<TriedUpgrade> {
   return withTemporaryDirectory(async (temporary) => {
     const downloads = new SharedDownloads(path.join(temporary, "providers"));
-    const snapshots = new Snapshots({ ...options, root, temporary, downloads });
+    const snapshots = new Snapshots({ ...options, directory: place.directory, temporary, downloads });
     const { diags, sources } = snapshots;
-    const tried = await tryAside(options, snapshots).finally(() => snapshots.close());
-    if (options.signal?.aborted) return { value: undefined, diagnostics: [operationCanceled], sources };
-    if (tried !== undefined && options.write && !diags.hasErrors) diags.addAll(await writeDraft(tried.draft));
-    return { value: diags.hasErrors ? undefined : tried?.upgrade, diagnostics: diags.items, sources };
+    const search = async (): Promise<Found | undefined> => {
+      const earlier =
+        options.since === undefined ? undefined : await earlierFiles(options.since, place, temporary, diags);
+      const scope = diags.hasErrors ? undefined : await findScope([...(earlier?.keys() ?? [])], snapshots);
+      return scope && findUpgrade(scope, earlier, snapshots, options);
+    };
+    const found = await search().finally(() => snapshots.close());
+    if (options.signal?.aborted) return { value: undefined, reviews: [], diagnostics: [operationCanceled], sources };
+    if (found !== undefined && options.write && !diags.hasErrors) diags.addAll(await writeDraft(found.draft));
+    const value = diags.hasErrors ? undefined : found?.upgrade;
+    return { value, reviews: found?.reviews ?? [], diagnostics: diags.items, sources };
   });
 }
 
-async function tryAside(
-  { names, since, write }: UpgradeOptions,
-  snapshots: Snapshots,
-): Promise<{ upgrade: Upgrade; draft: Draft } | undefined> {
-  const { root, temporary } = snapshots.options;
-  const earlier = since === undefined ? undefined : await earlierFiles(since, root, temporary, snapshots.diags);
-  const raised = snapshots.diags.hasErrors ? undefined : await raiseVersions(names, snapshots);
-  if (raised === undefined) return undefined;
-  const { current, after, selections } = raised;
-  const before = earlier ? await snapshots.open(earlier, { isOptional: true }) : raised.isRaised ? current : undefined;
-  const modules = await upgradedModules(raised.names, before, after);
-  const releases = listReleases(raised, before ?? current, modules);
-  const repairs = repairsBeforePlan(raised, modules);
-  const hasNewProvider = releases.some(({ kind }) => kind === "provider");
-  const planned: PlannedUpgrade | undefined =
-    repairs.length > 0
-      ? { kind: "unplanned", repairs }
-      : await planUpgrade({ ...raised, before, modules, hasNewProvider }, snapshots);
-  if (planned === undefined) return undefined;
+interface Found extends Pick<TriedUpgrade, "reviews"> {
+  readonly upgrade: Upgrade;
+  readonly draft: Draft;
+}
 
-  const { draft } = planned.kind === "planned" ? planned.trial : raised;
-  const relative = (file: string): string => withSlashes(path.relative(root.directory, file));
-  const files = draft.changes().map((change) => change.path);
-  const outcome =
-    planned.kind === "planned"
-      ? await plannedOutcome(planned, modules, after, relative)
-      : unplannedOutcome(planned.repairs, after);
-  // Files that have the new versions can be merged as they are, and then would not get the plan that has these edits.
+async function findUpgrade(
+  scope: UpgradeScope,
+  earlier: Draft["files"] | undefined,
+  snapshots: Snapshots,
+  { write, signal, originalDirectory, rootParallelism: mostRunning = 1 }: UpgradeOptions,
+): Promise<Found | undefined> {
+  const finder = new ReleaseFinder({ signal, launchDirectory: originalDirectory ?? scope.directory });
+  const raised = await raiseVersions({ scope, snapshots, finder, changedFiles: [...(earlier?.keys() ?? [])] });
+  if (raised === undefined) return undefined;
+  const checked = await checkEnvironments(raised, { snapshots, finder, earlier, mostRunning });
+  if (snapshots.diags.hasErrors) return undefined;
+  const { planned } = checked;
+  const others = new OtherEnvironments(planned, raised.draft, scope);
+  const kept = await keepObjects({ environments: planned, others, draft: raised.draft, signal });
+  if (signal?.aborted) return undefined;
+  for (const { current, snapshot } of planned)
+    snapshots.report(current.diagnostics, { sources: current.sources, shownName: (file) => snapshot.shownName(file) });
+
+  const shownFile = (file: string): string => withSlashes(path.relative(scope.directory, file));
+  const files = kept.draft.changes().map((change) => change.path);
+  const environments = [
+    ...planned.map(({ name, current }) => ({ name, verdict: verdictOf(current.plan) })),
+    ...checked.unplanned,
+    ...raised.unchecked,
+    ...(scope.unchecked ?? []),
+  ].sort((a, b) => a.name.localeCompare(b.name, "en"));
+  environments.push(...(await unplannedUsers([...raised.versionFiles, ...files], raised, scope, environments)));
+  // Files that have the new versions can be merged as they are, and then would not get the plans that have these edits.
+  // A module lock does not count on a branch: bots cannot update it, and `init` does.
   const isInFiles =
-    since !== undefined || !raised.isRaised || modules.some((each) => each.installedVersion !== undefined);
-  const moduleLocks = files.filter((file) => path.basename(file) === moduleLocksName);
-  const hasEdits = [raised.listed, selections, moduleLocks, outcome.keptArguments, outcome.movedBlocks].some(
-    ({ length }) => length > 0,
-  );
+    earlier !== undefined || !raised.isRaised || checked.modules.some((each) => each.installedVersion !== undefined);
+  const hasProviderEdits = raised.environments.some(({ selections }) => selections.length > 0);
+  const hasModuleLocks = earlier === undefined && files.some((file) => path.basename(file) === moduleLocksName);
+  const lacksEdits =
+    isInFiles && !write && (raised.listed.length + kept.edits.length > 0 || hasProviderEdits || hasModuleLocks);
+  const described = await Promise.all(planned.map(describeChanges));
+  const edits = describeEdits(kept, planned, shownFile);
+  const blindRepairs = raised.repairs.map((each) => (each.file ? { ...each, file: shownFile(each.file) } : each));
   const upgrade: Upgrade = {
-    ...outcome,
-    verdict: isInFiles && hasEdits && !write ? "needs_edits" : outcome.verdict,
-    releases,
-    versionEdits: raised.listed.map((edit) => ({ ...edit, file: relative(edit.file) })),
-    files: files.map(relative),
-    otherReaders: await otherReaders(files, root),
+    verdict: lacksEdits ? "needs_edits" : worstOf(environments.map(({ verdict }) => verdict)),
+    environments,
+    releases: distinct(checked.releases),
+    versionEdits: raised.listed.map((edit) => ({ ...edit, file: shownFile(edit.file) })),
+    ...edits,
+    suggestedArguments: distinct(edits.suggestedArguments),
+    undecidedMoves: distinct(edits.undecidedMoves),
+    repairs: distinct([...checked.repairs, ...blindRepairs]).toSorted(byPlace),
+    changes: described.flatMap(({ changes }) => changes),
+    pendingChanges: described.flatMap(({ pendingChanges }) => pendingChanges),
+    isCompared: planned.length > 0 && planned.every(({ baseline }) => baseline.isKnown),
+    changedDefaults: distinct(planned.flatMap(changedDefaults)),
+    files: files.map(shownFile),
+    otherReaders: environments.filter(({ verdict }) => verdict === "unchecked").map(({ name }) => name),
     isWritten: write && files.length > 0,
   };
-  return { upgrade, draft };
+  return { upgrade, draft: kept.draft, reviews: described.map(({ review }) => review) };
 }
 
-/** The loader's errors follow from the others, if there are any. */
-function repairsBeforePlan(
-  { after, draft, repairs }: RaisedVersions,
-  modules: readonly UpgradedModule[],
-): readonly Repair[] {
-  const found = [...repairs, ...interfaceRepairs(modules, after, draft)];
-  return found.length > 0 ? found : errorRepairs(after.project.loadErrors, after);
+/** The environments that use one of `files`, and that the command could not even try to plan. */
+async function unplannedUsers(
+  files: readonly string[],
+  raised: RaisedVersions,
+  scope: UpgradeScope,
+  known: readonly UpgradedEnvironment[],
+): Promise<readonly UpgradedEnvironment[]> {
+  const runs = raised.environments.map(({ target, after }) => ({ name: target.name, first: runSettingOf(after) }));
+  if (files.length === 0 || runs.length === 0) return [];
+  const names = await new OtherEnvironments(runs, raised.draft, scope).using([...new Set(files)], runs);
+  const isKnown = (name: string): boolean => known.some((each) => each.name === name);
+  return names.filter((name) => !isKnown(name)).map((name) => ({ name, verdict: "unchecked" }));
 }
 
-type Outcome = Omit<Upgrade, "releases" | "versionEdits" | "files" | "otherReaders" | "isWritten">;
-
-function unplannedOutcome(repairs: readonly Repair[], snapshot: UpgradeSnapshot): Outcome {
-  const placed = repairs.map((each) =>
-    each.file === undefined ? each : { ...each, file: snapshot.shownName(each.file) },
-  );
-  const different = [...new Map(placed.map((each) => [JSON.stringify(each), each])).values()];
-  const byPlace = (a: Repair, b: Repair): number =>
-    (a.file ?? "").localeCompare(b.file ?? "", "en") || (a.line ?? 0) - (b.line ?? 0);
-  const nothing = {
-    keptArguments: [],
-    movedBlocks: [],
-    undecidedMoves: [],
-    changes: [],
-    pendingChanges: [],
-    changedDefaults: [],
-  };
-  return { ...nothing, verdict: "needs_edits", repairs: different.sort(byPlace), isCompared: false };
+function distinct<Item>(items: readonly Item[]): readonly Item[] {
+  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
 }
 
-async function plannedOutcome(
-  { trial, keeps, baseline }: PlannedUpgrade & { readonly kind: "planned" },
-  modules: readonly UpgradedModule[],
-  snapshot: UpgradeSnapshot,
-  relative: (file: string) => string,
-): Promise<Outcome> {
-  const shown = (address: string): string => hideKeys(address, trial.project);
-  const addressesOf = ({ from, to }: Trial["moved"][number]): MovedAddresses => ({
-    from: shown(formatMoveEndpoint(from)),
-    to: shown(formatMoveEndpoint(to)),
-  });
-  return {
-    verdict: verdictOf(trial.plan),
-    keptArguments: trial.candidates.map((candidate) => {
-      const { block, header, name, text: value } = candidate;
-      const file = relative(header?.filename ?? snapshot.root.unit?.file ?? "");
-      return { block, name, value, file, line: header?.start.line ?? 1, keeps: keeps.get(candidate)?.map(shown) ?? [] };
-    }),
-    movedBlocks: trial.moved.map(addressesOf),
-    undecidedMoves: trial.undecided.map(addressesOf),
-    repairs: [],
-    ...(await describeChanges(trial, baseline, snapshot)),
-    isCompared: baseline.isKnown,
-    changedDefaults: changedDefaults(trial, baseline, modules),
-  };
+function byPlace(a: Repair, b: Repair): number {
+  return (a.file ?? "").localeCompare(b.file ?? "", "en") || (a.line ?? 0) - (b.line ?? 0);
 }

@@ -4,19 +4,26 @@ import type { CauseStep } from "@landform/plan-view/review";
  * The verdict is about the whole plan with the upgrade and its edits, also about changes that are pending without it.
  * - `no_change`: the plan is empty.
  * - `updates`: it is not, but it destroys, replaces and forgets nothing.
- * - `at_risk`: it destroys, replaces or forgets an object.
+ * - `unchecked`: an environment uses an edited file, but has not been planned.
+ * - `at_risk`: the plan destroys, replaces or forgets an object.
  * - `needs_edits`: there is no plan before the `repairs` are made. Or the files have the new versions already, but not the
  *   edits that go with them.
  */
-export type UpgradeVerdict = "no_change" | "updates" | "at_risk" | "needs_edits";
+export type UpgradeVerdict = "no_change" | "updates" | "unchecked" | "at_risk" | "needs_edits";
 
-/** An upgrade that has been tried. File names are relative to the root's directory. */
+/** An upgrade that has been tried. File names are relative to the directory of the command. */
 export interface Upgrade {
+  /** The worst of those of the `environments`. */
   readonly verdict: UpgradeVerdict;
+  /** Each environment that uses an edited file. */
+  readonly environments: readonly UpgradedEnvironment[];
   readonly releases: readonly UpgradedRelease[];
   readonly versionEdits: readonly VersionEdit[];
   readonly keptArguments: readonly KeptArgument[];
-  readonly movedBlocks: readonly MovedAddresses[];
+  /** Arguments that would keep objects, but that are not written. */
+  readonly suggestedArguments: readonly SuggestedArgument[];
+  /** Their addresses are relative to the module that has the file. */
+  readonly movedBlocks: readonly (MovedAddresses & { readonly file: string })[];
   /** Blocks that would fit, although nothing shows that each is about one object. They are not written. */
   readonly undecidedMoves: readonly MovedAddresses[];
   readonly repairs: readonly Repair[];
@@ -30,9 +37,17 @@ export interface Upgrade {
   readonly changedDefaults: readonly ChangedDefault[];
   /** The files that the edits change, with the lock files. */
   readonly files: readonly string[];
-  /** The other environments that read one of these files. The edits are not proved for them. */
+  /** The names of the environments that are `unchecked`. */
   readonly otherReaders: readonly string[];
   readonly isWritten: boolean;
+}
+
+export interface UpgradedEnvironment {
+  /** `.` for the one in which a command without `-all` runs. */
+  readonly name: string;
+  readonly verdict: UpgradeVerdict;
+  /** Set if it is `unchecked` because of an error. */
+  readonly error?: string;
 }
 
 export interface UpgradedRelease {
@@ -42,15 +57,20 @@ export interface UpgradedRelease {
   /** Undefined if it was not in use, or no release was selected. Equal to `to` if it was named and stays as it is. */
   readonly from: string | undefined;
   readonly to: string;
+  /** The module's or the provider's address, without a version. */
+  readonly source: string;
+  /** The tags of `from` and `to`, where those are commits that have one. */
+  readonly fromTag?: string;
+  readonly toTag?: string;
 }
 
-export interface Place {
+export interface FileLine {
   readonly file: string;
   readonly line: number;
 }
 
 /** A constraint, a `ref` or the version in a unit's source. */
-export interface VersionEdit extends Place {
+export interface VersionEdit extends FileLine {
   readonly name: string;
   /** Undefined if the argument is added. */
   readonly from: string | undefined;
@@ -58,7 +78,7 @@ export interface VersionEdit extends Place {
 }
 
 /** An argument that prevents a replacement or a destruction. The place is that of the block that gets it. */
-export interface KeptArgument extends Place {
+export interface KeptArgument extends FileLine {
   /** `module.role`, the address of a resource block, or `inputs`. */
   readonly block: string;
   readonly name: string;
@@ -68,13 +88,23 @@ export interface KeptArgument extends Place {
   readonly keeps: readonly string[];
 }
 
+/** The place is that of the block that would get the argument. */
+export interface SuggestedArgument extends FileLine {
+  readonly block: string;
+  readonly name: string;
+  /** `differs`: no one value or simple expression fits all objects. `unchecked`: an unchecked environment would get it too. */
+  readonly reason: "differs" | "unchecked";
+  /** The value in HCL that each object needs. */
+  readonly values: readonly { readonly environment: string; readonly address: string; readonly value: string }[];
+}
+
 export interface MovedAddresses {
   readonly from: string;
   readonly to: string;
 }
 
 /** An edit that only the user can make. */
-export interface Repair extends Partial<Place> {
+export interface Repair extends Partial<FileLine> {
   /**
    * `argument`, `output` and `directory` are gone from a module, and `required` is a new variable without a default.
    * `version` is one that cannot be raised here, and `error` any other error that the upgrade causes.
@@ -87,6 +117,7 @@ export interface Repair extends Partial<Place> {
 }
 
 export interface UpgradeChange {
+  readonly environment: string;
   /** Of an object, an action, or `output.NAME`. */
   readonly address: string;
   readonly action: "create" | "update" | "replace" | "destroy" | "forget" | "read" | "move" | "import" | "invoke";

@@ -4,7 +4,7 @@ import { realpathSync } from "node:fs";
 import path from "node:path";
 import { type Environment, isVariablesFile, readSourceFiles, variablesIn } from "@landform/analysis";
 import { isAutoVariablesFile } from "@landform/config";
-import { withSlashes } from "@landform/system";
+import { type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
 import { attempt } from "../file-reader.js";
 import type { Repository } from "./open-repository.js";
 
@@ -19,6 +19,17 @@ export interface Invocation {
   readonly variableFiles: readonly string[];
   /** The variables that get their value in a way that no file shows, such as `-var`. */
   readonly variablesWithoutFile: readonly string[];
+  /** The configuration of the Terragrunt unit, if the root is one. */
+  readonly unitFile: string | undefined;
+  /** The environment variables of the command. */
+  readonly env: ProcessEnvironment;
+}
+
+/** What only a caller that has opened the backend knows. */
+export interface BackendFacts {
+  readonly otherWorkspaces: readonly string[];
+  /** The state's location was given to `init` with `-backend-config`, and is not in the backend block. */
+  readonly isChosenAtInit: boolean;
 }
 
 /** One of the repository's environments, or a variant of it with another workspace or other variable files. */
@@ -31,6 +42,10 @@ export interface EnvironmentVariant {
   readonly files?: readonly string[];
   /** The variables that it may be given in a way that no file shows. */
   readonly unknown?: readonly string[];
+  /** Files of `base` that it does not read, because it has others in their place. */
+  readonly unreadFiles?: readonly string[];
+  /** Set if it stands for the other values of this environment variable. */
+  readonly variable?: string;
 }
 
 export interface EnvironmentsBeside {
@@ -39,13 +54,10 @@ export interface EnvironmentsBeside {
   readonly others: readonly EnvironmentVariant[];
 }
 
-/**
- * The further environments of the directory in which a command runs. `workspaces` are the backend's other ones, which only
- * a caller that has opened the backend knows.
- */
+/** The further environments of the directory in which a command runs. Those that cannot be listed count as one. */
 export async function environmentsBeside(
   invocation: Invocation,
-  workspaces: readonly string[],
+  { otherWorkspaces: workspaces, isChosenAtInit }: BackendFacts,
   repository: Repository,
 ): Promise<EnvironmentsBeside> {
   const { directory } = invocation;
@@ -63,18 +75,39 @@ export async function environmentsBeside(
     const read = [...automatic, ...invocation.variableFiles].map((file) => attempt(() => realpathSync(file)) ?? file);
     const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
     const files = tied.filter((file) => !read.includes(file));
-    return {
-      covered: here.map(({ name }) => name),
-      others: await inferred(invocation, base, files, workspaces, repository),
-    };
+    const others = await inferred(invocation, base, files, workspaces, repository);
+    const unlisted = isChosenAtInit && files.length === 0 ? otherBackendSettings(invocation, base) : [];
+    return { covered: here.map(({ name }) => name), others: [...others, ...unlisted] };
   }
   const matching = described.filter((each) => isRunOf(invocation, each));
   const [self] = matching.length === 1 ? matching : [];
   const unnamed = workspaces.filter((name) => !described.some(({ workspace }) => workspace === name));
-  return {
-    covered: self ? [self.name] : [],
-    others: unnamed.map((workspace) => ({ name: workspaceName(workspace), base: self?.name ?? base, workspace })),
-  };
+  const others = unnamed.map((workspace) => ({ name: workspaceName(workspace), base: self?.name ?? base, workspace }));
+  const unlisted = self?.callsGetEnv ? await otherVariableValues(invocation, self) : [];
+  return { covered: self ? [self.name] : [], others: [...others, ...unlisted] };
+}
+
+/** A root that gets both its state and variables on the command line is run with other ones too. */
+function otherBackendSettings(invocation: Invocation, base: string): readonly EnvironmentVariant[] {
+  const { workspace, variableFiles, variablesWithoutFile: unknown } = invocation;
+  if (variableFiles.length === 0 && unknown.length === 0) return [];
+  return [{ name: "other values of -backend-config", base, workspace, files: [], unknown }];
+}
+
+/** The code for Terragrunt is loaded on demand. */
+async function otherVariableValues(
+  { unitFile, env }: Invocation,
+  unit: Environment,
+): Promise<readonly EnvironmentVariant[]> {
+  if (unitFile === undefined) return [];
+  const { stateVariables } = await import("./state-variables.js");
+  return (await stateVariables(unitFile, env)).map(({ name, selectedFiles }) => ({
+    name: `other values of ${name}`,
+    base: unit.name,
+    workspace: unit.workspace,
+    unreadFiles: selectedFiles,
+    variable: name,
+  }));
 }
 
 function isExplicit(environment: Environment): boolean {

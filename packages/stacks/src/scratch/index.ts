@@ -2,4 +2,5 @@
 
 export { GitFailure, gitChanges } from "../changes/git-changes.js";
 export type { RunnerOptions } from "../units/unit-runner.js";
+export { openScratchRoot, optionalVariables, type ScratchRoot } from "./scratch-root.js";
 export { openScratchUnit, type ScratchUnit } from "./scratch-unit.js";

@@ -1,111 +1,68 @@
-import path from "node:path";
-import { formatAbsResource } from "@landform/addrs";
 import { argumentOf } from "@landform/analysis";
 import type { VariableConfig } from "@landform/config";
-import {
-  applyPath,
-  asBool,
-  attributeStep,
-  boolValue,
-  containsMarked,
-  convert,
-  isConversionError,
-  isWhollyKnown,
-  type Path,
-  type Value,
-} from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import { asBool, attributeStep, boolValue, convert, isConversionError, type Path, type Value } from "@landform/cty";
 import { formatValue } from "@landform/hcl";
-import { differingLeaves, leavesOf, type ResourceInstanceChange } from "@landform/plan";
-import type { Project, ProjectPlan } from "@landform/project";
+import type { ResourceInstanceChange } from "@landform/plan";
 import { nodeAt } from "../module-tree.js";
-import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import type { PlannedEnvironment } from "../planned-environment.js";
+import type { SuggestedArgument } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
+import { blockAddress, editablePlace } from "./block-places.js";
 import { decidingVariables, resourceIn, type UnsetVariable } from "./deciding-variables.js";
+import type { AddedArgument, BlockPlace } from "./keeping-edit.js";
+import { differingAttributes, successorsOf } from "./losses.js";
+import { isWritable, storedAt, valueForAll } from "./stored-values.js";
 
-/** An argument that may keep an object. Only a plan can tell. */
+/** An argument that may keep an object. */
 export interface Candidate {
-  /** `module.role`, the address of a resource block, or `inputs`. */
-  readonly block: string;
-  /** The header of that block in the user's file. Undefined for a unit's inputs. */
-  readonly header: SourceRange | undefined;
-  readonly name: string;
-  readonly value: Value;
-  /** `value` in HCL. */
-  readonly text: string;
-  readonly isOldDefault: boolean;
+  readonly argument: AddedArgument;
+  /** Set if the objects need different values. `argument` then has that of one object, and is only planned to see if it helps. */
+  readonly differing?: SuggestedArgument["values"];
 }
 
-export interface CandidateSource {
-  readonly snapshot: UpgradeSnapshot;
-  readonly project: Project;
-  readonly plan: ProjectPlan;
-  readonly modules: readonly UpgradedModule[];
-  /** The losses are known to be the upgrade's, and not those of another pending edit. */
-  readonly isCompared: boolean;
-  readonly hasNewProvider: boolean;
+/** An object that the upgrade loses, and all the environments that may share its code. */
+export interface Loss {
+  readonly change: ResourceInstanceChange;
+  readonly environment: PlannedEnvironment;
+  readonly environments: readonly PlannedEnvironment[];
 }
 
-/** The arguments that may prevent a loss, the likeliest first. `created` are the new objects of its plan. */
-export function candidatesFor(
-  loss: ResourceInstanceChange,
-  created: readonly ResourceInstanceChange[],
-  source: CandidateSource,
-): readonly Candidate[] {
-  const { root } = source.project;
-  const restoring = (change: ResourceInstanceChange, at: Path): readonly Candidate[] =>
-    decidingVariables(root, change, attributeOf(at)).flatMap((variable) =>
-      ofVariable(variable, storedAt(loss, at), source),
-    );
-  if (loss.change.action !== "delete")
-    return loss.requiredReplace.flatMap((at) => [...restoring(loss, at), ...ofResource(loss, at, source)]);
+/** The arguments that may prevent a loss, the likeliest first. */
+export function candidatesFor(loss: Loss): readonly Candidate[] {
+  const { change, environment } = loss;
+  const { root } = environment.initial.project;
+  const restoring = (planned: ResourceInstanceChange, at: Path): readonly Candidate[] =>
+    decidingVariables(root, planned, attributeOf(at)).flatMap((variable) => ofVariable(variable, loss, at));
+  if (change.change.action !== "delete")
+    return change.requiredReplace.flatMap((at) => [...restoring(change, at), ...ofResource(loss, at)]);
   // A renamed object can only move once its successor has the same values.
-  const ofSuccessors = successorsOf(loss, created).flatMap((successor) =>
-    differingAttributes(successor, loss).flatMap((name) => restoring(successor, [attributeStep(name)])),
+  const ofSuccessors = successorsOf(change, environment.current.plan, environment.modules).flatMap((successor) =>
+    differingAttributes(successor, change).flatMap((name) => restoring(successor, [attributeStep(name)])),
   );
-  return [
-    ...decidingVariables(root, loss).flatMap((variable) => ofVariable(variable, undefined, source)),
-    ...ofSuccessors,
-  ];
+  return [...decidingVariables(root, change).flatMap((variable) => ofVariable(variable, loss)), ...ofSuccessors];
 }
 
-/** One new object of the same type from each block of the same module call. */
-function successorsOf(
-  { address }: ResourceInstanceChange,
-  created: readonly ResourceInstanceChange[],
-): readonly ResourceInstanceChange[] {
-  const alike = created.filter(
-    ({ address: { module, resource } }) =>
-      resource.type === address.resource.type && module[0]?.name === address.module[0]?.name,
-  );
-  const blockOf = ({ address: { module, resource } }: ResourceInstanceChange): string =>
-    [...module.map(({ name }) => name), resource.name].join();
-  return [...new Map(alike.map((each) => [blockOf(each), each])).values()];
-}
-
-function differingAttributes(
-  { change: { after } }: ResourceInstanceChange,
-  { change: { before } }: ResourceInstanceChange,
-): readonly string[] {
-  const paths = differingLeaves(leavesOf(after), leavesOf(before)).map((leaf) => leaf.path);
-  return [...new Set(paths.map((each) => each.slice(0, each.indexOf("\0"))))];
-}
-
-export function keyOf({ block, name, text }: Candidate): string {
-  return `${block} ${name} ${text}`;
-}
-
-function attributeOf([first]: Path): string {
+export function attributeOf([first]: Path): string {
   return first?.kind === "attribute" ? first.name : "";
 }
 
 /** The upgraded module whose variable this is, unless a unit gives it a value. */
 export function ownerOf(
-  { path: callPath, name }: UnsetVariable,
-  { modules, plan }: Pick<CandidateSource, "modules" | "plan">,
+  { path, name }: UnsetVariable,
+  { modules, initial }: PlannedEnvironment,
 ): UpgradedModule | undefined {
-  const isGiven = callPath.length === 0 && plan.origin.inputs?.has(name) === true;
-  return isGiven ? undefined : modules.find((each) => each.path.join(".") === callPath.join("."));
+  const isGiven = path.length === 0 && initial.plan.origin.inputs?.has(name) === true;
+  return isGiven ? undefined : modules.find((each) => each.path.join(".") === path.join("."));
+}
+
+/** The block that would set a variable: the module's call, or the unit's inputs. */
+export function placeOfVariable(
+  { path }: UnsetVariable,
+  { initial, snapshot }: PlannedEnvironment,
+): BlockPlace | undefined {
+  const call = nodeAt(initial.project.root, path)?.call;
+  if (call !== undefined) return editablePlace(call.range, snapshot);
+  return snapshot.root.unit && { file: snapshot.root.unit.file, header: undefined };
 }
 
 /** Whether the default is not what it was. Defaults of different types are compared as they are written. */
@@ -114,59 +71,56 @@ export function hasNewDefault(variable: VariableConfig, old: VariableConfig | un
   return formatValue(old.default) !== formatValue(variable.default);
 }
 
-/** The old default, the value that the object has, and the opposite of a switch. */
-function ofVariable(unset: UnsetVariable, stored: Value | undefined, source: CandidateSource): readonly Candidate[] {
-  const module = ownerOf(unset, source);
-  const node = nodeAt(source.project.root, unset.path);
-  const variable = node?.module.variables.get(unset.name);
-  if (module === undefined || variable?.default === undefined || variable.sensitive) return [];
+/** The old default, and then the opposite of a switch or the value that the object has `at` a path. */
+function ofVariable(unset: UnsetVariable, loss: Loss, at?: Path): readonly Candidate[] {
+  const { environment } = loss;
+  const module = ownerOf(unset, environment);
+  const variable = nodeAt(environment.initial.project.root, unset.path)?.module.variables.get(unset.name);
+  const place = module && placeOfVariable(unset, environment);
+  if (module === undefined || place === undefined || variable?.default === undefined || variable.sensitive) return [];
   const old = module.old?.variables.get(variable.name);
   // The module may use an unchanged variable in another way, but the user may also have removed the argument on purpose.
-  if (!source.isCompared && !hasNewDefault(variable, old)) return [];
-  const header = node?.call && editable(node.call.range, source.snapshot);
-  if (node?.call !== undefined && header === undefined) return [];
-  const { default: present } = variable;
-  const isSwitch = present.kind === "known" && present.type.kind === "bool";
-  const oldDefault = old?.sensitive ? undefined : old?.default;
-  const values = [oldDefault, isSwitch ? boolValue(!asBool(present)) : stored];
-  return values.flatMap((value) => {
-    const fitted = value && isWritable(value) ? convert(value, variable.constraint) : undefined;
-    if (!value || !fitted || isConversionError(fitted) || formatValue(fitted) === formatValue(present)) return [];
-    const block = header ? module.name : "inputs";
-    return { block, header, name: variable.name, value, text: formatValue(value), isOldDefault: value === oldDefault };
+  if (!environment.baseline.isKnown && !hasNewDefault(variable, old)) return [];
+  const { default: present, constraint, name } = variable;
+  const fits = (value: Value | undefined): value is Value => {
+    const fitted = value && isWritable(value) ? convert(value, constraint) : undefined;
+    return fitted !== undefined && !isConversionError(fitted) && formatValue(fitted) !== formatValue(present);
+  };
+  const target = { kind: "argument", ...place, block: place.header ? module.name : "inputs", name } as const;
+  const literal = (value: Value, isOldDefault: boolean): Candidate => ({
+    argument: { ...target, value, text: formatValue(value), isOldDefault },
   });
+  const oldDefault = old?.sensitive ? undefined : old?.default;
+  const first = fits(oldDefault) ? [literal(oldDefault, true)] : [];
+  if (present.kind === "known" && present.type.kind === "bool")
+    return [...first, literal(boolValue(!asBool(present)), false)];
+  return at && fits(storedAt(loss.change.change.before, at)) ? [...first, ...ofStored(target, loss, at)] : first;
 }
 
 /** For a provider's changed default: the stored value of an argument that the user's own block leaves out. */
-function ofResource(loss: ResourceInstanceChange, forcing: Path, source: CandidateSource): readonly Candidate[] {
-  const { module, resource } = loss.address;
+function ofResource(loss: Loss, forcing: Path): readonly Candidate[] {
+  const { change, environment } = loss;
+  const { module, resource } = change.address;
   const node = nodeAt(
-    source.project.root,
+    environment.initial.project.root,
     module.map(({ name }) => name),
   );
   const config = node && resourceIn(node, `${resource.type}.${resource.name}`);
-  const [name, value] = [attributeOf(forcing), storedAt(loss, forcing.slice(0, 1))];
-  const header = config && editable(config.range, source.snapshot);
-  if (!source.hasNewProvider || !header || value?.kind !== "known" || !isWritable(value)) return [];
-  if (argumentOf(config.body, name) !== undefined) return [];
-  const block = formatAbsResource({ module: module.map((step) => ({ ...step, key: undefined })), resource });
-  return [{ block, header, name, value, text: formatValue(value), isOldDefault: false }];
+  const name = attributeOf(forcing);
+  const at = forcing.slice(0, 1);
+  const place = config && editablePlace(config.range, environment.snapshot);
+  if (!environment.hasNewProvider || !place || argumentOf(config.body, name) !== undefined) return [];
+  if (storedAt(change.change.before, at)?.kind !== "known") return [];
+  return ofStored({ kind: "argument", ...place, block: blockAddress(change.address), name }, loss, at);
 }
 
-/** Undefined for a downloaded or generated file, and for JSON and TypeScript. */
-function editable(range: SourceRange, { root }: UpgradeSnapshot): SourceRange | undefined {
-  const origin = root.originOf(range);
-  const isNative = origin !== undefined && [".tf", ".tofu"].includes(path.extname(origin.range.filename));
-  return isNative && !origin.isGenerated ? origin.range : undefined;
-}
-
-function storedAt({ change: { before } }: ResourceInstanceChange, at: Path): Value | undefined {
-  // A part of a secret has no mark of its own.
-  const attribute = applyPath(before, at.slice(0, 1));
-  const value = "marks" in attribute && !containsMarked(attribute) ? applyPath(before, at) : undefined;
-  return value && "marks" in value && before.marks.size === 0 ? value : undefined;
-}
-
-function isWritable(value: Value): boolean {
-  return isWhollyKnown(value) && !containsMarked(value);
+function ofStored(
+  target: Omit<AddedArgument, "value" | "text" | "isOldDefault">,
+  loss: Loss,
+  at: Path,
+): readonly Candidate[] {
+  const found = valueForAll(target, loss, at);
+  if (found === undefined) return [];
+  const { value, text, differing } = found;
+  return [{ argument: { ...target, value, text, isOldDefault: false }, ...(differing && { differing }) }];
 }

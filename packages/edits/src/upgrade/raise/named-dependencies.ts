@@ -2,7 +2,15 @@ import { formatProvider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { abridge, type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
-import { type Dependency, dependenciesOf, type Releases, sourceDependency, type Unlisted } from "../releases/index.js";
+import {
+  type Dependency,
+  dependenciesOf,
+  hasSource,
+  packageName,
+  type Releases,
+  sourceDependency,
+  type Unlisted,
+} from "../releases/index.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 
 /** A module, a unit's source or a provider that the user has named. */
@@ -10,6 +18,8 @@ export interface Wanted {
   readonly dependency: Dependency;
   /** Undefined for the newest release. */
   readonly version: string | undefined;
+  /** The user has named its source, and so perhaps many calls. */
+  readonly isBySource?: boolean;
 }
 
 /** A unit's source, the modules and the providers. A constraint has `download` if the user cannot edit it. */
@@ -24,19 +34,22 @@ export function dependenciesOfSnapshot(snapshot: UpgradeSnapshot): readonly Depe
   return [...(source ? [source] : []), ...dependenciesOf(project, { placeOf })];
 }
 
-/** Resolve arguments of the form `NAME[=VERSION]`. */
+/** Resolve arguments of the form `NAME[=VERSION]`. A source stands for all its calls. */
 export function namedDependencies(
   names: readonly string[],
-  snapshot: UpgradeSnapshot,
+  all: readonly Dependency[],
+  root: ModuleNode,
   diags: DiagnosticSink,
 ): readonly Wanted[] {
-  const all = dependenciesOfSnapshot(snapshot);
   const wanted = new Map<Dependency, Wanted>();
   for (const argument of names) {
     const [, name = argument, version] = /^([^=]*)=(.*)$/s.exec(argument) ?? [];
-    const fits = all.filter((each) => namesOf(each, snapshot.project.root).includes(name));
+    const fits = all.filter((each) => namesOf(each, root).includes(name));
     const [dependency, other] = fits;
-    if (dependency === undefined) diags.add(unknownName(name, all, snapshot.project.root));
+    const ofSource = all.filter((each) => !each.isIndirect && hasSource(each, name));
+    if (dependency === undefined && version !== "" && new Set(ofSource.map(packageName)).size === 1)
+      for (const each of ofSource) wanted.set(each, { dependency: each, version, isBySource: true });
+    else if (dependency === undefined) diags.add(unknownName(name, all, root));
     else if (other !== undefined)
       diags.add(
         invalidName(`${quoted(name)} can mean ${fits.map((each) => each.name).join(" or ")}. Give the full name.`),

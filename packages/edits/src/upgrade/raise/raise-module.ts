@@ -1,45 +1,60 @@
 import { compareVersions, formatVersion } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import { type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
 import { callAt } from "../module-tree.js";
-import { type Dependency, type Release, type Releases, standingOf } from "../releases/index.js";
-import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import { commitId, type Dependency, type Release, type Releases, standingOf } from "../releases/index.js";
+import type { ReadyRoot } from "../scratch/upgrade-root.js";
 import { isSameRelease, releaseNamed } from "./choose-release.js";
 import { noSuchRelease, type Wanted } from "./named-dependencies.js";
 import { allows, raiseConstraint } from "./raise-constraint.js";
 import { byHand, nothingRaised, type Raised, type Replacement, replaceVersion } from "./raised.js";
+import { commentEdits } from "./version-comments.js";
 
 /** A new constraint takes its operator and its precision from this one. */
 const usualStyle = "~> 0.1";
-const commitId = /^[0-9a-f]{7,64}$/i;
 /** A `ref` that can stand in a source address as it is. */
 const plainRef = /^\w[\w./+@-]*$/;
 
-/** The edits that give a module call or a unit's source the wanted release. `draft` has the files that `snapshot` has read. */
+/** The module calls of a root, and where the user has written them. */
+export interface CallPlaces extends Pick<ReadyRoot, "originOf"> {
+  readonly root: ModuleNode;
+}
+
+/** The edits that give a module call or a unit's source the wanted release. `calls` are those in the files of `draft`. */
 export function raiseModule(
   wanted: Wanted,
   releases: Releases,
-  snapshot: UpgradeSnapshot,
+  calls: CallPlaces,
   draft: Draft,
   diags: DiagnosticSink,
 ): Raised {
   const { dependency, version } = wanted;
   const target = version === undefined ? standingOf(dependency, releases).newest : releaseNamed(version, releases);
+  const withComments = (raised: Raised): Raised => {
+    const [edit] = raised.edits;
+    if (edit === undefined || releases.present === undefined || target === undefined) return raised;
+    return { ...raised, edits: [edit, ...commentEdits(draft, edit, releases.present, target)] };
+  };
   if (dependency.origin.kind === "git") {
     const ref = refFor(wanted, target, releases, diags);
-    return ref === undefined ? nothingRaised : raiseRef(dependency, ref, [releases.present, target], snapshot, draft);
+    if (ref === undefined) return nothingRaised;
+    const replacement = { name: dependency.name, prefix: "ref=", from: dependency.present ?? "", to: ref };
+    return withComments(replaceIn(dependency, replacement, calls, draft));
   }
   if (target === undefined) diags.add(noSuchRelease(wanted, releases));
   if (target === undefined || isSameRelease(target, releases.present)) return nothingRaised;
   const [constraint] = dependency.constraints;
   if (constraint === undefined)
-    return addVersion(dependency, constraintFor(usualStyle, target, releases), snapshot, draft);
+    return addVersion(dependency, constraintFor(usualStyle, target, releases), calls, draft);
   const { name, kind } = dependency;
   const replacement =
     kind === "source"
       ? { name, prefix: "version=", from: constraint.text.replace("version=", ""), to: target.name }
       : { name, from: constraint.text, to: constraintFor(constraint.text, target, releases) };
-  return replacement.from === replacement.to ? nothingRaised : replaceIn(dependency, replacement, snapshot, draft);
+  return replacement.from === replacement.to
+    ? nothingRaised
+    : withComments(replaceIn(dependency, replacement, calls, draft));
 }
 
 /** `init` takes the newest release that a constraint allows, so one that allows a later release becomes exact. */
@@ -67,8 +82,10 @@ function refFor(
   }
   const { version } = wanted;
   if (version === undefined) {
-    const detail = `The ref of ${name}, ${quoted(present)}, is no release, so there is no newest one. Name the tag or commit to try, as in ${name}=v1.2.0.`;
-    diags.add({ severity: "error", summary: "Invalid upgrade", detail });
+    const detail = `The ref of ${name}, ${quoted(present)}, is no release, so there is no newest one. Name the tag or commit to try, as in ${wanted.isBySource ? "SOURCE" : name}=v1.2.0.`;
+    // One such call must not keep all others of its source from being raised.
+    if (wanted.isBySource) diags.add({ severity: "warning", summary: "Call is not upgraded", detail });
+    else diags.add({ severity: "error", summary: "Invalid upgrade", detail });
     return undefined;
   }
   const isMissingTag = releases.all.length > 0 && /^v?\d+(?:\.\d+)+$/.test(version);
@@ -77,35 +94,15 @@ function refFor(
   return undefined;
 }
 
-function raiseRef(
-  dependency: Dependency,
-  ref: string,
-  [present, target]: readonly (Release | undefined)[],
-  snapshot: UpgradeSnapshot,
-  draft: Draft,
-): Raised {
-  const { name, present: from = "" } = dependency;
-  const raised = replaceIn(dependency, { name, prefix: "ref=", from, to: ref }, snapshot, draft);
-  const [edit] = raised.edits;
-  if (edit === undefined || !present || !target || !commitId.test(ref)) return raised;
-  // A commit usually has its tag in a comment.
-  const rest = Buffer.from(draft.source(edit.filename)?.subarray(edit.end) ?? []).toString("latin1");
-  const comment = /^[^\n#]*"[ \t]*(?:#|\/\/)[^\n]*/.exec(rest)?.[0] ?? "";
-  const at = comment.lastIndexOf(present.name);
-  const start = edit.end + at;
-  const tag = { filename: edit.filename, start, end: start + present.name.length, text: target.name };
-  return at < 0 ? raised : { ...raised, edits: [edit, tag] };
-}
-
 function replaceIn(
   { kind, constraints }: Dependency,
   replacement: Replacement,
-  snapshot: UpgradeSnapshot,
+  calls: CallPlaces,
   draft: Draft,
 ): Raised {
   const range = constraints[0]?.range;
   if (range === undefined) return nothingRaised;
-  const written = kind === "source" ? range : (snapshot.root.originOf(range)?.range ?? range);
+  const written = kind === "source" ? range : (calls.originOf(range)?.range ?? range);
   return replaceVersion(draft, written, replacement) ?? setByHand(written, replacement);
 }
 
@@ -114,9 +111,9 @@ function setByHand(range: SourceRange, { name, to }: Pick<Replacement, "name" | 
 }
 
 /** A call without `version` keeps what is installed, so it gets one. */
-function addVersion({ name, path }: Dependency, to: string, snapshot: UpgradeSnapshot, draft: Draft): Raised {
-  const source = callAt(snapshot.project.root, path)?.sourceRange;
-  const origin = source && snapshot.root.originOf(source);
+function addVersion({ name, path }: Dependency, to: string, calls: CallPlaces, draft: Draft): Raised {
+  const source = callAt(calls.root, path)?.sourceRange;
+  const origin = source && calls.originOf(source);
   if (origin === undefined) return nothingRaised;
   const { filename, start, end } = origin.range;
   const text = Buffer.from(draft.source(filename) ?? []).toString("latin1");

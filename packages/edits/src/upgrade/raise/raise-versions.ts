@@ -1,128 +1,252 @@
 import { formatProvider } from "@landform/addrs";
-import { DiagnosticList, quoted } from "@landform/diagnostics";
-import { formatLockFile, type LockFile, unitSourceKey } from "@landform/installer";
+import { DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
+import type { LockFile } from "@landform/installer";
 import { Draft } from "../../files/draft.js";
-import { ReleaseFinder, withModuleLocks } from "../releases/index.js";
+import type { ReleaseFinder, RootDependencies } from "../releases/index.js";
 import type { Selection } from "../scratch/install-providers.js";
-import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { Snapshots } from "../scratch/snapshots.js";
-import { dependenciesOfSnapshot, listedOrReport, namedDependencies, type Wanted } from "./named-dependencies.js";
-import { raiseModule } from "./raise-module.js";
+import type { Repair, UpgradedEnvironment, VersionEdit } from "../upgrade.js";
+import { failedEnvironment, runSettingOf, type UpgradeScope, type UpgradeTarget } from "../upgrade-scope.js";
+import { withLockFiles } from "./lock-files.js";
+import { dependenciesOfSnapshot, listedOrReport, type Wanted } from "./named-dependencies.js";
+import { type CallPlaces, raiseModule } from "./raise-module.js";
 import { raiseProviders } from "./raise-providers.js";
-import { joinRaised, type Raised } from "./raised.js";
+import { joinRaised, nothingRaised, type Raised } from "./raised.js";
 
-/** The files with the new versions. */
-export interface RaisedVersions extends Omit<Raised, "edits"> {
-  /** The root as its files are now. */
-  readonly current: UpgradeSnapshot;
-  /** The root with `draft`. It is `current` if that needs no edit. With `locks`, it is ready to plan. */
-  readonly after: UpgradeSnapshot;
+/** The files with the new versions, and the environments that use them. */
+export interface RaisedVersions {
   readonly draft: Draft;
-  /** The full names of what the user has named. */
-  readonly names: readonly string[];
-  /** Undefined if repairs come first. */
-  readonly locks: LockFile | undefined;
-  /** The providers that get another release than the lock file has. */
-  readonly selections: readonly Selection[];
+  /** Their file names are absolute. */
+  readonly listed: readonly VersionEdit[];
+  readonly environments: readonly RaisedEnvironment[];
+  /** Those that could not be opened, with what they could not raise. */
+  readonly unchecked: readonly UpgradedEnvironment[];
+  readonly repairs: readonly Repair[];
+  /** The files that have the versions: those that are edited, those of what is named, and those that a branch has changed. */
+  readonly versionFiles: readonly string[];
   /** The files had an older version of something that was named. */
   readonly isRaised: boolean;
 }
 
+export interface RaisedEnvironment {
+  readonly target: UpgradeTarget;
+  readonly wanted: readonly Wanted[];
+  /** The root as its files are now. */
+  readonly current: UpgradeSnapshot;
+  /** The root with the new versions. It is `current` if that needs no edit. With `locks`, it is ready to plan. */
+  after: UpgradeSnapshot;
+  /** The files that `after` has read. */
+  draft: Draft;
+  modules: Raised;
+  /** Undefined until they have been chosen for `after`. */
+  providers?: Raised | undefined;
+  /** The providers that get another release than the lock file has. */
+  selections: readonly Selection[];
+  /** Undefined if repairs come first. */
+  locks?: LockFile | undefined;
+}
+
+export interface RaiseOptions {
+  readonly scope: UpgradeScope;
+  readonly snapshots: Snapshots;
+  readonly finder: ReleaseFinder;
+  /** The files that a branch has changed. */
+  readonly changedFiles: readonly string[];
+}
+
 /** Raise the named modules, then the named providers and those that the new modules need. Undefined after errors. */
-export async function raiseVersions(
-  args: readonly string[],
-  snapshots: Snapshots,
-): Promise<RaisedVersions | undefined> {
-  const { diags, options } = snapshots;
-  const current = await snapshots.open(new Map());
-  if (current === undefined) return undefined;
-  snapshots.report(current.project.rootErrors, current);
-  const wanted = diags.hasErrors ? [] : namedDependencies(args, current, diags);
-  if (diags.hasErrors) return undefined;
-  const launchDirectory = options.originalDirectory ?? options.root.directory;
-  const finder = new ReleaseFinder({ signal: options.signal, launchDirectory });
-  const unedited = Draft.empty();
-  const modules = await raiseModules(wanted, { snapshot: current, draft: unedited, finder }, diags);
-  const withModules = await withEdits({ snapshot: current, draft: unedited }, modules, snapshots);
-  if (withModules === undefined) return undefined;
-  if (modules.repairs.length === 0) checkRaised(modules, current, withModules.snapshot, diags);
-
-  const isLoaded = modules.repairs.length === 0 && withModules.snapshot.project.loadErrors.length === 0;
-  const providers = isLoaded ? await raiseProviders(wanted, { ...withModules, finder }, diags) : undefined;
-  const raised = joinRaised([modules, ...(providers ? [providers] : [])]);
-  const isReady = providers !== undefined && raised.repairs.length === 0;
-  const isOther = ({ provider, version }: Selection): boolean =>
-    current.project.lockFile.get(formatProvider(provider))?.version !== version;
-  const selections = isReady ? providers.selections.filter(isOther) : [];
-  // The current snapshot keeps its providers, for the plan from before.
-  const needsOwnSnapshot = withModules.snapshot === current && selections.length > 0;
-  const edited = isReady ? await withEdits(withModules, providers, snapshots, needsOwnSnapshot) : withModules;
-  if (edited === undefined || diags.hasErrors) return undefined;
-
-  const { snapshot: after } = edited;
-  const draft = withChangedModuleLocks(edited);
-  const installing = new DiagnosticList();
-  const locks = isReady ? await after.installProviders(selections, installing) : undefined;
-  snapshots.report(installing.items, after);
-  if (diags.hasErrors) return undefined;
-  const isNamed = ({ provider }: Selection): boolean =>
-    wanted.some(
-      ({ dependency: { origin } }) =>
-        origin.kind === "provider" && formatProvider(origin.provider) === formatProvider(provider),
-    );
-  return {
-    current,
-    after,
-    draft: locks ? withLockFile(draft, locks, selections, after) : draft,
-    names: wanted.map(({ dependency }) => dependency.name),
-    listed: isReady ? raised.listed : modules.listed,
-    repairs: raised.repairs,
-    locks,
-    selections,
-    isRaised: modules.edits.length > 0 || selections.some(isNamed),
-  };
+export function raiseVersions(options: RaiseOptions): Promise<RaisedVersions | undefined> {
+  return new Raising(options).run();
 }
 
-interface Edited {
-  readonly snapshot: UpgradeSnapshot;
-  /** The files that it has read. */
-  readonly draft: Draft;
-}
+/** All environments edit one draft, since they may share the files that have their versions. */
+class Raising {
+  readonly #options: RaiseOptions;
+  readonly #diags: DiagnosticList;
+  readonly #names = new Set<string>();
+  readonly #environments: RaisedEnvironment[] = [];
+  readonly #unchecked: UpgradedEnvironment[] = [];
+  /** The edits of modules in the environments that could not be opened. */
+  readonly #blind: Raised[] = [];
+  readonly #listed: VersionEdit[] = [];
+  #draft = Draft.empty();
 
-async function raiseModules(
-  wanted: readonly Wanted[],
-  { snapshot, draft, finder }: Edited & { readonly finder: ReleaseFinder },
-  diags: DiagnosticList,
-): Promise<Raised> {
-  const modules = wanted.filter(({ dependency }) => dependency.kind !== "provider");
-  const answers = await Promise.all(modules.map(({ dependency }) => finder.releasesOf(dependency, snapshot.project)));
-  return joinRaised(
-    modules.flatMap((each, index) => {
+  constructor(options: RaiseOptions) {
+    this.#options = options;
+    this.#diags = options.snapshots.diags;
+  }
+
+  get #hasStopped(): boolean {
+    return this.#diags.hasErrors || this.#options.snapshots.options.signal?.aborted === true;
+  }
+
+  async run(): Promise<RaisedVersions | undefined> {
+    const { scope } = this.#options;
+    await this.#add(scope.targets);
+    const modules = joinRaised([...this.#environments.map((each) => each.modules), ...this.#blind]);
+    this.#edit(modules);
+    // A provider's constraint may be in a file that further roots use, and those may need other providers in turn.
+    while (!this.#hasStopped) {
+      await this.#add((await scope.usersOf?.(this.#versionFiles())) ?? []);
+      const open = this.#environments.filter((each) => each.providers === undefined || this.#isOutdated(each));
+      if (open.length === 0) break;
+      for (const environment of open) await this.#raiseProviders(environment);
+    }
+    for (const environment of this.#environments) await this.#installProviders(environment);
+    if (this.#hasStopped) return undefined;
+    return {
+      draft: withLockFiles(this.#draft, this.#environments),
+      listed: this.#listed,
+      environments: this.#environments,
+      unchecked: this.#unchecked,
+      repairs: this.#blind.flatMap(({ repairs }) => repairs),
+      versionFiles: this.#versionFiles(),
+      isRaised: modules.edits.length > 0 || this.#environments.some(selectsNamedProvider),
+    };
+  }
+
+  /** Open the targets that are new, and find the edits of their modules. */
+  async #add(targets: readonly UpgradeTarget[]): Promise<void> {
+    const { snapshots } = this.#options;
+    for (const target of targets) {
+      if (this.#names.has(target.name) || this.#hasStopped) continue;
+      this.#names.add(target.name);
+      const current = await snapshots.open(target.root, new Map());
+      if (!(current instanceof UpgradeSnapshot)) {
+        const outline = await target.outline?.();
+        if (outline?.project === undefined && target.wanted && this.#isAlone()) snapshots.reportPlain(current);
+        this.#unchecked.push(failedEnvironment(target.name, current.diagnostics, current));
+        if (outline !== undefined) this.#blind.push(await this.#raiseInOutline(target, outline));
+      } else if (hasErrors(current.project.rootErrors)) {
+        if (this.#isAlone()) snapshots.report(current.project.rootErrors, current);
+        this.#unchecked.push(failedEnvironment(target.name, current.project.rootErrors, current));
+      } else {
+        if (!(await target.isUnused?.(runSettingOf(current)))) await this.#addOpened(target, current);
+        await this.#add((await target.workspaces?.(runSettingOf(current))) ?? []);
+      }
+    }
+  }
+
+  #isAlone(): boolean {
+    return this.#options.scope.usersOf === undefined;
+  }
+
+  async #addOpened(target: UpgradeTarget, current: UpgradeSnapshot): Promise<void> {
+    const { project, root } = current;
+    const wanted = target.wanted?.(dependenciesOfSnapshot(current), project.root, this.#diags) ?? [];
+    const modules = await this.#raiseModules(wanted, project, { root: project.root, originOf: root.originOf });
+    this.#environments.push({ target, wanted, current, after: current, draft: Draft.empty(), modules, selections: [] });
+  }
+
+  #raiseInOutline({ wanted }: UpgradeTarget, { project, dependencies }: RootDependencies): Promise<Raised> | Raised {
+    if (project === undefined || wanted === undefined) return nothingRaised;
+    const constraints = dependencies.flatMap((each) => each.constraints);
+    const originOf: CallPlaces["originOf"] = (range) => {
+      const filename = constraints.find((each) => each.range === range)?.file;
+      return filename === undefined ? undefined : { range: { ...range, filename }, isGenerated: false };
+    };
+    return this.#raiseModules(wanted(dependencies, project.root, this.#diags), project, {
+      root: project.root,
+      originOf,
+    });
+  }
+
+  async #raiseModules(
+    wanted: readonly Wanted[],
+    project: UpgradeSnapshot["project"],
+    calls: CallPlaces,
+  ): Promise<Raised> {
+    const { finder, snapshots } = this.#options;
+    const modules = this.#hasStopped ? [] : wanted.filter(({ dependency }) => dependency.kind !== "provider");
+    const answers = await Promise.all(modules.map(({ dependency }) => finder.releasesOf(dependency, project)));
+    const diags = new DiagnosticList();
+    const parts = modules.flatMap((each, index) => {
       const answer = answers[index];
       // One registry that is down is one error.
       const releases = answer && !diags.hasErrors ? listedOrReport(each.dependency, answer, diags) : undefined;
-      return releases ? raiseModule(each, releases, snapshot, draft, diags) : [];
-    }),
-  );
+      return releases ? raiseModule(each, releases, calls, this.#draft, diags) : [];
+    });
+    snapshots.reportPlain({ diagnostics: diags.items, sources: undefined });
+    return joinRaised(parts);
+  }
+
+  #edit({ edits, listed }: Raised): void {
+    if (edits.length === 0) return;
+    const isEditedAgain = listed.some(({ file, line, from }) =>
+      this.#listed.some((earlier) => earlier.file === file && earlier.line === line && earlier.to === from),
+    );
+    const draft = isEditedAgain ? undefined : this.#draft.edit(edits);
+    if (draft === undefined) {
+      const detail =
+        "Two calls or roots share the place where their version is written, but need different ones. Name the version to take, as in NAME=2.0.0.";
+      this.#diags.add({ severity: "error", summary: "Invalid upgrade", detail });
+      return;
+    }
+    this.#draft = draft;
+    this.#listed.push(...listed);
+  }
+
+  #versionFiles(): readonly string[] {
+    const files = this.#environments.flatMap(({ current, wanted }) => [
+      ...this.#options.changedFiles.filter((file) => current.reads(file)),
+      ...wanted
+        .flatMap(({ dependency }) => (dependency.kind === "provider" ? [] : dependency.constraints))
+        .map(({ range }) => current.root.originOf(range)?.range.filename ?? range.filename),
+    ]);
+    return [...new Set([...this.#draft.files.keys(), ...files])];
+  }
+
+  #isOutdated({ after, draft }: RaisedEnvironment): boolean {
+    return this.#draft.filesChangedSince(draft).some((file) => after.reads(file));
+  }
+
+  /** A download that fails is an error, since it says nothing about the new release. */
+  async #reopen(environment: RaisedEnvironment): Promise<void> {
+    const { snapshots } = this.#options;
+    const snapshot = await snapshots.open(environment.target.root, this.#draft.files);
+    environment.draft = this.#draft;
+    if (snapshot instanceof UpgradeSnapshot) environment.after = snapshot;
+    else snapshots.reportPlain(snapshot);
+  }
+
+  async #raiseProviders(environment: RaisedEnvironment): Promise<void> {
+    const { snapshots, finder } = this.#options;
+    if (!this.#hasStopped && this.#isOutdated(environment)) await this.#reopen(environment);
+    const { after, current, modules, wanted } = environment;
+    environment.providers = nothingRaised;
+    snapshots.report(after.modules.fetchProblems, after);
+    if (this.#hasStopped || modules.repairs.length > 0) return;
+    checkRaised(modules, current, after, this.#diags);
+    if (after.project.loadErrors.length > 0) return;
+    const diags = new DiagnosticList();
+    const raised = await raiseProviders(wanted, { snapshot: after, draft: this.#draft, finder }, diags);
+    snapshots.report(diags.items, after);
+    environment.providers = raised;
+    if (raised.repairs.length > 0) return;
+    environment.selections = raised.selections.filter(
+      ({ provider, version }) => current.project.lockFile.get(formatProvider(provider))?.version !== version,
+    );
+    this.#edit(raised);
+  }
+
+  async #installProviders(environment: RaisedEnvironment): Promise<void> {
+    const { modules, providers, selections, current } = environment;
+    const needsRepairs = modules.repairs.length > 0 || providers?.repairs.length !== 0;
+    if (this.#hasStopped || needsRepairs || environment.after.project.loadErrors.length > 0) return;
+    // The current snapshot keeps its providers, for the plan from before.
+    if (environment.after === current && selections.length > 0) await this.#reopen(environment);
+    const diags = new DiagnosticList();
+    environment.locks = await environment.after.installProviders(selections, diags);
+    this.#options.snapshots.report(diags.items, environment.after);
+  }
 }
 
-/** Undefined after errors, also of earlier steps. */
-async function withEdits(
-  earlier: Edited,
-  { edits }: Raised,
-  snapshots: Snapshots,
-  needsOwnSnapshot = false,
-): Promise<Edited | undefined> {
-  if (snapshots.diags.hasErrors) return undefined;
-  const draft = earlier.draft.edit(edits);
-  if (draft === undefined) {
-    const detail = "Two of the names share the place where their version is written, but get different ones.";
-    snapshots.diags.add({ severity: "error", summary: "Invalid upgrade", detail });
-    return undefined;
-  }
-  const snapshot = edits.length === 0 && !needsOwnSnapshot ? earlier.snapshot : await snapshots.open(draft.files);
-  if (snapshot !== undefined) snapshots.report(snapshot.modules.fetchProblems, snapshot);
-  return snapshot === undefined || snapshots.diags.hasErrors ? undefined : { snapshot, draft };
+function selectsNamedProvider({ wanted, selections }: RaisedEnvironment): boolean {
+  const named = wanted.flatMap(({ dependency: { origin } }) =>
+    origin.kind === "provider" ? formatProvider(origin.provider) : [],
+  );
+  return selections.some(({ provider }) => named.includes(formatProvider(provider)));
 }
 
 /** A version that is computed may come from another place than the one that has its text. */
@@ -139,24 +263,4 @@ function checkRaised(
     const detail = `The version of ${name} is computed. Change it to ${quoted(to)} where it is set, and run the command again.`;
     diags.add({ severity: "error", summary: "Version cannot be edited", detail });
   }
-}
-
-/** Without a module lock file, or with one that has these releases already, the draft stays as it is. */
-function withChangedModuleLocks({ snapshot: { modules, root, project }, draft }: Edited): Draft {
-  const source = root.sourceLock ? [[unitSourceKey, root.sourceLock] as const] : [];
-  const locks = modules.locks && new Map([...modules.locks, ...source]);
-  return withModuleLocks(draft, project.lockDirectory ?? root.usualDirectory, locks);
-}
-
-/** The file stays as it is, or absent, unless a provider is added or gets another release. */
-function withLockFile(
-  draft: Draft,
-  locks: LockFile,
-  selections: readonly Selection[],
-  { root, project }: UpgradeSnapshot,
-): Draft {
-  const { lockFile: file } = root;
-  if (file === undefined) return draft;
-  const hasNew = draft.original(file) !== undefined && [...locks.keys()].some((name) => !project.lockFile.has(name));
-  return selections.length > 0 || hasNew ? draft.replace(file, formatLockFile(locks, project.dialect.name)) : draft;
 }

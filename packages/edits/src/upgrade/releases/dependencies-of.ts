@@ -46,7 +46,14 @@ export function dependenciesOf(project: Project, options: DependencyOptions = {}
       const child = node.children.get(name);
       const callPath = [...node.path, name];
       const isIndirect = place(sourceRange).download !== undefined;
-      const common = { kind: "module", name: formatModule(callPath), path: callPath, isIndirect } as const;
+      const subdirectory = source?.kind === "registry" || source?.kind === "remote" ? source.subdirectory : "";
+      const common = {
+        kind: "module",
+        name: formatModule(callPath),
+        path: callPath,
+        subdirectory,
+        isIndirect,
+      } as const;
       if (source?.kind === "registry") {
         const { constraint: text = "", constraints: allows = [], range } = versionConstraint ?? {};
         const constraints = range ? [{ text, allows, range, ...place(range) }] : [];
@@ -64,12 +71,12 @@ export function dependenciesOf(project: Project, options: DependencyOptions = {}
 
 /** The source of a Terragrunt unit or of a block in a stack file, if that is in a registry or in Git. */
 export function sourceDependency(
-  { package: wanted, range }: Pick<UnitSource, "package" | "range">,
+  { package: wanted, range, subdirectory = "" }: Pick<UnitSource, "package" | "range"> & Partial<UnitSource>,
   dialect: Dialect,
   name = "source",
 ): Dependency | undefined {
   if (wanted.kind === "local" || range === undefined) return undefined;
-  const common = { kind: "source", name, path: [], isIndirect: false } as const;
+  const common = { kind: "source", name, path: [], subdirectory, isIndirect: false } as const;
   if (wanted.kind === "remote") {
     const git = inGit(wanted.address, range, ownPlace(range));
     return git && { ...common, ...git };
@@ -94,7 +101,17 @@ function providersOf(project: Project, place: (node: ModuleNode, range: SourceRa
       const locked = locks.get(formatProvider(provider))?.version;
       const present = locked ?? onlyVersion(constraints.flatMap(({ allows = [] }) => allows));
       const origin = { kind: "provider", provider } as const;
-      return { kind: "provider", name, path: [], address: name, origin, present, constraints, isIndirect: false };
+      return {
+        kind: "provider",
+        name,
+        path: [],
+        address: name,
+        subdirectory: "",
+        origin,
+        present,
+        constraints,
+        isIndirect: false,
+      };
     });
 }
 

@@ -10,6 +10,8 @@ export interface Dependency {
   readonly path: Module;
   /** For people: without a version or credentials. */
   readonly address: string;
+  /** The module's directory inside its package. Empty for its top, and for a provider. */
+  readonly subdirectory: string;
   readonly origin: Origin;
   /**
    * The version that is locked or installed, or else the only one allowed. For Git it is the `ref`, which may be a branch

@@ -3,6 +3,10 @@
 export { dependenciesOf, sourceDependency } from "./dependencies-of.js";
 export type { Constraint, Dependency, Origin, Release, Releases } from "./dependency.js";
 export { type AvailableUpgrade, type HoldingConstraint, listUpgrades, type UpgradeListing } from "./list-upgrades.js";
+export { type ReadOptions, type RootDependencies, readDependencies } from "./read-dependencies.js";
 export { ReleaseFinder, type Unlisted } from "./release-finder.js";
+export { hasSource, packageName } from "./source-names.js";
+export type { SourceInUse } from "./sources-in-use.js";
 export { obstaclesTo, type Standing, standingOf } from "./standing.js";
+export { commitId } from "./tag-releases.js";
 export { withModuleLocks } from "./with-module-locks.js";

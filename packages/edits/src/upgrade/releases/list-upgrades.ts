@@ -7,6 +7,7 @@ import { withSlashes } from "@landform/system";
 import type { Constraint, Dependency, Releases } from "./dependency.js";
 import { type ReadOptions, type RootDependencies, readDependencies } from "./read-dependencies.js";
 import { ReleaseFinder, type Unlisted } from "./release-finder.js";
+import { type SourceInUse, sourcesInUse } from "./sources-in-use.js";
 import { type Standing, standingOf } from "./standing.js";
 
 /** A module, a unit's source or a provider that has a newer release. */
@@ -37,6 +38,8 @@ export interface HoldingConstraint {
 
 export interface UpgradeListing {
   readonly upgrades: readonly AvailableUpgrade[];
+  /** The sources that have a newer release than one in use, or a pin that is no release. */
+  readonly sources: readonly SourceInUse[];
   /** How many modules and providers have been compared with their releases. */
   readonly checked: number;
   /** False after errors. */
@@ -84,6 +87,9 @@ export function listUpgrades(roots: readonly Root[], options: ListOptions): Prom
     );
     return {
       upgrades: compared.flatMap(({ root, dependency, standing }) => upgradeOf(root, dependency, standing, options)),
+      sources: sourcesInUse(
+        answers.flatMap(({ found, ...rest }) => ("reason" in found ? [] : { ...rest, releases: found })),
+      ),
       checked: compared.length,
       isComplete: isComplete && unlisted.length === 0 && options.signal?.aborted !== true,
     };

@@ -4,7 +4,7 @@ import type { Release, Releases } from "./dependency.js";
 
 /** A version at the end of a tag, which is either alone or follows a separator: `1.2.0`, `v5`, `vpc/v1.2.0-rc1`. */
 const versionedTag = /^(.*?[-_/@]|)(v\d+|v?\d+(?:\.\d+)+(?:[-+][\w.+-]+)?)$/;
-const commitId = /^[0-9a-f]{7,64}$/i;
+export const commitId = /^[0-9a-f]{7,64}$/i;
 
 interface Tag extends Release {
   /** What precedes the version. A repository of several modules tells their releases apart by this. */

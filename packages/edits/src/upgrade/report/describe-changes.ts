@@ -1,12 +1,11 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { formatValue } from "@landform/hcl";
 import { type Action, differingLeaves, hasEffect, isMove, leavesOf, type ResourceInstanceChange } from "@landform/plan";
-import type { CauseStep } from "@landform/plan-view/review";
+import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { hideKeys, loadReviewViews } from "@landform/project";
 import { hasNewDefault, ownerOf } from "../keep/candidates.js";
 import { decidingVariables } from "../keep/deciding-variables.js";
-import type { Trial } from "../keep/trials.js";
-import type { Baseline } from "../plan-difference.js";
+import type { PlannedEnvironment } from "../planned-environment.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { ChangedDefault, Upgrade, UpgradeChange } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
@@ -23,14 +22,22 @@ const actionNames: Readonly<Record<Exclude<Action, "no-op">, UpgradeChange["acti
   "forget-then-create": "replace",
 };
 
+export interface DescribedChanges extends Pick<Upgrade, "changes" | "pendingChanges"> {
+  /** The plan with only `changes`, for the views of `@landform/plan-view`. */
+  readonly review: ReviewedPlan;
+}
+
 /** Divide a plan into what the upgrade changes, with causes, and what was pending before. */
-export async function describeChanges(
-  { project, plan }: Pick<Trial, "project" | "plan">,
-  baseline: Baseline,
-  snapshot: UpgradeSnapshot,
-): Promise<Pick<Upgrade, "changes" | "pendingChanges">> {
+export async function describeChanges({
+  name,
+  current,
+  baseline,
+  snapshot,
+}: PlannedEnvironment): Promise<DescribedChanges> {
+  const { project, plan } = current;
   const { reviewedPlan } = await loadReviewViews();
-  const { details } = await reviewedPlan({ project, plan }, { view: "summary", secrets: snapshot.root.secrets ?? [] });
+  const { details } = await reviewedPlan({ project, plan }, { view: "markdown", secrets: snapshot.root.secrets ?? [] });
+  const pending = new Set<unknown>();
   const documents = details?.document.resource_changes ?? [];
   const placed = (steps: readonly CauseStep[] = []): readonly CauseStep[] =>
     steps.map((step) => withShownNames(step, snapshot));
@@ -39,22 +46,40 @@ export async function describeChanges(
   for (const [index, change] of plan.changes.filter(hasEffect).entries()) {
     const document = documents[index];
     const described = {
+      environment: name,
       address: hideKeys(formatAbsResourceInstance(change.address), project),
       action: actionOf(change),
       ...(isMove(change) && { movedFrom: hideKeys(formatAbsResourceInstance(change.previousAddress), project) }),
     };
-    if (baseline.has(change)) pendingChanges.push({ ...described, causes: [] });
+    if (baseline.has(change)) pending.add(document);
+    if (pending.has(document)) pendingChanges.push({ ...described, causes: [] });
     else changes.push({ ...described, causes: placed(document && details?.causesOf(document)) });
   }
   for (const output of plan.outputChanges) {
     if (output.action === "no-op") continue;
-    const described = { address: `output.${output.name}`, action: actionNames[output.action] };
-    if (baseline.hasOutput(output)) pendingChanges.push({ ...described, causes: [] });
+    const described = { environment: name, address: `output.${output.name}`, action: actionNames[output.action] };
+    if (baseline.hasOutput(output)) pending.add(output.name);
+    if (pending.has(output.name)) pendingChanges.push({ ...described, causes: [] });
     else changes.push({ ...described, causes: placed(details?.outputCausesOf(output.name, [])) });
   }
   for (const { address } of details?.document.action_invocations ?? [])
-    changes.push({ address, action: "invoke", causes: [] });
-  return { changes, pendingChanges };
+    changes.push({ environment: name, address, action: "invoke", causes: [] });
+  const own: PlanDetails | undefined = details && {
+    ...details,
+    drifted: [],
+    document: {
+      ...details.document,
+      resource_drift: [],
+      resource_changes: documents.filter((each) => !pending.has(each)),
+      output_changes: Object.fromEntries(
+        Object.entries(details.document.output_changes ?? {}).filter(([key]) => !pending.has(key)),
+      ),
+    },
+    causesOf: (change) => placed(details.causesOf(change)),
+    outputCausesOf: (...output) => placed(details.outputCausesOf(...output)),
+  };
+  const review = { name: name === "." ? "" : name, notes: [], findings: [], ...(own && { details: own }) };
+  return { changes, pendingChanges, review };
 }
 
 function actionOf({ change: { action, importing } }: ResourceInstanceChange): UpgradeChange["action"] {
@@ -72,11 +97,11 @@ function withShownNames(step: CauseStep, snapshot: UpgradeSnapshot): CauseStep {
 }
 
 /** The defaults of the upgraded modules that have changed, and that the upgrade's changes depend on. */
-export function changedDefaults(
-  { project, plan }: Pick<Trial, "project" | "plan">,
-  baseline: Baseline,
-  modules: readonly UpgradedModule[],
-): readonly ChangedDefault[] {
+export function changedDefaults(environment: PlannedEnvironment): readonly ChangedDefault[] {
+  const {
+    baseline,
+    current: { project, plan },
+  } = environment;
   const changes = plan.changes.filter((each) => each.change.action !== "no-op" && !baseline.has(each));
   const asked = new Set<string>();
   const found = new Map<string, ChangedDefault>();
@@ -87,7 +112,7 @@ export function changedDefaults(
       if (asked.has(question)) continue;
       asked.add(question);
       for (const unset of decidingVariables(project.root, change, attribute)) {
-        const module = ownerOf(unset, { modules, plan });
+        const module = ownerOf(unset, environment);
         const changed = module && changedDefault(module, unset.name);
         if (changed) found.set(`${changed.module} ${changed.variable}`, changed);
       }

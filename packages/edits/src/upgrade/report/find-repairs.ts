@@ -1,17 +1,9 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { formatModule } from "@landform/addrs";
-import {
-  argumentOf,
-  contentOf,
-  isCallSetting,
-  keysOf,
-  occurrencesInConfiguration,
-  sourceFile,
-} from "@landform/analysis";
-import { parseFile } from "@landform/config";
+import { contentOf, isCallSetting, occurrencesInConfiguration, sourceFile } from "@landform/analysis";
 import { type Diagnostic, quoted, type SourceRange, shownDetail } from "@landform/diagnostics";
-import type { Draft } from "../../files/draft.js";
+import { membersWritten } from "@landform/repository";
 import { nodesOf } from "../module-tree.js";
 import type { MissingDirectory } from "../scratch/install-modules.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
@@ -21,26 +13,20 @@ import { likelyName, type Named } from "./likely-name.js";
 
 // The file names of these repairs are those of ranges.
 
-/** What the user's files use of the upgraded modules, but their new releases lack. `draft` has the files that `snapshot` has read. */
-export function interfaceRepairs(
-  modules: readonly UpgradedModule[],
-  snapshot: UpgradeSnapshot,
-  draft: Draft,
-): readonly Repair[] {
+/** What the user's files use of the upgraded modules, but their new releases lack. */
+export function interfaceRepairs(modules: readonly UpgradedModule[], snapshot: UpgradeSnapshot): readonly Repair[] {
   return [
     ...snapshot.modules.missingDirectories.map(goneDirectory),
-    ...modules.flatMap((module) =>
-      module.path.length === 0 ? goneInputs(module, snapshot, draft) : goneArguments(module),
-    ),
+    ...modules.flatMap((module) => (module.path.length === 0 ? goneInputs(module, snapshot) : goneArguments(module))),
     ...goneOutputs(modules, snapshot),
   ];
 }
 
-export function errorRepairs(diagnostics: readonly Diagnostic[], { sources }: UpgradeSnapshot): readonly Repair[] {
+export function errorRepairs(diagnostics: readonly Diagnostic[], snapshot: UpgradeSnapshot): readonly Repair[] {
   return diagnostics
     .filter(({ severity }) => severity === "error")
     .map((error) => {
-      const detail = shownDetail(error, sources);
+      const detail = snapshot.withShownPaths(shownDetail(error, snapshot.sources));
       return { kind: "error", text: detail ? `${error.summary}: ${detail}` : error.summary, ...placeOf(error.subject) };
     });
 }
@@ -95,22 +81,16 @@ function goneArguments(module: UpgradedModule): readonly Repair[] {
   ];
 }
 
-/**
- * Terragrunt ignores an input without a variable, so the new default would silently take its place. The inputs of other
- * included files are meant for many modules, and do not count.
- */
-function goneInputs(module: UpgradedModule, { root: { unit } }: UpgradeSnapshot, draft: Draft): readonly Repair[] {
-  const files = new Set([unit?.file, unit?.source.range?.filename].flatMap((file) => file ?? []));
-  const written: Written[] = [];
-  for (const file of files) {
-    const inputs = argumentOf(parseFile(draft.source(file) ?? new Uint8Array(), file).value, "inputs");
-    const objects = inputs?.kind === "call" ? inputs.args : [inputs];
-    written.push(...objects.flatMap(keysOf));
-  }
-  return goneVariables(
-    module,
-    written.filter(({ name }) => module.old?.variables.has(name)),
-  );
+/** Terragrunt ignores an input without a variable, so the new default would silently take its place. */
+function goneInputs(module: UpgradedModule, { root: { unit } }: UpgradeSnapshot): readonly Repair[] {
+  if (unit?.inputs === undefined) return [];
+  const places = new Map(unit.inputExpressions.flatMap(membersWritten));
+  const written = [...unit.inputs].flatMap(([name, value]) => {
+    const nameRange = places.get(name)?.nameRange ?? unit.inputExpressions.at(-1)?.range;
+    // A unit can unset an input that an included file gives to many modules.
+    return nameRange && value.kind !== "null" && module.old?.variables.has(name) ? { name, nameRange } : [];
+  });
+  return goneVariables(module, written);
 }
 
 function goneOutputs(modules: readonly UpgradedModule[], { project }: UpgradeSnapshot): readonly Repair[] {

@@ -1,29 +1,48 @@
 import { formatProvider } from "@landform/addrs";
 import { dependenciesOfSnapshot } from "../raise/named-dependencies.js";
-import type { RaisedVersions } from "../raise/raise-versions.js";
-import type { Dependency } from "../releases/index.js";
+import type { RaisedEnvironment } from "../raise/raise-versions.js";
+import { commitId, type Dependency, packageName, type ReleaseFinder } from "../releases/index.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { UpgradedRelease } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 
 /** What was named, and what else has another release than in `before`. */
-export function listReleases(
-  { after, names, locks }: RaisedVersions,
+export async function listReleases(
+  { after, wanted, locks }: RaisedEnvironment,
   before: UpgradeSnapshot,
   modules: readonly UpgradedModule[],
-): readonly UpgradedRelease[] {
+  finder: ReleaseFinder,
+): Promise<readonly UpgradedRelease[]> {
   const earlier = new Map(dependenciesOfSnapshot(before).map((each) => [each.name, each]));
-  return dependenciesOfSnapshot(after).flatMap((dependency) => {
+  const releases: UpgradedRelease[] = [];
+  for (const dependency of dependenciesOfSnapshot(after)) {
     const { kind, name, origin, isIndirect } = dependency;
-    const to =
-      (origin.kind === "provider" && locks?.get(formatProvider(origin.provider))?.version) ||
-      versionOf(dependency, after);
+    const locked = origin.kind === "provider" ? locks?.get(formatProvider(origin.provider))?.version : undefined;
+    const to = locked ?? versionOf(dependency, after);
     const was = earlier.get(name);
     const from = modules.find((each) => each.name === name)?.installedVersion ?? (was && versionOf(was, before));
     // A provider that had no lock has not changed by getting one.
     const isChanged = from !== to && (from !== undefined || was === undefined);
-    return to !== undefined && !isIndirect && (isChanged || names.includes(name)) ? { kind, name, from, to } : [];
-  });
+    const isNamed = wanted.some((each) => each.dependency.name === name);
+    if (to === undefined || isIndirect || !(isChanged || isNamed)) continue;
+    const tagOf = async (ref: string | undefined): Promise<string | undefined> => {
+      if (origin.kind !== "git" || !commitId.test(ref ?? "")) return undefined;
+      const found = await finder.releasesOf({ ...dependency, present: ref }, after.project);
+      return "reason" in found ? undefined : found.present?.name;
+    };
+    const fromTag = await tagOf(from);
+    const toTag = await tagOf(to);
+    releases.push({
+      kind,
+      name,
+      from,
+      to,
+      source: packageName(dependency),
+      ...(fromTag && { fromTag }),
+      ...(toTag && { toTag }),
+    });
+  }
+  return releases;
 }
 
 /** A module whose directory is missing is fetched, but not loaded. */

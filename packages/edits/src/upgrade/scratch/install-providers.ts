@@ -1,11 +1,13 @@
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import { formatProvider, type Provider } from "@landform/addrs";
-import { type DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { formatProvider, formatProviderForDisplay, type Provider } from "@landform/addrs";
+import { type Diagnostic, type DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import {
   type DataDirectory,
   isSelectedInstalled,
   type LockFile,
+  platformOf,
   readPluginPath,
   selectedDirectory,
 } from "@landform/installer";
@@ -40,25 +42,34 @@ export async function installProviders(
     if (lockFile.get(formatProvider(provider))?.version !== version)
       lockFile.set(formatProvider(provider), { provider, version, hashes: [] });
   await linkInstalled(lockFile, project, usual);
-  // The objects of a module that is no longer called still need their providers.
-  const { value: session, diagnostics: unread } = await StateSession.open(project, {});
+  // The objects of a module that is no longer called still need their providers. The plan reports a state that cannot be read.
+  const { value: session } = await StateSession.open(project, {});
   await session?.close();
   const { value: pluginDirectories } = await readPluginPath(usual);
-  const { locks, diagnostics } =
-    session === undefined || hasErrors(unread)
-      ? { locks: undefined, diagnostics: unread }
-      : await initProviders(
-          { ...project, lockFile },
-          {
-            state: session.manager.state,
-            env: project.env,
-            launchDirectory,
-            signal,
-            ...(pluginDirectories.length > 0 && { pluginDirectories }),
-          },
-        );
+  const { locks, incomplete, diagnostics } = await initProviders(
+    { ...project, lockFile },
+    {
+      ...(session && { state: session.manager.state }),
+      env: project.env,
+      launchDirectory,
+      signal,
+      ...(pluginDirectories.length > 0 && { pluginDirectories }),
+    },
+  );
   diags.addAll(diagnostics);
-  return hasErrors(diagnostics) ? undefined : locks;
+  if (hasErrors(diagnostics)) return undefined;
+  diags.addAll(lostPlatforms(incomplete, project));
+  return session ? locks : new Map([...project.lockFile, ...locks]);
+}
+
+/** A lock file does not say which platforms its checksums are for, so they cannot be fetched for the new release. */
+function lostPlatforms(incomplete: readonly Provider[], { lockFile, dialect }: Project): readonly Diagnostic[] {
+  const hadOthers = (provider: Provider): boolean => (lockFile.get(formatProvider(provider))?.hashes.length ?? 0) > 1;
+  return incomplete.filter(hadOthers).map((provider) => {
+    const name = formatProviderForDisplay(provider, dialect.registryHost);
+    const detail = `The new release of ${name} comes without signed checksums, so its lock covers only ${platformOf(process)}, and init fails elsewhere. After the upgrade, restore each platform that your team uses:\n  ${commandOf(dialect)} providers lock -platform=linux_amd64 -platform=darwin_arm64\n\nFor a mirror, add -fs-mirror or -net-mirror.`;
+    return { severity: "warning", summary: "Lock file loses its other platforms", detail };
+  });
 }
 
 async function linkInstalled(locks: LockFile, { providerSetup }: Project, dataDirectory: DataDirectory): Promise<void> {

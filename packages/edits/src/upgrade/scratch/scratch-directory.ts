@@ -9,28 +9,28 @@ import { ancestorsOf, isWithin } from "@landform/system";
 export class ScratchDirectory {
   /** Replaces `.terraform/providers`. */
   readonly providers: string;
-  readonly #top: string;
+  readonly top: string;
 
   /** `directory` has no links in its path. */
   constructor(directory: string) {
     this.providers = path.join(directory, "providers");
-    this.#top = path.join(directory, "tree");
+    this.top = path.join(directory, "tree");
   }
 
   has(file: string): boolean {
-    return isWithin(path.resolve(file), this.#top);
+    return isWithin(path.resolve(file), this.top);
   }
 
   readonly pathOf = (file: string): string => {
     const whole = path.resolve(file);
     // A drive letter becomes a folder.
-    return this.has(whole) ? whole : path.join(this.#top, whole.replace(/^([a-z]):/i, "$1"));
+    return this.has(whole) ? whole : path.join(this.top, whole.replace(/^([a-z]):/i, "$1"));
   };
 
   /** The reverse of `pathOf`. Other paths only become absolute. */
   realOf(file: string): string {
     if (!this.has(file)) return path.resolve(file);
-    const below = path.relative(this.#top, file);
+    const below = path.relative(this.top, file);
     return path.sep === "/" ? `/${below}` : below.replace(/^([a-z])(?:\\|$)/i, "$1:\\");
   }
 

@@ -1,7 +1,13 @@
 import { mkdtemp, realpath } from "node:fs/promises";
 import path from "node:path";
 import type { Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  escapeRegExp,
+  type SourceLookup,
+  type SourceRange,
+} from "@landform/diagnostics";
 import {
   type DataDirectory,
   dataDirectoryOf,
@@ -14,13 +20,16 @@ import { currentWorkspace, type Project, type ProjectOptions, type RequestOption
 import { PlanWatch, type UnsavedFiles, WatchedDisk, type WatchedPlan } from "@landform/project/watch";
 import { decodeText, mergeEnvironments, withSlashes } from "@landform/system";
 import { inputText } from "@landform/terragrunt";
+import { nodesOf } from "../module-tree.js";
 import { type InstalledModules, installModules } from "./install-modules.js";
 import { installProviders, type Selection } from "./install-providers.js";
 import { ScratchDirectory } from "./scratch-directory.js";
-import type { ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+import type { Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 export interface SnapshotOptions {
   readonly root: UpgradeRoot;
+  /** Where the command is typed. The names of files are shown from there. */
+  readonly directory: string;
   /** A directory that the caller removes. */
   readonly temporary: string;
   /** Shares packages between the snapshots. */
@@ -59,6 +68,7 @@ export class UpgradeSnapshot {
   #watch: PlanWatch | undefined;
   #inputs: ReadonlyMap<string, Value> = new Map();
   #last: WatchedPlan | undefined;
+  #directories: ReadonlySet<string> | undefined;
   #isFinished = false;
 
   private constructor({ root, scratch, modules, files, sources }: Parts, options: SnapshotOptions) {
@@ -111,20 +121,62 @@ export class UpgradeSnapshot {
 
   /** The name of a file for the reader: where the user has it, or where `init` would put it. */
   shownName(file: string): string {
-    const position = { line: 1, column: 1, byte: 0 };
     const whole = path.resolve(this.#project.directory ?? ".", file);
-    const origin = this.root.originOf({ filename: whole, start: position, end: position });
+    const origin = this.#originOf(whole);
     if (origin && !origin.isGenerated)
-      return withSlashes(path.relative(this.#options.root.directory, origin.range.filename));
+      return withSlashes(path.relative(this.#options.directory, origin.range.filename));
     const name = withSlashes(path.relative(this.root.usualDirectory, this.scratch.realOf(whole)));
-    return this.root.unit ? `(source)/${name}` : name;
+    const { directory, root } = this.#options;
+    const rootName = withSlashes(path.relative(directory, root.directory));
+    return this.root.unit ? `${path.posix.join(rootName, "(source)")}/${name}` : path.posix.join(rootName, name);
+  }
+
+  /** `text` with the paths in the scratch directory as they will be after `init`. */
+  withShownPaths(text: string): string {
+    const paths = new RegExp(
+      `(?:(?:\\.\\./)+|/)${escapeRegExp(withSlashes(this.scratch.top).slice(1))}[^\\s"',:]*`,
+      "g",
+    );
+    return text.replace(paths, (found) => this.shownName(found));
+  }
+
+  /** Whether the root is made from this file of the user's, which need not exist yet. */
+  reads(file: string): boolean {
+    this.#directories ??= new Set([
+      this.#options.root.directory,
+      ...[...this.project.sources.keys()].flatMap((name) => {
+        const origin = this.#originOf(name);
+        return origin && !origin.isGenerated ? path.dirname(origin.range.filename) : [];
+      }),
+      ...nodesOf(this.project.root).map(({ module }) => this.scratch.realOf(module.directory)),
+    ]);
+    if (this.#directories.has(path.dirname(file)) || this.root.unit?.filesRead.includes(file)) return true;
+    return (
+      this.root.options.variables?.some((each) => each.kind === "file" && path.resolve(each.path) === file) === true
+    );
+  }
+
+  /** The file for the `moved` blocks of the module that has this call. Undefined if the user cannot edit that module. */
+  movedFileBeside({ filename }: SourceRange): string | undefined {
+    const origin = this.#originOf(filename);
+    if (origin === undefined) return undefined;
+    if (origin.isGenerated) return this.root.movedFile;
+    const directory = path.dirname(this.root.unit ? origin.range.filename : this.scratch.realOf(filename));
+    if (directory === this.root.unit?.directory) return this.root.movedFile;
+    const isHidden = this.project.sources.has(path.join(path.dirname(filename), "moved.tofu"));
+    return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
+  }
+
+  #originOf(file: string): Origin | undefined {
+    const position = { line: 1, column: 1, byte: 0 };
+    return this.root.originOf({ filename: file, start: position, end: position });
   }
 
   /** Returns the locks, or undefined after errors. */
   async installProviders(selections: readonly Selection[], diags: DiagnosticList): Promise<LockFile | undefined> {
     const { scratch, usual, root, project } = this;
     const { signal, originalDirectory: launchDirectory = root.usualDirectory } = this.#options;
-    const locks = await installProviders(project, { selections, usual, launchDirectory, signal }, diags);
+    const locks = await installProviders(root.complete(project), { selections, usual, launchDirectory, signal }, diags);
     if (locks === undefined) return undefined;
     const isMirrored = this.#isMirrored || this.#showsItsPath();
     if (isMirrored && !this.#isMirrored)
@@ -176,11 +228,26 @@ export class UpgradeSnapshot {
   }
 
   #createWatch(): PlanWatch {
-    const { complete, request, secrets = [], usualDirectory, unit } = this.root;
+    const {
+      complete,
+      request,
+      secrets = [],
+      usualDirectory,
+      unit,
+      givenValues = new Map(),
+      optionalVariables = [],
+    } = this.root;
     const { parallelism, originalDirectory = usualDirectory } = this.#options;
     const options: RequestOptions = { ...request, ...(parallelism !== undefined && { parallelism }) };
     return new PlanWatch({
-      project: async () => ({ project: withInputs(this.#project, this.#inputs), diagnostics: [], complete, secrets }),
+      project: async () => ({
+        project: withInputs(this.#project, this.#inputs),
+        diagnostics: [],
+        complete,
+        secrets,
+        givenValues,
+        optionalVariables,
+      }),
       options,
       prepare: async (project) => ({ project, originalDirectory: unit ? usualDirectory : originalDirectory }),
     });

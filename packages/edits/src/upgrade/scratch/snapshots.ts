@@ -2,16 +2,18 @@ import path from "node:path";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
-import { type SnapshotOptions, UpgradeSnapshot } from "./snapshot.js";
+import { type SnapshotOptions, type Unopened, UpgradeSnapshot } from "./snapshot.js";
+import type { UpgradeRoot } from "./upgrade-root.js";
 
-/** The snapshots of one upgrade, and its diagnostics. Those name files as the user knows them, and not as the scratch directory has them. */
+/** The snapshots of one upgrade, and its diagnostics. Those name files as the user knows them, and each appears once. */
 export class Snapshots {
   readonly diags = new DiagnosticList();
-  readonly options: SnapshotOptions;
+  readonly options: Omit<SnapshotOptions, "root">;
+  readonly #reported = new Set<string>();
   readonly #opened: UpgradeSnapshot[] = [];
   readonly #files = new Map<string, { readonly file: string; readonly sources: SourceLookup | undefined }>();
 
-  constructor(options: SnapshotOptions) {
+  constructor(options: Snapshots["options"]) {
     this.options = options;
   }
 
@@ -21,16 +23,18 @@ export class Snapshots {
     hasSecret: (name, ...lines) => this.#ask(name, (sources, file) => sources.hasSecret?.(file, ...lines)) === true,
   };
 
-  /** Undefined after errors, which are dropped if the upgrade can do without this snapshot. */
-  async open(files: UnsavedFiles, { isOptional = false } = {}): Promise<UpgradeSnapshot | undefined> {
-    const snapshot = await UpgradeSnapshot.open(files, this.options);
-    if (snapshot instanceof UpgradeSnapshot) {
-      this.#opened.push(snapshot);
-      return snapshot;
-    }
-    const shownName = (file: string): string => withSlashes(path.relative(this.options.root.directory, file));
-    if (!isOptional) this.report(snapshot.diagnostics, { sources: snapshot.sources, shownName });
-    return undefined;
+  async open(root: UpgradeRoot, files: UnsavedFiles): Promise<UpgradeSnapshot | Unopened> {
+    const snapshot = await UpgradeSnapshot.open(files, { ...this.options, root });
+    if (snapshot instanceof UpgradeSnapshot) this.#opened.push(snapshot);
+    return snapshot;
+  }
+
+  /** For diagnostics whose ranges are in the user's own files. */
+  reportPlain({ diagnostics, sources }: Unopened): void {
+    this.report(diagnostics, {
+      sources,
+      shownName: (file) => withSlashes(path.relative(this.options.directory, file)),
+    });
   }
 
   report(
@@ -42,13 +46,17 @@ export class Snapshots {
       this.#files.set(filename, { file, sources: snapshot.sources });
       return { filename, start, end };
     };
-    for (const { subject, context, related, ...rest } of diagnostics)
+    for (const { subject, context, related, ...rest } of diagnostics) {
+      const key = JSON.stringify([rest.summary, rest.detail, subject && shown(subject)]);
+      if (this.#reported.has(key)) continue;
+      this.#reported.add(key);
       this.diags.add({
         ...rest,
         ...(subject && { subject: shown(subject) }),
         ...(context && { context: shown(context) }),
         ...(related && { related: related.map(shown) }),
       });
+    }
   }
 
   async close(): Promise<void> {

@@ -37,7 +37,7 @@ function readyUnit(ready: ScratchUnit, scratch: ScratchDirectory, variables: rea
     usualDirectory: workingDirectory,
     hasOtherSource: ready.hasOtherRelease,
     lockFile: settings.copiesLockFile || existsSync(lockFile) ? lockFile : undefined,
-    movedFile: () => path.join(unit.directory, movedFileName),
+    movedFile: path.join(unit.directory, movedFileName),
     originOf: (range) => originInUnit(range, scratch.realOf(range.filename), ready),
     copyOf(file) {
       if (isWithin(file, unit.directory)) return path.join(workingDirectory, path.relative(unit.directory, file));

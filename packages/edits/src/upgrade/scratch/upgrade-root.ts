@@ -1,9 +1,11 @@
+import { realpathSync } from "node:fs";
 import path from "node:path";
 import type { Diagnostic, DiagnosticList, SourceLookup, SourceRange } from "@landform/diagnostics";
 import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { withOtherStates } from "@landform/stacks/other-states";
+import type { ScratchRoot } from "@landform/stacks/scratch";
 import { isWithin, mergeEnvironments } from "@landform/system";
 import type { Unit } from "@landform/terragrunt";
 import type { ScratchDirectory } from "./scratch-directory.js";
@@ -31,13 +33,15 @@ export interface ReadyRoot {
   readonly usualDirectory: string;
   /** The lock file to write. Undefined if the root keeps none. */
   readonly lockFile: string | undefined;
-  /** The file that gets `moved` blocks. */
-  readonly movedFile: (project: Project) => string;
+  /** The file that gets the `moved` blocks for a unit's source. */
+  readonly movedFile?: string;
   /** Where the user has written a range of the project. Undefined for a range in a downloaded file. */
   readonly originOf: (range: SourceRange) => Origin | undefined;
   /** The name under which the project reads a file of the user's. */
   readonly copyOf: (file: string) => string;
   readonly complete: (project: Project) => Project;
+  readonly givenValues?: ScratchRoot["givenValues"];
+  readonly optionalVariables?: readonly string[];
   readonly request?: RequestOptions;
   readonly secrets?: readonly string[];
   readonly unit?: Unit;
@@ -68,15 +72,10 @@ export function moduleRoot(given: ProjectOptions, secrets: readonly string[] = [
       },
       usualDirectory: directory,
       lockFile: path.join(directory, lockFileName),
-      movedFile: ({ sources }) => {
-        const isHidden = [...sources.keys()].some(
-          (name) => scratch.realOf(name) === path.join(directory, "moved.tofu"),
-        );
-        return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
-      },
       originOf({ filename, start, end }) {
         const file = scratch.realOf(filename);
-        return isWithin(file, downloads) ? undefined : { range: { filename: file, start, end }, isGenerated: false };
+        if (isWithin(file, downloads)) return undefined;
+        return { range: { filename: linkTarget(file, directory), start, end }, isGenerated: false };
       },
       copyOf: (file) => file,
       complete: (project) => (project.otherStates ? project : withOtherStates(project, [])),
@@ -84,6 +83,15 @@ export function moduleRoot(given: ProjectOptions, secrets: readonly string[] = [
     },
   });
   return { directory, env, open };
+}
+
+/** Roots may share a file through links, and must all edit it by one name. Links above `directory` stay in the path. */
+function linkTarget(file: string, directory: string): string {
+  try {
+    return path.resolve(directory, path.relative(realpathSync.native(directory), realpathSync.native(file)));
+  } catch {
+    return file;
+  }
 }
 
 /** The value of `TF_WORKSPACE` that selects the caller's workspace. */

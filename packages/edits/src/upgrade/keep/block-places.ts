@@ -1,0 +1,60 @@
+// A block in a shared module stands once in the files, and under another address in each call of that module.
+
+import path from "node:path";
+import { type AbsResourceInstance, formatAbsResource, formatModule } from "@landform/addrs";
+import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
+import { groupBy, memoize, type SourceRange } from "@landform/diagnostics";
+import { nodesOf } from "../module-tree.js";
+import type { PlannedEnvironment } from "../planned-environment.js";
+import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import { type BlockPlace, placeKey } from "./keeping-edit.js";
+
+/** One use of a block in an environment. */
+export interface BlockUse {
+  /** Without instance keys. Empty for a unit's inputs. */
+  readonly address: string;
+  /** The module that has the block. */
+  readonly node: ModuleNode;
+  /** Undefined for a unit's inputs. */
+  readonly block: ModuleCall | ResourceConfig | undefined;
+}
+
+/** Undefined for a downloaded or generated file, and for JSON and TypeScript. */
+export function editablePlace(range: SourceRange, { root }: UpgradeSnapshot): BlockPlace | undefined {
+  const origin = root.originOf(range);
+  if (origin === undefined || origin.isGenerated) return undefined;
+  const file = origin.range.filename;
+  return [".tf", ".tofu"].includes(path.extname(file)) ? { file, header: origin.range } : undefined;
+}
+
+export function usesOf(place: BlockPlace, environment: PlannedEnvironment): readonly BlockUse[] {
+  if (place.header !== undefined) return usesByPlace(environment).get(placeKey(place)) ?? [];
+  const isOwn = environment.snapshot.root.unit?.file === place.file;
+  return isOwn ? [{ address: "", node: environment.initial.project.root, block: undefined }] : [];
+}
+
+/** The address of an object's block, without instance keys. */
+export function blockAddress({ module, resource }: AbsResourceInstance): string {
+  return formatAbsResource({ module: module.map((step) => ({ ...step, key: undefined })), resource });
+}
+
+/** Whether an object comes from this use of a block, or from a module that it calls. */
+export function isFrom({ address }: BlockUse, object: AbsResourceInstance): boolean {
+  return address === "" || `${blockAddress(object)}.`.startsWith(`${address}.`);
+}
+
+const usesByPlace = memoize(({ initial, snapshot }: PlannedEnvironment) => {
+  const uses = nodesOf(initial.project.root).flatMap((node) => {
+    const prefix = node.path.length === 0 ? "" : `${formatModule(node.path)}.`;
+    const calls = Array.from(node.module.moduleCalls, ([name, block]) => ({
+      address: `${prefix}module.${name}`,
+      block,
+    }));
+    const resources = Array.from(node.module.managedResources, ([name, block]) => ({ address: prefix + name, block }));
+    return [...calls, ...resources].flatMap((use) => {
+      const place = editablePlace(use.block.range, snapshot);
+      return place ? { ...use, node, key: placeKey(place) } : [];
+    });
+  });
+  return groupBy(uses, ({ key }) => key);
+});

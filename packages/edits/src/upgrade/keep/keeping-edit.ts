@@ -1,0 +1,123 @@
+import { formatMoveEndpoint } from "@landform/addrs";
+import { argumentOf, contentOf } from "@landform/analysis";
+import { parseFile } from "@landform/config";
+import type { Value } from "@landform/cty";
+import { groupBy, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import type { FoundMoves } from "@landform/engine";
+import { appendLineTo, type Block, type Expression } from "@landform/hcl";
+import { movedBlocksText } from "@landform/project";
+import type { Draft } from "../../files/draft.js";
+
+/** An edit that may keep objects. Only plans can tell. */
+export type KeepingEdit = AddedArgument | AddedMoves;
+
+/** A block in the user's files, which several environments may share. */
+export interface BlockPlace {
+  readonly file: string;
+  /** Undefined for a unit's inputs. */
+  readonly header: SourceRange | undefined;
+}
+
+export interface AddedArgument extends BlockPlace {
+  readonly kind: "argument";
+  /** `module.role`, the address of a resource block, or `inputs`, in one of the environments. */
+  readonly block: string;
+  readonly name: string;
+  /** Undefined for an expression that gives each instance its own value. */
+  readonly value: Value | undefined;
+  /** In HCL. */
+  readonly text: string;
+  readonly isOldDefault: boolean;
+}
+
+export interface AddedMoves {
+  readonly kind: "moves";
+  readonly file: string;
+  /** Relative to the module that has `file`. */
+  readonly blocks: FoundMoves["blocks"];
+}
+
+export function placeKey({ file, header }: BlockPlace): string {
+  return `${file} ${header?.start.byte}`;
+}
+
+export function isArgument(edit: KeepingEdit): edit is AddedArgument {
+  return edit.kind === "argument";
+}
+
+/** The ranges of `edits` refer to `start`. Undefined if a place cannot be edited. */
+export function withKeepingEdits(start: Draft, edits: readonly KeepingEdit[]): Draft | undefined {
+  let draft = withArguments(start, edits.filter(isArgument));
+  for (const [file, blocks] of movesByFile(edits)) draft = draft?.append(file, movedBlocksText(blocks));
+  return draft;
+}
+
+/** Environments that share a module find some of the same blocks. Each appears once. */
+export function movesByFile(edits: readonly KeepingEdit[]): ReadonlyMap<string, FoundMoves["blocks"]> {
+  const byFile = groupBy(
+    edits.filter((edit) => edit.kind === "moves"),
+    ({ file }) => file,
+  );
+  return new Map(
+    Array.from(byFile, ([file, own]) => {
+      const blocks = own.flatMap((edit) => edit.blocks);
+      const distinct = new Map(blocks.map((block) => [[block.from, block.to].map(formatMoveEndpoint).join(), block]));
+      return [file, [...distinct.values()]];
+    }),
+  );
+}
+
+/** The values that `edits` add to the inputs of the unit with this configuration. */
+export function inputsFor(unitFile: string | undefined, edits: readonly KeepingEdit[]): ReadonlyMap<string, Value> {
+  const own = edits.filter(isArgument).filter(({ file, header }) => header === undefined && file === unitFile);
+  return new Map(own.flatMap(({ name, value }) => (value ? [[name, value]] : [])));
+}
+
+function withArguments(draft: Draft, added: readonly AddedArgument[]): Draft | undefined {
+  const edits: TextEdit[] = [];
+  for (const own of groupBy(added, placeKey).values()) {
+    const { file, header } = own[0] ?? {};
+    const source = file === undefined ? undefined : draft.source(file);
+    if (file === undefined || source === undefined) return undefined;
+    const { value: body } = parseFile(source, file);
+    const lines = own.flatMap(linesOf);
+    const block = contentOf(body).blocks.find(({ headerRange }) => headerRange.start.byte === header?.start.byte);
+    if (body.kind !== "native" || (header && !block)) return undefined;
+    edits.push(...(block ? [intoBlock(block, lines)] : intoInputs(file, source, argumentOf(body, "inputs"), lines)));
+  }
+  return draft.edit(edits);
+}
+
+function linesOf({ name, text, isOldDefault }: AddedArgument): readonly string[] {
+  const reason = isOldDefault ? "The default before the upgrade." : "As before the upgrade.";
+  return [`# ${reason} Without it, existing objects are destroyed.`, ...`${name} = ${text}`.split("\n")];
+}
+
+/** The lines follow an empty one, so that the alignment of the other arguments stays. */
+function intoBlock(block: Block, lines: readonly string[]): TextEdit {
+  const edit = appendLineTo(block, "\0");
+  const [, before = "", indentation = "", after = ""] = /^([^\0]*?)([ \t]*)\0(.*)$/s.exec(edit.text) ?? [];
+  return { ...edit, text: `${before}\n${indented(lines, indentation)}${after}` };
+}
+
+function intoInputs(
+  filename: string,
+  source: Uint8Array,
+  inputs: Expression | undefined,
+  lines: readonly string[],
+): readonly TextEdit[] {
+  const insert = (at: number, text: string): TextEdit => ({ filename, start: at, end: at, text });
+  const object = `{\n${indented(lines, "  ")}\n}`;
+  if (inputs === undefined)
+    return [insert(source.length, `${source.at(-1) === 0x0a ? "" : "\n"}\ninputs = ${object}\n`)];
+  const { start, end } = inputs.range;
+  const lineStart = source.lastIndexOf(0x0a, end.byte - 1) + 1;
+  const closesAlone =
+    inputs.kind === "object" && Buffer.from(source.subarray(lineStart, end.byte)).toString().trim() === "}";
+  if (closesAlone) return [insert(lineStart, `\n${indented(lines, "  ")}\n`)];
+  return [insert(start.byte, "merge("), insert(end.byte, `, ${object})`)];
+}
+
+function indented(lines: readonly string[], indentation: string): string {
+  return lines.map((line) => indentation + line).join("\n");
+}

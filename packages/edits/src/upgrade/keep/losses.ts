@@ -1,0 +1,86 @@
+// How far a plan is from keeping its objects.
+
+import { moduleInstancesEqual } from "@landform/addrs";
+import { memoize } from "@landform/diagnostics";
+import { differingLeaves, leavesOf, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { isLoss, objectName } from "../plan-difference.js";
+import type { TrialPlan } from "../planned-environment.js";
+import type { UpgradedModule } from "../upgraded-modules.js";
+import { blockAddress } from "./block-places.js";
+
+/** The objects that `trial` loses and `than` does not. */
+export function newlyLost(trial: TrialPlan, than: TrialPlan): readonly ResourceInstanceChange[] {
+  const lossesIn = ({ plan }: TrialPlan) => plan.changes.filter(({ change }) => isLoss(change.action));
+  const known = new Set(lossesIn(than).map(objectName));
+  return lossesIn(trial).filter((each) => !known.has(objectName(each)));
+}
+
+/** The number of lost objects, of destroyed ones among them, and of the attributes that stand in their way. */
+export type Distance = readonly [lost: number, destroyed: number, attributes: number];
+
+/** An object without a successor is farther from being kept than any with one. */
+const withoutSuccessor = 1000;
+
+/** An object may need several arguments, so fewer reasons for its loss are progress too. Only objects with `names` count. */
+export function distanceOf(
+  { losses, plan }: TrialPlan,
+  names: ReadonlySet<string>,
+  modules: readonly UpgradedModule[],
+): Distance {
+  const own = losses.filter((each) => names.has(objectName(each)));
+  const destroyed = own.filter(({ change }) => change.action === "delete");
+  const toMove = destroyed.map((loss) =>
+    Math.min(
+      withoutSuccessor,
+      ...successorsOf(loss, plan, modules).map((each) => differingAttributes(each, loss).length),
+    ),
+  );
+  const attributes = [...toMove, ...own.map(({ requiredReplace }) => requiredReplace.length)];
+  return [own.length, destroyed.length, attributes.reduce((sum, count) => sum + count, 0)];
+}
+
+/** Compares the sums of the distances in several environments. */
+export function isNearer(distances: readonly Distance[], than: readonly Distance[]): boolean {
+  const sumAt = (all: readonly Distance[], at: number): number => all.reduce((sum, each) => sum + (each[at] ?? 0), 0);
+  const differences = [0, 1, 2].map((at) => sumAt(distances, at) - sumAt(than, at));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+}
+
+/** The upgraded module that has an object. */
+export function moduleOf(
+  { address }: ResourceInstanceChange,
+  modules: readonly UpgradedModule[],
+): UpgradedModule | undefined {
+  return modules.findLast(({ path }) => path.every((name, depth) => address.module[depth]?.name === name));
+}
+
+/** The new objects of the same type in the same instance of the upgraded module. Of each block, the most similar one. */
+export function successorsOf(
+  loss: ResourceInstanceChange,
+  { changes }: Plan,
+  modules: readonly UpgradedModule[],
+): readonly ResourceInstanceChange[] {
+  const depth = moduleOf(loss, modules)?.path.length;
+  if (depth === undefined) return [];
+  const { module, resource } = loss.address;
+  const alike = changes.filter(
+    ({ address, change }) =>
+      change.action === "create" &&
+      address.resource.type === resource.type &&
+      moduleInstancesEqual(address.module.slice(0, depth), module.slice(0, depth)),
+  );
+  const ranked = alike
+    .map((each) => ({ each, count: differingAttributes(each, loss).length }))
+    .sort((a, b) => b.count - a.count);
+  return [...new Map(ranked.map(({ each }) => [blockAddress(each.address), each])).values()];
+}
+
+const leaves = memoize(leavesOf);
+
+export function differingAttributes(
+  successor: ResourceInstanceChange,
+  loss: ResourceInstanceChange,
+): readonly string[] {
+  const paths = differingLeaves(leaves(successor.change.after), leaves(loss.change.before)).map((leaf) => leaf.path);
+  return [...new Set(paths.map((each) => each.slice(0, each.indexOf("\0"))))];
+}

@@ -1,0 +1,46 @@
+import { formatVersion } from "@landform/addrs";
+import { escapeRegExp, type TextEdit } from "@landform/diagnostics";
+import type { Draft } from "../../files/draft.js";
+import type { Release } from "../releases/index.js";
+
+const commentLine = /^[ \t]*(?:#|\/\/)/;
+const blockHeader = /^(?:module|terraform)\b/;
+/** What follows a version: the rest of its string, and then a comment. */
+const upToComment = /^[^"\n]*"[ \t,]*(?:#|\/\/)/;
+
+/**
+ * Replace the old release in the comments about the version that `edit` changes: the one at the end of its line, and those
+ * directly above that line and above its block.
+ */
+export function commentEdits(draft: Draft, edit: TextEdit, from: Release, to: Release): readonly TextEdit[] {
+  const { filename } = edit;
+  // In this encoding, each index is that of a byte.
+  const text = Buffer.from(draft.source(filename) ?? []).toString("latin1");
+  const lines = Array.from(text.matchAll(/^.*$/gm), (match) => ({ start: match.index, text: match[0] }));
+  const commentsAbove = (line: number): typeof lines => {
+    const first = lines.findLastIndex((each, index) => index < line && !commentLine.test(each.text)) + 1;
+    return lines.slice(first, Math.max(line, 0));
+  };
+  const own = lines.findLastIndex(({ start }) => start <= edit.start);
+  const header = lines.findLastIndex((each, index) => index < own && /^[^\s#/]/.test(each.text));
+  const rest = /^.*/.exec(text.slice(edit.end))?.[0] ?? "";
+  const comments = [
+    ...(upToComment.test(rest) ? [{ start: edit.end, text: rest }] : []),
+    ...commentsAbove(own),
+    ...(blockHeader.test(lines[header]?.text ?? "") ? commentsAbove(header) : []),
+  ];
+  const oldVersion = new RegExp(String.raw`(?<![\d.])${escapeRegExp(numberIn(from))}(?![\w-]|\.\d)`, "g");
+  // A single number, as in the tag v5, could be anything.
+  if (!numberIn(from).includes(".")) return [];
+  return comments.flatMap((comment) =>
+    Array.from(comment.text.matchAll(oldVersion), (match) => {
+      const start = comment.start + match.index;
+      return { filename, start, end: start + match[0].length, text: numberIn(to) };
+    }),
+  );
+}
+
+/** `1.2` for the tag `vpc/v1.2`. */
+function numberIn({ name, version }: Release): string {
+  return /\d+(?:\.\d+)+(?:[-+][\w.+-]+)?$|\d+$/.exec(name)?.[0] ?? formatVersion(version);
+}

@@ -1,0 +1,224 @@
+// `upgrade -all`: from the roots of a set to the environments of an upgrade.
+
+import path from "node:path";
+import { abridge, type DiagnosticList, type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
+import { didYouMean } from "@landform/hcl";
+import { StateSession, unitFileIn, type VariableOption } from "@landform/project";
+import { environmentsBeside, openRepository, type Repository, repositoryTop } from "@landform/repository";
+import type { Root, RootSet } from "@landform/stacks";
+import { openScratchRoot, optionalVariables, type RunnerOptions } from "@landform/stacks/scratch";
+import { mergeEnvironments } from "@landform/system";
+import { backendFacts, unlistedWorkspaces } from "../proof/backend-facts.js";
+import { invocationOf, type RunSetting } from "../proof/planned.js";
+import type { Wanted } from "./raise/named-dependencies.js";
+import { type Dependency, hasSource, packageName, type RootDependencies, readDependencies } from "./releases/index.js";
+import type { Snapshots } from "./scratch/snapshots.js";
+import { unitRoot } from "./scratch/unit-root.js";
+import { moduleRoot, type ReadyRoot, type UpgradeRoot } from "./scratch/upgrade-root.js";
+import { type TriedUpgrade, tryUpgradeIn, type UpgradeOptions } from "./try-upgrade.js";
+import type { UpgradedEnvironment } from "./upgrade.js";
+import { failedEnvironment, type UpgradeScope, type UpgradeTarget } from "./upgrade-scope.js";
+
+export interface RootsUpgradeOptions extends UpgradeOptions {
+  /** Where the command is typed. Absolute. */
+  readonly directory: string;
+  /** How units are run for a plan. */
+  readonly runner: RunnerOptions;
+  readonly secrets?: readonly string[] | undefined;
+}
+
+/**
+ * Raise every call of the sources in `names` in the `selected` roots, or compare a branch with its base. Every root of the
+ * set that uses an edited file is planned, in each workspace of its backend. No root needs to be initialized.
+ */
+export function tryRootsUpgrade(
+  set: RootSet,
+  selected: readonly Root[],
+  options: RootsUpgradeOptions,
+): Promise<TriedUpgrade> {
+  const targets = new RootTargets(set, options);
+  const place = { directory: options.directory, env: options.runner.env };
+  return tryUpgradeIn(place, (changed, snapshots) => targets.scopeOf(selected, changed, snapshots), options);
+}
+
+/** A `SOURCE[=VERSION]` of the command line. */
+interface NamedSource {
+  readonly source: string;
+  readonly version: string | undefined;
+}
+
+/** One workspace of a root, with the variable files that are named after it. */
+interface Workspace {
+  readonly name: string;
+  readonly variables: readonly VariableOption[];
+}
+
+class RootTargets {
+  readonly #set: RootSet;
+  readonly #options: RootsUpgradeOptions;
+  readonly #sources: readonly NamedSource[];
+  readonly #repository: Repository;
+
+  constructor(set: RootSet, options: RootsUpgradeOptions) {
+    this.#set = set;
+    this.#options = options;
+    this.#sources = options.names.map((text) => {
+      // A pasted source may end in `?ref=v1.0.0`, which then is the version.
+      const [, source = text, version] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+      return { source, version };
+    });
+    this.#repository = openRepository({ directory: repositoryTop(options.directory), env: options.runner.env });
+  }
+
+  async scopeOf(
+    selected: readonly Root[],
+    changed: readonly string[],
+    snapshots: Snapshots,
+  ): Promise<UpgradeScope | undefined> {
+    const { directory, runner } = this.#options;
+    const outlines = await this.#readOutlines(selected, snapshots);
+    checkSources(
+      this.#sources,
+      [...outlines.values()].flatMap(({ dependencies }) => dependencies),
+      snapshots.diags,
+    );
+    if (snapshots.diags.hasErrors) return undefined;
+    const onBranch = new Set(await this.#rootsUsing(changed));
+    const targets: UpgradeTarget[] = [];
+    const unchecked: UpgradedEnvironment[] = [];
+    for (const root of selected) {
+      const outline = outlines.get(root);
+      const isConcerned = onBranch.has(root) || this.#wanted(outline?.dependencies ?? []).length > 0;
+      if (isConcerned && root.unit?.generatedBy?.length)
+        unchecked.push({ name: root.name, verdict: "unchecked", error: generatedUnit });
+      else if (isConcerned) targets.push({ ...this.#targetOf(root, true), outline: async () => outline });
+      // A root that cannot be read may have such a call too.
+      else if (outline && hasErrors(outline.diagnostics))
+        unchecked.push(failedEnvironment(root.name, outline.diagnostics, { sources: outline.project?.lookup }));
+    }
+    const usersOf = async (files: readonly string[]) =>
+      (await this.#rootsUsing(files))
+        .filter(({ name, unit }) => !unit?.generatedBy?.length && !unchecked.some((each) => each.name === name))
+        .map((root) => this.#targetOf(root, false));
+    const sharedFiles = this.#set.variables.flatMap((each) =>
+      each.kind === "file" && !each.content ? path.resolve(each.path) : [],
+    );
+    return { directory, env: runner.env, targets, unchecked, usersOf, sharedFiles };
+  }
+
+  async #readOutlines(roots: readonly Root[], snapshots: Snapshots): Promise<ReadonlyMap<Root, RootDependencies>> {
+    const { temporary, downloads, signal } = snapshots.options;
+    const shared = { downloads, signal, unitSources: new Map(), askedDialect: this.#options.runner.askedDialect };
+    const outlines = new Map<Root, RootDependencies>();
+    for (const [index, root] of (this.#sources.length === 0 ? [] : roots).entries()) {
+      if (signal?.aborted) break;
+      outlines.set(
+        root,
+        await readDependencies(root, { ...shared, scratch: path.join(temporary, `outline-${index}`) }),
+      );
+    }
+    return outlines;
+  }
+
+  #wanted(dependencies: readonly Dependency[]): readonly Wanted[] {
+    return dependencies.flatMap((dependency) => {
+      const named = this.#sources.findLast(({ source }) => isNamedBy(dependency, source));
+      return named ? { dependency, version: named.version, isBySource: true } : [];
+    });
+  }
+
+  async #rootsUsing(files: readonly string[]): Promise<readonly Root[]> {
+    // No environment counts as a reader of its lock files.
+    const directories = new Set(files.filter((file) => file.endsWith(".lock.hcl")).map((file) => path.dirname(file)));
+    for (const file of files)
+      for (const { directory } of await this.#repository.readersOf(file)) directories.add(path.resolve(directory));
+    return [...this.#set.roots.values()].filter((root) =>
+      directories.has(path.resolve(root.unit?.directory ?? root.options.directory)),
+    );
+  }
+
+  #targetOf(root: Root, isSelected: boolean, workspace?: Workspace): UpgradeTarget {
+    const target = {
+      name: workspace ? `${root.name} (workspace ${workspace.name})` : root.name,
+      root: this.#upgradeRoot(root, workspace),
+      ...(isSelected && { wanted: (dependencies: readonly Dependency[]) => this.#wanted(dependencies) }),
+    };
+    // Nothing says which of a roots file's instances has the variables for a further workspace.
+    if (workspace !== undefined || root.settings.instance !== undefined) return target;
+    const workspaces = async (setting: RunSetting) =>
+      (await this.#otherWorkspaces(setting)).map((each) => this.#targetOf(root, isSelected, each));
+    return {
+      ...target,
+      workspaces,
+      isUnused: async (setting) => (await workspaces(setting)).length > 0 && isEmptyDefault(setting),
+    };
+  }
+
+  async #otherWorkspaces(setting: RunSetting): Promise<readonly Workspace[]> {
+    const backend = await backendFacts(setting.project);
+    if (backend.otherWorkspaces.length === 0) return [];
+    const invocation = invocationOf(setting, this.#options.runner.env);
+    const { others } = await environmentsBeside(invocation, backend, this.#repository);
+    return backend.otherWorkspaces
+      .filter((name) => name !== unlistedWorkspaces)
+      .map((name) => {
+        const files = others.filter(({ workspace }) => workspace === name).flatMap((each) => each.files ?? []);
+        const own = new Set(files.filter((file) => !invocation.variableFiles.includes(file)));
+        return { name, variables: Array.from(own, (file) => ({ kind: "file", path: file })) };
+      });
+  }
+
+  #upgradeRoot(root: Root, workspace: Workspace | undefined): UpgradeRoot {
+    const { runner, secrets } = this.#options;
+    const set = this.#set;
+    const { unit, options } = root;
+    if (unit !== undefined) {
+      const file = unit.described?.file ?? unitFileIn(unit.directory, runner.env) ?? "";
+      const env = workspace ? mergeEnvironments(runner.env, { TF_WORKSPACE: workspace.name }) : runner.env;
+      return completed(unitRoot(file, { ...runner, env }, set.variables), async () => ({
+        optionalVariables: await optionalVariables(root, set),
+      }));
+    }
+    const variables = [...(workspace?.variables ?? []), ...(options.variables ?? [])];
+    const plain = moduleRoot({ ...options, variables, workspace: workspace?.name ?? options.workspace }, secrets);
+    return completed(plain, (diags) => openScratchRoot(root, set, diags));
+  }
+}
+
+const generatedUnit = "It is generated from a stack file. Change the version there, and plan the stack.";
+
+/** `root`, with what only its set knows. */
+function completed(root: UpgradeRoot, further: (diags: DiagnosticList) => Promise<Partial<ReadyRoot>>): UpgradeRoot {
+  const open: UpgradeRoot["open"] = async (files, scratch, diags) => {
+    const added = await further(diags);
+    const opened = diags.hasErrors ? { value: undefined } : await root.open(files, scratch, diags);
+    return { ...opened, value: opened.value && { ...opened.value, ...added } };
+  };
+  return { ...root, open };
+}
+
+/** A new checkout selects `default`, also where all objects are in other workspaces. */
+async function isEmptyDefault({ project }: RunSetting): Promise<boolean> {
+  if (project.workspace !== "default") return false;
+  const { value: session } = await StateSession.open(project, {});
+  await session?.close();
+  return session?.manager.state.resources.size === 0;
+}
+
+function isNamedBy(dependency: Dependency, source: string): boolean {
+  return !dependency.isIndirect && (dependency.name === source || hasSource(dependency, source));
+}
+
+function checkSources(sources: readonly NamedSource[], all: readonly Dependency[], diags: DiagnosticSink): void {
+  const invalid = (detail: string): void => diags.add({ severity: "error", summary: "Invalid upgrade", detail });
+  const known = [...new Set(all.filter(({ isIndirect }) => !isIndirect).map(packageName))].sort();
+  for (const { source, version } of sources) {
+    const fits = [...new Set(all.filter((each) => isNamedBy(each, source)).map(packageName))];
+    const hint = didYouMean(source, known) || (known.length === 0 ? "" : ` There are ${abridge(known, 8).join(", ")}.`);
+    if (fits.length === 0)
+      invalid(`No selected root has a module or provider with releases from ${quoted(source)}.${hint}`);
+    else if (fits.length > 1)
+      invalid(`${quoted(source)} can mean ${abridge(fits, 5).join(" or ")}. Give the whole source.`);
+    else if (version === "") invalid(`${quoted(`${source}=`)} has no version after "=".`);
+  }
+}

@@ -1,0 +1,73 @@
+// A Terragrunt unit stands for several environments if `get_env` chooses both its state and its inputs.
+
+import { asMap, elementsOf, isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
+import { formatValue } from "@landform/hcl";
+import { decodeText, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
+import type { UnitDraft } from "@landform/terragrunt";
+import { attempt } from "../file-reader.js";
+import { KeptFiles } from "./kept-files.js";
+import { planReader, unitRun } from "./unit-runs.js";
+
+/** An environment variable that chooses among the environments of one unit. */
+export interface StateVariable {
+  readonly name: string;
+  /** The files that the unit reads only because of the variable's present value. */
+  readonly selectedFiles: readonly string[];
+}
+
+/** The arguments of the backends that say where a state is, as opposed to how it is reached. */
+const locationArgument =
+  /^\s*(?:path|key|bucket|prefix|workspace_key_prefix|address|container_name|storage_account_name|workspaces|name|secret_suffix|schema_name)\s*=/;
+
+/** Evaluates the unit with another value for each variable that its files pass to `get_env`. No program is started. */
+export async function stateVariables(unitFile: string, env: ProcessEnvironment): Promise<readonly StateVariable[]> {
+  const files = new KeptFiles(withSlashes);
+  const unit = await planReader(files, env).draft(unitFile);
+  const texts = unit.filesRead.map(
+    (file) => (file.endsWith(".hcl") && attempt(() => decodeText(files.read(file)))) || "",
+  );
+  const names = new Set(Array.from(texts.join("\n").matchAll(/\bget_env\(\s*"(\w+)"/g), ([, name = ""]) => name));
+  const found: StateVariable[] = [];
+  for (const name of names) {
+    const other = await planReader(files, { ...env, [name]: "another-value" }).draft(unitFile);
+    const otherFiles = filesReadBy(other);
+    const selectedFiles = filesReadBy(unit).filter((file) => !otherFiles.includes(file));
+    // A location that needs an account's ID, for example, is unknown with every value.
+    const mayChooseState = locationOf(unit) !== locationOf(other) || hasUnknownLocation(unit);
+    const choosesInputs = selectedFiles.length > 0 || inputsOf(unit) !== inputsOf(other);
+    if (mayChooseState && choosesInputs) found.push({ name, selectedFiles });
+  }
+  return found;
+}
+
+function filesReadBy(unit: UnitDraft): readonly string[] {
+  return unitRun("", unit).filesRead;
+}
+
+function inputsOf({ inputs, extraArguments }: UnitDraft): string {
+  return JSON.stringify([Array.from(inputs, ([name, value]) => [name, textOf(value)]), extraArguments]);
+}
+
+function locationOf(unit: UnitDraft): string {
+  const backends = unit.generated.filter(({ text }) => /\bbackend\s+"?\w+"?\s*\{/.test(text));
+  const lines = backends.flatMap(({ text }) => text.split("\n")).filter((line) => locationArgument.test(line));
+  return [...locationValues(unit).map(textOf), ...lines].join("\n");
+}
+
+function hasUnknownLocation(unit: UnitDraft): boolean {
+  const values = locationValues(unit);
+  return values.length > 0 && values.every(({ kind }) => kind === "unknown");
+}
+
+function locationValues({ backendConfig }: UnitDraft): readonly Value[] {
+  if (backendConfig === undefined) return [];
+  const config = withoutMarksDeep(backendConfig).value;
+  if (config.kind !== "known" || (config.type.kind !== "object" && config.type.kind !== "map")) return [config];
+  return [...asMap(config)].flatMap(([name, value]) => (locationArgument.test(`${name} =`) ? value : []));
+}
+
+function textOf(value: Value): string {
+  const bare = withoutMarksDeep(value).value;
+  if (isWhollyKnown(bare)) return formatValue(bare);
+  return bare.kind === "unknown" ? "?" : Array.from(elementsOf(bare), ([, element]) => textOf(element)).join();
+}

@@ -1,0 +1,53 @@
+import type { DiagnosticList, WithDiagnostics } from "@landform/diagnostics";
+import type { InputValues } from "@landform/engine";
+import { type Project, withBackend } from "@landform/project";
+import { loadRoot, readOutputs, sharedVariableNames } from "../link/load-root.js";
+import { linksBeforePlan, storedUpstream, type Upstream, wiredInputs } from "../link/upstream.js";
+import { stateProject } from "../moves/read-state.js";
+import type { Root, RootSet } from "../root.js";
+import { withOtherStates } from "../secrets/other-states.js";
+
+/** What a root of a set needs for a plan, besides its own options. */
+export interface ScratchRoot {
+  /** The variables that take the stored outputs of other roots. */
+  readonly givenValues: InputValues;
+  /** The variables that may be given although the root does not declare them. */
+  readonly optionalVariables: readonly string[];
+  /** Gives a project the root's backend, even without `init`, and the secrets of the roots that it reads. */
+  readonly complete: (project: Project) => Project;
+}
+
+/** For a root that is no unit. It need not be initialized, and nothing is written. */
+export async function openScratchRoot(root: Root, set: RootSet, diags: DiagnosticList): Promise<ScratchRoot> {
+  diags.addAll(root.problems ?? []);
+  const upstreams = new Map<string, Upstream>();
+  for (const name of new Set(root.settings.inputs.map((input) => input.root))) {
+    const { value, diagnostics } = await storedOutputs(set.roots.get(name));
+    diags.addAll(diagnostics);
+    if (value !== undefined) upstreams.set(name, value);
+  }
+  const loaded = await loadRoot(root, new Set(), "graph");
+  const linked = { ...loaded, dependsOn: [], reads: [], hasUnknownLinks: false, readsOtherStates: false };
+  const { override } = loaded.project.backendAccess;
+  const links = linksBeforePlan(linked, upstreams);
+  const inputs = wiredInputs(linked, upstreams, { isPlanned: () => false, mayBeMissing: false }, diags);
+  return {
+    givenValues: new Map(
+      [...inputs].filter(([name]) => root.settings.inputs.some(({ variable }) => variable === name)),
+    ),
+    optionalVariables: await optionalVariables(root, set),
+    complete: (project) => withOtherStates(override ? withBackend(project, override) : project, links),
+  };
+}
+
+export async function optionalVariables({ settings }: Root, set: RootSet): Promise<readonly string[]> {
+  return [...(await sharedVariableNames(set)), ...(settings.variables?.keys() ?? [])];
+}
+
+async function storedOutputs(root: Root | undefined): Promise<WithDiagnostics<Upstream | undefined>> {
+  if (root === undefined) return { value: undefined, diagnostics: [] };
+  const opened = await stateProject(root.unit ? root : await loadRoot(root, new Set(), "graph"));
+  if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
+  const { value, diagnostics } = await readOutputs({ name: root.name, project: opened.value }, { report() {} });
+  return { value: value && storedUpstream(value), diagnostics };
+}
