@@ -149,13 +149,13 @@ const layouts = {
 export function randomRepository(random, seed, source, { needsOwnCode }) {
   const { pick, chance } = random;
   const layout = pick(Object.keys(layouts).filter((name) => !needsOwnCode || name !== "unitSources"));
-  const names = ["dev", "prod", "test"].slice(0, pick([2, 2, 3]));
+  const names = ["dev", "prod", "qa"].slice(0, pick([2, 2, 3]));
   const { shared, environment } = layouts[layout](application(random, source), names, source);
   const environments = names.map((name) => {
     const own =
       layout === "unitSources" ? {} : { keys: pick([["api"], ["api", "web"], ["web", "job"]]), size: pick([5, 6]) };
     const values = { name: `s${seed}${name}`, large: chance(0.5), ...own };
-    return { name, values, isApplied: name !== "test" || chance(0.5), ...environment({ name, values }) };
+    return { name, values, isApplied: name !== "qa" || chance(0.5), ...environment({ name, values }) };
   });
   const files = { ...shared, ...Object.fromEntries(environments.map(({ file, text }) => [file, text])) };
   // A unit's inputs arrive as text, so a variable without a type would hold "true".

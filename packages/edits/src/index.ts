@@ -1,4 +1,4 @@
-// Edits that a plan has proved. Start with files/draft.ts.
+// Edits that a plan has proved. Start with proof/prove.ts.
 
 export { Draft, type FileChange } from "./files/draft.js";
 export { writeDraft } from "./files/write-draft.js";

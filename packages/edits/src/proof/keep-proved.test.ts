@@ -19,3 +19,12 @@ it("keeps the first of two candidates that exclude each other", async () => {
   const result = await keepProved(["a", "b"], async (batch, kept) => batch.length + kept.length < 2);
   expect(result).toEqual({ kept: ["a"], dropped: ["b"] });
 });
+
+it("drops certain culprits without trying them alone", async () => {
+  const batches = [];
+  const result = await keepProved(["a", "b", "c"], async (batch) => {
+    batches.push(batch.join(""));
+    return batch.length === 1 || { culprits: ["a", "c"] };
+  });
+  expect({ ...result, batches }).toEqual({ kept: ["b"], dropped: ["a", "c"], batches: ["abc", "b"] });
+});
