@@ -99,12 +99,12 @@ describe("drift", () => {
 
   it("shows the edits, makes them, and changes nothing else", async () => {
     const box = repository({
-      "main.tf": `${module.replace("${var.kind}", "x")}variable "token" { sensitive = true }\n`,
+      "main.tf": `${module.replace("${var.kind}", "${var.name}-x")}variable "token" { sensitive = true }\n`,
       "prod.tfvars": 'name  = "prod"\ntoken = "hunter22"\nsize  = 2 # at night\n',
       "dev.tfvars": 'name = "dev"\n',
     });
     await box.succeed("apply -auto-approve -var-file=prod.tfvars");
-    box.change("prod", { size: 5, kind: "disk-y" });
+    box.change("prod", { size: 5, kind: "disk-prod-y" });
     const state = box.read("terraform.tfstate");
     expect(await box.run("drift -var-file=prod.tfvars -detailed-exitcode")).toEqual({
       code: 2,
@@ -112,6 +112,7 @@ describe("drift", () => {
       stdout: `Changed outside, and kept by these edits:
   acme_item.app
     size: 2 → 5  (prod.tfvars:3)
+      Check the comment at prod.tfvars:3, which may now be wrong.
 
 --- old/prod.tfvars
 +++ new/prod.tfvars
@@ -121,8 +122,11 @@ describe("drift", () => {
 
 Changed outside, and left for you:
   acme_item.app
-    kind: "disk-x" → "disk-y"
+    kind: "disk-prod-x" → "disk-prod-y"
       main.tf:8: An edit here would also change dev.tfvars.
+        -  kind = "disk-\${var.name}-x"
+        +  kind = "disk-\${var.name}-y"
+      To make this edit anyway, add -write -allow-wider=acme_item.app
       To ignore it, add to main.tf:5: lifecycle { ignore_changes = [kind] }
       That also applies to dev.tfvars.
 
@@ -141,6 +145,9 @@ Add -write to edit 1 file and keep 1 change. 1 change is left.
     });
     expect(box.read("prod.tfvars")).toBe('name  = "prod"\ntoken = "hunter22"\nsize  = 5 # at night\n');
     expect(box.read("terraform.tfstate")).toBe(state);
+    const widened = await box.succeed("drift -var-file=prod.tfvars -write -allow-wider acme_item.app");
+    expect(widened).toContain("This edit also changes dev.tfvars.");
+    expect(box.read("main.tf")).toContain("-y");
     expect((await box.run("drift -refresh=false")).stderr).toContain("Cannot use -refresh=false with drift");
   });
 

@@ -1,9 +1,9 @@
 import { selectRoots } from "@landform/stacks";
-import { driftFlags, driftOptions, driftSummary } from "../arguments/drift-flags.js";
+import { driftFlags, driftOptions, driftSummary, forDrift } from "../arguments/drift-flags.js";
 import { policyFlag, policyOption } from "../operations/load-policies.js";
 import { rootsCommand } from "./roots-command.js";
 
-export const drift = rootsCommand({
+const command = rootsCommand({
   synopsis: "drift -all [options] [ROOT:ADDRESS...]",
   summary: `${driftSummary}, in every root`,
   options: [...driftOptions, policyOption],
@@ -18,7 +18,11 @@ export const drift = rootsCommand({
     ]);
     const run = { ...given, options: { ...given.options, targets: [...(given.options?.targets ?? []), ...args] } };
     const selected = await selectRoots(set, selection, run);
-    const kept = selected && (await keepRootsDrift(set, selected, run, { env: context.env, policies: flags.policy }));
+    const { policy: policies, "allow-wider": allowWider, "not-secret": notSecret } = flags;
+    const kept =
+      selected && (await keepRootsDrift(set, selected, run, { env: context.env, policies, allowWider, notSecret }));
     return kept === undefined ? 1 : concludeDrift(context, kept, flags);
   },
 });
+
+export const drift = { ...command, usage: { ...command.usage, options: forDrift(command.usage.options) } };

@@ -1,7 +1,7 @@
 import { keepDrift, optionProblems, wholePlan } from "@landform/edits/drift";
 import { addressProblems, planRequestFlags } from "@landform/project";
 import { PlanWatch } from "@landform/project/watch";
-import { driftFlags, driftOptions, driftSummary } from "../arguments/drift-flags.js";
+import { driftFlags, driftOptions, driftSummary, forDrift } from "../arguments/drift-flags.js";
 import { type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planArguments } from "../arguments/plan-arguments.js";
 import { runFlags, runHelp } from "../arguments/run-flags.js";
@@ -20,14 +20,10 @@ export const drift: Command = {
     synopsis: "drift [options] [ADDRESS...]",
     summary: driftSummary,
     description: [
-      "Lists what was changed outside and would be undone by the next apply, and shows the edits that keep it. Each edit is planned first, and is left out if it would change another object or environment. Takes no lock, and changes no state or object.",
-      "Addresses, -target and -exclude select the objects whose changes to keep. All objects are still planned.",
+      "Lists what was changed outside and would be undone by the next apply, and shows the edits that keep it. Each edit is planned first, and is only offered if it would change another object or environment. Takes no lock, and changes no state or object.",
+      "Addresses, -target and -exclude select the objects whose changes to keep. Every object is still read and planned.",
     ],
-    options: [
-      ...driftOptions,
-      policyOption,
-      ...runHelp("plan").filter(({ flag }) => !/^-(?:destroy|refresh|invoke|lock|state-out|backup)/.test(flag)),
-    ],
+    options: [...driftOptions, ...forDrift([policyOption, ...runHelp("plan")])],
   },
   async run(context, argv) {
     const ordered: OrderedFlag[] = [];
@@ -37,10 +33,11 @@ export const drift: Command = {
     if (late !== undefined) return usageError(context, drift.usage, `Put ${late} before the addresses.`);
     const args = await planArguments(parsed, ordered, context);
     const targets = [...(args.options.targets ?? []), ...parsed.args];
+    const { "allow-wider": allowWider, "not-secret": notSecret } = parsed.flags;
     const misuse = [
       ...args.misuse,
       ...optionProblems(args.options),
-      ...addressProblems({ targets: parsed.args }, context.dialect),
+      ...addressProblems({ targets: [...parsed.args, ...allowWider, ...notSecret] }, context.dialect),
     ];
     if (misuse.length > 0) return usageDiagnostic(context, drift.usage, ...misuse);
     if (report(context, args.diagnostics, { sources: args.sources })) return 1;
@@ -48,7 +45,7 @@ export const drift: Command = {
     try {
       const options = await watchOptions({ context, args, policyPaths: parsed.flags.policy }, interrupts.graceful);
       const watch = new PlanWatch({ ...options, options: wholePlan(options.options ?? {}), finishesLater: true });
-      const kept = await keepDrift([{ watch, selection: { ...args.options, targets } }], {
+      const kept = await keepDrift([{ watch, selection: { ...args.options, targets, allowWider, notSecret } }], {
         env: context.env,
         signal: interrupts.graceful,
         report: (_, diagnostics, sources) => void report(context, diagnostics, { sources }),

@@ -4,6 +4,7 @@ import {
   type DriftChange,
   type DriftFile,
   type DriftPlace,
+  type FileChange,
   type IgnoreRule,
   type KeptDrift,
   writeDraft,
@@ -42,19 +43,29 @@ function diffOf({ path: file, before = "", after, masked }: DriftFile): string {
     : unifiedDiff(before, after, relative(file));
 }
 
+function offeredDiff({ path: file, before = "", after }: FileChange): string {
+  return unifiedDiff(before, after, relative(file), 0);
+}
+
 function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): string {
   const placed = <Place extends { readonly file: string }>(place: Place | undefined) =>
     place ? { ...place, file: relative(place.file) } : null;
-  const entries = changes.map(({ root, address, attribute, isSecret, planned, found, place, left }) => ({
-    ...(root !== undefined && { root }),
-    address,
-    attribute: attribute ?? null,
-    sensitive: isSecret,
-    planned: planned ?? null,
-    found: found ?? null,
-    place: placed(place),
-    left: left ? { ...left, ignore: placed(left.ignore) } : null,
-  }));
+  const entries = changes.map(
+    ({ root, address, attribute, isSecret, planned, found, place, comments = [], wider, left }) => ({
+      ...(root !== undefined && { root }),
+      address,
+      attribute: attribute ?? null,
+      sensitive: isSecret,
+      planned: planned ?? null,
+      found: found ?? null,
+      place: placed(place),
+      comments: comments.map(placed),
+      wider: wider
+        ? { objects: wider.objects, environments: wider.environments, diff: wider.files.map(offeredDiff).join("") }
+        : null,
+      left: left ? { reason: left.reason, detail: left.detail, ignore: placed(left.ignore) } : null,
+    }),
+  );
   const edits = files.map((file) => ({
     file: relative(file.path),
     diff: diffOf(file),
@@ -76,7 +87,7 @@ function driftText({ terminal: { style } }: ViewContext, { changes, files }: Kep
   );
   const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;
   const edits = isWritten
-    ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}.`
+    ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}. Run apply next, even if the plan is empty, so that the state has the new values.`
     : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
   const rest = left.length === 0 ? [] : [`${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left.`];
   return [
@@ -89,25 +100,61 @@ function driftText({ terminal: { style } }: ViewContext, { changes, files }: Kep
 }
 
 function objectLines(changes: readonly DriftChange[]): readonly string[] {
-  const objects = groupBy(changes, ({ root, address }) => (root === undefined ? address : `${root}:${address}`));
+  const objects = groupBy(changes, nameOf);
   return [...objects].flatMap(([name, own]) => [`  ${name}`, ...own.flatMap(changeLines)]).map(escapeLine);
 }
 
+function nameOf({ root, address }: DriftChange): string {
+  return root === undefined ? address : `${root}:${address}`;
+}
+
 /** `all` are the changes of one object. */
-function changeLines(
-  { attribute, summary, place, left }: DriftChange,
-  index: number,
-  all: readonly DriftChange[],
-): readonly string[] {
+function changeLines(change: DriftChange, index: number, all: readonly DriftChange[]): readonly string[] {
+  const { attribute, summary, place, left } = change;
   const value = `    ${attribute === undefined ? "" : `${attribute}: `}${summary}`;
-  if (left === undefined) return [place ? `${value}  (${placeText(place)})` : value];
-  const { detail, ignore } = left;
+  const indented = (lines: readonly string[]) => lines.map((line) => `      ${line}`);
+  if (left === undefined) return [place ? `${value}  (${placeText(place)})` : value, ...indented(keptNotes(change))];
+  const { detail, ignore, isScanned } = left;
   const followsRule = all.slice(0, index).some((other) => other.left?.ignore !== undefined);
-  return [
-    value,
-    `      ${place ? `${placeText(place)}: ` : ""}${detail}`,
-    ...(ignore ? adviceLines(ignore, followsRule).map((line) => `      ${line}`) : []),
+  const notes = [
+    `${place ? `${placeText(place)}: ` : ""}${detail}`,
+    ...offerLines(change),
+    ...(isScanned ? [`If you have looked and it is none, add ${option("-not-secret", change)}`] : []),
+    ...(ignore ? adviceLines(ignore, followsRule) : []),
   ];
+  return [value, ...indented(notes)];
+}
+
+function keptNotes({ comments = [], wider }: DriftChange): readonly string[] {
+  const others = wider ? [...wider.objects, ...wider.environments] : [];
+  return [
+    ...(others.length > 0 ? [`This edit also changes ${others.join(", ")}.`] : []),
+    ...comments.map((place) => `Check the comment at ${placeText(place)}, which may now be wrong.`),
+  ];
+}
+
+/** The reason names only the first three of what else would change. */
+function offerLines(change: DriftChange): readonly string[] {
+  if (change.wider === undefined) return [];
+  const { objects, environments, files } = change.wider;
+  const others = [...objects, ...environments];
+  const isChangedLine = (line: string, index: number): boolean => index >= 2 && /^[+-]/.test(line);
+  return [
+    ...(others.length > 3 ? [`In all it changes ${others.join(", ")}.`] : []),
+    ...files.flatMap((file) =>
+      offeredDiff(file)
+        .split(/\r?\n/)
+        .filter(isChangedLine)
+        .map((line) => `  ${line.replaceAll("\t", "  ")}`),
+    ),
+    `To make this edit anyway, add -write ${option("-allow-wider", change)}`,
+  ];
+}
+
+/** An option with the change's address, as it is typed in a shell. */
+function option(flag: string, change: DriftChange): string {
+  const name = nameOf(change);
+  return `${flag}=${/^[\w./:@-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`}`;
 }
 
 /** An object's second rule would be a second block or list, which is an error. */

@@ -1,56 +1,92 @@
 import { addToGroup } from "@landform/diagnostics";
 import type { Draft } from "../files/draft.js";
-import type { DriftedRoot, Progress } from "./drifted-root.js";
-import { editId } from "./text/apply-edits.js";
+import type { DriftedRoot, DriftedValue, Progress } from "./drifted-root.js";
+import { editId, slotId } from "./text/apply-edits.js";
 import type { Edit } from "./text/edit.js";
 import { PlanTracer } from "./trace/plan-tracer.js";
-import { editsIn } from "./trace/site.js";
+import { candidatesIn } from "./trace/site.js";
 
 /** Edits that stand or fall together, and the values that ask for them. */
-export interface Candidate {
+export interface SharedCandidate {
   readonly edits: readonly Edit[];
   readonly claims: readonly Claim[];
 }
 
-export interface Claim {
+export interface Claim extends RankedEdits {
   readonly root: DriftedRoot;
   readonly progress: Progress;
-  /** The place of the edits among the ways of this value. */
+}
+
+/** One of the candidates for a value. */
+export interface RankedEdits {
+  readonly edits: readonly Edit[];
+  /** The best has 0. */
   readonly rank: number;
+  /** Tells it from the value's other candidates, and stays the same when other edits move its place. */
+  readonly name: string;
 }
 
 /** No value gets more trials. */
-const mostTrials = 6;
+const mostTrials = 12;
 
-/**
- * The next edits to try: at most one candidate for each value that is still undone. What many values ask for comes first,
- * so that a shared value is edited if all that it reaches have drifted alike.
- */
-export async function nextCandidates(roots: readonly DriftedRoot[], draft: Draft): Promise<readonly Candidate[]> {
-  const groups = new Map<string, (Claim & Pick<Candidate, "edits">)[]>();
+/** The candidates of every value that is still undone, best first. */
+export async function traceClaims(roots: readonly DriftedRoot[], draft: Draft): Promise<readonly Claim[]> {
+  const claims: Claim[] = [];
   for (const root of roots) {
-    const open = root
-      .leavesOf(root.current)
-      .filter(({ change, outside }) => outside.fate === "undone" && !root.secrets.forbids("write", change, outside));
+    const open = root.keepableValues();
     if (open.length === 0) continue;
     const tracer = await PlanTracer.open(root, draft);
-    for (const { id, change, outside } of open) {
-      const progress = root.progress.get(id);
-      if (progress === undefined || progress.tried.size >= mostTrials) continue;
-      const ways = editsIn(tracer.waysFor(change, outside)).filter(({ edits }) => edits.length > 0);
-      const distinct = new Map(ways.map(({ edits }) => [[...new Set(edits.map(editId))].join("\n"), edits]));
-      for (const [rank, [key, edits]] of [...distinct].entries())
-        if (!progress.tried.has(rank)) addToGroup(groups, key, { root, progress, rank, edits });
+    for (const value of open) {
+      const progress = root.progress.get(value.id);
+      if (progress) claims.push(...rankedEdits(value, tracer).map((each) => ({ ...each, root, progress })));
     }
   }
-  const best = (claims: readonly Claim[]): number =>
-    claims.reduce((least, { rank }) => Math.min(least, rank), Infinity);
+  return claims;
+}
+
+export function rankedEdits({ change, outside }: DriftedValue, tracer: PlanTracer): readonly RankedEdits[] {
+  const candidates = candidatesIn(tracer.trace(change, outside)).filter(({ edits }) => edits.length > 0);
+  const distinct = new Map(candidates.map(({ edits }) => [idOf(edits), edits]));
+  const shapes: string[] = [];
+  return Array.from(distinct.values(), (edits, rank) => {
+    const shape = edits.map(({ file, slot }) => `${file} ${slot.kind} ${"code" in slot ? slot.code : ""}`).join();
+    shapes.push(shape);
+    return { edits, rank, name: `${shape} ${shapes.filter((other) => other === shape).length}` };
+  });
+}
+
+/**
+ * The next edits to try: at most one candidate for each value. What many values ask for comes first, so that a shared value
+ * is edited if all that it reaches have drifted alike.
+ */
+export function nextCandidates(all: readonly Claim[]): readonly SharedCandidate[] {
+  const groups = new Map<string, Claim[]>();
+  for (const claim of all) {
+    const { tried } = claim.progress;
+    if (tried.size < mostTrials && !tried.has(claim.name)) addToGroup(groups, idOf(claim.edits), claim);
+  }
+  const bestRank = (claims: readonly Claim[]): number => Math.min(...claims.map(({ rank }) => rank));
   const claimed = new Set<Progress>();
+  const variables = new Map<string, string>();
   return [...groups.values()]
-    .sort((a, b) => b.length - a.length || best(a) - best(b))
-    .flatMap((claims): readonly Candidate[] => {
+    .sort((a, b) => b.length - a.length || bestRank(a) - bestRank(b))
+    .flatMap((claims): readonly SharedCandidate[] => {
       if (claims.some(({ progress }) => claimed.has(progress))) return [];
       for (const { progress } of claims) claimed.add(progress);
-      return [{ edits: claims[0]?.edits ?? [], claims }];
+      const edits = claims[0]?.edits ?? [];
+      return reserveVariables(edits, variables) ? [{ edits, claims }] : [];
     });
+}
+
+/** False if another place has asked for a new variable of the same name. The next round then finds that name taken. */
+function reserveVariables(edits: readonly Edit[], places: Map<string, string>): boolean {
+  return edits.every((edit) => {
+    if (edit.variable === undefined) return true;
+    if (!places.has(edit.variable)) places.set(edit.variable, slotId(edit));
+    return places.get(edit.variable) === slotId(edit);
+  });
+}
+
+function idOf(edits: readonly Edit[]): string {
+  return [...new Set(edits.map(editId))].join("\n");
 }

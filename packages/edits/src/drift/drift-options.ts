@@ -9,14 +9,18 @@ import type { RequestOptions } from "@landform/project";
 export interface DriftSelection extends Pick<RequestOptions, "targets" | "excludes"> {
   /** Only these, as in `DriftChange`. */
   readonly attributes?: readonly string[];
+  /** For the objects at these addresses, an edit may change other objects and environments. */
+  readonly allowWider?: readonly string[] | undefined;
+  /** The values of the objects at these addresses are not scanned for secrets. Sensitive values stay secret. */
+  readonly notSecret?: readonly string[] | undefined;
 }
 
 /** `attribute` is undefined for a deleted object. */
 export type DriftFilter = (address: AbsResourceInstance, attribute: string | undefined) => boolean;
 
-/** An edit is proved by a plan of every object, so targets only select the values to keep. */
+/** An edit is proved by a plan that reads and plans every object, so targets only select the values to keep. */
 export function wholePlan({ targets: _targets, excludes: _excludes, ...options }: RequestOptions): RequestOptions {
-  return options;
+  return { ...options, minimalRefresh: false };
 }
 
 export function filterOf({ targets = [], excludes = [], attributes }: DriftSelection): DriftFilter {
@@ -25,6 +29,13 @@ export function filterOf({ targets = [], excludes = [], attributes }: DriftSelec
     (targets.length === 0 || wanted.some((each) => matchesPattern(each, address))) &&
     !unwanted.some((each) => matchesPattern(each, address)) &&
     attributes?.includes(attribute) !== false;
+}
+
+/** Returns a function that tells whether an object of `root` is at one of `addresses`, which may start with `ROOT:`. */
+export function matcherOf(addresses: readonly string[] = [], root?: string): (address: AbsResourceInstance) => boolean {
+  const prefix = root === undefined ? "" : `${root}:`;
+  const patterns = patternsOf(addresses.map((text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)));
+  return (address) => patterns.some((each) => matchesPattern(each, address));
 }
 
 function patternsOf(texts: readonly string[]): readonly AddressPattern[] {
@@ -40,10 +51,11 @@ export function optionProblems({ mode = "normal", refresh, invoke }: RequestOpti
 }
 
 /** A mistyped address must not pass for one without drift. A unit's extra arguments can make a plan partial. */
-export function planProblems(plan: Plan, { targets = [] }: DriftSelection): readonly Diagnostic[] {
+export function planProblems(plan: Plan, selection: DriftSelection, isOnlyRoot: boolean): readonly Diagnostic[] {
+  const { targets = [], allowWider = [], notSecret = [] } = selection;
   const isPartial = plan.mode !== "normal" || plan.skippedRefresh || plan.targets.length + plan.excludes.length > 0;
   if (isPartial) return [partialPlan];
-  return patternsOf(targets)
+  return patternsOf(isOnlyRoot ? [...targets, ...allowWider, ...notSecret] : targets)
     .filter((pattern) => !plan.changes.some(({ address }) => matchesPattern(pattern, address)))
     .map(({ text }) => ({
       severity: "warning",

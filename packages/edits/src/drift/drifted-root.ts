@@ -1,19 +1,22 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
 import { formatPath, type Path, rawEquals, withoutMarksDeep } from "@landform/cty";
 import { driftedObjects, isSameValue, type OutsideChange, type ResourceInstanceChange } from "@landform/plan";
 import { planSchemas, type SchemaCatalog } from "@landform/project";
 import type { PlanWatch } from "@landform/project/watch";
 import { attributeAtPath } from "@landform/schema";
+import type { FileChange } from "../files/draft.js";
 import type { Planned } from "../proof/planned.js";
-import type { DriftFilter } from "./drift-options.js";
+import { type DriftFilter, type DriftSelection, filterOf, matcherOf } from "./drift-options.js";
 import { ignoredFiles } from "./ignored-files.js";
+import type { Reach } from "./judge-plans.js";
 import type { DriftPlace, LeftReason } from "./result.js";
 import { Secrets } from "./secrets.js";
+import { DocumentCache } from "./text/documents.js";
 import { settingFiles } from "./trace/root-variables.js";
 import { isReadOnly } from "./values/arguments.js";
 
 /** A value that the plan would undo or overwrite. */
-export interface Leaf {
+export interface DriftedValue {
   /** The same in every plan of the root. */
   readonly id: string;
   readonly change: ResourceInstanceChange;
@@ -24,17 +27,24 @@ export interface Refusal {
   readonly reason: LeftReason;
   readonly detail: string;
   readonly place?: DriftPlace | undefined;
+  /** The name and the rank of the candidate that was dropped. */
+  readonly candidate?: string;
+  readonly rank?: number;
 }
 
-/** What has become of a leaf so far. */
+/** What has become of a value so far. */
 export interface Progress {
   /** As it was first seen, with a planned value that is known if there has been one. */
-  leaf: Leaf;
-  /** The ranks of the ways that have been tried. Their offsets change from draft to draft. */
-  readonly tried: Set<number>;
-  /** Why each of those was dropped. */
-  readonly refusals: Refusal[];
+  leaf: DriftedValue;
+  /** The names of the candidates that have been tried. */
+  readonly tried: Set<string>;
+  /** Why candidates were dropped, the best candidate first. */
+  refusals: readonly Refusal[];
   editedAt?: DriftPlace | undefined;
+  /** The comments on the lines that were edited for it. */
+  comments: readonly DriftPlace[];
+  /** An edit that changes more. It has no `changes` if it was made. */
+  wider?: Reach & { readonly changes: readonly FileChange[] };
 }
 
 /** One root during a search for edits. */
@@ -45,6 +55,8 @@ export class DriftedRoot {
   readonly schemas: SchemaCatalog;
   readonly secrets: Secrets;
   readonly filter: DriftFilter;
+  readonly mayWiden: (address: AbsResourceInstance) => boolean;
+  readonly documents = new DocumentCache();
   /** The files for its variables that Git ignores. */
   readonly ignored: ReadonlySet<string>;
   readonly progress = new Map<string, Progress>();
@@ -56,7 +68,7 @@ export class DriftedRoot {
     watch: PlanWatch,
     first: Planned,
     schemas: SchemaCatalog,
-    filter: DriftFilter,
+    selection: DriftSelection,
     ignored: ReadonlySet<string>,
   ) {
     this.name = name;
@@ -64,9 +76,10 @@ export class DriftedRoot {
     this.first = first;
     this.current = first;
     this.schemas = schemas;
-    this.filter = filter;
+    this.filter = filterOf(selection);
+    this.mayWiden = matcherOf(selection.allowWider, name);
     this.ignored = ignored;
-    this.secrets = new Secrets(first, schemas);
+    this.secrets = new Secrets(first, schemas, matcherOf(selection.notSecret, name));
     this.advance(first);
   }
 
@@ -74,23 +87,30 @@ export class DriftedRoot {
     name: string | undefined,
     watch: PlanWatch,
     first: Planned,
-    filter: DriftFilter,
+    selection: DriftSelection,
   ): Promise<DriftedRoot> {
     const ignored = await ignoredFiles(settingFiles(first), first.project.env);
-    return new DriftedRoot(name, watch, first, await planSchemas(first.project, first.plan), filter, ignored);
+    return new DriftedRoot(name, watch, first, await planSchemas(first.project, first.plan), selection, ignored);
   }
 
   advance(planned: Planned): void {
     this.current = planned;
     for (const leaf of this.leavesOf(planned)) {
-      const progress = this.progress.get(leaf.id) ?? { leaf, tried: new Set(), refusals: [] };
+      const progress = this.progress.get(leaf.id) ?? { leaf, tried: new Set(), refusals: [], comments: [] };
       if (progress.leaf.outside.fate !== "undone") progress.leaf = leaf;
       this.progress.set(leaf.id, progress);
     }
   }
 
+  /** The values that the present plan undoes, and that may be written. */
+  keepableValues(): readonly DriftedValue[] {
+    return this.leavesOf(this.current).filter(
+      ({ change, outside }) => outside.fate === "undone" && !this.secrets.forbids("write", change, outside),
+    );
+  }
+
   /** The selected values that a plan does not keep, without those that only the provider sets. */
-  leavesOf({ plan }: Planned): readonly Leaf[] {
+  leavesOf({ plan }: Planned): readonly DriftedValue[] {
     return [...driftedObjects(plan).values()].flatMap(({ planned: change, leaves }) => {
       const schema = change && this.schemas.blockOf(change.provider.provider, change.address.resource);
       if (change === undefined || schema === undefined) return [];
@@ -100,13 +120,13 @@ export class DriftedRoot {
         !attributesOn(path).some((each) => isReadOnly(each) || (each.computed && planned?.kind === "unknown"));
       return leaves
         .filter((leaf) => !isKept(leaf, change) && isOwn(leaf) && this.filter(change.address, attributeText(leaf.path)))
-        .map((outside) => ({
-          id: `${formatAbsResourceInstance(change.address)} ${formatPath(outside.path)}`,
-          change,
-          outside,
-        }));
+        .map((outside) => driftedValue(change, outside));
     });
   }
+}
+
+export function driftedValue(change: ResourceInstanceChange, outside: OutsideChange): DriftedValue {
+  return { id: `${formatAbsResourceInstance(change.address)} ${formatPath(outside.path)}`, change, outside };
 }
 
 export function attributeText(path: Path): string {

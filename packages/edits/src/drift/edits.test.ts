@@ -141,7 +141,6 @@ const edited = [
     },
   ],
   ["the default of a root's variable", { a: { size: 5 } }, variable("size", "«2¦5»") + item("  size = var.size")],
-  ["a condition", { a: { kind: "big" } }, variable("big", "«false¦true»") + item('  kind = var.big ? "big" : "small"')],
   ["a branch", { a: { size: 7 } }, variable("env", '"prod"') + item('  size = var.env == "prod" ? «5¦7» : 2')],
   [
     "a variable in a template",
@@ -173,6 +172,19 @@ const edited = [
       "main.tf": `locals {\n  c = yamldecode(templatefile("c.yaml", { tag = "«1¦2»" }))\n}\n${item("  size = local.c.size\n  kind = local.c.a.image")}`,
       "c.yaml": "a: { image: 'app:${tag}' }\nsize: «2¦5»\n",
     },
+  ],
+  [
+    "a template of JSON",
+    { a: { kind: '{"port": 81, "cpu": 4}' } },
+    {
+      "main.tf": item('  kind = templatefile("t.json", { port = «80¦81» })'),
+      "t.json": '{"port": ${port}, "cpu": «2¦4»}',
+    },
+  ],
+  [
+    "a template of text",
+    { a: { kind: "listen 80\nworkers 4\n" } },
+    { "main.tf": item('  kind = templatefile("t.conf", { port = 80 })'), "t.conf": "listen ${port}\nworkers «2¦4»\n" },
   ],
   [
     "a public part of a secret document",
@@ -295,17 +307,47 @@ const guarded = [
     `variable "n" {\n  default = 1\n  validation {\n    condition = var.n < 5\n    error_message = "No."\n  }\n}\n${item("  size = var.n")}`,
     "unproved main.tf:2",
   ],
+  [
+    "a condition",
+    { kind: "big" },
+    {},
+    variable("big", false) + item('  kind = var.big ? "big" : "small"'),
+    "condition main.tf:7",
+  ],
+  [
+    "a value that also decides a condition",
+    { public: false },
+    {},
+    `${variable("prod", true)}${item("  public = var.prod")}locals {\n  strict = !var.prod\n  limit = local.strict ? 1 : 2\n}\n`,
+    "condition main.tf:7",
+  ],
+  [
+    "one that does so in a module",
+    { public: false },
+    {},
+    {
+      "main.tf": variable("prod", true) + item("  public = var.prod") + call("  on = var.prod\n"),
+      "m/main.tf": `variable "on" {}\nlocals {\n  limit = var.on ? 1 : 2\n}\n`,
+    },
+    "condition main.tf:7",
+  ],
+  [
+    "a value whose tests keep their results",
+    { size: 5 },
+    {},
+    variable("n", "«2¦5»") + item('  size = var.n\n  kind = var.n > 1 ? "many" : "one"'),
+  ],
+  [
+    "an operand that other code reads",
+    { size: 40 },
+    {},
+    `${variable("n", 2)}${item("  size = var.n * 10")}output "n" {\n  value = var.n\n}\n`,
+    "operand main.tf:7",
+  ],
   ["-var", { size: 5 }, { given: ["n=1"] }, variable("n", 2) + item("  size = var.n"), "given main.tf:1"],
   ["a deleted object", null, {}, item(""), "deleted"],
   [
-    "a literal of two variable files",
-    { size: 5 },
-    prod,
-    { ...twoFiles, "main.tf": inEnv("  size = 2") },
-    "environment main.tf:5",
-  ],
-  [
-    "their default",
+    "the default of two variable files",
     { size: 5 },
     prod,
     { ...twoFiles, "prod.tfvars": 'env = "prod"\n«¦n   = 5\n»', "main.tf": variable("n", 2) + inEnv("  size = var.n") },
@@ -326,17 +368,6 @@ const guarded = [
       "prod.tfvars": 'env = "prod"\n«¦n   = 5\n»',
       "main.tf": variable("n", 1) + inEnv("  size = var.n"),
     },
-  ],
-  [
-    "their common file",
-    { tags: { A: "2" } },
-    { given: ["common.tfvars", "prod.tfvars"] },
-    {
-      ...twoFiles,
-      "common.tfvars": 'tags = { A = "1" }\n',
-      "main.tf": variable("tags", "{}") + inEnv("  tags = var.tags"),
-    },
-    "environment common.tfvars:1",
   ],
   [
     "text beside an unknown value",
@@ -385,13 +416,6 @@ const guarded = [
     "environment c.yaml:2",
   ],
   ["a literal of the only workspace", { size: 5 }, { workspace: "prod" }, item("  size = «2¦5»")],
-  [
-    "a module of two roots",
-    { size: 5 },
-    { directory: "prod" },
-    twoRoots(item("  size = 2")),
-    "environment m/main.tf:4",
-  ],
   [
     "an output that another root reads",
     { size: 5 },
@@ -528,6 +552,36 @@ describe("drift and its limits", () => {
       { reason: "unproved", detail: "With the edit, the plan changes the object in another way." },
     ]);
     expect(world.read("main.tf")).toBe(text);
+  });
+
+  it("lists a setting that only a computed attribute shows, and no time", async () => {
+    const world = cloud({ "main.tf": 'resource "acme_release" "a" {\n  name = "a"\n  values = "x"\n}\n' });
+    await world.apply();
+    world.change({ a: { checked_at: "2" } });
+    expect((await world.drift()).changes).toEqual([]);
+    world.change({ a: { deployed_values: "y" } });
+    expect((await world.drift()).changes).toMatchObject([{ summary: '"x" → "y"', left: { reason: "reported" } }]);
+  });
+
+  it("lets a person overrule the scanner for one object, but no mark", async () => {
+    const world = cloud({ "main.tf": item('  password = "old"\n  tags = {}') + item("  tags = {}", "b") });
+    await world.apply();
+    world.change({ a: { password: "s3cr3t-new", tags: { Token: "bus" } }, b: { tags: { Token: "tram" } } });
+    const { changes } = await world.drift({}, { notSecret: ["acme_item.a"] });
+    expect(changes.map(({ left }) => left && [left.reason, left.isScanned])).toEqual([
+      ["secret", undefined],
+      undefined,
+      ["secret", true],
+    ]);
+    expect(world.read("main.tf").match(/bus|tram|s3cr3t/g)).toEqual(["bus"]);
+  });
+
+  it("points to the comment on an edited line", async () => {
+    const world = cloud({ "main.tf": item('  size = 900 // 15 minutes\n  kind = "a #1"') });
+    await world.apply();
+    world.change({ a: { size: 60, kind: "b" } });
+    const { changes } = await world.drift();
+    expect(changes.map(({ comments }) => comments?.map(({ line }) => line))).toEqual([undefined, [4]]);
   });
 
   it("masks the secrets beside an edit", async () => {

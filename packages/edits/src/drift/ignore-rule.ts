@@ -8,7 +8,7 @@ import type { ResourceInstanceChange } from "@landform/plan";
 import { hideKeys } from "@landform/project";
 import type { OtherEnvironments } from "../proof/other-environments.js";
 import { directoryOf } from "../proof/planned.js";
-import type { DriftedRoot, Leaf } from "./drifted-root.js";
+import type { DriftedRoot, DriftedValue } from "./drifted-root.js";
 import type { IgnoreRule } from "./result.js";
 import type { PlanTracer } from "./trace/plan-tracer.js";
 import { isMirror } from "./values/mirrors.js";
@@ -16,7 +16,7 @@ import { isMirror } from "./values/mirrors.js";
 /** For the resource's own block if the user can edit it, and otherwise for `landform.hcl`. */
 export async function ignoreRule(
   root: DriftedRoot,
-  { change, outside }: Leaf,
+  { change, outside }: DriftedValue,
   tracer: PlanTracer,
   environments: OtherEnvironments<DriftedRoot>,
 ): Promise<IgnoreRule | undefined> {

@@ -6,4 +6,13 @@ export { writeDraft } from "../files/write-draft.js";
 export { type DriftSelection, optionProblems, wholePlan } from "./drift-options.js";
 export { type DriftOptions, type DriftTarget, type KeptDrift, keepDrift } from "./keep-drift.js";
 export { keepRootsDrift } from "./keep-roots-drift.js";
-export type { DriftChange, DriftFile, DriftPlace, DriftResult, IgnoreRule, LeftDrift, LeftReason } from "./result.js";
+export type {
+  DriftChange,
+  DriftFile,
+  DriftPlace,
+  DriftResult,
+  IgnoreRule,
+  LeftDrift,
+  LeftReason,
+  WiderEdit,
+} from "./result.js";

@@ -2,17 +2,19 @@ import { Limiter } from "@landform/dag";
 import { hasErrors } from "@landform/diagnostics";
 import { driftedObjects } from "@landform/plan";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
-import { Draft } from "../files/draft.js";
+import { Draft, type FileChange } from "../files/draft.js";
 import { OtherEnvironments } from "../proof/other-environments.js";
 import { isPlanned } from "../proof/planned.js";
 import type { EnvironmentOptions } from "../proof/repository-view.js";
 import { describeChanges } from "./describe-changes.js";
-import { type DriftSelection, filterOf, planProblems } from "./drift-options.js";
+import { type DriftSelection, planProblems } from "./drift-options.js";
 import { DriftedRoot } from "./drifted-root.js";
 import { ignoredFiles } from "./ignored-files.js";
+import { Interrupted } from "./judge-plans.js";
 import { maskFile } from "./mask-files.js";
-import { Interrupted, proveEdits } from "./prove-edits.js";
+import { proveEdits } from "./prove-edits.js";
 import type { DriftChange, DriftReport, DriftResult } from "./result.js";
+import { addWiderEdits } from "./wider-edits.js";
 
 export interface DriftTarget {
   /** Set for one of many roots. */
@@ -61,7 +63,12 @@ export async function keepDrift(
   };
   try {
     let draft = options.draft ?? Draft.empty();
-    const [changes, texts, sources] = [[] as DriftChange[], [] as string[], new Map<string, Uint8Array>()];
+    const changes: DriftChange[] = [];
+    const texts: string[] = [];
+    const sources = new Map<string, Uint8Array>();
+    const idTests: ((word: string) => boolean)[] = [];
+    const mask = (file: FileChange) =>
+      maskFile(file, { texts, sources, isKnownId: (word) => idTests.some((test) => test(word)) });
     const waiting = [...targets];
     const limiter = new Limiter(parallelism);
     while (waiting.length > 0) {
@@ -74,11 +81,15 @@ export async function keepDrift(
       const roots = group.map(({ root }) => root);
       const environments = new OtherEnvironments(roots, draft, options);
       draft = await proveEdits(roots, draft, environments);
+      draft = await addWiderEdits(roots, draft, environments);
+      for (const { secrets, first } of roots) {
+        texts.push(...secrets.texts);
+        idTests.push(secrets.isKnownId);
+        for (const [name, source] of first.project.sources) sources.set(name, source);
+      }
       for (const { target, root } of group) {
-        changes.push(...(await describeChanges(root, draft, environments)));
-        texts.push(...root.secrets.texts);
-        for (const [name, source] of root.first.project.sources) sources.set(name, source);
-        await end(target, root.first, report);
+        changes.push(...(await describeChanges(root, draft, environments, mask)));
+        await closeWatch(target, root.first, report);
       }
     }
     const edited = draft.changes();
@@ -87,7 +98,7 @@ export async function keepDrift(
       options.env,
     );
     const files = edited.map((file) => ({
-      ...maskFile(file, { texts, sources }),
+      ...mask(file),
       ...(ignored.has(file.path) && { isIgnored: true }),
     }));
     return { changes, files, draft, hasFailed };
@@ -105,15 +116,18 @@ async function openRoot(target: DriftTarget, draft: Draft, report: DriftReport):
   const { name, watch, selection = {} } = target;
   const first = target.planned ?? (await watch.plan(draft.files));
   if (first === undefined) throw new Interrupted();
-  const problems = [...first.diagnostics, ...(first.plan ? planProblems(first.plan, selection) : [])];
+  const problems = [
+    ...first.diagnostics,
+    ...(first.plan ? planProblems(first.plan, selection, name === undefined) : []),
+  ];
   report(name, problems, first.sources);
   if (isPlanned(first) && !hasErrors(problems) && driftedObjects(first.plan).size > 0)
-    return DriftedRoot.open(name, watch, first, filterOf(selection));
-  await end(target, first, report);
+    return DriftedRoot.open(name, watch, first, selection);
+  await closeWatch(target, first, report);
   return undefined;
 }
 
-async function end(
+async function closeWatch(
   { name, watch, planned }: DriftTarget,
   { sources }: WatchedPlan,
   report: DriftReport,

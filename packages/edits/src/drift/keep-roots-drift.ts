@@ -3,10 +3,10 @@ import type { PolicySource } from "@landform/project";
 import type { RootSet, RootsRun, SelectedRoots } from "@landform/stacks";
 import { watchRoots } from "@landform/stacks/watch";
 import type { Environment } from "@landform/system";
-import { optionProblems, wholePlan } from "./drift-options.js";
+import { type DriftSelection, optionProblems, wholePlan } from "./drift-options.js";
 import { type KeptDrift, keepDrift } from "./keep-drift.js";
 
-export interface RootsDriftOptions {
+export interface RootsDriftOptions extends Pick<DriftSelection, "allowWider" | "notSecret"> {
   readonly env: Environment;
   /** An edit is left out if one of these denies it. */
   readonly policies?: readonly PolicySource[];
@@ -20,7 +20,7 @@ export async function keepRootsDrift(
   set: RootSet,
   selected: SelectedRoots,
   run: RootsRun,
-  { env, policies = [] }: RootsDriftOptions,
+  { env, policies = [], allowWider, notSecret }: RootsDriftOptions,
 ): Promise<KeptDrift | undefined> {
   const { options = {}, signal, report, rootParallelism: parallelism } = run;
   const problems = optionProblems(options);
@@ -31,7 +31,11 @@ export async function keepRootsDrift(
     policies,
     finishesLater: true,
   }));
-  const targets = watched.map(({ name, watch, options: selection }) => ({ name, watch, selection }));
+  const targets = watched.map(({ name, watch, options: own }) => ({
+    name,
+    watch,
+    selection: { ...own, allowWider, notSecret },
+  }));
   const sharedFiles = set.variables.flatMap((each) =>
     each.kind === "file" && !each.content ? path.resolve(each.path) : [],
   );

@@ -2,6 +2,7 @@ import { sourceLookup } from "@landform/hcl";
 import { createSecretMasker } from "@landform/plan";
 import type { FileChange } from "../files/draft.js";
 import { isNamedSecret, looksSecret } from "../secrets/looks-secret.js";
+import { namesPublicValue } from "../secrets/secret-names.js";
 import type { DriftFile } from "./result.js";
 
 /** What is known of the secrets in files. */
@@ -9,15 +10,16 @@ export interface FileSecrets {
   readonly texts: readonly string[];
   /** The configuration files, whose declarations say which variables are sensitive. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
+  readonly isKnownId: (word: string) => boolean;
 }
 
 /** An edit never touches a secret, but a diff would show one that is beside it, or whose line is aligned anew. */
-export function maskFile(file: FileChange, { texts, sources }: FileSecrets): DriftFile {
+export function maskFile(file: FileChange, { texts, sources, isKnownId }: FileSecrets): DriftFile {
   const masker = createSecretMasker(texts);
   const mask = (text: string): string => {
     const lookup = sourceLookup(new Map<string, Uint8Array | string>([...sources, [file.path, text]]));
     const isSecret = (line: string, number: number): boolean =>
-      lookup.hasSecret?.(file.path, number, number) === true || masker.hasSecret(line) || showsSecret(line);
+      lookup.hasSecret?.(file.path, number, number) === true || masker.hasSecret(line) || showsSecret(line, isKnownId);
     const hidden = (line: string): string =>
       `${/^\s*(?:"?[\w.-]+"?\s*[=:] ?)?/.exec(line)?.[0].replace(/ += ?$/, " = ")}(sensitive value)`;
     return text
@@ -30,7 +32,7 @@ export function maskFile(file: FileChange, { texts, sources }: FileSecrets): Dri
 }
 
 /** In a file, a quoted value is a literal whatever it starts with. */
-function showsSecret(line: string): boolean {
+function showsSecret(line: string, isKnownId: FileSecrets["isKnownId"]): boolean {
   const [, name = "", value = ""] = /^\s*"?([\w.-]+)"?\s*[=:]\s*["']([^"']*)/.exec(line) ?? [];
-  return isNamedSecret(value, name) || looksSecret(line);
+  return isNamedSecret(value, name) || looksSecret(line, namesPublicValue(name) ? name : "", isKnownId);
 }

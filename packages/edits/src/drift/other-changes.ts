@@ -17,6 +17,8 @@ export interface OtherChange {
   readonly address: string;
   /** The values that the edits would give it or take from it. */
   readonly values: readonly Value[];
+  /** Set if the plan with the edits destroys it. */
+  readonly loss?: "replaced" | "destroyed" | undefined;
 }
 
 export function otherChanges(before: Plan, after: Plan, schemas: SchemaCatalog): readonly OtherChange[] {
@@ -25,15 +27,20 @@ export function otherChanges(before: Plan, after: Plan, schemas: SchemaCatalog):
     const [owner, next] = [old.get(address), now.get(address)?.change];
     const base = owner?.change;
     if (base?.action === "no-op" && next?.action === "no-op") return [];
-    if (!base || !next) return [{ address, values: [] }];
+    if (!base || !next) return [{ address, values: [], loss: next && lossOf(next) }];
     const sides = [base.before, (drift.get(address)?.change ?? base).before, base.after, next.after];
     const [read, stored, planned, edited] = sides.map((value) => withoutMarksDeep(value).value);
     const schema = schemas.blockOf(owner.provider.provider, owner.address.resource);
     const found = schema ? withMirroredArguments({ found: read, stored, planned, edited }, schema) : read;
     // A replacement is planned from the configuration alone, so it differs from the stored object in more than the code does.
     const values = unwanted({ found, stored: isReplace(base.action) ? planned : stored, planned, edited });
-    return values.length > 0 || !isMilder(next, base) ? [{ address, values }] : [];
+    return values.length > 0 || !isMilder(next, base) ? [{ address, values, loss: lossOf(next) }] : [];
   });
+}
+
+function lossOf({ action }: Change): OtherChange["loss"] {
+  if (isReplace(action)) return "replaced";
+  return action === "delete" ? "destroyed" : undefined;
 }
 
 function managedChanges({ changes, deferred }: Plan): ReadonlyMap<string, ResourceInstanceChange> {

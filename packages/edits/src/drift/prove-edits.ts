@@ -1,21 +1,16 @@
-import { abridge } from "@landform/diagnostics";
 import type { WatchedPlan } from "@landform/project/watch";
 import type { Draft } from "../files/draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
-import { isPlanned, type Planned } from "../proof/planned.js";
-import { type Objection, prove, type Rejection, type Trial } from "../proof/prove.js";
-import { type Candidate, nextCandidates } from "./candidates.js";
+import { isPlanned } from "../proof/planned.js";
+import { type Proof, type Proved, prove, type Rejection } from "../proof/prove.js";
+import { type Claim, nextCandidates, type SharedCandidate, traceClaims } from "./candidates.js";
 import type { DriftedRoot, Refusal } from "./drifted-root.js";
-import { changedOutputs, otherChanges } from "./other-changes.js";
+import { judgePlans, type PlanObjection, planOf, type Reach, reachDetail } from "./judge-plans.js";
 import type { DriftPlace } from "./result.js";
 import { withEdits } from "./text/apply-edits.js";
 import { editedLines } from "./text/edited-lines.js";
-import { isAlike, pathsWhere } from "./values/parts.js";
 
-type Failure = Omit<Refusal, "place"> & Objection<Candidate>;
-
-/** The roots' watches have been closed. */
-export class Interrupted extends Error {}
+type Environments = OtherEnvironments<DriftedRoot>;
 
 /**
  * Add to `base` the edits that the plans of `roots` prove. Each round traces the plans of the round before, so a value that
@@ -24,137 +19,144 @@ export class Interrupted extends Error {}
 export async function proveEdits(
   roots: readonly DriftedRoot[],
   base: Draft,
-  environments: OtherEnvironments<DriftedRoot>,
+  environments: Environments,
 ): Promise<Draft> {
   let draft = base;
   for (;;) {
-    const candidates = await nextCandidates(roots, draft);
+    const candidates = await worthPlanning(await traceClaims(roots, draft), draft, environments);
     if (candidates.length === 0) return draft;
-    const start = draft;
-    const proved = await prove({
-      environments,
-      base: start,
-      candidates,
-      draftWith: (chosen) =>
-        withEdits(
-          start,
-          chosen.flatMap(({ edits }) => edits),
-        ),
-      runsOf: ({ claims }) => claims.map(({ root }) => root),
-      plan: planOf,
-      judge: (trial) => judge(trial, environments),
-    });
+    const proved = await prove({ ...proofOf(candidates, draft, environments), mayChangeOthers: isGuarded });
     for (const rejection of proved.rejected) recordRejected(rejection);
-    recordKept(roots, start, proved.kept);
-    for (const [root, planned] of proved.plans) if (isPlanned(planned)) root.advance(planned);
-    draft = proved.draft;
+    draft = accept(roots, draft, proved);
   }
 }
 
-async function planOf(root: DriftedRoot, draft: Draft): Promise<WatchedPlan> {
-  const planned = await root.watch.plan(draft.files);
-  if (planned === undefined) throw new Interrupted();
-  return planned;
+export function proofOf(
+  candidates: readonly SharedCandidate[],
+  base: Draft,
+  environments: Environments,
+): Proof<SharedCandidate, DriftedRoot, WatchedPlan, PlanObjection> {
+  return {
+    environments,
+    base,
+    candidates,
+    draftWith: (chosen) =>
+      withEdits(
+        base,
+        chosen.flatMap(({ edits }) => edits),
+      ),
+    runsOf: rootsOf,
+    plan: planOf,
+    judge: (trial) => judgePlans(trial, environments),
+  };
 }
 
-/** The places are those in the edited files, so those that are already recorded move. */
-function recordKept(roots: readonly DriftedRoot[], start: Draft, kept: readonly Candidate[]): void {
+function rootsOf({ claims }: SharedCandidate): readonly DriftedRoot[] {
+  return [...new Set(claims.map(({ root }) => root))];
+}
+
+/**
+ * The best untried candidate of each value that leaves the other environments alone. In shared code the first ones seldom
+ * do, and evaluating the others costs less than the plan that `prove` would make for each.
+ */
+async function worthPlanning(claims: readonly Claim[], base: Draft, environments: Environments) {
+  const checked = new Set<SharedCandidate["edits"]>();
+  for (;;) {
+    const candidates = nextCandidates(claims);
+    const unchecked = candidates.filter(({ edits }) => !checked.has(edits));
+    if (unchecked.length === 0) return candidates;
+    const areHarmless = unchecked.length > 1 && (await reachedBy(unchecked, base, environments))?.length === 0;
+    for (const candidate of unchecked) {
+      checked.add(candidate.edits);
+      const reached = areHarmless ? [] : ((await reachedBy([candidate], base, environments)) ?? []);
+      if (reached.length > 0) drop(candidate, widerRefusal({ objects: [], environments: reached }));
+    }
+  }
+}
+
+/** Undefined if the edits overlap. */
+async function reachedBy(candidates: readonly SharedCandidate[], base: Draft, environments: Environments) {
+  const draft = withEdits(
+    base,
+    candidates.flatMap(({ edits }) => edits),
+  );
+  const names = draft && (await environments.changedBetween(base, draft, [...new Set(candidates.flatMap(rootsOf))]));
+  return names?.filter((name) => !candidates.every((each) => isExcluded(each, environments.choosingVariable(name))));
+}
+
+function isGuarded({ edits }: SharedCandidate): boolean {
+  return edits.every(({ onlyIn }) => onlyIn !== undefined);
+}
+
+/**
+ * Where a process's variable such as `STAGE` chooses the environment, the others cannot be evaluated. They are still safe
+ * from an edit under a condition such as `var.stage == "prod"`, if that variable is now `prod`.
+ */
+function isExcluded(candidate: SharedCandidate, variable: string | undefined): boolean {
+  if (variable === undefined || !isGuarded(candidate)) return false;
+  const { edits, claims } = candidate;
+  return claims.every(({ root }) => edits.every(({ onlyIn }) => onlyIn === root.first.project.env[variable]));
+}
+
+/** Record the kept candidates and their plans. The places are those in the edited files, so the earlier ones move. */
+export function accept(
+  roots: readonly DriftedRoot[],
+  base: Draft,
+  { kept, plans, draft }: Proved<SharedCandidate, DriftedRoot, WatchedPlan, PlanObjection>,
+): Draft {
   const lines = editedLines(
-    start,
+    base,
     kept.flatMap(({ edits }) => edits),
   );
-  const moved = (place: DriftPlace | undefined): DriftPlace | undefined =>
-    place && { ...place, line: lines.moved(place.file, place.line) };
+  const moved = (place: DriftPlace): DriftPlace => ({ ...place, line: lines.moved(place.file, place.line) });
   for (const progress of roots.flatMap((root) => [...root.progress.values()])) {
-    progress.editedAt = moved(progress.editedAt);
-    for (const [at, refusal] of progress.refusals.entries())
-      progress.refusals[at] = { ...refusal, place: moved(refusal.place) };
+    progress.editedAt &&= moved(progress.editedAt);
+    progress.comments = progress.comments.map(moved);
+    progress.refusals = progress.refusals.map((each) => ({ ...each, place: each.place && moved(each.place) }));
   }
-  for (const {
-    claims,
-    edits: [edit],
-  } of kept)
-    for (const { progress, rank } of claims) {
-      progress.tried.add(rank);
-      progress.editedAt = edit && { file: edit.file, line: lines.of(edit) };
+  for (const { claims, edits } of kept) {
+    const [first] = edits;
+    const comments = edits.flatMap((edit) => {
+      const line = lines.commentOf(edit);
+      return line === undefined ? [] : { file: edit.file, line };
+    });
+    for (const { progress, name } of claims) {
+      progress.tried.add(name);
+      progress.editedAt = first && { file: first.file, line: lines.of(first) };
+      progress.comments = comments;
     }
+  }
+  for (const [root, planned] of plans) if (isPlanned(planned)) root.advance(planned);
+  return draft;
 }
 
-function placeOf({ edits: [edit] }: Candidate): DriftPlace | undefined {
-  return edit && { file: edit.file, line: edit.line };
-}
-
-function recordRejected(rejection: Rejection<Candidate, Failure>): void {
+function recordRejected(rejection: Rejection<SharedCandidate, PlanObjection>): void {
   // An edit that only overlaps a kept one gets another turn in the next round.
   if (rejection.kind === "overlap") return;
-  const { candidate } = rejection;
-  const refusal = refusalOf(rejection);
-  for (const { progress, rank } of candidate.claims) {
-    progress.tried.add(rank);
-    if (refusal) progress.refusals.push({ reason: refusal.reason, detail: refusal.detail, place: placeOf(candidate) });
+  drop(rejection.candidate, rejection.kind === "tried" ? refusalFor(rejection) : undefined);
+}
+
+function refusalFor(
+  rejection: Extract<Rejection<SharedCandidate, PlanObjection>, { kind: "tried" }>,
+): Pick<Refusal, "reason" | "detail"> {
+  const { objection, otherEnvironments } = rejection;
+  if (objection?.kind === "unproved") return { reason: "unproved", detail: objection.detail };
+  const environments = [...otherEnvironments, ...(objection?.environments ?? [])];
+  return widerRefusal({ objects: objection?.objects ?? [], environments });
+}
+
+export function widerRefusal(reach: Reach): Pick<Refusal, "reason" | "detail"> {
+  return { reason: reach.objects.length > 0 ? "object" : "environment", detail: reachDetail(reach) };
+}
+
+/** Why a narrowing edit has failed says nothing about the code as it is written, so that is not recorded. */
+function drop({ edits, claims }: SharedCandidate, refusal: Pick<Refusal, "reason" | "detail"> | undefined): void {
+  const [first] = edits;
+  const isRecorded = refusal && first && !edits.some(({ isNarrowing }) => isNarrowing);
+  for (const { progress, name, rank } of claims) {
+    progress.tried.add(name);
+    if (!isRecorded) continue;
+    const own = { ...refusal, candidate: name, rank, place: { file: first.file, line: first.line } };
+    progress.refusals = [...progress.refusals, own].sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
   }
-}
-
-function refusalOf(rejection: Rejection<Candidate, Failure>): Failure | undefined {
-  if (rejection.kind !== "tried") return undefined;
-  const { otherEnvironments, objection } = rejection;
-  return otherEnvironments.length > 0 ? { reason: "environment", detail: alsoChanges(otherEnvironments) } : objection;
-}
-
-async function judge(
-  { batch, kept, plans }: Trial<Candidate, DriftedRoot, WatchedPlan>,
-  environments: OtherEnvironments<DriftedRoot>,
-): Promise<Failure | undefined> {
-  const open = new Map<DriftedRoot, ReadonlySet<string>>();
-  for (const [root, planned] of plans) {
-    const errors = [...planned.diagnostics, ...newFindings(root, planned)].filter(
-      ({ severity }) => severity === "error",
-    );
-    if (!isPlanned(planned) || errors.length > 0)
-      return { reason: "unproved", detail: `With the edit, the plan fails: ${errors[0]?.summary}.` };
-    const failure = harmIn(root, planned, batch) ?? (await readersOfOutputs(root, planned, environments));
-    if (failure) return failure;
-    open.set(root, new Set(root.leavesOf(planned).map(({ id }) => id)));
-  }
-  const suspects = [...kept, ...batch].filter(({ claims }) =>
-    claims.every(({ root, progress }) => open.get(root)?.has(progress.leaf.id)),
-  );
-  if (suspects.length === 0) return undefined;
-  return { reason: "unproved", detail: "With the edit, the plan still changes the value.", suspects };
-}
-
-function newFindings({ first }: DriftedRoot, { findings }: Pick<Planned, "findings">): Planned["findings"] {
-  return findings.filter(
-    ({ summary, detail }) => !first.findings.some((old) => old.summary === summary && old.detail === detail),
-  );
-}
-
-function harmIn(root: DriftedRoot, planned: Planned, batch: readonly Candidate[]): Failure | undefined {
-  const others = otherChanges(root.current.plan, planned.plan, root.schemas);
-  if (others.length === 0) return undefined;
-  const values = others.flatMap((other) => other.values);
-  const suspects = batch.filter(({ edits }) =>
-    edits.some(
-      ({ wish }) =>
-        "value" in wish && values.some((value) => pathsWhere(value, (part) => isAlike(part, wish.value)).length > 0),
-    ),
-  );
-  const claims = batch.flatMap((candidate) => candidate.claims).filter((claim) => claim.root === root);
-  if (claims.length === 0) return { reason: "environment", detail: alsoChanges([root.name ?? ""]), suspects };
-  const isClaimed = (address: string): boolean =>
-    claims.some(({ progress }) => progress.leaf.id.startsWith(`${address} `));
-  const addresses = others.map(({ address }) => address).filter((address) => !isClaimed(address));
-  if (addresses.length > 0) return { reason: "object", detail: alsoChanges(addresses), suspects };
-  return { reason: "unproved", detail: "With the edit, the plan changes the object in another way.", suspects };
-}
-
-async function readersOfOutputs(root: DriftedRoot, { plan }: Planned, environments: OtherEnvironments<DriftedRoot>) {
-  const outputs = changedOutputs(root.current.plan, plan);
-  const names = outputs.length === 0 ? [] : await environments.readersOfOutputs(root, outputs);
-  const detail = `An edit here would change an output that is read by ${abridge(names, 3).join(", ")}.`;
-  return names.length === 0 ? undefined : ({ reason: "environment", detail } satisfies Failure);
-}
-
-function alsoChanges(names: readonly string[]): string {
-  return `An edit here would also change ${abridge(names, 3).join(", ")}.`;
 }

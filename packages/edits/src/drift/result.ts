@@ -31,8 +31,21 @@ export interface DriftChange {
   readonly found?: unknown;
   /** Where the edit is in the edited file, or where the value is written. `file` is absolute. */
   readonly place?: DriftPlace;
+  /** The comments on the edited lines, which may no longer be true. */
+  readonly comments?: readonly DriftPlace[];
+  /** Set if keeping it changes more than this value. Without `left`, that edit was allowed and is among the edits. */
+  readonly wider?: WiderEdit;
   /** Set if no edit keeps it. */
   readonly left?: LeftDrift;
+}
+
+export interface WiderEdit {
+  /** The addresses of the other objects that it changes. */
+  readonly objects: readonly string[];
+  /** The other environments that it changes, and the files of other roots that read an output which it changes. */
+  readonly environments: readonly string[];
+  /** What an edit that was not made would do, without the lines that may hold secrets. Show only the lines that differ. */
+  readonly files: readonly FileChange[];
 }
 
 export interface DriftPlace {
@@ -44,6 +57,8 @@ export interface LeftDrift {
   readonly reason: LeftReason;
   /** The reason as a sentence. */
   readonly detail: string;
+  /** The value only looks like a secret, which `notSecret` overrules. */
+  readonly isScanned?: boolean;
   readonly ignore?: IgnoreRule;
 }
 
@@ -68,6 +83,8 @@ export interface IgnoreRule {
  * - `downloaded`, `program`, `generated`: the value is written in code that is not edited.
  * - `given`: it comes from `-var` or the environment.
  * - `reference`: it comes from another object.
+ * - `condition`, `operand`: it comes from a value that decides a condition, or from an operand that other code reads.
+ * - `reported`: only a computed attribute shows the change.
  * - `computed`: an expression gives it that cannot be followed.
  * - `unproved`: the plan with the edit fails or is denied by a policy, or it still undoes the value.
  */
@@ -82,6 +99,9 @@ export type LeftReason =
   | "generated"
   | "given"
   | "reference"
+  | "condition"
+  | "operand"
+  | "reported"
   | "computed"
   | "unproved";
 

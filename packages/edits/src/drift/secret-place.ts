@@ -2,7 +2,7 @@ import { plainKey } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Origin } from "@landform/plan";
 import type { Explainer, Project } from "@landform/project";
-import type { Leaf } from "./drifted-root.js";
+import type { DriftedValue } from "./drifted-root.js";
 import type { DriftPlace } from "./result.js";
 import type { OwnCode } from "./trace/own-code.js";
 
@@ -11,7 +11,7 @@ import type { OwnCode } from "./trace/own-code.js";
  * for as long as the value has one origin, or one that leads to a sensitive variable.
  */
 export function secretPlace(
-  { change, outside }: Leaf,
+  { change, outside }: DriftedValue,
   explainer: Explainer,
   { root }: Project,
   code: OwnCode,

@@ -1,3 +1,4 @@
+import type { AbsResourceInstance } from "@landform/addrs";
 import { containsMarked, isSecret, plainKey, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
 import {
   createSecretMasker,
@@ -11,7 +12,8 @@ import { hasSensitive, markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
 import { dataOf, plain } from "../plain/data.js";
 import type { Planned } from "../proof/planned.js";
-import { looksSecret, namedTexts, nameOfMember } from "../secrets/looks-secret.js";
+import { looksSecret, type NamedText, namedTexts, nameOfMember } from "../secrets/looks-secret.js";
+import { knownIdsOf } from "../secrets/outside-secrets.js";
 import { partAt, pathsWhere, primitiveText, type Step } from "./values/parts.js";
 
 /** A shorter secret would be found in ordinary names and sizes. */
@@ -20,11 +22,16 @@ const leastLength = 6;
 /** The secrets of one plan. A value that was typed into a console has no mark, so it is also judged by its text and its name. */
 export class Secrets {
   readonly texts: readonly string[];
+  readonly isKnownId: (word: string) => boolean;
+  readonly #isCleared: (address: AbsResourceInstance) => boolean;
   /** Also finds the parts of secret documents, of which many are public, such as the image in a manifest with a password. */
   readonly #withParts: SecretMasker;
   readonly #withoutParts: SecretMasker;
 
-  constructor(planned: Planned, schemas: SchemaCatalog) {
+  /** `isCleared` accepts the objects that a person has looked at. Only marks and copies of marked values count there. */
+  constructor(planned: Planned, schemas: SchemaCatalog, isCleared: (address: AbsResourceInstance) => boolean) {
+    this.isKnownId = knownIdsOf(planned.plan);
+    this.#isCleared = isCleared;
     const values = secretValues(planned, schemas);
     const textsOf = (own: readonly Value[]): readonly string[] => [
       ...new Set([...(planned.secrets ?? []), ...own.flatMap(textsIn)]),
@@ -38,7 +45,16 @@ export class Secrets {
   }
 
   /** `write`: what the leaf would bring into the code is a secret. `show`: any of its values has one. */
-  forbids(use: "write" | "show", { change }: ResourceInstanceChange, leaf: OutsideChange): boolean {
+  forbids(use: "write" | "show", object: ResourceInstanceChange, leaf: OutsideChange): boolean {
+    return this.#finds(use, object, leaf, !this.#isCleared(object.address));
+  }
+
+  /** Whether the new value is sensitive or has the text of a sensitive value, which nobody can overrule. */
+  isMarked(object: ResourceInstanceChange, leaf: OutsideChange): boolean {
+    return this.#finds("write", object, leaf, false);
+  }
+
+  #finds(use: "write" | "show", { change }: ResourceInstanceChange, leaf: OutsideChange, scans: boolean): boolean {
     if (leaf.isSecret) return true;
     const keys = leaf.path.map(plainKey);
     const steps = keys.map((key): Step => (typeof key === "string" ? key : { index: key }));
@@ -47,7 +63,12 @@ export class Secrets {
     // If the code's own value is in a secret document without being marked, this is a public part of that.
     const isPublicPart = leaf.planned && textsIn(leaf.planned).some((text) => this.#withParts.hasSecret(text));
     const masker = isPublicPart ? this.#withoutParts : this.#withParts;
-    const [old = [], wanted = []] = [leaf.planned, leaf.wanted].map((value) => secretsIn(name, value, masker));
+    const secretsIn = (value: Value | undefined): readonly string[] =>
+      textsOfValue(name, value)
+        .filter((each) => masker.hasSecret(each.text) || (scans && looksSecret(each.text, each.name, this.isKnownId)))
+        .map(({ text }) => text);
+    const old = secretsIn(leaf.planned);
+    const wanted = secretsIn(leaf.wanted);
     return use === "show" ? old.length + wanted.length > 0 : wanted.some((text) => !old.includes(text));
   }
 }
@@ -56,16 +77,14 @@ function isDocument(text: string): boolean {
   return /^\s*[[{]|\n./.test(text);
 }
 
-function secretsIn(name: string, value: Value | undefined, masker: SecretMasker): readonly string[] {
+function textsOfValue(name: string, value: Value | undefined): readonly NamedText[] {
   if (value === undefined) return [];
   // A number has no name that makes it a secret, but it can be the copy of one.
   const numbers = pathsWhere(value, ({ type }) => type.kind === "number").map((path) => ({
     name: "",
     text: primitiveText(partAt(value, path)) ?? "",
   }));
-  return [...namedTexts(plain(value), name), ...numbers]
-    .filter((each) => masker.hasSecret(each.text) || looksSecret(each.text, each.name))
-    .map(({ text }) => text);
+  return [...namedTexts(plain(value), name), ...numbers];
 }
 
 function secretValues({ project, plan }: Planned, schemas: SchemaCatalog): readonly Value[] {

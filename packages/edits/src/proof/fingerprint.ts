@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { childrenOf, contentOf, iteratorOf, type ModuleValues, type Names } from "@landform/analysis";
+import { argumentOf, childrenOf, contentOf, iteratorOf, type ModuleValues, type Names } from "@landform/analysis";
 import {
   asMap,
   asNumber,
@@ -10,7 +10,7 @@ import {
   type Value,
   withoutMarksDeep,
 } from "@landform/cty";
-import { type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
+import { type Block, type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
 import { fromJson } from "../plain/json-expression.js";
 import { mayDeclareFrom } from "./moved-from.js";
 
@@ -31,7 +31,11 @@ export function fingerprint(values: ModuleValues): string {
     const repetition = [enabled, ...(hasUnknownKeys ? [count, forEach] : [])].map(
       (each) => each && form.of(each, new Map()),
     );
-    return [repetition, instances.map(({ key, names }) => [key, form.ofBody(block.body, names, forEach)])];
+    // A known argument of a call counts through what the called module does with it.
+    const called = "lifecycle" in block ? undefined : children.get(block.name)?.module;
+    const isLoadedCall = called !== undefined && called.variables.size > 0 && called.program === undefined;
+    const formOf = (names: Names) => form.ofBody(block.body, names, forEach, isLoadedCall);
+    return [repetition, instances.map(({ key, names }) => [key, formOf(names)])];
   });
   const providers = Array.from(module.providerConfigs.values(), ({ body }) => form.ofBody(body, new Map()));
   const outputs = Array.from(module.outputs.values(), ({ expression }) => form.of(expression, new Map()));
@@ -68,6 +72,13 @@ function unmarkedText(value: Value): string {
   }
 }
 
+const neutralArguments: ReadonlyMap<string, string> = new Map([
+  ["merge", "{}"],
+  ["lookup", "{}"],
+  ["concat", "[]"],
+  ["coalesce", "null"],
+]);
+
 /** The arguments of module calls and the outputs of modules count by themselves, so only local values are followed. */
 class Forms {
   readonly #values: ModuleValues;
@@ -77,17 +88,39 @@ class Forms {
     this.#values = values;
   }
 
-  /** `forEach` is that of the block which gives `each` its value. */
-  ofBody(body: Body, names: Names, forEach?: Expression): unknown {
+  /**
+   * `forEach` is that of the block which gives `each` its value. An argument that is null and a `dynamic` block without
+   * elements give a provider nothing, and count as absent.
+   */
+  ofBody(body: Body, names: Names, forEach?: Expression, skipsKnown = false): unknown {
     const { attributes, blocks } = contentOf(body);
-    const inner = blocks.map((block) => {
-      const own = block.type === "dynamic" ? withUnknown(names, [iteratorOf(block)]) : names;
-      return [block.type, block.labels, this.ofBody(block.body, own, forEach)];
+    const valueFor = (expression: Expression): Value =>
+      withoutMarksDeep(this.#values.evaluate(this.#simplified(expression, names), names)).value;
+    const given = attributes.filter(({ expression }) => {
+      const value = valueFor(expression);
+      return value.kind !== "null" && !(skipsKnown && isWhollyKnown(value));
     });
-    return [attributes.map(({ name, expression }) => [name, this.of(expression, names, forEach)]), inner];
+    const isEmptyDynamic = (block: Block): boolean => {
+      const collection = block.type === "dynamic" ? argumentOf(block.body, "for_each") : undefined;
+      return collection !== undefined && ["[]", "{}"].includes(valueText(valueFor(collection)));
+    };
+    const inner = blocks
+      .filter((block) => !isEmptyDynamic(block))
+      .map((block) => {
+        const own = block.type === "dynamic" ? withUnknown(names, [iteratorOf(block)]) : names;
+        return [block.type, block.labels, this.ofBody(block.body, own, forEach)];
+      });
+    // An argument converts between 5 and "5".
+    const formOf = (expression: Expression): unknown => {
+      const value = valueFor(expression);
+      const isNumber = value.kind === "known" && value.type.kind === "number";
+      return isNumber ? JSON.stringify(valueText(value)) : this.of(expression, names, forEach);
+    };
+    return [given.map(({ name, expression }) => [name, formOf(expression)]), inner];
   }
 
-  of(expression: Expression, names: Names, forEach?: Expression): unknown {
+  of(written: Expression, names: Names, forEach?: Expression): unknown {
+    const expression = this.#simplified(written, names);
     const value = this.#values.evaluate(expression, names);
     if (isWhollyKnown(value)) return valueText(value);
     const of = (inner: Expression, own = names): unknown => this.of(inner, own, forEach);
@@ -122,6 +155,19 @@ class Forms {
       default:
         return ofChildren();
     }
+  }
+
+  /** A call without the arguments that have no effect, such as the default `{}` of a variable that `merge` gets. */
+  #simplified(call: Expression, names: Names): Expression {
+    if (call.kind !== "call" || call.expandLast) return call;
+    const neutral = neutralArguments.get(call.name);
+    if (neutral === undefined) return call;
+    const args = call.args.map((each) => this.#simplified(each, names));
+    const isNeutral = (argument: Expression): boolean => valueText(this.#values.evaluate(argument, names)) === neutral;
+    if (call.name === "lookup") return args[0] && args[2] && isNeutral(args[0]) ? args[2] : call;
+    const [first, ...others] = args.filter((each) => !isNeutral(each));
+    if (first === undefined) return call;
+    return others.length === 0 ? first : { ...call, args: [first, ...others] };
   }
 
   #local(name: string): string | undefined {

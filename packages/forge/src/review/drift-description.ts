@@ -15,6 +15,7 @@ export function driftDescription(changes: readonly DriftChange[], limit: number)
   const paragraphs = [
     "These values were changed outside of the code, and the next apply would undo them. Merge this pull request to keep them.",
     "It follows the drift, and is closed when that is gone. Once you push to it, it is left to you.",
+    ...(changes.some(writesFreeText) ? [scannerNote] : []),
     ...section(
       "Kept",
       changes.filter(({ left }) => left === undefined),
@@ -27,13 +28,37 @@ export function driftDescription(changes: readonly DriftChange[], limit: number)
   return linesThatFit(paragraphs.join("\n\n"), limit);
 }
 
-function linesOf({ root, address, attribute, summary, place, left }: DriftChange): readonly string[] {
+const scannerNote =
+  "Some of the values are free text. They were scanned for secrets, but no scanner finds every secret, so read them before you merge.";
+
+function writesFreeText({ found, left }: DriftChange): boolean {
+  const hasText = (data: unknown): boolean =>
+    typeof data === "string"
+      ? /\p{L}/u.test(data)
+      : typeof data === "object" && Object.values(data ?? {}).some(hasText);
+  return left === undefined && hasText(found);
+}
+
+function linesOf({
+  root,
+  address,
+  attribute,
+  summary,
+  place,
+  comments = [],
+  wider,
+  left,
+}: DriftChange): readonly string[] {
   const short = summary.length > longestSummary ? `${[...summary].slice(0, longestSummary).join("")}…` : summary;
   const value = code(attribute === undefined ? short : `${attribute}: ${short}`);
   const where = place ? ` (${code(`${place.file}:${place.line}`)})` : "";
   return [
     `- ${code(address)}${root === undefined ? "" : ` in ${code(root)}`}: ${value}${where}`,
+    ...comments.map(({ file, line }) => `  - Check the comment at ${code(`${file}:${line}`)}, which may now be wrong.`),
     ...(left ? [`  - ${prose(left.detail)}`] : []),
+    ...(wider
+      ? [`  - To see that edit, run \`landform drift\`. Add ${code(`-write -allow-wider=${address}`)} to make it.`]
+      : []),
     ...(left?.ignore ? [`  - ${adviceOf(left.ignore)}`] : []),
   ];
 }

@@ -47,12 +47,13 @@ export async function findDriftEdits(
     else uncommitted.set(file, isIgnored ? ignoredByGit : notCommitted);
   }
   const changes = kept.changes.map((change): DriftChange => {
-    const { place } = change;
+    const { place, comments } = change;
     const left = change.left ?? (place && uncommitted.get(place.file));
     const ignore = left?.ignore && { ...left.ignore, file: nameOf(left.ignore.file) };
     return {
       ...change,
       ...(place && { place: { ...place, file: nameOf(place.file) } }),
+      ...(comments && { comments: comments.map((each) => ({ ...each, file: nameOf(each.file) })) }),
       ...(left && { left: { ...left, ...(ignore && { ignore }) } }),
     };
   });

@@ -11,6 +11,10 @@ import type { Runner } from "./runner.js";
 export interface DriftSelection extends Pick<PlanningOptions, "targets" | "excludes"> {
   /** Make the edits. */
   readonly write?: boolean | undefined;
+  /** Keep the changes of the objects at these addresses even with edits that change other objects or environments. */
+  readonly allowWider?: readonly string[] | undefined;
+  /** Show and write the values of the objects at these addresses although they look like secrets. */
+  readonly notSecret?: readonly string[] | undefined;
 }
 
 /** The options of `project.drift`. An edit is left out if a policy denies it. */
@@ -24,7 +28,7 @@ export interface DriftOutcome {
   readonly warnings: readonly Diagnostic[];
 }
 
-export const driftKeys = ["targets", "excludes", "write"];
+export const driftKeys = ["targets", "excludes", "write", "allowWider", "notSecret"];
 
 export async function projectDrift(runner: Runner, call: Call, options: DriftSettings): Promise<DriftOutcome> {
   if (runner.settings.memory)

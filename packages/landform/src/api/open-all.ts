@@ -159,7 +159,9 @@ export class LandformRoots {
       const selected = call.take({ value: await selectRoots(set, options, run), diagnostics: [] });
       const env = mergeEnvironments(process.env, this.#options.env ?? {});
       const policies = this.#policySources();
-      return driftOutcome(call, await keepRootsDrift(set, selected, run, { env, policies }), options);
+      const { allowWider, notSecret } = options;
+      const kept = await keepRootsDrift(set, selected, run, { env, policies, allowWider, notSecret });
+      return driftOutcome(call, kept, options);
     });
   }
 

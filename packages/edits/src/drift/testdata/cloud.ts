@@ -74,7 +74,21 @@ export function cloud(files: Files) {
     delete: ({ prior }) => void items.delete(prior.name),
     read: ({ prior }) => ({ ...prior, ...items.get(prior.name), manifest: prior.manifest }),
   });
-  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item, manifest] });
+  // As in `helm_release`, the argument is not read back, and no plan looks at what is.
+  const release = defineResource({
+    type: "acme_release",
+    schema: {
+      name: attr.string({ required: true }),
+      values: attr.string({ required: true }),
+      deployed_values: attr.string({ computed: true }),
+      checked_at: attr.string({ computed: true }),
+    },
+    create: ({ planned }) => store({ planned: { ...planned, deployed_values: planned.values, checked_at: "1" } }),
+    update: ({ planned }) => store({ planned: { ...planned, deployed_values: planned.values, checked_at: "1" } }),
+    delete: ({ prior }) => void items.delete(prior.name),
+    read: ({ prior }) => ({ ...prior, ...items.get(prior.name) }),
+  });
+  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item, manifest, release] });
   const optionsOf = ({ directory = ".", workspace = "default", given = [] }: Run) => ({
     directory: path.join(top, directory),
     dialect: dialects.terraform,

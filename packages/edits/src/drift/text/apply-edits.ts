@@ -3,10 +3,10 @@ import { groupBy, type TextEdit } from "@landform/diagnostics";
 import { quoteText } from "@landform/hcl";
 import type { Draft } from "../../files/draft.js";
 import { primitiveText } from "../values/parts.js";
-import { granted } from "../values/wish.js";
+import { applyPatch } from "../values/patch.js";
 import { containerSplices } from "./container-splices.js";
 import type { Edit, Span, Syntax } from "./edit.js";
-import { inlineLiteral, literalLines, withoutSequences } from "./literal.js";
+import { filledIn, inlineLiteral, literalLines, withoutSequences } from "./literal.js";
 import { SourceText, type Splice } from "./source-text.js";
 
 /** The draft with these edits, which all refer to its texts. Undefined if two of them overlap. */
@@ -35,16 +35,19 @@ export function splicesByFile(
 
 /** Equal for edits that do the same. */
 export function editId(edit: Edit): string {
-  const { slot, base, wish } = edit;
-  return slot.kind === "removal" ? slotId(edit) : `${slotId(edit)} ${inlineLiteral(granted(base, wish), "json")}`;
+  const { slot, base, patch } = edit;
+  return slot.kind === "removal" ? slotId(edit) : `${slotId(edit)} ${inlineLiteral(applyPatch(base, patch), "json")}`;
 }
 
 /** Equal for edits of the same place. */
-export function slotId({ file, slot, wish }: Edit): string {
+export function slotId({ file, slot, patch }: Edit): string {
   if (slot.kind === "value" || slot.kind === "text") return `${file} ${slot.start}`;
+  if (slot.kind === "code") return `${file} ${slot.start} ${slot.code}`;
   const place = `${file} ${slot.container.start} ${slot.container.kind} ${slot.kind}`;
+  if (slot.kind !== "removal" && slot.code !== undefined)
+    return `${place} ${slot.index} ${"name" in slot && slot.name} ${slot.code}`;
   if (slot.kind === "member") return `${place} ${slot.name}`;
-  return `${place} ${slot.index} ${slot.kind === "removal" ? "" : inlineLiteral(granted(undefined, wish), "json")}`;
+  return `${place} ${slot.index} ${slot.kind === "removal" ? "" : inlineLiteral(applyPatch(undefined, patch), "json")}`;
 }
 
 type Merged = Edit & { readonly id: string; readonly value: Value };
@@ -52,12 +55,19 @@ type Merged = Edit & { readonly id: string; readonly value: Value };
 function splicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[] {
   const merged = [...groupBy(edits, slotId)].flatMap(([id, [first, ...rest]]): readonly Merged[] =>
     first
-      ? [{ ...first, id, value: rest.reduce((sum, { wish }) => granted(sum, wish), granted(first.base, first.wish)) }]
+      ? [
+          {
+            ...first,
+            id,
+            value: rest.reduce((sum, { patch }) => applyPatch(sum, patch), applyPatch(first.base, first.patch)),
+          },
+        ]
       : [],
   );
   const replaced = merged.flatMap(({ slot, value, syntax }): readonly Splice[] => {
-    if (slot.kind !== "value" && slot.kind !== "text") return [];
+    if ("container" in slot) return [];
     const { start, end } = slot;
+    if (slot.kind === "code") return [{ start, end, text: filledIn(slot.code, value).replaceAll("\r\n", "\n") }];
     if (slot.kind === "value") return [{ start, end, text: replacement(value, slot, syntax, source) }];
     return [{ start, end, text: (slot.isQuoted ? quoteText : withoutSequences)(primitiveText(value) ?? "") }];
   });

@@ -1,7 +1,7 @@
 import type { Value } from "@landform/cty";
 import { membersOf } from "../values/parts.js";
 import type { Container, NewItem, Span, Syntax } from "./edit.js";
-import { blockLines, elementLines, inlineLiteral, keyPrefix, memberLines, withSuffix } from "./literal.js";
+import { blockLines, elementLines, filledIn, inlineLiteral, keyPrefix, memberLines, withSuffix } from "./literal.js";
 import { countLineEnds, type SourceText, type Splice } from "./source-text.js";
 
 /** All that comes and goes in one container. Its commas depend on the whole. */
@@ -42,8 +42,13 @@ function isObject({ value }: AddedItem): boolean {
 }
 
 function linesOf(item: AddedItem, syntax: Syntax): readonly string[] {
+  if (item.code !== undefined) {
+    const code = filledIn(item.code, item.value);
+    return item.kind === "member" ? [keyPrefix(item.name, syntax) + code] : ["", ...code.split("\n")];
+  }
   if (item.kind === "block") return ["", ...blockLines(item.name, item.value, item.schema)];
-  return item.kind === "member" ? memberLines(item.name, item.value, syntax) : elementLines(item.value, syntax);
+  if (item.kind === "element") return elementLines(item.value, syntax);
+  return [...(item.followsEmptyLine ? [""] : []), ...memberLines(item.name, item.value, syntax)];
 }
 
 function joined(lines: readonly string[], indent: string): string {

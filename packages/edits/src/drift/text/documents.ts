@@ -6,6 +6,19 @@ import { type Expression, parseJsonExpression } from "@landform/hcl";
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
 import { fromJson, objectItem } from "../../plain/json-expression.js";
 
+/** Parses each text of a file once, however many values and rounds of a search lead to it. */
+export class DocumentCache {
+  readonly #parsed = new Map<string, { readonly text: Uint8Array; readonly document: Expression | undefined }>();
+
+  parseOnce(key: string, text: Uint8Array, parse: () => Expression | undefined): Expression | undefined {
+    const known = this.#parsed.get(key);
+    if (known && Buffer.compare(known.text, text) === 0) return known.document;
+    const document = parse();
+    this.#parsed.set(key, { text, document });
+    return document;
+  }
+}
+
 /** The JSON text that starts at `start` in a file. Undefined if it is no JSON. */
 export function jsonDocument(text: Uint8Array, filename: string, hasTemplates: boolean, start?: SourcePosition) {
   const { value, diagnostics } = parseJsonExpression(text, filename, start);
@@ -18,10 +31,10 @@ export function yamlDocument(source: Uint8Array, filename: string): Expression |
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, schema: "failsafe", uniqueKeys: false });
   if (document.errors.length > 0) return undefined;
-  const isAscii = text.length === source.length;
+  const byteOffset = byteOffsetsIn(text);
   const position = (offset: number): SourcePosition => {
     const { line, col: column } = lineCounter.linePos(offset);
-    return { line, column, byte: isAscii ? offset : Buffer.byteLength(text.slice(0, offset)) };
+    return { line, column, byte: byteOffset(offset) };
   };
   const rangeOf = (node: unknown): SourceRange => {
     const [start = 0, end = 0] = (isNode(node) && node.range) || [];
@@ -46,6 +59,19 @@ export function yamlDocument(source: Uint8Array, filename: string): Expression |
     return { kind: "object", range, openRange: range, items };
   };
   return convert(document.contents);
+}
+
+/** Returns a function from an index in `text` to its offset in UTF-8. */
+function byteOffsetsIn(text: string): (index: number) => number {
+  const offsets = new Uint32Array(text.length + 1);
+  let index = 0;
+  let byte = 0;
+  for (const character of text) {
+    index += character.length;
+    byte += character < "\x80" ? 1 : Buffer.byteLength(character);
+    offsets[index] = byte;
+  }
+  return (at) => offsets[at] ?? byte;
 }
 
 /** As `yamldecode` reads the usual scalars. The value only guides the trace. */

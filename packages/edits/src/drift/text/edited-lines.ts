@@ -9,6 +9,8 @@ export interface EditedLines {
   moved(file: string, line: number): number;
   /** Where one of the edits is. */
   of(edit: Edit): number;
+  /** Where the comment is that stands beside what an edit has changed, if there is one. */
+  commentOf(edit: Edit): number | undefined;
 }
 
 /** `edits` refer to the texts of `draft`, and do not overlap. Aligning a file moves no line. */
@@ -31,6 +33,14 @@ export function editedLines(draft: Draft, edits: readonly Edit[]): EditedLines {
     line + (shifts.get(file)?.findLast(({ from }) => from <= line)?.by ?? 0);
   return {
     moved,
+    commentOf({ file, slot }) {
+      const source = files.get(file)?.source;
+      const span = "container" in slot ? slot.container : slot;
+      if (source === undefined || span.start === span.end || !source.hasCommentAfter(span)) return undefined;
+      const line = source.lineAt(span.end);
+      const isOwnLine = "container" in slot && source.lineAt(span.start) !== line;
+      return isOwnLine ? undefined : moved(file, line);
+    },
     of(edit) {
       const { file, slot, line } = edit;
       // A new item without lines of its own stands beside the one before it.

@@ -3,7 +3,7 @@ import { isValidIdentifier, quoteText } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { blockSchemaOf } from "../values/arguments.js";
 import { isEmpty, listOf, membersOf, primitiveText } from "../values/parts.js";
-import type { Syntax } from "./edit.js";
+import { patchedValue, type Syntax } from "./edit.js";
 
 /** `value` on one line. */
 export function inlineLiteral(value: Value, syntax: Syntax): string {
@@ -13,6 +13,11 @@ export function inlineLiteral(value: Value, syntax: Syntax): string {
   if (!members) return value.type.kind === "string" && text !== undefined ? quoted(text, syntax) : (text ?? "null");
   const items = Array.from(members, ([name, member]) => keyPrefix(name, syntax) + inlineLiteral(member, syntax));
   return items.length === 0 ? "{}" : `{ ${items.join(", ")} }`;
+}
+
+/** The code of a slot, with the value of its edit. */
+export function filledIn(code: string, value: Value): string {
+  return code.replaceAll(patchedValue, () => inlineLiteral(value, "hcl"));
 }
 
 /** The lines of `value`. A list of primitives takes one. */

@@ -44,6 +44,12 @@ export class SourceText {
     return /^(?:\xef\xbb\xbf)?[ \t]*$/.test(this.slice(this.lineStart(offset), offset));
   }
 
+  /** Whether the line on which a span ends has a comment behind it. */
+  hasCommentAfter({ end }: Span): boolean {
+    const rest = this.slice(end, this.nextLine(end)).replace(/"(?:[^"\\]|\\.)*"/g, "");
+    return /(?:^|\s)(?:#|\/\/|\/\*)/.test(rest);
+  }
+
   /** The comma that follows an item. */
   commaAfter({ end }: Span): Span | undefined {
     const gap = /^[ \t]*,/.exec(this.slice(end, this.nextLine(end)))?.[0];

@@ -1,4 +1,4 @@
-// Follows a wish into the arguments and nested blocks of a body.
+// Follows a patch into the arguments and nested blocks of a body.
 
 import { argumentOf, blocksOf, iteratorOf } from "@landform/analysis";
 import { dynamicUnknown, objectValue, tupleValue, type Value } from "@landform/cty";
@@ -8,15 +8,26 @@ import type { BlockSchema } from "@landform/schema";
 import type { Container } from "../text/edit.js";
 import { argumentsOf, blockSchemaOf, isReadOnly } from "../values/arguments.js";
 import { isEmpty, isZero, listOf, membersOf, nearestIndex, partAt } from "../values/parts.js";
-import { setTo, under, type Wish, within } from "../values/wish.js";
+import { setTo, under, type ValuePatch, within } from "../values/patch.js";
 import { followItem } from "./follow-collection.js";
 import { addIteration, type Iteration, iterationsOf } from "./follow-loop.js";
-import { binding, editAt, editsIn, evaluated, nothingToDo, type Site, stop, together, type Ways } from "./site.js";
+import { narrowArgument, narrowBlock, narrowEntry } from "./narrow-edits.js";
+import {
+  binding,
+  candidatesIn,
+  editAt,
+  evaluated,
+  nothingToDo,
+  type Site,
+  stop,
+  type TraceResults,
+  together,
+} from "./site.js";
 import { containerOf } from "./written-body.js";
 
-/** The first step of the wish names an argument or a type of blocks. */
-export function followBody(body: Body, schema: BlockSchema, wish: Wish, site: Site): Ways {
-  const [name] = wish.path;
+/** The first step of the patch names an argument or a type of blocks. */
+export function followBody(body: Body, schema: BlockSchema, patch: ValuePatch, site: Site): TraceResults {
+  const [name] = patch.path;
   if (typeof name !== "string") return stop("computed", body.range);
   const attribute = schema.attributes.get(name);
   if (attribute && isReadOnly(attribute)) return nothingToDo;
@@ -27,71 +38,77 @@ export function followBody(body: Body, schema: BlockSchema, wish: Wish, site: Si
     const nesting = schema.blockTypes.get(name)?.nesting;
     if (nesting === "map") return stop("computed", body.range);
     const isSingle = nesting === "single" || nesting === "group";
-    return followBlocks(body, name, nested, isSingle ? asListWish(within(wish)) : within(wish), site);
+    return followBlocks(body, name, nested, isSingle ? asListPatch(within(patch)) : within(patch), site);
   }
-  const original = attribute?.computed && !expression && wish.path.length > 1 && originalOf(body, schema, wish, site);
-  if (original) return followBody(body, schema, under([original], within(wish)), site);
+  const original = attribute?.computed && !expression && patch.path.length > 1 && originalOf(body, schema, patch, site);
+  if (original) return followBody(body, schema, under([original], within(patch)), site);
   const inner = attribute?.nestedType;
-  const own = inner && wish.kind === "add" ? { ...wish, value: argumentsOf(wish.value, inner) } : wish;
+  const own = inner && patch.kind === "add" ? { ...patch, value: argumentsOf(patch.value, inner) } : patch;
   const asIs = followArgument(body, name, within(own), site);
   if (own.kind !== "set" || own.path.length > 1 || !isZero(own.value) || !expression || attribute.required) return asIs;
+  if (asIs.some((result) => result.kind === "stop" && result.reason === "condition")) return asIs;
   // The legacy SDK reads an argument that is not set as its zero value.
   const unset = followArgument(body, name, { kind: "remove", path: [] }, site);
   return own.value.type.kind === "string" ? [...unset, ...asIs] : [...asIs, ...unset];
 }
 
-/** The argument that a computed attribute completes, as `object` does `manifest`: it has the key that the wish goes on with. */
-function originalOf(body: Body, schema: BlockSchema, { path }: Wish, site: Site): string | undefined {
+/** The argument that a computed attribute completes, as `object` does `manifest`: it has the key that the patch goes on with. */
+function originalOf(body: Body, schema: BlockSchema, { path }: ValuePatch, site: Site): string | undefined {
   return [...schema.attributes.keys()].find((name) => {
     const expression = argumentOf(body, name);
     return expression && partAt(evaluated(expression, site), path.slice(1, 2)) !== undefined;
   });
 }
 
-/** Follow a wish into an argument, or add the argument. Without it, the value is `base`. */
-export function followArgument(body: Body, name: string, wish: Wish, site: Site, base?: Value): Ways {
+/** Follow a patch into an argument, or add the argument. Without it, the value is `base`. */
+export function followArgument(body: Body, name: string, patch: ValuePatch, site: Site, base?: Value): TraceResults {
   const expression = argumentOf(body, name);
   const written = containerOf(body, site, expression?.range);
   if (expression === undefined) {
     if (written === undefined) return notEditable(body.range, site);
     const { container, range, afterArguments: index } = written;
-    return editAt(range, { kind: "member", container, name, index }, wish, site, base);
+    const slot = { kind: "member", container, name, index } as const;
+    return [...editAt(range, slot, patch, site, base), ...narrowArgument(range, slot, patch, base, site)];
   }
   const index = written?.container.items.findIndex(({ end }) => end >= expression.range.end.byte) ?? -1;
-  return written && index >= 0
-    ? followItem(expression, wish, written.container, index, site)
-    : site.follow(expression, wish, site);
+  const inValue =
+    written && index >= 0
+      ? followItem(expression, patch, written.container, index, site)
+      : site.follow(expression, patch, site);
+  return [...inValue, ...narrowEntry(name, expression, patch, site)];
 }
 
-function notEditable(range: SourceRange, { code }: Site): Ways {
+function notEditable(range: SourceRange, { code }: Site): TraceResults {
   const ownership = code.ownership(range.filename);
   return stop("reason" in ownership ? ownership.reason : "computed", range);
 }
 
-/** A wish for a block of which there is at most one, as a wish for a list of them. */
-function asListWish(wish: Wish): Wish {
-  return wish.kind === "set" && wish.path.length === 0 ? setTo(tupleValue([wish.value])) : under([{ index: 0 }], wish);
+/** A patch for a block of which there is at most one, as a patch for a list of them. */
+function asListPatch(patch: ValuePatch): ValuePatch {
+  return patch.kind === "set" && patch.path.length === 0
+    ? setTo(tupleValue([patch.value]))
+    : under([{ index: 0 }], patch);
 }
 
 /** A nested block, or one of those that a `dynamic` block makes. */
 export interface NestedBlock {
   readonly body: Body;
   readonly site: Site;
-  readonly remove: () => Ways;
+  readonly remove: () => TraceResults;
 }
 
-function followBlocks(body: Body, type: string, schema: BlockSchema, wish: Wish, site: Site): Ways {
-  const [step] = wish.path;
+function followBlocks(body: Body, type: string, schema: BlockSchema, patch: ValuePatch, site: Site): TraceResults {
+  const [step] = patch.path;
   const blocks = nestedBlocks(body, type, site);
-  const add = (value: Value): Ways => addBlock(body, type, schema, argumentsOf(value, schema), site);
+  const add = (value: Value): TraceResults => addBlock(body, type, schema, argumentsOf(value, schema), site);
   if (step === undefined) {
-    if (wish.kind === "add") return add(wish.value);
-    const added = wish.kind === "set" ? (listOf(wish.value) ?? []) : [];
+    if (patch.kind === "add") return add(patch.value);
+    const added = patch.kind === "set" ? (listOf(patch.value) ?? []) : [];
     return together([...blocks.map(({ remove }) => remove()), ...added.map(add)]);
   }
   const values = blocks.map((block) => blockValue(block, schema));
   const block = typeof step === "string" ? undefined : blocks[nearestIndex(values, step) ?? -1];
-  const inner = within(wish);
+  const inner = within(patch);
   if (block === undefined) {
     // The provider has filled in a block that the configuration lacks.
     const [name, ...deeper] = inner.path;
@@ -134,9 +151,9 @@ function inIteration(
   site: Site,
   followKey?: Iteration["follow"],
 ): Site {
-  return binding(site, iteratorOf(block), objectValue({ key, value }), (wish) => {
-    const into = wish.path[0] === "value" ? follow : followKey;
-    return into?.(within(wish)) ?? stop("computed", block.headerRange);
+  return binding(site, iteratorOf(block), objectValue({ key, value }), (patch) => {
+    const into = patch.path[0] === "value" ? follow : followKey;
+    return into?.(within(patch)) ?? stop("computed", block.headerRange);
   });
 }
 
@@ -152,8 +169,8 @@ function blockValue({ body, site }: NestedBlock, schema: BlockSchema): Value {
   return objectValue(new Map(members));
 }
 
-function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, site: Site): Ways {
-  const iterated = dynamicBlocks(body, type).flatMap((block): Ways => {
+function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, site: Site): TraceResults {
+  const iterated = dynamicBlocks(body, type).flatMap((block): TraceResults => {
     const { forEach, content } = partsOf(block);
     if (!forEach || !content) return [];
     return addIteration(forEach, site, (fresh, key) => {
@@ -163,7 +180,7 @@ function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, s
         ([name]) => schema.blockTypes.has(name) || argumentOf(content, name),
       );
       const parts = members.map(([name, member]) => followBody(content, schema, setTo(member, [name]), inner));
-      return together(parts.filter((ways) => editsIn(ways).length > 0));
+      return together(parts.filter((results) => candidatesIn(results).length > 0));
     });
   });
   const written = containerOf(body, site);
@@ -171,13 +188,15 @@ function addBlock(body: Body, type: string, schema: BlockSchema, value: Value, s
   const { container, range } = written;
   const last = [...blocksOf(body, type, 0), ...dynamicBlocks(body, type)].at(-1);
   const index = last ? indexOf(container, last) + 1 : container.items.length;
-  if (container.kind === "block")
-    return [...iterated, ...editAt(range, { kind: "block", container, index, name: type, schema }, setTo(value), site)];
+  if (container.kind === "block") {
+    const slot = { kind: "block", container, index, name: type, schema } as const;
+    return [...iterated, ...editAt(range, slot, setTo(value), site), ...narrowBlock(range, slot, value, site)];
+  }
   const inJson = followArgument(body, type, { kind: "add", path: [], value }, site);
   return isEmpty(value) ? iterated : [...iterated, ...inJson];
 }
 
-function removeBlock(body: Body, block: Block, site: Site): Ways {
+function removeBlock(body: Body, block: Block, site: Site): TraceResults {
   const written = containerOf(body, site, block.body.range);
   if (written?.container.kind !== "block") return notEditable(block.headerRange, site);
   const slot = { kind: "removal", container: written.container, index: indexOf(written.container, block) } as const;

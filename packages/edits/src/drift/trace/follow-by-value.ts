@@ -5,10 +5,10 @@ import { tupleValue, type Value } from "@landform/cty";
 import type { Body, Expression } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { decodedJson, isAlike, listOf, partAt, pathsWhere, primitiveText } from "../values/parts.js";
-import { granted, setTo, type Wish, within } from "../values/wish.js";
+import { applyPatch, setTo, type ValuePatch, within } from "../values/patch.js";
 import { nestedBlocks } from "./follow-body.js";
-import { jsonWishes } from "./follow-text.js";
-import { evaluated, type Site, stop, together, type Ways } from "./site.js";
+import { jsonPatches } from "./follow-text.js";
+import { evaluated, type Site, stop, type TraceResults, together } from "./site.js";
 
 interface Argument {
   readonly expression: Expression;
@@ -16,22 +16,22 @@ interface Argument {
   readonly value: Value | undefined;
 }
 
-/** A wish for a result of a data source that only rearranges its arguments, as one for a policy document does. */
+/** A patch for a result of a data source that only rearranges its arguments, as one for a policy document does. */
 export function followResult(
   body: Body,
   schema: BlockSchema,
-  wish: Wish,
+  patch: ValuePatch,
   current: Value | undefined,
   site: Site,
-): Ways {
+): TraceResults {
   const document = decodedJson(current);
   const found = argumentsIn(body, schema, site);
-  const parts = (jsonWishes(wish, current) ?? []).map((each): Ways => {
+  const parts = (jsonPatches(patch, current) ?? []).map((each): TraceResults => {
     const last = each.path.at(-1);
     const isElement = last !== undefined && typeof last !== "string";
     const depth = each.path.length - (isElement ? 1 : 0);
     const old = partAt(document, each.path.slice(0, depth));
-    const wanted = granted(old, within(each, depth));
+    const wanted = applyPatch(old, within(each, depth));
     return found.flatMap(({ expression, value, site: own }) => {
       if (!hasSameElements(value, old)) return [];
       return site.follow(expression, setTo(listOf(value) ? inOrderOf(value, wanted) : wanted), own);
@@ -40,18 +40,18 @@ export function followResult(
   return parts.length > 0 ? together(parts) : stop("computed", body.range);
 }
 
-/** A wish for an entry of a map that the provider block fills in, such as a default tag. */
+/** A patch for an entry of a map that the provider block fills in, such as a default tag. */
 export function followDefault(
   body: Body,
   schema: BlockSchema,
   key: string,
   old: Value | undefined,
-  wish: Wish,
+  patch: ValuePatch,
   site: Site,
-): Ways {
+): TraceResults {
   return argumentsIn(body, schema, site).flatMap(({ expression, value, site: own }) =>
     pathsWhere(value, (part) => primitiveText(old) !== undefined && isAlike(partAt(part, [key]), old)).flatMap((path) =>
-      site.follow(expression, { ...wish, path: [...path, key] }, own),
+      site.follow(expression, { ...patch, path: [...path, key] }, own),
     ),
   );
 }

@@ -1,6 +1,7 @@
 import { intValue, stringValue, tupleValue, type Value } from "@landform/cty";
 import type { Expression, FunctionCallExpression } from "@landform/hcl";
 import {
+  decodedJson,
   exactIndex,
   isAbsent,
   isAlike,
@@ -11,43 +12,59 @@ import {
   pathsWhere,
   primitiveText,
 } from "../values/parts.js";
-import { granted, setTo, under, type Wish, within } from "../values/wish.js";
-import { between, followFile, jsonWishes, wantedText } from "./follow-text.js";
-import { editsIn, evaluated, type Site, stop, together, type Ways } from "./site.js";
+import { applyPatch, setTo, under, type ValuePatch, within } from "../values/patch.js";
+import { between, followFile, followTemplateText, jsonPatches, wantedText } from "./follow-text.js";
+import { candidatesIn, evaluated, type Site, stop, type TraceResults, together, withoutTarget } from "./site.js";
 
-type FollowKey = (collection: Expression, key: Value | undefined, wish: Wish, site: Site) => Ways;
+type FollowKey = (collection: Expression, key: Value | undefined, patch: ValuePatch, site: Site) => TraceResults;
 
 /** Most functions pass on their arguments or parts of them, so only those that convert or select are known by name. */
 export function followCall(
   call: FunctionCallExpression,
-  wish: Wish,
+  patch: ValuePatch,
   current: Value | undefined,
   site: Site,
   followKey: FollowKey,
-): Ways {
+): TraceResults {
   const { name, args, range } = call;
   const [first, second, third] = args;
   if (first === undefined) return stop("computed", range);
-  const wishes = jsonWishes(wish, current);
-  if (name === "jsonencode" && wishes) return together(wishes.map((each) => site.follow(first, each, site)));
-  if (name === "file" && wishes) return followFile(call, "json", wishes, site);
+  const patches = jsonPatches(patch, current);
+  if (name === "jsonencode" && patches) return together(patches.map((each) => site.follow(first, each, site)));
+  if (name === "file" && patches) return followFile(call, "json", patches, site);
+  if (name === "templatefile") return followTemplateFile(call, patch, current, site);
   if (name === "jsondecode" || name === "yamldecode") {
-    const inValues = followOccurrences(call, insertedValues(first), wish, current, site);
-    return [...inValues, ...followFile(first, name === "jsondecode" ? "json" : "yaml", [wish], site)];
+    const inValues = followOccurrences(call, insertedValues(first), patch, current, site);
+    return [...inValues, ...followFile(first, name === "jsondecode" ? "json" : "yaml", [patch], site)];
   }
   if (name === "lookup" && second) {
     const key = evaluated(second, site);
     const isMissing = partAt(evaluated(first, site), [primitiveText(key) ?? ""]) === undefined;
-    return [...followKey(first, key, wish, site), ...(third && isMissing ? site.follow(third, wish, site) : [])];
+    return [...followKey(first, key, patch, site), ...(third && isMissing ? site.follow(third, patch, site) : [])];
   }
   if (name === "element" && second) {
     const index = Number(primitiveText(evaluated(second, site))) % (listOf(evaluated(first, site))?.length ?? 0);
-    return index >= 0 ? followKey(first, intValue(index), wish, site) : stop("computed", range);
+    return index >= 0 ? followKey(first, intValue(index), patch, site) : stop("computed", range);
   }
   if ((name === "split" || name === "join") && second)
-    return followSeparated(call, primitiveText(evaluated(first, site)) ?? "", second, wish, current, site);
-  const passed = passingArguments(call, wish, current, site).flatMap((arg) => site.follow(arg, wish, site));
-  return editsIn(passed).length > 0 ? passed : [...passed, ...followOccurrences(call, args, wish, current, site)];
+    return followSeparated(call, primitiveText(evaluated(first, site)) ?? "", second, patch, current, site);
+  const passed = passingArguments(call, patch, current, site).flatMap((arg) => site.follow(arg, patch, site));
+  return candidatesIn(passed).length > 0 ? passed : [...passed, ...followOccurrences(call, args, patch, current, site)];
+}
+
+/** A value in the result is one that the call passes, or a literal of the file. */
+function followTemplateFile(
+  call: FunctionCallExpression,
+  patch: ValuePatch,
+  current: Value | undefined,
+  site: Site,
+): TraceResults {
+  const inJson = (each: ValuePatch): TraceResults => [
+    ...followFile(call, "json", [each], site),
+    ...followOccurrences(call, insertedValues(call), each, decodedJson(current), site),
+  ];
+  const patches = jsonPatches(patch, current);
+  return [...(patches ? together(patches.map(inJson)) : []), ...followTemplateText(call, patch, site)];
 }
 
 /** The values that a template puts into its text. */
@@ -60,16 +77,16 @@ function followSeparated(
   { name, range }: FunctionCallExpression,
   separator: string,
   argument: Expression,
-  wish: Wish,
+  patch: ValuePatch,
   current: Value | undefined,
   site: Site,
-): Ways {
-  const wanted = granted(current, wish);
+): TraceResults {
+  const wanted = applyPatch(current, patch);
   const value =
     name === "split"
       ? stringValue((listOf(wanted) ?? []).flatMap((each) => primitiveText(each) || []).join(separator))
       : tupleValue((primitiveText(wanted) ?? "").split(separator).map((each) => stringValue(each)));
-  return separator === "" ? stop("computed", range) : site.follow(argument, setTo(value), site);
+  return separator === "" ? stop("computed", range) : site.follow(argument, setTo(value), withoutTarget(site));
 }
 
 /** In these functions an earlier argument wins. In others, such as `merge`, the last is the most specific. */
@@ -78,22 +95,22 @@ const fallbacks: ReadonlySet<string> = new Set(["try", "coalesce", "coalescelist
 /** The arguments that have the value at the same path, and then those that could get it there. */
 function passingArguments(
   { name, args }: FunctionCallExpression,
-  wish: Wish,
+  patch: ValuePatch,
   current: Value | undefined,
   site: Site,
 ): readonly Expression[] {
-  const { path } = wish;
+  const { path } = patch;
   const old = partAt(current, path);
   const toElement = path.slice(0, path.findLastIndex((step) => typeof step !== "string") + 1);
   const roles = args.map((arg) => {
     const value = evaluated(arg, site);
     const part = partAt(value, path);
-    if (wish.kind === "add" && listOf(part))
-      return exactIndex(listOf(part) ?? [], { value: wish.next }) === undefined ? "open" : "holder";
+    if (patch.kind === "add" && listOf(part))
+      return exactIndex(listOf(part) ?? [], { value: patch.next }) === undefined ? "open" : "holder";
     if (!isEmpty(part) && isAlike(part, old)) return "holder";
     const canHold = path.length === 0 || isAbsent(value) || (membersOf(value) ?? listOf(value)) !== undefined;
     const hasElement = toElement.length === 0 || partAt(value, toElement) !== undefined;
-    return wish.kind !== "remove" && isEmpty(part) && canHold && hasElement ? "open" : "other";
+    return patch.kind !== "remove" && isEmpty(part) && canHold && hasElement ? "open" : "other";
   });
   const having = (...wanted: readonly string[]) => args.filter((_, index) => wanted.includes(roles[index] ?? ""));
   if (fallbacks.has(name)) {
@@ -109,26 +126,26 @@ function passingArguments(
 export function followOccurrences(
   { range }: Expression,
   operands: readonly Expression[],
-  wish: Wish,
+  patch: ValuePatch,
   current: Value | undefined,
   site: Site,
-): Ways {
+): TraceResults {
   const values = operands.map((operand) => evaluated(operand, site));
-  const inOperands = (find: (value: Value | undefined) => readonly Wish[]): Ways =>
+  const inOperands = (find: (value: Value | undefined) => readonly ValuePatch[]): TraceResults =>
     operands.flatMap((operand, at) =>
       find(values[at])
         .slice(0, mostOccurrences)
-        .flatMap((each) => site.follow(operand, each, site)),
+        .flatMap((each) => site.follow(operand, each, withoutTarget(site))),
     );
-  for (let depth = 0; depth <= wish.path.length; depth++) {
-    const part = partAt(current, wish.path.slice(0, depth));
+  for (let depth = 0; depth <= patch.path.length; depth++) {
+    const part = partAt(current, patch.path.slice(0, depth));
     if (part?.kind !== "known") break;
-    const ways = inOperands((value) =>
-      pathsWhere(value, (each) => isAlike(each, part)).map((path) => under(path, within(wish, depth))),
+    const results = inOperands((value) =>
+      pathsWhere(value, (each) => isAlike(each, part)).map((path) => under(path, within(patch, depth))),
     );
-    if (ways.length > 0) return ways;
+    if (results.length > 0) return results;
   }
-  const [old, wanted] = [primitiveText(partAt(current, wish.path)), wantedText({ ...wish, path: [] })];
+  const [old, wanted] = [primitiveText(partAt(current, patch.path)), wantedText({ ...patch, path: [] })];
   if (old === undefined || wanted === undefined) return stop("computed", range);
   const newPiece = (piece: Value | undefined): string | undefined => {
     const text = primitiveText(piece);

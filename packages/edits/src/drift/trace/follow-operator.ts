@@ -2,7 +2,6 @@ import { isConstant } from "@landform/analysis";
 import {
   add,
   asNumber,
-  boolValue,
   convert,
   divide,
   isConversionError,
@@ -21,59 +20,62 @@ import {
   traversalsIn,
   type UnaryExpression,
 } from "@landform/hcl";
-import { isZero, primitiveText } from "../values/parts.js";
-import { setTo, type Wish } from "../values/wish.js";
-import { editsIn, evaluated, type Site, stop, together, type Ways } from "./site.js";
+import { isAlike, isZero, primitiveText } from "../values/parts.js";
+import { applyPatch, setTo, type ValuePatch } from "../values/patch.js";
+import { sharedReference } from "./conditions.js";
+import { guardedBy } from "./environment-name.js";
+import { evaluated, type Site, stop, type TraceResults, withoutTarget } from "./site.js";
 
-/** The branch that is taken can change, or the condition. */
-export function followConditional(conditional: ConditionalExpression, wish: Wish, site: Site): Ways {
+/** Only the branch that is taken can change. The condition stays as it is. */
+export function followConditional(conditional: ConditionalExpression, patch: ValuePatch, site: Site): TraceResults {
   const { condition, whenTrue, whenFalse, range } = conditional;
   const truth = primitiveText(evaluated(condition, site));
   if (truth === undefined) return stop("computed", range);
-  const [taken, other] = truth === "true" ? [whenTrue, whenFalse] : [whenFalse, whenTrue];
-  const inTaken = site.follow(taken, wish, site);
-  const inOther = site.follow(other, wish, site);
-  const flipped = (): Ways => site.follow(condition, setTo(boolValue(truth !== "true")), site);
-  const fitsAlready = editsIn(inOther).some(({ edits, pending = [] }) => edits.length + pending.length === 0);
-  if (fitsAlready) return [...flipped(), ...(taken.kind === "tuple" ? [] : inTaken)];
-  if (isConstant(other) || editsIn(inOther).length === 0) return inTaken;
-  // In `var.a != null ? var.a : "b"`, giving the other branch its value also selects it.
-  const selecting = sharesReference(condition, other) ? inOther : together([flipped(), inOther]);
-  return isConstant(taken) ? [...selecting, ...inTaken] : [...inTaken, ...selecting];
+  const taken = truth === "true" ? whenTrue : whenFalse;
+  const other = truth === "true" ? whenFalse : whenTrue;
+  // In `var.a != null ? var.a : "b"`, the condition only asks whether the other branch has a value.
+  const isFallback = sharesReference(condition, other) && isZero(evaluated(other, site));
+  const inOther = isFallback ? site.follow(other, patch, site) : [];
+  // Nobody would merge `var.big ? "small" : "small"`.
+  const wanted = applyPatch(evaluated(taken, site), patch);
+  if (isConstant(taken) && isConstant(other) && isAlike(wanted, evaluated(other, site)))
+    return stop("condition", range, traversalsIn(condition).map(formatTraversal)[0]);
+  return [...inOther, ...guardedBy(conditional, site.follow(taken, patch, site), site)];
 }
 
 function sharesReference(a: Expression, b: Expression): boolean {
-  const [first = [], second = []] = [a, b].map((each) => traversalsIn(each).map(formatTraversal));
-  return first.some((one) => second.some((other) => one.startsWith(other) || other.startsWith(one)));
+  const others = traversalsIn(b).map(formatTraversal);
+  return traversalsIn(a).some((each) => others.includes(formatTraversal(each)));
 }
 
-export function followUnary({ operator, operand, range }: UnaryExpression, wish: Wish, site: Site): Ways {
-  const isNegation = operator === "!" && wish.kind === "set" && wish.value.type.kind === "bool";
-  return isNegation ? site.follow(operand, setTo(not(wish.value)), site) : stop("computed", range);
+export function followUnary(
+  { operator, operand, range }: UnaryExpression,
+  patch: ValuePatch,
+  site: Site,
+): TraceResults {
+  const isNegation = operator === "!" && patch.kind === "set" && patch.value.type.kind === "bool";
+  return isNegation ? followOperand(operand, not(patch.value), site) : stop("computed", range);
 }
 
-export function followBinary(binary: BinaryExpression, wish: Wish, current: Value | undefined, site: Site): Ways {
+export function followBinary(binary: BinaryExpression, patch: ValuePatch, site: Site): TraceResults {
   const { operator, left, right, range } = binary;
-  if (wish.kind !== "set" || wish.path.length > 0) return stop("computed", range);
-  const wanted = primitiveText(wish.value);
-  if (operator === "&&" || operator === "||") {
-    const sides = [right, left].map((side) => site.follow(side, wish, site));
-    return wanted === String(operator === "&&") ? together(sides) : sides.flat();
-  }
-  if (current?.type.kind === "bool") {
-    // Such as `var.a != null` and `length(var.a) > 0`.
-    const [subject] = traversalsIn(left);
-    const wantsNothing = wanted === String(operator === "==") && isConstant(right) && isZero(evaluated(right, site));
-    return subject && wantsNothing
-      ? site.follow({ kind: "traversal", traversal: subject, range: subject.range }, { kind: "remove", path: [] }, site)
-      : stop("computed", range);
-  }
+  if (!["+", "-", "*", "/", "%"].includes(operator))
+    return stop("condition", range, traversalsIn(binary).map(formatTraversal)[0]);
+  if (patch.kind !== "set" || patch.path.length > 0) return stop("computed", range);
   // In `var.days * 86400` and `7 * 86400` the second operand is a unit.
   const isLeft = !isConstant(left) || isConstant(right);
-  const [result, other] = [wish.value, evaluated(isLeft ? right : left, site)].map(asNonNullNumber);
+  const result = asNonNullNumber(patch.value);
+  const other = asNonNullNumber(evaluated(isLeft ? right : left, site));
   const operand = result && other && operandFor(operator, result, other, isLeft);
   const isUsable = operand && result && (isInteger(asNumber(operand)) || !isInteger(asNumber(result)));
-  return isUsable ? site.follow(isLeft ? left : right, setTo(operand), site) : stop("computed", range);
+  return isUsable ? followOperand(isLeft ? left : right, operand, site) : stop("computed", range);
+}
+
+/** An operand that other code reads means something of its own, which the drifted result says nothing about. */
+function followOperand(operand: Expression, value: Value, site: Site): TraceResults {
+  const module = site.frame.values?.node.module;
+  const shared = module && sharedReference(operand, module);
+  return shared ? stop("operand", operand.range, shared) : site.follow(operand, setTo(value), withoutTarget(site));
 }
 
 function asNonNullNumber(value: Value | undefined): Value | undefined {

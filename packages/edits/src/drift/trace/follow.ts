@@ -1,4 +1,4 @@
-// Follows a wish from an expression back to the places where its value is written. Every result is only a guess, which a
+// Follows a patch from an expression back to the places where its value is written. Every result is only a guess, which a
 // plan has to prove.
 
 import { isConstant } from "@landform/analysis";
@@ -6,30 +6,32 @@ import { convert, dynamicNull, isConversionError, isSecret, type Value, withoutM
 import type { Expression, TraversalStep } from "@landform/hcl";
 import { fromJson } from "../../plain/json-expression.js";
 import { anchored, isAbsent, isAlike, listOf, partAt, primitiveText, type Step } from "../values/parts.js";
-import { setTo, under, type Wish, wishesBetween } from "../values/wish.js";
+import { patchesBetween, setTo, under, type ValuePatch } from "../values/patch.js";
 import { followCall, followOccurrences } from "./follow-call.js";
 import { followObject, followTuple } from "./follow-collection.js";
 import { followFor } from "./follow-loop.js";
 import { followBinary, followConditional, followUnary } from "./follow-operator.js";
 import { followHeredocJson, followTemplate } from "./follow-text.js";
-import { editAt, evaluated, nothingToDo, type Site, stop, syntaxOfFile, together, type Ways } from "./site.js";
+import { narrowConstant, narrowTemplate } from "./narrow-edits.js";
+import { editAt, evaluated, nothingToDo, type Site, stop, syntaxOfFile, type TraceResults, together } from "./site.js";
 
-export function follow(expression: Expression, given: Wish, site: Site): Ways {
+export function follow(expression: Expression, given: ValuePatch, site: Site): TraceResults {
   const { range } = expression;
   if (site.budget.steps-- <= 0) return stop("computed", range);
   const marked = site.frame.evaluate(expression, site.names);
   const current = marked && withoutMarksDeep(marked).value;
-  const wish = { ...given, path: anchored(current, given.path) };
-  if (marked && leadsThroughSecret(marked, wish.path)) return stop("secret", range);
-  const part = partAt(current, wish.path);
-  if (wish.kind === "set" && part?.kind === "known") {
-    const smaller = wishesBetween(part, wish.value);
+  const patch = { ...given, path: anchored(current, given.path) };
+  if (marked && leadsThroughSecret(marked, patch.path)) return stop("secret", range);
+  const part = partAt(current, patch.path);
+  if (patch.kind === "set" && part?.kind === "known") {
+    const smaller = patchesBetween(part, patch.value);
     const isWhole = smaller.some(({ kind, path }) => kind === "set" && path.length === 0);
-    if (!isWhole) return together(smaller.map((each) => followNode(expression, under(wish.path, each), current, site)));
+    if (!isWhole)
+      return together(smaller.map((each) => followNode(expression, under(patch.path, each), current, site)));
   }
-  return wish.kind === "remove" && isAbsent(part) && current
+  return patch.kind === "remove" && isAbsent(part) && current
     ? nothingToDo
-    : followNode(expression, wish, current, site);
+    : followNode(expression, patch, current, site);
 }
 
 function leadsThroughSecret(value: Value, [step, ...rest]: readonly Step[]): boolean {
@@ -39,61 +41,66 @@ function leadsThroughSecret(value: Value, [step, ...rest]: readonly Step[]): boo
   return part !== undefined && part !== value && leadsThroughSecret(part, rest);
 }
 
-function followNode(expression: Expression, wish: Wish, current: Value | undefined, site: Site): Ways {
+function followNode(expression: Expression, patch: ValuePatch, current: Value | undefined, site: Site): TraceResults {
   const { range } = expression;
   switch (expression.kind) {
     case "literal":
-      return replaced(expression, wish, current, site);
+      return replaced(expression, patch, current, site);
     case "json": {
       const syntax = site.syntax ?? syntaxOfFile(range.filename);
-      return follow(fromJson(expression.json, syntax === "jsonTemplate"), wish, site);
+      return follow(fromJson(expression.json, syntax === "jsonTemplate"), patch, site);
     }
     case "parentheses":
     case "templateWrap":
-      return follow(expression.inner, wish, site);
+      return follow(expression.inner, patch, site);
     case "object":
-      return followObject(expression, wish, site);
+      return followObject(expression, patch, site);
     case "tuple":
-      return followTuple(expression, wish, site);
+      return followTuple(expression, patch, site);
     case "traversal": {
       const { root, steps } = expression.traversal;
-      const outer = under(steps.map(stepOf), wish);
+      const outer = under(steps.map(stepOf), patch);
       return site.bound.get(root)?.(outer) ?? site.frame.reference(root, outer, site, range);
     }
     case "relativeTraversal":
-      return follow(expression.source, under(expression.steps.map(stepOf), wish), site);
+      return follow(expression.source, under(expression.steps.map(stepOf), patch), site);
     case "index":
-      return followKey(expression.collection, evaluated(expression.key, site), wish, site);
+      return followKey(expression.collection, evaluated(expression.key, site), patch, site);
     case "conditional":
-      return followConditional(expression, wish, site);
+      return followConditional(expression, patch, site);
     case "for":
-      return followFor(expression, wish, site);
+      return followFor(expression, patch, site);
     case "call":
-      return site.frame.call?.(expression, wish, site) ?? followCall(expression, wish, current, site, followKey);
+      return site.frame.call?.(expression, patch, site) ?? followCall(expression, patch, current, site, followKey);
     case "splat":
-      return followOccurrences(expression, [expression.source], wish, current, site);
+      return followOccurrences(expression, [expression.source], patch, current, site);
     case "template": {
       const asText = isConstant(expression)
-        ? replaced(expression, wish, current, site)
-        : followTemplate(expression, wish, site);
-      return [...(followHeredocJson(expression, wish, current, site) ?? []), ...asText];
+        ? replaced(expression, patch, current, site)
+        : followTemplate(expression, patch, site);
+      const isOpaque = asText.every((result) => result.kind === "stop" && result.reason === "computed");
+      return [
+        ...(followHeredocJson(expression, patch, current, site) ?? []),
+        ...asText,
+        ...(isOpaque && current?.kind === "known" ? narrowTemplate(expression, patch, site) : []),
+      ];
     }
     case "unary":
-      return isConstant(expression) ? replaced(expression, wish, current, site) : followUnary(expression, wish, site);
+      return isConstant(expression) ? replaced(expression, patch, current, site) : followUnary(expression, patch, site);
     case "binary":
       return [
-        ...followBinary(expression, wish, current, site),
-        ...(isConstant(expression) ? replaced(expression, wish, current, site) : []),
+        ...followBinary(expression, patch, site),
+        ...(isConstant(expression) ? replaced(expression, patch, current, site) : []),
       ];
     default:
       return stop("computed", range);
   }
 }
 
-function followKey(collection: Expression, key: Value | undefined, wish: Wish, site: Site): Ways {
+function followKey(collection: Expression, key: Value | undefined, patch: ValuePatch, site: Site): TraceResults {
   const text = primitiveText(key);
   if (text === undefined) return stop("computed", collection.range);
-  return follow(collection, under([listOf(evaluated(collection, site)) ? { index: Number(text) } : text], wish), site);
+  return follow(collection, under([listOf(evaluated(collection, site)) ? { index: Number(text) } : text], patch), site);
 }
 
 function stepOf(step: TraversalStep): Step {
@@ -102,12 +109,18 @@ function stepOf(step: TraversalStep): Step {
   return step.key.type.kind === "number" ? { index: Number(text) } : text;
 }
 
-function replaced({ range }: Expression, wish: Wish, current: Value | undefined, site: Site): Ways {
-  const hasParts = wish.path.length > 0 || wish.kind === "add";
+function replaced(expression: Expression, patch: ValuePatch, current: Value | undefined, site: Site): TraceResults {
+  const { range } = expression;
+  const hasParts = patch.path.length > 0 || patch.kind === "add";
   if (hasParts && !isAbsent(current)) return stop("computed", range);
   const slot = { kind: "value", start: range.start.byte, end: range.end.byte } as const;
-  if (hasParts) return editAt(range, slot, wish, site);
-  return editAt(range, slot, setTo(wish.kind === "set" ? inTypeOf(current, wish.value) : dynamicNull), site);
+  const own = hasParts ? patch : setTo(patch.kind === "set" ? inTypeOf(current, patch.value) : dynamicNull);
+  // A variable for `threshold = "5"` is a number, as the argument is.
+  const isNumber = patch.kind === "set" && patch.value.type.kind === "number" && current?.kind === "known";
+  const narrowed = isNumber
+    ? narrowConstant(expression, inTypeOf(patch.value, current), patch, site)
+    : narrowConstant(expression, current ?? dynamicNull, own, site);
+  return [...editAt(range, slot, own, site), ...narrowed];
 }
 
 /** A number stays a number, although the argument that it ends up in is a string. */

@@ -9,25 +9,37 @@ import { argumentOf, collectInstances, type Instance, ModuleValues, type Names }
 import type { ModuleCall, ResourceConfig, VariableConfig } from "@landform/config";
 import { dynamicUnknown, type Value, withoutMarksDeep } from "@landform/cty";
 import { memoize, type SourceRange } from "@landform/diagnostics";
-import type { Expression } from "@landform/hcl";
+import { type Expression, quoteText } from "@landform/hcl";
 import type { Plan } from "@landform/plan";
 import type { Project, SchemaCatalog } from "@landform/project";
 import { markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
 import { surroundingsOf } from "../../proof/surroundings.js";
 import { membersOf, partAt, type Step } from "../values/parts.js";
-import { under, type Wish, within } from "../values/wish.js";
+import { under, type ValuePatch, within } from "../values/patch.js";
+import { decidesCondition } from "./conditions.js";
 import { followArgument } from "./follow-body.js";
 import { followResult } from "./follow-by-value.js";
-import { binding, evaluated, type Frame, type Site, siteIn, stop, type Ways } from "./site.js";
+import {
+  binding,
+  evaluated,
+  type Frame,
+  type InstanceSite,
+  type Site,
+  siteIn,
+  stop,
+  type TraceResults,
+} from "./site.js";
 
 /** What the frames of one plan share. */
 export interface PlannedTree {
   readonly project: Project;
   readonly plan: Plan;
   readonly schemas: SchemaCatalog;
-  /** Follows a wish for a variable of the root module, which has the value `current`. */
-  readonly rootVariable: (variable: VariableConfig, wish: Wish, current: Value, from: Site) => Ways;
+  /** Follows a patch for a variable of the root module, which has the value `current`. */
+  readonly rootVariable: (variable: VariableConfig, patch: ValuePatch, current: Value, from: Site) => TraceResults;
+  /** Sets a new variable of the root module, whose default is `base`. */
+  readonly newRootVariable: (name: string, patch: ValuePatch, base: Value, from: Site) => TraceResults;
 }
 
 /** One instance of a module, with the values that the plan gave it. */
@@ -70,49 +82,81 @@ export class ModuleFrame implements Frame {
 
   /** The site of the arguments of one instance of a block in this module. */
   siteOf(block: ResourceConfig | ModuleCall, key: InstanceKey, from: Site): Site {
-    const instance = this.values.instancesOf(block).find((each) => keyOf(block, each.key) === key);
+    const instances = this.values.instancesOf(block);
+    const instance = instances.find((each) => keyOf(block, each.key) === key);
     const outside = siteIn(this, from);
-    const site = siteIn(this, from, instance?.names);
+    const site = {
+      ...siteIn(this, from, instance?.names),
+      instance: instances.length > 1 ? instanceSite(key) : undefined,
+    };
     const [{ forEach }, each] = [block, instance?.names.get("each")];
     if (forEach === undefined || each === undefined) return site;
-    return binding(site, "each", each, (wish) =>
-      wish.path[0] === "value" && membersOf(evaluated(forEach, outside))
-        ? from.follow(forEach, under([String(key)], within(wish)), outside)
+    return binding(site, "each", each, (patch) =>
+      patch.path[0] === "value" && membersOf(evaluated(forEach, outside))
+        ? from.follow(forEach, under([String(key)], within(patch)), outside)
         : stop("computed", forEach.range),
     );
   }
 
   evaluate(expression: Expression, names: Names): Value | undefined {
+    return names.size === 0 ? this.#evaluateOnce(expression).value : this.#evaluate(expression, names);
+  }
+
+  /** Every object's trace passes the same local values, which may decode large files. */
+  readonly #evaluateOnce = memoize((expression: Expression) => ({ value: this.#evaluate(expression, new Map()) }));
+
+  #evaluate(expression: Expression, names: Names): Value | undefined {
     const value = this.values.evaluate(expression, names);
     return value.kind === "unknown" && this.values.errorsOf(expression, names).length > 0 ? undefined : value;
   }
 
-  reference(root: string, wish: Wish, from: Site, range: SourceRange): Ways {
+  reference(root: string, patch: ValuePatch, from: Site, range: SourceRange): TraceResults {
     const { variables, locals, dataResources } = this.values.node.module;
-    const [name, second] = wish.path;
+    const [name, second] = patch.path;
     if (typeof name !== "string") return stop("computed", range);
     const [variable, local] = [variables.get(name), locals.get(name)];
-    if (root === "var" && variable) return this.#followVariable(variable, within(wish), from);
-    if (root === "local" && local) return from.follow(local.expression, within(wish), siteIn(this, from));
-    if (root === "module") return this.#followOutput(name, within(wish), from, range);
+    const isNamed = (root === "var" && variable) || (root === "local" && local);
+    if (isNamed && decidesCondition(this.values, root, name, within(patch)))
+      return stop("condition", range, `${root}.${name}`);
+    if (root === "var" && variable) return this.#followVariable(variable, within(patch), from);
+    if (root === "local" && local) return from.follow(local.expression, within(patch), siteIn(this, from));
+    if (root === "module") return this.#followOutput(name, within(patch), from, range);
     const data =
       root === "data" && typeof second === "string" ? dataResources.get(`data.${name}.${second}`) : undefined;
-    if (data) return this.#followData(data, within(wish, 2), from, range);
+    if (data) return this.#followData(data, within(patch, 2), from, range);
     return stop("reference", range, `${root}.${name}`);
   }
 
-  #followVariable(variable: VariableConfig, wish: Wish, from: Site): Ways {
+  #followVariable(variable: VariableConfig, patch: ValuePatch, from: Site): TraceResults {
     const { call } = this.values.node;
     if (variable.sensitive || variable.ephemeral) return stop("secret", variable.range);
     const current = withoutMarksDeep(this.values.variable(variable.name)).value;
-    if (!this.#caller || !call) return this.#tree.rootVariable(variable, wish, current, from);
-    const site = this.#caller.siteOf(call, this.#address.at(-1)?.key, from);
-    return followArgument(call.body, variable.name, wish, site, current);
+    if (!this.#caller || !call) return this.#tree.rootVariable(variable, patch, current, from);
+    return this.#followInput(this.#caller, call, variable.name, patch, current, from);
   }
 
-  #followOutput(name: string, wish: Wish, from: Site, range: SourceRange): Ways {
+  setNewVariable(name: string, patch: ValuePatch, base: Value, from: Site): TraceResults {
+    const { call } = this.values.node;
+    if (!this.#caller || !call) return this.#tree.newRootVariable(name, patch, base, from);
+    return this.#followInput(this.#caller, call, name, patch, base, from);
+  }
+
+  /** In the caller, a new variable is named after the call and its argument. */
+  #followInput(caller: ModuleFrame, call: ModuleCall, name: string, patch: ValuePatch, base: Value, from: Site) {
+    const keys = patch.path.filter((step) => typeof step === "string").slice(-1);
+    const target = from.target && {
+      ...from.target,
+      address: `module.${call.name}`,
+      object: name.startsWith(call.name) ? "" : call.name,
+      words: [name, ...keys],
+    };
+    const site = caller.siteOf(call, this.#address.at(-1)?.key, { ...from, target });
+    return followArgument(call.body, name, patch, site, base);
+  }
+
+  #followOutput(name: string, patch: ValuePatch, from: Site, range: SourceRange): TraceResults {
     const call = this.values.node.children.get(name)?.call;
-    const { key, inner } = splitKey(call, wish);
+    const { key, inner } = splitKey(call, patch);
     const frame = this.at([{ name, key }]);
     const [first] = inner.path;
     const output = typeof first === "string" ? frame?.values.node.module.outputs.get(first) : undefined;
@@ -122,16 +166,16 @@ export class ModuleFrame implements Frame {
       : from.follow(output.expression, within(inner), siteIn(frame, from));
   }
 
-  #followData(block: ResourceConfig, wish: Wish, from: Site, range: SourceRange): Ways {
-    const { key, inner } = splitKey(block, wish);
+  #followData(block: ResourceConfig, patch: ValuePatch, from: Site, range: SourceRange): TraceResults {
+    const { key, inner } = splitKey(block, patch);
     const [name] = inner.path;
     const schema = this.#tree.schemas.blockOf(block.provider, block);
     const referred = stop("reference", range, `data.${block.type}.${block.name}`);
     if (!schema || typeof name !== "string" || argumentOf(block.body, name)) return referred;
     const object = withoutMarksDeep(plannedObjects(this.#tree)(this.#address, block, key)).value;
     const current = partAt(object, inner.path);
-    const ways = followResult(block.body, schema, { ...inner, path: [] }, current, this.siteOf(block, key, from));
-    return [...referred, ...ways];
+    const results = followResult(block.body, schema, { ...inner, path: [] }, current, this.siteOf(block, key, from));
+    return [...referred, ...results];
   }
 
   #childrenAt(name: string): readonly ModuleFrame[] {
@@ -161,10 +205,17 @@ function keyOf(block: Repeatable, key: string | undefined): InstanceKey {
   return block?.count && key !== undefined ? Number(key) : key;
 }
 
-function splitKey(block: Repeatable, wish: Wish): { readonly key: InstanceKey; readonly inner: Wish } {
-  const first: Step | undefined = wish.path[0];
-  if (!block?.count && !block?.forEach) return { key: undefined, inner: wish };
-  return { key: typeof first === "string" ? first : first?.index, inner: within(wish) };
+function instanceSite(key: InstanceKey): InstanceSite {
+  const text = String(key);
+  return typeof key === "number"
+    ? { code: "count.index", key: text, literal: text }
+    : { code: "each.key", key: text, literal: `"${quoteText(text)}"` };
+}
+
+function splitKey(block: Repeatable, patch: ValuePatch): { readonly key: InstanceKey; readonly inner: ValuePatch } {
+  const first: Step | undefined = patch.path[0];
+  if (!block?.count && !block?.forEach) return { key: undefined, inner: patch };
+  return { key: typeof first === "string" ? first : first?.index, inner: within(patch) };
 }
 
 /** A data source that was read while planning is only in the prior state. */

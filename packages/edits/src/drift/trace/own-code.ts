@@ -1,11 +1,14 @@
-import { realpathSync, statSync } from "node:fs";
+import { lstatSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { type SourceFile, sourceFile } from "@landform/analysis";
+import type { SourceRange } from "@landform/diagnostics";
 import { isScriptFile } from "@landform/hcl";
 import type { Project } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import { isWithin } from "@landform/system";
 import type { Draft } from "../../files/draft.js";
+import { directoryOf, type Planned } from "../../proof/planned.js";
+import type { DocumentCache } from "../text/documents.js";
 
 /** The file to edit for one that a plan has read, or why there is none. */
 export type Ownership = { readonly file: string } | { readonly reason: "downloaded" | "program" | "generated" };
@@ -15,15 +18,21 @@ const generatedDirectories = [".terragrunt-stack", "cdktf.out"];
 
 /** The files of one plan, as a draft has them, and which of them are the user's to edit. */
 export class OwnCode {
+  /** Where the command is typed. */
+  readonly directory: string;
+  readonly documents: DocumentCache;
   readonly #project: Project;
   readonly #originOf: WatchedPlan["originOf"];
   readonly #draft: Draft;
   readonly #ownership = new Map<string, Ownership>();
+  readonly #sources = new Map<string, Uint8Array | undefined>();
   readonly #parsed = new Map<string, SourceFile | undefined>();
 
-  constructor(project: Project, originOf: WatchedPlan["originOf"], draft: Draft) {
-    this.#project = project;
-    this.#originOf = originOf;
+  constructor(planned: Planned, draft: Draft, documents: DocumentCache) {
+    this.directory = directoryOf(planned);
+    this.documents = documents;
+    this.#project = planned.project;
+    this.#originOf = planned.originOf;
     this.#draft = draft;
   }
 
@@ -38,7 +47,20 @@ export class OwnCode {
     return path.resolve(this.#originOf?.(filename) ?? filename);
   }
 
+  isLink(filename: string): boolean {
+    return lstatSync(this.origin(filename), { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  }
+
+  textAt({ filename, start, end }: SourceRange): string {
+    return new TextDecoder().decode(this.source(filename)?.subarray(start.byte, end.byte));
+  }
+
   source(filename: string): Uint8Array | undefined {
+    if (!this.#sources.has(filename)) this.#sources.set(filename, this.#read(filename));
+    return this.#sources.get(filename);
+  }
+
+  #read(filename: string): Uint8Array | undefined {
     const file = realPath(this.origin(filename));
     try {
       return file !== undefined && statSync(file).isFile() ? this.#draft.source(file) : undefined;

@@ -7,19 +7,23 @@ import { UnsavedContents } from "@landform/project/watch";
 import { unsavedReader } from "@landform/repository";
 import type { Draft } from "../../files/draft.js";
 import type { Planned } from "../../proof/planned.js";
+import type { DocumentCache } from "../text/documents.js";
 import { anchored, partAt, type Step } from "../values/parts.js";
-import { under, type Wish, wishesBetween } from "../values/wish.js";
+import { patchesBetween, under, type ValuePatch } from "../values/patch.js";
 import { follow } from "./follow.js";
 import { followBody } from "./follow-body.js";
 import { followDefault } from "./follow-by-value.js";
+import { jsonPatches } from "./follow-text.js";
 import { ModuleFrame } from "./module-frame.js";
+import { objectName } from "./new-variable.js";
 import { OwnCode } from "./own-code.js";
-import { followRootVariable, type RootSetting } from "./root-variables.js";
-import { type Site, siteIn, stop, together, type Ways } from "./site.js";
+import { followRootVariable, type RootSetting, setInEnvironment } from "./root-variables.js";
+import { type Site, siteIn, stop, type Target, type TraceResults, together } from "./site.js";
 
 interface TracedRoot extends Pick<RootSetting, "ignored"> {
   readonly current: Planned;
   readonly schemas: SchemaCatalog;
+  readonly documents: DocumentCache;
 }
 
 const mostSteps = 5000;
@@ -30,53 +34,67 @@ export class PlanTracer {
   readonly #root: ModuleFrame;
   readonly #schemas: SchemaCatalog;
 
-  private constructor(setting: RootSetting, schemas: SchemaCatalog, draft: Draft) {
-    const { project, plan, originOf } = setting.planned;
-    this.code = new OwnCode(project, originOf, draft);
+  private constructor(setting: RootSetting, { schemas, documents }: TracedRoot, draft: Draft) {
+    const { project, plan } = setting.planned;
+    this.code = new OwnCode(setting.planned, draft, documents);
     this.#schemas = schemas;
     this.#root = ModuleFrame.root({
       project,
       plan,
       schemas,
       rootVariable: (...rest) => followRootVariable(setting, ...rest),
+      newRootVariable: (...rest) => setInEnvironment(setting, ...rest),
     });
   }
 
   /** `current` is the plan of `draft`. */
-  static async open({ current: planned, schemas, ignored }: TracedRoot, draft: Draft): Promise<PlanTracer> {
+  static async open(root: TracedRoot, draft: Draft): Promise<PlanTracer> {
+    const { current: planned, ignored } = root;
     const { unitFile, project } = planned;
     const unsaved = new UnsavedContents(draft.files);
-    if (unitFile === undefined) return new PlanTracer({ planned, unsaved, ignored, unit: undefined }, schemas, draft);
+    if (unitFile === undefined) return new PlanTracer({ planned, unsaved, ignored, unit: undefined }, root, draft);
     const { UnitReader } = await import("@landform/terragrunt");
     const readFile = unsavedReader(unsaved).read;
     const reader = new UnitReader({ env: project.env, dialect: dialects.tofu, command: "plan", args: [], readFile });
-    return new PlanTracer({ planned, unsaved, ignored, unit: await reader.syntax(unitFile) }, schemas, draft);
+    return new PlanTracer({ planned, unsaved, ignored, unit: await reader.syntax(unitFile) }, root, draft);
   }
 
   blockOf({ address: { module, resource } }: ResourceInstanceChange): ResourceConfig | undefined {
     return this.#root.at(module)?.values.node.module.managedResources.get(`${resource.type}.${resource.name}`);
   }
 
-  waysFor(change: ResourceInstanceChange, leaf: OutsideChange): Ways {
+  trace(change: ResourceInstanceChange, leaf: OutsideChange): TraceResults {
     const { module, key } = change.address;
     const [frame, block] = [this.#root.at(module), this.blockOf(change)];
     const schema = block && this.#schemas.blockOf(block.provider, block);
     if (!frame || !block || !schema) return [];
     const start: Site = { frame, names: new Map(), bound: new Map(), code: this.code, budget: { steps: 0 }, follow };
     const path = stepsOf(leaf.path, change);
-    const parts = wishesBetween(leaf.planned, leaf.wanted, isSameValue).map((each): Ways => {
-      const [wish, site] = [under(path, each), { ...start, budget: { steps: mostSteps } }];
+    const parts = patchesBetween(leaf.planned, leaf.wanted, isSameValue).map((each): TraceResults => {
+      const patch = under(path, each);
+      const site = { ...start, budget: { steps: mostSteps } };
+      const target: Target = {
+        address: `${block.type}.${block.name}`,
+        object: objectName(block, frame.values.node.module),
+        words: wordsOf(patch, leaf),
+        isMapEntry: isMapEntry(leaf),
+      };
       return [
-        ...followBody(block.body, schema, wish, frame.siteOf(block, key, site)),
-        ...this.#inProvider(change, leaf, wish, site),
+        ...followBody(block.body, schema, patch, frame.siteOf(block, key, { ...site, target })),
+        ...this.#inProvider(change, leaf, patch, site),
       ];
     });
     return [...together(parts), ...stop("computed", block.range)];
   }
 
   /** An entry such as `tags["a"]` can come from the provider's defaults, which an attribute such as `tags_all` includes. */
-  #inProvider({ provider, change }: ResourceInstanceChange, leaf: OutsideChange, wish: Wish, from: Site): Ways {
-    const [name, key, ...deeper] = wish.path;
+  #inProvider(
+    { provider, change }: ResourceInstanceChange,
+    leaf: OutsideChange,
+    patch: ValuePatch,
+    from: Site,
+  ): TraceResults {
+    const [name, key, ...deeper] = patch.path;
     const schema = this.#schemas.get(provider.provider)?.provider.block;
     if (typeof name !== "string" || typeof key !== "string" || deeper.length > 0 || !schema) return [];
     const old = leaf.planned ?? partAt(withoutMarksDeep(change.after).value, [`${name}_all`, key]);
@@ -85,8 +103,20 @@ export class PlanTracer {
       .filter(
         (each) => each.alias === provider.alias && configuredProviders.get(each.name)?.type === provider.provider.type,
       )
-      .flatMap(({ body }) => followDefault(body, schema, key, old, wish, siteIn(this.#root, from)));
+      .flatMap(({ body }) => followDefault(body, schema, key, old, patch, siteIn(this.#root, from)));
   }
+}
+
+/** The last two names on the way to the value. In a JSON document, those are the argument and the innermost key. */
+function wordsOf(patch: ValuePatch, { planned }: OutsideChange): readonly string[] {
+  const namesIn = (steps: readonly Step[]) => steps.filter((step) => typeof step === "string");
+  const [inJson] = jsonPatches(patch, planned) ?? [];
+  return [...namesIn(patch.path), ...namesIn(inJson?.path ?? []).slice(-1)].slice(-2);
+}
+
+function isMapEntry({ path }: OutsideChange): boolean {
+  const last = path.at(-1);
+  return last?.kind === "index" && typeof plainKey(last) === "string";
 }
 
 function stepsOf(path: Path, { change }: ResourceInstanceChange): readonly Step[] {

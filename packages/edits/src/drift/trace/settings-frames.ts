@@ -10,9 +10,10 @@ import type { UnsavedContents } from "@landform/project/watch";
 import { expandRoots, readRootsFile, rootName, rootsFileName, scopesIn, unsavedReader } from "@landform/repository";
 import type { UnitFileSyntax } from "@landform/terragrunt";
 import { membersOf, partAt, primitiveText } from "../values/parts.js";
-import { under, type Wish, within } from "../values/wish.js";
+import { under, type ValuePatch, within } from "../values/patch.js";
 import { followArgument } from "./follow-body.js";
-import { binding, evaluated, type Frame, type Site, siteIn, stop, type Ways } from "./site.js";
+import { constants } from "./follow-text.js";
+import { binding, evaluated, type Frame, type Site, siteIn, stop, type TraceResults } from "./site.js";
 
 function evaluating(parent: Scope): Frame["evaluate"] {
   return (expression, variables) => {
@@ -26,42 +27,56 @@ export function unitFrame(file: UnitFileSyntax): Frame {
   const frame: Frame = {
     directory: path.dirname(file.path),
     evaluate: evaluating(file.scope),
-    reference(root, wish, from, range) {
-      const [name] = wish.path;
+    reference(root, patch, from, range) {
+      const [name] = patch.path;
       if (typeof name !== "string") return stop("computed", range);
       const local = root === "local" ? file.locals.get(name) : undefined;
-      if (local) return from.follow(local.expression, within(wish), siteIn(frame, from));
+      if (local) return from.follow(local.expression, within(patch), siteIn(frame, from));
       if (root !== "include") return stop(root === "values" ? "generated" : "reference", range, `${root}.${name}`);
       const [bare, named] = [file.included(""), file.included(name)];
-      return followConfiguration(named ?? bare, named ? within(wish) : wish, from) ?? stop("computed", range);
+      return followConfiguration(named ?? bare, named ? within(patch) : patch, from) ?? stop("computed", range);
     },
-    call({ name, args: [given] }, wish, from) {
+    call({ name, args: [given] }, patch, from) {
+      const isVariableFile = name === "jsondecode" && given?.kind === "call" && given.name === "read_tfvars_file";
+      if (isVariableFile && given.args[0]) return followVariableFile(given.args[0], patch, from);
       const read = name === "read_terragrunt_config" && given && primitiveText(evaluated(given, from));
-      return read ? followConfiguration(file.read(read), wish, from) : undefined;
+      return read ? followConfiguration(file.read(read), patch, from) : undefined;
     },
   };
   return frame;
 }
 
-/** A wish for the value that another file sees of `file`. */
-function followConfiguration(file: UnitFileSyntax | undefined, wish: Wish, from: Site): Ways | undefined {
-  const [section, name] = wish.path;
-  if (file === undefined) return undefined;
-  if (section === "inputs") return followInputs(file, within(wish), from);
-  const local = section === "locals" && typeof name === "string" ? file.locals.get(name) : undefined;
-  return local && from.follow(local.expression, within(wish, 2), siteIn(unitFrame(file), from));
+function followVariableFile(argument: Expression, patch: ValuePatch, from: Site): TraceResults {
+  const [name] = patch.path;
+  const given = primitiveText(evaluated(argument, from));
+  const body = given === undefined ? undefined : from.code.parsed(path.resolve(from.code.directory, given))?.body;
+  if (body === undefined || typeof name !== "string") return stop("computed", argument.range);
+  return followArgument(body, name, within(patch), siteIn(constants, from));
 }
 
-/** Follow a wish into those `inputs` that set the variable which its path starts with, the unit's own first. */
-export function followInputs(unit: UnitFileSyntax, wish: Wish, from: Site): Ways {
+/** A patch for the value that another file sees of `file`. */
+function followConfiguration(
+  file: UnitFileSyntax | undefined,
+  patch: ValuePatch,
+  from: Site,
+): TraceResults | undefined {
+  const [section, name] = patch.path;
+  if (file === undefined) return undefined;
+  if (section === "inputs") return followInputs(file, within(patch), from);
+  const local = section === "locals" && typeof name === "string" ? file.locals.get(name) : undefined;
+  return local && from.follow(local.expression, within(patch, 2), siteIn(unitFrame(file), from));
+}
+
+/** Follow a patch into those `inputs` that set the variable which its path starts with, the unit's own first. */
+export function followInputs(unit: UnitFileSyntax, patch: ValuePatch, from: Site): TraceResults {
   return unit
     .merged()
     .toReversed()
     .flatMap((file) => {
       const [body, site] = [from.code.parsed(file.path)?.body, siteIn(unitFrame(file), from)];
       const inputs = argumentOf(body, "inputs");
-      const isSet = inputs && partAt(evaluated(inputs, site), wish.path.slice(0, 1)) !== undefined;
-      return body && isSet ? followArgument(body, "inputs", wish, site) : [];
+      const isSet = inputs && partAt(evaluated(inputs, site), patch.path.slice(0, 1)) !== undefined;
+      return body && isSet ? followArgument(body, "inputs", patch, site) : [];
     });
 }
 
@@ -84,9 +99,9 @@ export function rootsFileVariables(
   const frame: Frame = {
     directory,
     evaluate: evaluating(scopesIn(directory, new Set())({ local: objectValue(file.locals), root: place })),
-    reference(start, wish, site, range) {
-      const local = start === "local" ? locals.find((each) => each.name === wish.path[0]) : undefined;
-      return local ? site.follow(local.expression, within(wish), siteIn(frame, site)) : stop("computed", range);
+    reference(start, patch, site, range) {
+      const local = start === "local" ? locals.find((each) => each.name === patch.path[0]) : undefined;
+      return local ? site.follow(local.expression, within(patch), siteIn(frame, site)) : stop("computed", range);
     },
   };
   const site = withEach(siteIn(frame, from), body, instance);
@@ -103,9 +118,9 @@ function withEach(site: Site, body: Body | undefined, instance: string | undefin
     if (instance === undefined) return site;
     const key = stringValue(instance);
     const value = forEach && membersOf(evaluated(forEach, site))?.get(instance);
-    return binding(site, "each", objectValue({ key, value: value ?? key }), (wish) =>
-      forEach && value && wish.path[0] === "value"
-        ? site.follow(forEach, under([instance], within(wish)), site)
+    return binding(site, "each", objectValue({ key, value: value ?? key }), (patch) =>
+      forEach && value && patch.path[0] === "value"
+        ? site.follow(forEach, under([instance], within(patch)), site)
         : stop("computed", range),
     );
   };

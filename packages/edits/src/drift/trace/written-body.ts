@@ -1,8 +1,7 @@
 import type { SourceRange } from "@landform/diagnostics";
 import { type Block, type Body, blockRange } from "@landform/hcl";
 import type { Container } from "../text/edit.js";
-import { spanOf } from "./follow-collection.js";
-import type { Site } from "./site.js";
+import { type Site, spanOf } from "./site.js";
 
 export interface WrittenBody {
   readonly container: Container;

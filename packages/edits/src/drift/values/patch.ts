@@ -2,47 +2,47 @@ import { dynamicNull, objectValue, tupleValue, type Value } from "@landform/cty"
 import { exactIndex, isAbsent, isAlike, likeness, listOf, membersOf, nearestIndex, type Step } from "./parts.js";
 
 /** How one part of a value should change. `add` puts an element into the list at `path`, before `next` or at the end. */
-export type Wish = { readonly path: readonly Step[] } & (
+export type ValuePatch = { readonly path: readonly Step[] } & (
   | { readonly kind: "set"; readonly value: Value }
   | { readonly kind: "remove" }
   | { readonly kind: "add"; readonly value: Value; readonly next?: Value | undefined }
 );
 
-export function setTo(value: Value, path: readonly Step[] = []): Wish {
+export function setTo(value: Value, path: readonly Step[] = []): ValuePatch {
   return { kind: "set", path, value };
 }
 
-/** The same wish, for a value that has this one at `steps`. */
-export function under(steps: readonly Step[], wish: Wish): Wish {
-  return { ...wish, path: [...steps, ...wish.path] };
+/** The same patch, for a value that has this one at `steps`. */
+export function under(steps: readonly Step[], patch: ValuePatch): ValuePatch {
+  return { ...patch, path: [...steps, ...patch.path] };
 }
 
-/** The same wish, for the part that the first `count` steps lead to. */
-export function within(wish: Wish, count = 1): Wish {
-  return { ...wish, path: wish.path.slice(count) };
+/** The same patch, for the part that the first `count` steps lead to. */
+export function within(patch: ValuePatch, count = 1): ValuePatch {
+  return { ...patch, path: patch.path.slice(count) };
 }
 
 type Comparison = (a: Value | undefined, b: Value | undefined) => boolean;
 
 /** The smallest changes that turn `from` into `to`, so that an edit leaves the other entries and their comments alone. */
-export function wishesBetween(
+export function patchesBetween(
   from: Value | undefined,
   to: Value | undefined,
   isSame: Comparison = isAlike,
-): readonly Wish[] {
+): readonly ValuePatch[] {
   if (isSame(from, to)) return [];
   if (to === undefined || to.kind === "null") return [{ kind: "remove", path: [] }];
   const [old, wanted] = [membersOf(from), membersOf(to)];
   if (old && wanted)
     return [...new Set([...old.keys(), ...wanted.keys()])].flatMap((key) =>
-      wishesBetween(old.get(key), wanted.get(key), isSame).map((wish) => under([key], wish)),
+      patchesBetween(old.get(key), wanted.get(key), isSame).map((patch) => under([key], patch)),
     );
-  const inElements = listOf(from) && listOf(to) ? elementWishes(from, to, isSame) : [];
+  const inElements = listOf(from) && listOf(to) ? elementPatches(from, to, isSame) : [];
   return inElements.length > 0 ? inElements : [setTo(to)];
 }
 
 /** In a list, the elements that stay or change keep their order. */
-function elementWishes(from: Value | undefined, to: Value, isSame: Comparison): readonly Wish[] {
+function elementPatches(from: Value | undefined, to: Value, isSame: Comparison): readonly ValuePatch[] {
   const [old = [], wanted = []] = [listOf(from), listOf(to)];
   const isOrdered = from?.type.kind !== "set" && to.type.kind !== "set";
   const gone = new Set(old.keys());
@@ -67,31 +67,33 @@ function elementWishes(from: Value | undefined, to: Value, isSame: Comparison): 
     return best.sort((a, b) => likeness(old[b], value) - likeness(old[a], value))[0];
   });
   const stepTo = (index: number): Step => ({ index: isOrdered ? index : undefined, value: old[index] });
-  const wishes = wanted.flatMap((value, position): readonly Wish[] => {
+  const patches = wanted.flatMap((value, position): readonly ValuePatch[] => {
     const source = sources[position];
     if (source !== undefined)
-      return wishesBetween(old[source], value, isSame).map((wish) => under([stepTo(source)], wish));
+      return patchesBetween(old[source], value, isSame).map((patch) => under([stepTo(source)], patch));
     const next = sources.find((each, other) => isOrdered && other > position && each !== undefined);
     return [{ kind: "add", path: [], value, next: old[next ?? -1] }];
   });
-  return [...wishes, ...Array.from(gone, (index): Wish => ({ kind: "remove", path: [stepTo(index)] }))];
+  return [...patches, ...Array.from(gone, (index): ValuePatch => ({ kind: "remove", path: [stepTo(index)] }))];
 }
 
-/** `value` as the wish would have it. What is missing on the way is created. */
-export function granted(value: Value | undefined, wish: Wish): Value {
-  const [step] = wish.path;
+/** `value` with the patch applied. What is missing on the way is created. */
+export function applyPatch(value: Value | undefined, patch: ValuePatch): Value {
+  const [step] = patch.path;
   const elements = listOf(value) ?? [];
   if (step === undefined) {
-    if (wish.kind !== "add") return wish.kind === "set" ? wish.value : dynamicNull;
-    return tupleValue(elements.toSpliced(exactIndex(elements, { value: wish.next }) ?? elements.length, 0, wish.value));
+    if (patch.kind !== "add") return patch.kind === "set" ? patch.value : dynamicNull;
+    return tupleValue(
+      elements.toSpliced(exactIndex(elements, { value: patch.next }) ?? elements.length, 0, patch.value),
+    );
   }
-  const isRemoved = wish.kind === "remove" && wish.path.length === 1;
+  const isRemoved = patch.kind === "remove" && patch.path.length === 1;
   if (typeof step !== "string") {
     const index = nearestIndex(elements, step) ?? elements.length;
-    return tupleValue(elements.toSpliced(index, 1, ...(isRemoved ? [] : [granted(elements[index], within(wish))])));
+    return tupleValue(elements.toSpliced(index, 1, ...(isRemoved ? [] : [applyPatch(elements[index], within(patch))])));
   }
   const members = new Map([...(membersOf(value) ?? [])].filter(([, member]) => !isAbsent(member)));
   if (isRemoved) members.delete(step);
-  else members.set(step, granted(members.get(step), within(wish)));
+  else members.set(step, applyPatch(members.get(step), within(patch)));
   return objectValue(members);
 }

@@ -1,0 +1,95 @@
+// What makes plans better for `drift`: they no longer undo the values, and change nothing else.
+
+import type { Value } from "@landform/cty";
+import { abridge } from "@landform/diagnostics";
+import type { WatchedPlan } from "@landform/project/watch";
+import type { Draft } from "../files/draft.js";
+import type { OtherEnvironments } from "../proof/other-environments.js";
+import { isPlanned, type Planned } from "../proof/planned.js";
+import type { Objection, Trial } from "../proof/prove.js";
+import type { SharedCandidate } from "./candidates.js";
+import type { DriftedRoot } from "./drifted-root.js";
+import { changedOutputs, otherChanges } from "./other-changes.js";
+import { isAlike, pathsWhere } from "./values/parts.js";
+
+export type PlanObjection = Objection<SharedCandidate> &
+  (
+    | { readonly kind: "unproved"; readonly detail: string }
+    /** The edits keep the values, and change more. */
+    | ({ readonly kind: "wider" } & Reach)
+  );
+
+/** What an edit changes besides the value that it is for. */
+export interface Reach {
+  readonly objects: readonly string[];
+  /** Also the files of other roots that read a changed output. */
+  readonly environments: readonly string[];
+}
+
+/** The roots' watches have been closed. */
+export class Interrupted extends Error {}
+
+export async function planOf(root: DriftedRoot, draft: Draft): Promise<WatchedPlan> {
+  const planned = await root.watch.plan(draft.files);
+  if (planned === undefined) throw new Interrupted();
+  return planned;
+}
+
+export async function judgePlans(
+  { batch, kept, plans }: Trial<SharedCandidate, DriftedRoot, WatchedPlan>,
+  others: OtherEnvironments<DriftedRoot>,
+): Promise<PlanObjection | undefined> {
+  const open = new Map<DriftedRoot, ReadonlySet<string>>();
+  const objects: string[] = [];
+  const environments: string[] = [];
+  const suspects: SharedCandidate[] = [];
+  let changesOwnObject = false;
+  for (const [root, planned] of plans) {
+    const error = [...planned.diagnostics, ...newFindings(root, planned)].find(({ severity }) => severity === "error");
+    if (!isPlanned(planned) || error) return unproved(`With the edit, the plan fails: ${error?.summary}.`);
+    const changes = otherChanges(root.current.plan, planned.plan, root.schemas);
+    const ids = batch.flatMap(({ claims }) =>
+      claims.flatMap((claim) => (claim.root === root ? claim.progress.leaf.id : [])),
+    );
+    const foreign = changes.filter(({ address }) => !ids.some((id) => id.startsWith(`${address} `)));
+    changesOwnObject ||= foreign.length < changes.length;
+    if (ids.length > 0) objects.push(...foreign.map(({ address, loss }) => (loss ? `${address} (${loss})` : address)));
+    else if (changes.length > 0) environments.push(root.name ?? "");
+    const outputs = changedOutputs(root.current.plan, planned.plan);
+    if (outputs.length > 0) environments.push(...(await others.readersOfOutputs(root, outputs)));
+    const values = changes.flatMap((change) => change.values);
+    suspects.push(...batch.filter((candidate) => values.some((value) => writesPartOf(candidate, value))));
+    open.set(root, new Set(root.leavesOf(planned).map(({ id }) => id)));
+  }
+  const failed = [...kept, ...batch].filter(({ claims }) =>
+    claims.every(({ root, progress }) => open.get(root)?.has(progress.leaf.id)),
+  );
+  if (changesOwnObject)
+    return {
+      ...unproved("With the edit, the plan changes the object in another way."),
+      suspects: [...suspects, ...failed],
+    };
+  if (failed.length > 0)
+    return { ...unproved("With the edit, the plan still changes the value."), suspects: [...suspects, ...failed] };
+  return objects.length + environments.length > 0 ? { kind: "wider", objects, environments, suspects } : undefined;
+}
+
+export function reachDetail({ objects, environments }: Reach): string {
+  return `An edit here would also change ${abridge([...objects, ...environments], 3).join(", ")}.`;
+}
+
+function unproved(detail: string): PlanObjection {
+  return { kind: "unproved", detail };
+}
+
+function writesPartOf({ edits }: SharedCandidate, value: Value): boolean {
+  return edits.some(
+    ({ patch }) => "value" in patch && pathsWhere(value, (part) => isAlike(part, patch.value)).length > 0,
+  );
+}
+
+function newFindings({ first }: DriftedRoot, { findings }: Pick<Planned, "findings">): Planned["findings"] {
+  return findings.filter(
+    ({ summary, detail }) => !first.findings.some((old) => old.summary === summary && old.detail === detail),
+  );
+}

@@ -1,0 +1,74 @@
+// Why a value is left.
+
+import type { SourceRange } from "@landform/diagnostics";
+import type { DriftedRoot, DriftedValue, Progress, Refusal } from "./drifted-root.js";
+import type { DriftPlace } from "./result.js";
+import type { PlanTracer } from "./trace/plan-tracer.js";
+import type { DeadEnd } from "./trace/site.js";
+
+export function refusalOf(
+  root: DriftedRoot,
+  leaf: DriftedValue,
+  { refusals }: Progress,
+  tracer: PlanTracer,
+  whereSet: (secret: DriftedValue) => DriftPlace | undefined,
+): Refusal & { readonly isScanned?: boolean } {
+  const { change, outside } = leaf;
+  const placeOf = ({ filename, start }: SourceRange): DriftPlace => ({
+    file: tracer.code.origin(filename),
+    line: start.line,
+  });
+  const results = tracer.trace(change, outside);
+  const stops = results.filter((result): result is DeadEnd => result.kind === "stop" && result.range.filename !== "");
+  const stop = stopOrder.flatMap((reason) => stops.filter((each) => each.reason === reason))[0];
+  const [edit] = results.flatMap((result) => (result.kind === "edits" ? result.edits : []));
+  const isSecret = outside.isSecret || stop?.reason === "secret";
+  const end = (isSecret ? whereSet(leaf) : undefined) ?? (stop && placeOf(stop.range));
+  const place = edit ? { file: edit.file, line: edit.line } : end;
+  if (outside.isSecret) return { reason: "secret", detail: stopDetail({ reason: "secret" }), place };
+  if (root.secrets.isMarked(change, outside))
+    return { reason: "secret", detail: "The value has the text of a sensitive value.", place };
+  if (root.secrets.forbids("write", change, outside))
+    return { reason: "secret", detail: "The value looks like a secret.", place, isScanned: true };
+  if (outside.planned?.kind === "unknown")
+    return {
+      reason: "reference",
+      detail: "The value depends on another change, and is known only after apply.",
+      place,
+    };
+  if (outside.fate === "overwritten")
+    return { reason: "pending", detail: "The code has a change of this value that is not applied yet.", place };
+  const shared = refusals.find(({ reason }) => reason !== "unproved");
+  const isTelling =
+    stop !== undefined &&
+    (refusals.length === 0 || ["secret", "given", "reference", "condition", "operand"].includes(stop.reason));
+  if (!shared && stop && isTelling) return { reason: stop.reason, detail: stopDetail(stop), place: end };
+  return shared ?? refusals[0] ?? { reason: "computed", detail: stopDetail({ reason: "computed" }), place };
+}
+
+/** A trace can end in several places. These reasons come first that say most about what to do. */
+const stopOrder: readonly DeadEnd["reason"][] = [
+  "secret",
+  "given",
+  "condition",
+  "operand",
+  "reference",
+  "program",
+  "generated",
+  "downloaded",
+  "computed",
+];
+
+function stopDetail({ reason, name }: Pick<DeadEnd, "reason" | "name">): string {
+  return {
+    secret: "The value is sensitive, or comes from a sensitive value.",
+    given: `The value comes from var.${name}, which is not set in a file.`,
+    reference: `The value comes from ${name}.`,
+    condition: `The value follows from ${name ?? "a test"}, which decides a condition. Change that yourself if it is meant.`,
+    operand: `The value is computed from ${name}, which other code reads too.`,
+    program: "The value is written in a TypeScript program.",
+    generated: "The value is written in a generated file.",
+    downloaded: "The value is written in a downloaded module.",
+    computed: "The value is computed in a way that cannot be reversed.",
+  }[reason];
+}

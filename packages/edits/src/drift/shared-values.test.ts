@@ -1,0 +1,212 @@
+import { describe, expect, it } from "vitest";
+import { cloud } from "./testdata/cloud.js";
+
+/** In a text, `«old¦new»` marks what the edit replaces. */
+const sides = (files, index) =>
+  Object.fromEntries(
+    Object.entries(files).map(([name, text]) => [
+      name,
+      text.replace(/«([^¦]*)¦([^»]*)»/g, (_, ...both) => both[index]),
+    ]),
+  );
+const item = (body, name = "a") => `resource "acme_item" "${name}" {\n  name = "${name}"\n\n${body}\n}\n`;
+const added = (name, description, type, value) =>
+  `«¦\nvariable "${name}" {\n  description = "${description}"\n  type        = ${type}\n  default     = ${value}\n}\n»`;
+
+const prod = { workspace: "prod", given: ["prod.tfvars"] };
+/** A root with two variable files. `set` is what production's file gains. */
+const twoFiles = (main, variable, set) => ({
+  "main.tf": main,
+  "variables.tf": `variable "env" {}\n${variable}`,
+  "prod.tfvars": `env = "prod"\n«¦\n${set}»`,
+  "dev.tfvars": 'env = "dev"\n',
+});
+
+const narrowed = [
+  [
+    "a literal",
+    { a: { size: 5 } },
+    prod,
+    twoFiles(
+      item('  size = «"2"¦var.a_size»'),
+      added("a_size", "Sets size of acme_item.a", "number", 2),
+      "a_size = 5\n",
+    ),
+  ],
+  [
+    "an argument that is not written",
+    { a: { public: true } },
+    prod,
+    twoFiles(
+      item("  size«¦  » = 1«¦\n  public = var.a_public»"),
+      added("a_public", "Sets public of acme_item.a, unless it is null", "bool", null),
+      "a_public = true\n",
+    ),
+  ],
+  [
+    "a template that the new text does not fit",
+    { a: { kind: "other" } },
+    prod,
+    twoFiles(
+      item('  kind = «¦coalesce(var.a_kind, »"in (${var.env})"«¦)»'),
+      added("a_kind", "Sets kind of acme_item.a, unless it is null", "string", null),
+      'a_kind = "other"\n',
+    ),
+  ],
+  [
+    "two tags",
+    { a: { tags: { Env: "prod", A: "1", B: "2" } } },
+    prod,
+    twoFiles(
+      `locals {\n  tags = { Env = var.env }\n}\n${item("  tags = «local.tags¦merge(local.tags, var.a_extra_tags)»")}${item("  tags = local.tags", "b")}`,
+      added("a_extra_tags", "Added to tags of acme_item.a", "map(string)", "{}"),
+      'a_extra_tags = {\n  A = "1"\n  B = "2"\n}\n',
+    ),
+  ],
+  [
+    "an element in a document",
+    { a: { kind: '{"Action":["get","put"]}' } },
+    prod,
+    twoFiles(
+      item('  kind = jsonencode({ Action = «["get"]¦concat(["get"], var.a_kind_extra_action)» })'),
+      added("a_kind_extra_action", "Added to kind.Action of acme_item.a", "list(string)", "[]"),
+      'a_kind_extra_action = ["put"]\n',
+    ),
+  ],
+  [
+    "a list that has lost an element",
+    { a: { hosts: ["x"] } },
+    prod,
+    twoFiles(
+      item('  hosts = «["x", "y"]¦var.a_hosts»'),
+      added("a_hosts", "Sets hosts of acme_item.a", "list(string)", '["x", "y"]'),
+      'a_hosts = ["x"]\n',
+    ),
+  ],
+  [
+    "a nested block",
+    { a: { rule: [{ port: 22, from: null }] } },
+    prod,
+    twoFiles(
+      item(
+        '  size = 1«¦\n\n  dynamic "rule" {\n    for_each = var.a_extra_rule\n\n    content {\n      port = rule.value.port\n    }\n  }»',
+      ),
+      added("a_extra_rule", "Added to rule of acme_item.a", "list(object({ port = number }))", "[]"),
+      "a_extra_rule = [\n  {\n    port = 22\n  },\n]\n",
+    ),
+  ],
+  [
+    "one instance",
+    { y: { size: 5 } },
+    prod,
+    twoFiles(
+      'resource "acme_item" "a" {\n  for_each = toset(["x", "y"])\n  name     = each.key\n  size     = «2¦lookup(var.a_size, each.key, 2)»\n}\n',
+      added("a_size", "Sets size of acme_item.a, by the key of the instance", "map(number)", "{}"),
+      "a_size = {\n  y = 5\n}\n",
+    ),
+  ],
+  [
+    "a literal in a module, through the root",
+    { a: { size: 5 } },
+    prod,
+    {
+      ...twoFiles(
+        'module "db" {\n  source = "./m"\n«¦  a_size = var.db_a_size\n»}\n',
+        added("db_a_size", "Sets a_size of module.db", "number", 2),
+        "db_a_size = 5\n",
+      ),
+      "m/main.tf": item("  size = «2¦var.a_size»") + added("a_size", "Sets size of acme_item.a", "number", 2),
+    },
+  ],
+  [
+    "a module of two roots",
+    { a: { size: 5 } },
+    { directory: "prod" },
+    {
+      "prod/main.tf": 'module "m" {\n  source = "../m"\n«¦  a_size = 5\n»}\n',
+      "dev/main.tf": 'module "m" {\n  source = "../m"\n}\n',
+      "m/main.tf": item("  size = «2¦var.a_size»") + added("a_size", "Sets size of acme_item.a", "number", 2),
+    },
+  ],
+  [
+    "a table by environment",
+    { a: { size: 5 } },
+    { workspace: "prod" },
+    {
+      "terraform.tfstate.d/dev/x": "",
+      "main.tf": `locals {
+  stages = {
+    dev  = { kind = "x"«¦, a_size = 2» }
+    prod = { kind = "y"«¦, a_size = 5» }
+  }
+  stage = local.stages[terraform.workspace]
+}\n${item("  kind = local.stage.kind\n  size = «2¦local.stage.a_size»")}`,
+    },
+  ],
+  [
+    "workspaces without files",
+    { a: { size: 5 } },
+    { workspace: "prod" },
+    {
+      "terraform.tfstate.d/dev/x": "",
+      "main.tf": item('  kind = terraform.workspace\n  size = «2¦terraform.workspace == "prod" ? 5 : 2»'),
+    },
+  ],
+  [
+    "a tag of one object in one environment's code",
+    { a: { tags: { A: "1", B: "2" } } },
+    {},
+    {
+      "main.tf": `locals {\n  tags = { A = "1" }\n}\n${item('  tags = «local.tags¦merge(local.tags, { B = "2" })»')}${item("  tags = local.tags", "b")}`,
+    },
+  ],
+];
+
+describe("a value in shared code", () => {
+  it.each(narrowed)("%s", async (_, change, run, files) => {
+    const world = cloud(sides(files, 0));
+    await world.apply(run);
+    world.change(change);
+    const { changes } = await world.drift(run);
+    expect(changes.flatMap(({ left }) => left ?? [])).toEqual([]);
+    expect(Object.fromEntries(Object.keys(files).map((name) => [name, world.read(name)]))).toEqual(sides(files, 1));
+    expect(await world.pending(run)).toEqual([]);
+  });
+
+  it("is kept a second time in the variable that it has got", async () => {
+    const world = cloud(sides(twoFiles(item("  size = 2"), "", ""), 0));
+    for (const size of [5, 8]) {
+      await world.apply(prod);
+      world.change({ a: { size } });
+      await world.drift(prod);
+    }
+    expect(world.read("prod.tfvars")).toBe('env = "prod"\n\na_size = 8\n');
+  });
+});
+
+describe("a wider edit", () => {
+  const main = `locals {\n  n = 2\n}\n${item("  size = local.n")}${item("  zone = local.n", "b")}`;
+  const reach = { objects: ["acme_item.b (replaced)"], environments: ["dev.tfvars"] };
+
+  async function drifted() {
+    const world = cloud(sides(twoFiles(main, "", ""), 0));
+    await world.apply(prod);
+    world.change({ a: { size: 5 } });
+    return world;
+  }
+
+  it("is offered with all that it changes, and not made", async () => {
+    const { changes, files } = await (await drifted()).drift(prod, { allowWider: ["acme_item.b"] });
+    const offer = { ...reach, files: [{ before: main, after: main.replace("2", "5") }] };
+    expect(changes).toMatchObject([{ left: { reason: "object" }, wider: offer }]);
+    expect(files).toEqual([]);
+  });
+
+  it("is made for an address that allows it", async () => {
+    const world = await drifted();
+    const { changes } = await world.drift(prod, { allowWider: ["acme_item.a"] });
+    expect(changes.map(({ left, wider }) => [left, wider])).toEqual([[undefined, { ...reach, files: [] }]]);
+    expect(world.read("main.tf")).toBe(main.replace("2", "5"));
+    expect(await world.pending(prod)).toEqual(["b"]);
+  });
+});

@@ -1,0 +1,104 @@
+// Values that other code relies on in ways that a plan need not show, such as `is_production` in a precondition.
+
+import { argumentOf, expressionsOf, type ModuleValues } from "@landform/analysis";
+import type { Module, ModuleNode } from "@landform/config";
+import { objectValue, type Value, withoutMarksDeep } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import { type Expression, formatTraversal, type Traversal, traversalsIn, walkExpressions } from "@landform/hcl";
+import { isEmpty, partAt, primitiveText } from "../values/parts.js";
+import { applyPatch, type ValuePatch } from "../values/patch.js";
+
+/**
+ * Whether a test in one of the module's conditions has another result once the variable or local value is patched. Setting
+ * or unsetting an optional value does not count, although code such as `var.a != null` tests for that.
+ */
+export function decidesCondition(
+  values: ModuleValues,
+  root: "var" | "local",
+  name: string,
+  patch: ValuePatch,
+): boolean {
+  const reads = (traversal: Traversal): boolean => traversal.root === root && firstName(traversal) === name;
+  const tests = testsOf(values.node).filter((test) => traversalsIn(test).some(reads));
+  if (tests.length === 0) return false;
+  const valueFor = (other: string): Value => {
+    const local = root === "local" ? values.node.module.locals.get(other) : undefined;
+    return withoutMarksDeep(local ? values.evaluate(local.expression) : values.variable(other)).value;
+  };
+  const old = valueFor(name);
+  const patched = applyPatch(old, patch);
+  const part = partAt(old, patch.path);
+  const isUnset = patch.kind === "remove" ? part?.type.kind !== "bool" : isEmpty(patch.value);
+  if (isEmpty(part) || isUnset) return false;
+  return tests.some((test) => {
+    const names = traversalsIn(test).flatMap((each) => (each.root === root ? (firstName(each) ?? []) : []));
+    const resultWith = (value: Value): string | undefined => {
+      const members = new Map(names.map((each) => [each, each === name ? value : valueFor(each)]));
+      return primitiveText(withoutMarksDeep(values.evaluate(test, new Map([[root, objectValue(members)]]))).value);
+    };
+    return resultWith(old) !== resultWith(patched);
+  });
+}
+
+/** The first reference in `operand` that the module also has somewhere else, apart from validations. */
+export function sharedReference(operand: Expression, module: Module): string | undefined {
+  return traversalsIn(operand)
+    .map(formatTraversal)
+    .find((text) => referencesOf(module).filter((other) => other === text).length > 1);
+}
+
+const referencesOf = memoize((module: Module): readonly string[] =>
+  expressionsWithoutValidations(module).flatMap((expression) => traversalsIn(expression).map(formatTraversal)),
+);
+
+function expressionsWithoutValidations(module: Module): readonly Expression[] {
+  const validations = [...module.variables.values()].flatMap((each) => each.validations.map((rule) => rule.condition));
+  return expressionsOf(module).flatMap(({ expression }) => (validations.includes(expression) ? [] : expression));
+}
+
+/** The operands of `!`, `&&` and `||` in the conditions of a module, and the arguments that become those of its children. */
+const testsOf: (node: ModuleNode) => readonly Expression[] = memoize(({ module, children }: ModuleNode) => {
+  const tests = new Set<Expression>();
+  const add = (test: Expression): void => {
+    if (tests.has(test)) return;
+    if (test.kind === "parentheses") add(test.inner);
+    else if (test.kind === "unary") add(test.operand);
+    else if (test.kind === "binary" && ["&&", "||"].includes(test.operator)) [test.left, test.right].forEach(add);
+    else tests.add(test);
+    const local = module.locals.get(nameAfter("local", test) ?? "");
+    if (local) add(local.expression);
+  };
+  for (const expression of expressionsWithoutValidations(module)) {
+    walkExpressions(expression, (inner) => {
+      if ((inner.kind === "conditional" || inner.kind === "for") && inner.condition) add(inner.condition);
+    });
+  }
+  for (const { condition } of checkRulesOf(module)) add(condition);
+  for (const child of children.values()) {
+    for (const name of testsOf(child).flatMap((test) => nameAfter("var", test) ?? [])) {
+      const argument = argumentOf(child.call?.body, name);
+      if (argument) add(argument);
+    }
+  }
+  return [...tests];
+});
+
+function checkRulesOf({ managedResources, dataResources, outputs, checks }: Module) {
+  const resources = [...managedResources.values(), ...dataResources.values()];
+  return [
+    ...resources.flatMap(({ preconditions, postconditions }) => [...preconditions, ...postconditions]),
+    ...[...outputs.values()].flatMap(({ preconditions }) => preconditions),
+    ...[...checks.values()].flatMap(({ asserts }) => asserts),
+  ];
+}
+
+/** `a` for the expression `ROOT.a`. */
+export function nameAfter(root: string, expression: Expression): string | undefined {
+  return expression.kind === "traversal" && expression.traversal.root === root
+    ? firstName(expression.traversal)
+    : undefined;
+}
+
+function firstName({ steps: [step] }: Traversal): string | undefined {
+  return step?.kind === "attribute" ? step.name : undefined;
+}

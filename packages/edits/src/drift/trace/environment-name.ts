@@ -1,0 +1,58 @@
+// How a module's code tells its environments apart: by a variable such as `env`, or by the workspace.
+
+import { expressionsOf, isConstant } from "@landform/analysis";
+import type { Module } from "@landform/config";
+import { isSecret } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import { type ConditionalExpression, type Expression, formatTraversal, traversalsIn } from "@landform/hcl";
+import type { Edit } from "../text/edit.js";
+import { primitiveText } from "../values/parts.js";
+import { evaluated, type Site, type TraceResults } from "./site.js";
+
+const environmentName = /^(?:(?:var|local)\.(?:\w+_)?(?:env|environment|stage)(?:_name)?|terraform\.workspace)$/;
+
+export function isEnvironmentName(expression: Expression): boolean {
+  return expression.kind === "traversal" && environmentName.test(formatTraversal(expression.traversal));
+}
+
+/** The code that gives the name of the environment in a root module, and its present value. */
+export function environmentOf(site: Site): { readonly code: string; readonly name: string } | undefined {
+  const { values } = site.frame;
+  if (values === undefined || values.node.call !== undefined) return undefined;
+  const { module } = values.node;
+  const variable = [...module.variables.keys()].find((name) => environmentName.test(`var.${name}`));
+  const [workspace] = workspaceReferencesOf(module);
+  const value = workspace ? evaluated(workspace, site) : variable && values.variable(variable);
+  const name = value && !isSecret(value.marks) ? primitiveText(value) : undefined;
+  return name ? { code: workspace ? "terraform.workspace" : `var.${variable}`, name } : undefined;
+}
+
+const workspaceReferencesOf = memoize((module: Module): readonly Expression[] =>
+  expressionsOf(module)
+    .flatMap(({ expression }) => traversalsIn(expression))
+    .filter((traversal) => formatTraversal(traversal) === "terraform.workspace")
+    .map((traversal) => ({ kind: "traversal", traversal, range: traversal.range })),
+);
+
+/** `results` for the branch that is taken. If only one environment takes it, the edits within it say so. */
+export function guardedBy(
+  { condition, whenTrue }: ConditionalExpression,
+  results: TraceResults,
+  site: Site,
+): TraceResults {
+  const test = condition.kind === "parentheses" ? condition.inner : condition;
+  if (test.kind !== "binary" || test.operator !== "==" || !isEnvironmentName(test.left) || !isConstant(test.right))
+    return results;
+  const onlyIn = primitiveText(evaluated(test.right, site));
+  const ownership = site.code.ownership(whenTrue.range.filename);
+  const isInBranch = ({ file, slot }: Edit): boolean => {
+    const { start, end } = "container" in slot ? slot.container : slot;
+    const isInFile = "file" in ownership && ownership.file === file;
+    return isInFile && start >= whenTrue.range.start.byte && end <= whenTrue.range.end.byte;
+  };
+  return results.map((result) =>
+    result.kind === "edits"
+      ? { ...result, edits: result.edits.map((edit) => (isInBranch(edit) ? { ...edit, onlyIn } : edit)) }
+      : result,
+  );
+}

@@ -1,0 +1,59 @@
+// A table by environment is a map of objects in a local value, which the module reads with the environment's name.
+
+import { expressionsOf } from "@landform/analysis";
+import type { Module } from "@landform/config";
+import { memoize } from "@landform/diagnostics";
+import { type Expression, type IndexExpression, type ObjectExpression, walkExpressions } from "@landform/hcl";
+import type { Edit } from "../text/edit.js";
+import { membersOf, primitiveText } from "../values/parts.js";
+import { setTo, under } from "../values/patch.js";
+import { nameAfter } from "./conditions.js";
+import { isEnvironmentName } from "./environment-name.js";
+import type { NarrowValue, Override } from "./narrow-values.js";
+import { candidatesIn, evaluated, type Site, siteIn, together, withoutTarget } from "./site.js";
+
+interface Table {
+  readonly rows: ObjectExpression;
+  readonly lookup: IndexExpression;
+  /** The local value that holds the row of the present environment, if there is one. */
+  readonly rowName: string | undefined;
+}
+
+/** The value as a new column of the module's table, with the old value in the rows of the other environments. */
+export function inEnvironmentTable(name: string, { old, patch }: Override, from: Site): readonly NarrowValue[] {
+  const module = from.frame.values?.node.module;
+  const table = module && tablesOf(module)[0];
+  if (table === undefined) return [];
+  const site = withoutTarget(siteIn(from.frame, from));
+  const own = primitiveText(evaluated(table.lookup.key, site));
+  const rows = membersOf(evaluated(table.rows, site));
+  if (own === undefined || !rows?.has(own) || membersOf(rows.get(own))?.has(name)) return [];
+  const keys = [own, ...[...rows.keys()].filter((key) => key !== own)];
+  const [column] = candidatesIn(
+    together(keys.map((key) => site.follow(table.rows, under([key, name], setTo(old)), site))),
+  );
+  const [first, ...others] = column?.edits ?? [];
+  if (first === undefined) return [];
+  const edits: readonly Edit[] = [{ ...first, base: old, patch }, ...others];
+  const row = table.rowName === undefined ? site.code.textAt(table.lookup.range) : `local.${table.rowName}`;
+  return [{ code: `${row}.${name}`, edits }];
+}
+
+/** Those whose row has a name come first. */
+const tablesOf = memoize((module: Module): readonly Table[] => {
+  const tables: Table[] = [];
+  for (const { expression } of expressionsOf(module)) {
+    walkExpressions(expression, (lookup) => {
+      if (lookup.kind !== "index" || !isEnvironmentName(lookup.key)) return;
+      const rowName = [...module.locals].find(([, local]) => local.expression === lookup)?.[0];
+      const named = module.locals.get(nameAfter("local", lookup.collection) ?? "")?.expression;
+      const rows = rowName === undefined ? named : (named ?? lookup.collection);
+      if (rows && isMapOfObjects(rows)) tables.push({ rows, lookup, rowName });
+    });
+  }
+  return tables.sort((a, b) => Number(a.rowName === undefined) - Number(b.rowName === undefined));
+});
+
+function isMapOfObjects(expression: Expression): expression is ObjectExpression {
+  return expression.kind === "object" && expression.items.every(({ value }) => value.kind === "object");
+}

@@ -1,0 +1,114 @@
+// Edits for code that other objects or environments share. Each puts one of `narrowValues` into the code.
+
+import { dynamicNull, emptyObjectValue, tupleValue, type Value } from "@landform/cty";
+import type { SourceRange } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
+import { type Edit, type NewItem, patchedValue, type Slot } from "../text/edit.js";
+import { isAbsent, listOf, membersOf, partAt } from "../values/parts.js";
+import { applyPatch, type ValuePatch } from "../values/patch.js";
+import { type NarrowValue, narrowValues, type Override } from "./narrow-values.js";
+import { candidatesIn, editAt, evaluated, type Site, spanOf, syntaxOfFile, type TraceResults } from "./site.js";
+
+/** In place of a constant. */
+export function narrowConstant({ range }: Expression, old: Value, patch: ValuePatch, site: Site): TraceResults {
+  const wanted = applyPatch(old, patch);
+  const keepsType = listOf(old) ? listOf(wanted) !== undefined : old.type.kind === wanted.type.kind;
+  if (!keepsType && !isAbsent(old) && !isAbsent(wanted)) return [];
+  // In the JSON of a heredoc, a number is written as it is, and anything else is encoded.
+  const inHeredoc = (code: string): string => (old.type.kind === "number" ? `\${${code}}` : `\${jsonencode(${code})}`);
+  const wrap = site.syntax === "jsonTemplate" ? inHeredoc : (code: string) => code;
+  const override = { old, patch, words: site.target?.words ?? [], filename: range.filename };
+  return candidates(range, override, { ...site, syntax: undefined }, (code) => codeSlot(range, wrap(code)));
+}
+
+/** For a quoted template that the new text does not fit. The template stays as the fallback. */
+export function narrowTemplate({ range }: Expression, patch: ValuePatch, site: Site): TraceResults {
+  const oldCode = site.code.textAt(range);
+  if (patch.kind !== "set" || patch.path.length > 0 || !oldCode.startsWith('"')) return [];
+  const override = { old: dynamicNull, oldCode, patch, words: site.target?.words ?? [], filename: range.filename };
+  return candidates(range, override, site, (code) => codeSlot(range, code));
+}
+
+/** For an argument that is not written, and then has the value `old`. */
+export function narrowArgument(
+  range: SourceRange,
+  slot: NewItem & { readonly name: string },
+  patch: ValuePatch,
+  old: Value | undefined,
+  site: Site,
+): TraceResults {
+  if (patch.kind === "remove") return [];
+  const words = patch.path.length === 0 ? (site.target?.words ?? []) : [slot.name];
+  const override = { old: old ?? dynamicNull, patch, words, filename: range.filename };
+  return candidates(range, override, site, (code) => ({ ...slot, code }));
+}
+
+/** For a new entry of the map that an argument has, and for any tag. */
+export function narrowEntry(name: string, expression: Expression, patch: ValuePatch, site: Site): TraceResults {
+  const [key, ...deeper] = patch.path;
+  if (site.target?.isMapEntry !== true || patch.kind !== "set" || typeof key !== "string" || deeper.length > 0)
+    return [];
+  const isNew = isAbsent(partAt(evaluated(expression, site), [key]));
+  if (!isNew && !/(?:tags|labels)$/.test(name)) return [];
+  const override = { old: emptyObjectValue, patch, words: ["extra", name], filename: expression.range.filename };
+  const own = expression.kind === "object" ? [] : [{ code: patchedValue, edits: [] }];
+  return candidates(expression.range, override, site, (code) => withArgument("merge", expression, code, site), own);
+}
+
+/** For a new element of a list that is written out. */
+export function narrowElement(list: Expression, value: Value, site: Site): TraceResults {
+  const override = addition(value, site.target?.words ?? [], list.range);
+  return candidates(list.range, override, site, (code) => withArgument("concat", list, code, site));
+}
+
+/** For a new nested block without blocks of its own. */
+export function narrowBlock(range: SourceRange, slot: NewItem & { readonly name: string }, value: Value, site: Site) {
+  const members = [...(membersOf(value) ?? [])];
+  if (members.length === 0 || members.some(([, member]) => listOf(member)?.some(membersOf))) return [];
+  const width = Math.max(...members.map(([name]) => name.length));
+  const content = members.map(([name]) => `    ${name.padEnd(width)} = ${slot.name}.value.${name}`);
+  const block = (code: string): string =>
+    [`dynamic "${slot.name}" {`, `  for_each = ${code}`, "", "  content {", ...content, "  }", "}"].join("\n");
+  return candidates(range, addition(value, [slot.name], range), site, (code) => ({ ...slot, code: block(code) }));
+}
+
+function addition(value: Value, words: readonly string[], { filename }: SourceRange): Override {
+  const last = words.slice(-1);
+  return {
+    old: tupleValue([]),
+    patch: { kind: "add", path: [], value },
+    words: [...words.slice(0, -1), "extra", ...last],
+    filename,
+  };
+}
+
+function candidates(
+  range: SourceRange,
+  override: Override,
+  site: Site,
+  slotFor: (code: string) => Slot,
+  first: readonly NarrowValue[] = [],
+): TraceResults {
+  const isHcl = (site.syntax ?? syntaxOfFile(range.filename)) === "hcl";
+  if (!isHcl || site.frame.values === undefined || "reason" in site.code.ownership(range.filename)) return [];
+  return [...first, ...narrowValues(override, site)].flatMap(({ code, edits, onlyIn, variable }) =>
+    candidatesIn(editAt(range, slotFor(code), override.patch, site, override.old)).map((candidate) => {
+      const uses = candidate.edits.map((edit): Edit => ({ ...edit, variable }));
+      return { ...candidate, edits: [...edits, ...uses].map((edit): Edit => ({ ...edit, isNarrowing: true, onlyIn })) };
+    }),
+  );
+}
+
+function codeSlot(range: SourceRange, code: string): Slot {
+  return { kind: "code", ...spanOf(range), code };
+}
+
+/** `NAME(expression, code)`, or one more argument if the expression is a call of that function. */
+function withArgument(name: string, expression: Expression, code: string, site: Site): Slot {
+  const last =
+    expression.kind === "call" && expression.name === name && !expression.expandLast && expression.args.at(-1);
+  if (!last) return codeSlot(expression.range, `${name}(${site.code.textAt(expression.range)}, ${code})`);
+  const isOnLines = last.range.start.line > expression.range.start.line;
+  const gap = isOnLines ? `\n${" ".repeat(last.range.start.column - 1)}` : " ";
+  return { kind: "code", start: last.range.end.byte, end: last.range.end.byte, code: `,${gap}${code}` };
+}

@@ -1,0 +1,105 @@
+// Expressions that have a new value for one object in one environment, and the old value everywhere else.
+
+import { emptyObjectValue, type Value } from "@landform/cty";
+import { quoteText } from "@landform/hcl";
+import { type Edit, patchedValue } from "../text/edit.js";
+import { inlineLiteral } from "../text/literal.js";
+import { applyPatch, under, type ValuePatch } from "../values/patch.js";
+import { environmentOf } from "./environment-name.js";
+import { inEnvironmentTable } from "./environment-table.js";
+import { declaration, type NewVariable, typeText, variableName } from "./new-variable.js";
+import { candidatesIn, type Site } from "./site.js";
+
+/** What should differ here. */
+export interface Override {
+  readonly old: Value;
+  /** The expression that gives the old value, if that is no constant. `old` is then null. */
+  readonly oldCode?: string;
+  readonly patch: ValuePatch;
+  /** What a variable for it is named after, behind the object's name. */
+  readonly words: readonly string[];
+  /** The file in which the expression will stand. */
+  readonly filename: string;
+}
+
+export interface NarrowValue {
+  /** It may have the placeholder `patchedValue`. */
+  readonly code: string;
+  /** What the expression needs elsewhere. The first one has the new value. */
+  readonly edits: readonly Edit[];
+  readonly onlyIn?: Edit["onlyIn"];
+  readonly variable?: string;
+}
+
+/** In the order in which a reviewer would prefer them. Proving them tells which one is narrow enough. */
+export function narrowValues(override: Override, site: Site): readonly NarrowValue[] {
+  const { target, instance, frame } = site;
+  const module = frame.values?.node.module;
+  if (target === undefined || module === undefined) return [];
+  const old = override.oldCode ?? inlineLiteral(override.old, "hcl");
+  const name = variableName([target.object, ...override.words], module);
+  const variable: NewVariable = {
+    name,
+    description: descriptionOf(override, target.address),
+    type: typeText(applyPatch(override.old, override.patch)),
+    default: override.old,
+  };
+  const byTest = (tests: readonly string[], onlyIn?: string): NarrowValue => ({
+    code: `${tests.join(" && ")} ? ${patchedValue} : ${old}`,
+    edits: [],
+    onlyIn,
+  });
+  const isInstance = instance ? [`${instance.code} == ${instance.literal}`] : [];
+  const environment = environmentOf(site);
+  return [
+    ...(instance ? [byTest(isInstance), ...byInstanceKey(variable, override, site)] : []),
+    ...(override.oldCode ? [] : inEnvironmentTable(name, override, site)),
+    ...byVariable(override.oldCode ? `coalesce(var.${name}, ${old})` : `var.${name}`, variable, override, site),
+    ...(environment
+      ? [byTest([`${environment.code} == "${quoteText(environment.name)}"`, ...isInstance], environment.name)]
+      : []),
+  ];
+}
+
+function descriptionOf({ words, old }: Override, address: string): string {
+  const argument = words.filter((word) => word !== "extra").join(".");
+  if (words.includes("extra")) return `Added to ${argument} of ${address}`;
+  return `Sets ${argument} of ${address}${old.kind === "null" ? ", unless it is null" : ""}`;
+}
+
+/** A map from the keys of instances to their values. */
+function byInstanceKey(single: NewVariable, override: Override, site: Site): readonly NarrowValue[] {
+  if (site.instance === undefined) return [];
+  const { code, key } = site.instance;
+  const variable = {
+    name: single.name,
+    description: `${single.description}, by the key of the instance`,
+    type: `map(${single.type})`,
+    default: emptyObjectValue,
+  };
+  const lookup = `lookup(var.${single.name}, ${code}, ${override.oldCode ?? inlineLiteral(override.old, "hcl")})`;
+  const isWhole = override.patch.kind === "set" && override.patch.path.length === 0;
+  const own: ValuePatch = { kind: "set", path: [], value: applyPatch(override.old, override.patch) };
+  return byVariable(lookup, variable, { ...override, patch: under([key], isWhole ? override.patch : own) }, site);
+}
+
+function byVariable(code: string, variable: NewVariable, override: Override, site: Site): readonly NarrowValue[] {
+  const { frame } = site;
+  const module = frame.values?.node.module;
+  const declared = module && declaration(variable, module, override.filename, site.code);
+  if (declared === undefined) return [];
+  const settings = frame.setNewVariable?.(variable.name, override.patch, variable.default, site) ?? [];
+  return candidatesIn(settings).map(({ edits }) => ({
+    code,
+    edits: [...edits.map(setApart), declared],
+    onlyIn: edits[0]?.onlyIn,
+    variable: `${declared.file} ${variable.name}`,
+  }));
+}
+
+/** In a variable file, a long name would otherwise realign the lines above it. */
+function setApart(edit: Edit): Edit {
+  const { slot } = edit;
+  const isInFile = slot.kind === "member" && slot.container.kind === "file" && slot.container.items.length > 0;
+  return isInFile ? { ...edit, slot: { ...slot, followsEmptyLine: true } } : edit;
+}

@@ -1,0 +1,87 @@
+// For a value that no edit keeps by itself: the edit that keeps it and changes more, to be shown or, on request, made.
+
+import { decodeText } from "@landform/system";
+import type { Draft, FileChange } from "../files/draft.js";
+import type { OtherEnvironments } from "../proof/other-environments.js";
+import { prove } from "../proof/prove.js";
+import { type Claim, rankedEdits } from "./candidates.js";
+import type { DriftedRoot, Progress } from "./drifted-root.js";
+import { judgePlans, type Reach } from "./judge-plans.js";
+import { accept, proofOf, widerRefusal } from "./prove-edits.js";
+import { PlanTracer } from "./trace/plan-tracer.js";
+
+/** Add to `base` the wider edits that are allowed, and record the others as offers. */
+export async function addWiderEdits(
+  roots: readonly DriftedRoot[],
+  base: Draft,
+  environments: OtherEnvironments<DriftedRoot>,
+): Promise<Draft> {
+  let draft = base;
+  // The allowed ones come first, so that each offer fits the files as they will be.
+  for (const isAllowed of [true, false]) {
+    for (const root of roots) {
+      for (const progress of root.progress.values()) {
+        if (root.mayWiden(progress.leaf.change.address) !== isAllowed) continue;
+        const found = await findWiderEdit(root, progress, draft, environments);
+        if (found === undefined) continue;
+        const { proved, reach } = found;
+        const changes = isAllowed ? [] : changesBetween(draft, proved.draft);
+        progress.wider = { ...reach, changes };
+        if (isAllowed) draft = accept(roots, draft, proved);
+      }
+    }
+  }
+  return draft;
+}
+
+function changesBetween(from: Draft, to: Draft): readonly FileChange[] {
+  const textIn = (draft: Draft, file: string): string => decodeText(draft.source(file) ?? new Uint8Array());
+  return to.filesChangedSince(from).map((path) => ({ path, before: textIn(from, path), after: textIn(to, path) }));
+}
+
+/** The first of the rejected candidates that does keep the value. Its refusal becomes the first, and names all that it changes. */
+async function findWiderEdit(
+  root: DriftedRoot,
+  progress: Progress,
+  base: Draft,
+  environments: OtherEnvironments<DriftedRoot>,
+) {
+  const refusals = progress.refusals.filter(({ reason }) => reason !== "unproved");
+  const value = refusals.length > 0 && root.keepableValues().find(({ id }) => id === progress.leaf.id);
+  if (!value) return undefined;
+  const candidates = rankedEdits(value, await PlanTracer.open(root, base));
+  for (const refusal of refusals) {
+    const ranked = candidates.find(({ name }) => name === refusal.candidate);
+    const outcome = ranked && (await tryWider({ ...ranked, root, progress }, base, environments));
+    if (outcome === undefined) continue;
+    const others = progress.refusals.filter((each) => each !== refusal);
+    if ("reach" in outcome) {
+      progress.refusals = [{ ...refusal, ...widerRefusal(outcome.reach) }, ...others];
+      return outcome;
+    }
+    progress.refusals = [...others, { ...refusal, reason: "unproved", detail: outcome.detail }];
+  }
+  return undefined;
+}
+
+async function tryWider(claim: Claim, base: Draft, environments: OtherEnvironments<DriftedRoot>) {
+  const reaches: Reach[] = [];
+  const proved = await prove({
+    ...proofOf([{ edits: claim.edits, claims: [claim] }], base, environments),
+    mayChangeOthers: () => true,
+    async judge(trial) {
+      const objection = await judgePlans(trial, environments);
+      if (objection?.kind !== "wider") return objection;
+      reaches.push(objection);
+      return undefined;
+    },
+  });
+  const [rejection] = proved.rejected;
+  if (rejection)
+    return rejection.kind === "tried" && rejection.objection?.kind === "unproved" ? rejection.objection : undefined;
+  const reach: Reach = {
+    objects: reaches.flatMap(({ objects }) => objects),
+    environments: [...(await proved.otherEnvironments()), ...reaches.flatMap((each) => each.environments)],
+  };
+  return { proved, reach };
+}

@@ -1,0 +1,30 @@
+// Applies `looksSecret` to what a plan has read from outside.
+
+import { type Value, withoutMarksDeep } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { dataOf, identifierNames, textAt } from "../plain/data.js";
+import { looksSecret, namedTexts } from "./looks-secret.js";
+
+/** The texts that objects have gained outside, and that look like secrets. */
+export function outsideSecrets(plan: Plan): readonly string[] {
+  const textsOf = (object: Value) => namedTexts(dataOf(withoutMarksDeep(object).value));
+  return plan.drift.flatMap(({ change: { before, after } }) => {
+    const stored = new Set(textsOf(before).map(({ text }) => text));
+    return textsOf(after)
+      .filter(({ name, text }) => !stored.has(text) && looksSecret(text, name, knownIdsOf(plan)))
+      .map(({ text }) => text);
+  });
+}
+
+/** Returns a function that tells whether a word identifies one of the plan's objects. */
+export const knownIdsOf = memoize((plan: Plan): ((word: string) => boolean) => {
+  // The ID of a generated value is that value.
+  const objects = plan.changes.filter(({ provider }) => provider.provider.type !== "random");
+  const ids = objects.flatMap(({ change }) => {
+    const data = dataOf(withoutMarksDeep(change.before).value);
+    return [...identifierNames, "name"].flatMap((name) => textAt(data, name) ?? []);
+  });
+  const known = new Set(ids);
+  return (word) => known.has(word);
+});
