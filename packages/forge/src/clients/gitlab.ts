@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import type { Comment, ForgeOptions, ForgeSettings } from "../forge.js";
 import { ForgeError } from "../forge-error.js";
 import { decode, isSameBody, listSchema, unlessMissing } from "./answers.js";
+import type { Connection } from "./connection.js";
 import type { ForgeClient } from "./forge-client.js";
 import { author, decodeChangedFiles, decodeCommit, decodeIssue, decodePull, userSchema } from "./gitlab-answers.js";
 import { createGitLabApi, type GitLabApi, jobTokenAdvice } from "./gitlab-api.js";
@@ -40,7 +41,11 @@ export function createGitLabClient(settings: ForgeSettings, options: ForgeOption
         .map(decodePull)
         .filter(({ mergeCommit }) => mergeCommit === commit),
     createPullRequest: async ({ title, body: description, headBranch, baseBranch }) =>
-      decodePull(await api.mergeRequests.create(project, headBranch, baseBranch, title, { description })),
+      decodePull(
+        await onceBranchIsSeen(connection, () =>
+          api.mergeRequests.create(project, headBranch, baseBranch, title, { description }),
+        ),
+      ),
     async updatePullRequest(number, { body, open }) {
       await api.mergeRequests.edit(project, number, {
         ...(body !== undefined && { description: body }),
@@ -153,4 +158,17 @@ async function editedByOthers(api: GitLabApi, url: string, comment: Comment): Pr
   if (note.lastEditedBy) return note.lastEditedBy.username !== comment.author;
   // A later time without an editor comes from a deleted account, or from a change other than to the text.
   return note.lastEditedAt === null || note.lastEditedAt === note.createdAt ? false : undefined;
+}
+
+/** GitLab's API can take most of a minute to see a branch that was pushed. The pauses add up to 63 seconds. */
+async function onceBranchIsSeen<Result>(connection: Connection, request: () => Promise<Result>): Promise<Result> {
+  for (let failures = 1; ; failures++) {
+    try {
+      return await request();
+    } catch (error) {
+      const isUnseen = error instanceof ForgeError && /source.branch.*does not exist/i.test(error.message);
+      if (!isUnseen || failures > 6) throw error;
+      await connection.backOff(failures);
+    }
+  }
 }

@@ -108,8 +108,10 @@ export class RootsApply {
       if (!this.#outcomes.get(entry.name)?.counts.length || this.held.has(entry.name))
         this.entries.set(entry.name, entry);
     const roots = plan.roots.filter(({ name }) => !this.held.has(name));
-    if (!roots.some(hasChanges)) return [];
-    await this.#announce(roots);
+    // An empty plan can have read values that the code now keeps. Without them in the state, their next change is no drift.
+    const hasReadChanges = roots.some(({ content }) => content !== undefined && content.plan.drift.length > 0);
+    if (roots.some(hasChanges)) await this.#announce(roots);
+    else if (!hasReadChanges) return [];
     const { onProgress } = job;
     const result = await applyRoots(
       { ...plan, roots },

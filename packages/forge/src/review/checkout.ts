@@ -304,8 +304,17 @@ export class Checkout {
         await run(["update-index", "--cacheinfo", `${modes.get(name)},${blob},${name}`]);
       }
       const tree = await run(["write-tree"]);
-      return run([...identity, "commit-tree", "-p", this.head, "-m", message(tree), tree]);
+      return run([...(await this.#commitCommand()), "-p", this.head, "-m", message(tree), tree]);
     });
+  }
+
+  /** `commit-tree` ignores `commit.gpgSign`. A forge verifies a signature only if the committer is the key's owner. */
+  async #commitCommand(): Promise<readonly string[]> {
+    const setting = async (...args: string[]) => (await this.#git(["config", ...args])).stdout.trim();
+    if ((await setting("--type=bool", "commit.gpgSign")) !== "true") return [...identity, "commit-tree"];
+    const hasIdentity =
+      (await this.#git(["-c", "user.useConfigOnly=true", "var", "GIT_COMMITTER_IDENT"])).exitCode === 0;
+    return [...(hasIdentity ? [] : identity), "commit-tree", "-S"];
   }
 
   async describe(commit: string): Promise<{ readonly tree: string; readonly message: string }> {

@@ -6,6 +6,7 @@ import type { ForgeEnvironment } from "../environment.js";
 import type { Forge } from "../forge.js";
 import { Checkout } from "./checkout.js";
 import { diagnosticOf } from "./ci-failure.js";
+import { withoutOutsideSecrets } from "./outside-secrets.js";
 import { type ReviewKey, reviewKey, withoutCredentials } from "./review-key.js";
 
 /** What a caller gives each of the `ci` commands. */
@@ -59,7 +60,16 @@ export async function runJob<T>(request: CiRequest, work: (job: CiJob) => Promis
     const context = name === "" ? "landform" : `landform/${name}`;
     const scope = `${settings.repository.toLowerCase()} ${context}`;
     const key = reviewKey(request.env, settings.token, await forge.account(), scope);
-    return await work({ ...request, env, checkout, key, context, defaultBranch: await forge.defaultBranch() });
+    const showPlan = async (plan: RootsPlan) => request.showPlan(await withoutOutsideSecrets(plan));
+    return await work({
+      ...request,
+      showPlan,
+      env,
+      checkout,
+      key,
+      context,
+      defaultBranch: await forge.defaultBranch(),
+    });
   } catch (error) {
     request.run.report(undefined, [diagnosticOf(error)]);
     return undefined;

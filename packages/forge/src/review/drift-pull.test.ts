@@ -1,4 +1,5 @@
 // @module-tag long
+import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -81,6 +82,21 @@ describe("the pull request for drift", () => {
     cloud.sizes.set("b/t", 1);
     repo.merge(1);
     expect([(await repo.apply(options)).result, cloud.sizes.get("a/t")]).toEqual([true, 5]);
+    // That plan was empty. Its apply has stored the 5, so a return to the oldest value is drift.
+    await drift({ a: 1 });
+    expect(repo.state.pulls[1]?.body).toMatch(/### Kept\n\n.*`size: 5 → 1`/);
+  });
+
+  it.skipIf(spawnSync("ssh-keygen", ["-?"]).error)("is signed where Git signs (needs ssh-keygen)", async () => {
+    const { repo, git, drift } = await applied();
+    const key = path.join(repo.top, "key");
+    spawnSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", key]);
+    const settings = { "gpg.format": "ssh", "user.signingKey": key, "commit.gpgSign": "true" };
+    const prepare = (clone: string) => {
+      for (const setting of Object.entries(settings)) repo.git(clone, "config", ...setting);
+    };
+    await drift({ a: 5 }, { prepare });
+    expect(git("cat-file", "commit", "landform-drift")).toContain("gpgsig");
   });
 
   it("edits a default, although the job has a variable file that Git ignores", async () => {

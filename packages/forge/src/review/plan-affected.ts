@@ -22,6 +22,7 @@ import { checkPolicyPlaces } from "./committed-policies.js";
 import type { PlannedRoot } from "./compare-changes.js";
 import { type Affected, directoryOf, findAffected } from "./find-affected.js";
 import { checkMissingFiles, findMissingFiles } from "./missing-files.js";
+import { withoutOutsideSecrets } from "./outside-secrets.js";
 import { type PlannedChanges, plannedChanges } from "./planned-changes.js";
 import { withRemovedRoots } from "./removed-roots.js";
 import { digestWith } from "./review-key.js";
@@ -152,7 +153,7 @@ export function credentialsOf({ key, settings }: CiJob): readonly string[] {
 /** An entry for each root of a plan, and for each that has been removed. Only the HTML page needs `withGraph`. */
 export async function entriesOf(job: CiJob, plan: RootsPlan, withGraph = false): Promise<readonly ReportEntry[]> {
   const roots = new Map(plan.roots.map((root) => [root.name, root]));
-  const withChecks = plan.roots.map((root) => ({
+  const withChecks = (await withoutOutsideSecrets(plan)).roots.map((root) => ({
     ...root,
     findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isOfCheckBlock)])],
   }));

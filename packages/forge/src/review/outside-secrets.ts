@@ -1,0 +1,14 @@
+import { concealSecrets } from "@landform/plan";
+import type { RootPlan, RootsPlan } from "@landform/stacks";
+
+/** The plan to show in a log, an issue or a comment. Values that were set outside are hidden if they look like secrets. */
+export async function withoutOutsideSecrets(plan: RootsPlan): Promise<RootsPlan> {
+  if (!plan.roots.some(({ shown }) => shown !== undefined && shown.plan.drift.length > 0)) return plan;
+  const { outsideSecrets } = await import("@landform/edits/secrets");
+  const conceal = (root: RootPlan): RootPlan => {
+    const { shown } = root;
+    if (shown === undefined) return root;
+    return { ...root, shown: { ...shown, plan: concealSecrets(shown.plan, outsideSecrets(shown.plan)) } };
+  };
+  return { ...plan, roots: plan.roots.map(conceal) };
+}
