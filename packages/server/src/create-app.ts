@@ -8,6 +8,8 @@ import { missingRoute } from "./api/missing-features.js";
 import { errorDocument } from "./api/send.js";
 import { type Database, isTransient } from "./database/database.js";
 import { type Log, RequestError } from "./errors.js";
+import { accessLog } from "./http/access-log.js";
+import { emptyTrail } from "./http/audit-trail.js";
 import { createMetrics } from "./http/metrics.js";
 import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
@@ -27,6 +29,8 @@ export interface AppSettings {
   /** For each token, and for each address and route without one. */
   readonly requestsPerSecond: number;
   readonly singleSignOn?: SingleSignOnSettings | undefined;
+  /** Log each request. */
+  readonly logsAccess?: boolean;
 }
 
 type Authenticate = (request: IncomingRequest) => Promise<Token | undefined>;
@@ -57,9 +61,11 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
     database,
     url,
     identityProvider,
-    trail: { members: [], links: [], result: [], warnings: [] },
+    trail: emptyTrail(),
     log,
   });
+  const holders = new WeakMap<Request, string>();
+  if (settings.logsAccess) app.use(accessLog((request) => holders.get(request), log));
   const forwarded = new WeakMap<Request, Token>();
   const callApi: CallApi = async ({ http, token }, endpoint, body) => {
     const [method = "", path] = endpoint.split(" ");
@@ -87,6 +93,7 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
         const token = found && (await confirmPerson(database, identityProvider, found));
         if (token === undefined)
           throw new RequestError(401, "The token or signed URL is missing, has expired or has been revoked.");
+        holders.set(request.http.req.raw, token.name);
         return answer({ ...request, token });
       },
     });

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer as createHttpServer, type Server } from "node:http";
-import { createServer as createHttpsServer } from "node:https";
+import { createServer as createHttpsServer, Server as HttpsServer } from "node:https";
+import { createSecureContext } from "node:tls";
 import { getRequestListener } from "@hono/node-server";
 import { messageOf } from "@landform/diagnostics";
 import { createApp } from "./create-app.js";
@@ -27,6 +28,11 @@ export interface ServerSettings {
   readonly requestsPerSecond: number;
   /** Runs are deleted this long after their end. By default, and with 0, they stay. */
   readonly keptRunDays?: number;
+  /** The same for a state version, from the moment that a newer one has replaced it. */
+  readonly keptStateDays?: number;
+  /** The same for the entries of the audit log. */
+  readonly keptAuditDays?: number;
+  readonly logsAccess?: boolean;
   readonly singleSignOn?: SingleSignOnSettings | undefined;
   /** Without one, no e-mail is sent. */
   readonly mailServer?: MailServer | undefined;
@@ -34,6 +40,8 @@ export interface ServerSettings {
 
 export interface RunningServer {
   readonly url: string;
+  /** Present another certificate to new connections. Throws, and keeps the present one, if it does not match its key. */
+  renewCertificate(tls: Certificate): void;
   /** Let the requests in progress finish. */
   stop(): Promise<void>;
 }
@@ -59,10 +67,17 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   server.on("request", getRequestListener(createApp(database, { ...settings, url }, log).fetch));
   await publishSetting(database, "url", url);
   await publishSetting(database, "kept-run-days", String(settings.keptRunDays ?? 0));
+  await publishSetting(database, "kept-state-days", String(settings.keptStateDays ?? 0));
+  await publishSetting(database, "kept-audit-days", String(settings.keptAuditDays ?? 0));
   await publishSetting(database, "recheck-seconds", String(settings.singleSignOn?.recheckSeconds ?? 0));
   await publishMailServer(database, settings.mailServer);
   return {
     url,
+    renewCertificate({ certificate: cert, key }) {
+      // `setSecureContext` would change the server before it finds that the two do not match.
+      createSecureContext({ cert, key });
+      if (server instanceof HttpsServer) server.setSecureContext({ cert, key });
+    },
     async stop() {
       const timer = setTimeout(() => server.closeAllConnections(), stopGraceMs);
       await new Promise((resolve) => server.close(resolve));

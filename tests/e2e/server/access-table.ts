@@ -124,6 +124,7 @@ const table = `
   plan   workspace     POST /workspaces/:workspace/actions/check-drift
   plan   workspace     POST /workspaces/:workspace/actions/fix-drift
   plan   workspace     POST /runs/:run/actions/retry
+  plan   workspace     POST /workspaces/:workspace/actions/catch-up
   plan   workspace     POST /runs/:run/comments
   plan   workspace     POST /runs/:run/actions/plan-again
   plan   workspace     GET /configuration-versions/:configuration/download

@@ -91,6 +91,42 @@ ${tables.join("")}}
     expect(found).toMatchObject([{ name: "network" }, { id: "cv", ingress: null }]);
   });
 
+  it("finds in a database of version 7 only the workspaces that lack a commit", async () => {
+    const url = newDatabase("version7");
+    const client = new pg.Client(url);
+    await client.connect();
+    // Each run is of the commit with its number, and a commit has started it unless it is by hand.
+    await client.query(`${migrations[0]};
+      INSERT INTO organizations (name) VALUES ('old');
+      INSERT INTO workspaces (id, organization, name) SELECT id, 'old', id FROM unnest('{applied,held,retried,waiting,moved,new}'::text[]) id;
+      ${migrations.slice(1, 7).join(";")};
+      CREATE TABLE schema_migrations AS SELECT generate_series(1, 7) AS version;
+      SET session_replication_role = replica;
+      INSERT INTO repository_links (workspace_id, repository_id, connection_id, identifier, branch, seen_commit)
+        SELECT id, '', '', 'a/b', CASE id WHEN 'moved' THEN 'other' ELSE '' END, '3' FROM workspaces;
+      CREATE TEMPORARY TABLE given (workspace, commit, status, is_by_hand) AS VALUES
+        ('applied', 1, 'errored', false), ('applied', 2, 'applied', false),
+        ('held', 1, 'applied', false), ('held', 2, 'canceled', false),
+        ('retried', 1, 'discarded', false), ('retried', 2, 'planned_and_finished', true), ('retried', 3, 'discarded', true),
+        ('waiting', 1, 'planned', false), ('moved', 1, 'errored', false);
+      INSERT INTO configurations (id, workspace_id, is_speculative, queues_run, created_at, ingress)
+        SELECT workspace || commit, workspace, false, false, to_timestamp(commit),
+          jsonb_build_object('commit', commit::text, 'identifier', 'a/b', 'branch', 'main', 'isDefaultBranch', true) FROM given;
+      INSERT INTO runs (id, workspace_id, configuration_id, kind, status, source, options, variables, auto_apply, message, created_by, workflow_id, ended_at)
+        SELECT workspace || commit, workspace, workspace || commit, 'apply', status,
+          CASE WHEN is_by_hand THEN 'tfe-api' ELSE 'tfe-configuration-version' END, '{}', '', false, '', '', '',
+          CASE WHEN status <> 'planned' THEN now() END FROM given ORDER BY commit`);
+    await (await openDatabase({ url, keys: "a".repeat(64) }, () => {})).close();
+    const { rows } = await client.query(
+      "SELECT id, behind FROM workspaces WHERE behind IS NOT NULL OR is_restored ORDER BY id",
+    );
+    await client.end();
+    expect(rows).toEqual([
+      { id: "held", behind: { version: 1, commit: "2", outputs: [], isCatchingUp: false } },
+      { id: "waiting", behind: { version: 1, commit: "1", outputs: [], isCatchingUp: true } },
+    ]);
+  });
+
   it("does not rename the keys inside JSON columns", async () => {
     const tags = { cost_center: "a", teamName: "b" };
     expect(
@@ -155,6 +191,28 @@ ${tables.join("")}}
       await publishSetting(database, "kept-run-days", days);
       await cleanUp(database);
       expect(server.query("SELECT string_agg(id, ' ' ORDER BY id) FROM runs")).toBe(runs);
+    }
+  });
+
+  it("deletes old states and audit entries only on request, and never a current state", async () => {
+    server.query(`
+      INSERT INTO workspaces (id, organization, name, state_version_id, project_id) SELECT 'kept', 'org', 'kept', 'current', id FROM projects WHERE organization = 'org';
+      INSERT INTO state_versions (id, workspace_id, serial, lineage, md5, created_by, content, created_at)
+        SELECT id, 'kept', 1, '', '', '', 'x', now() - days * interval '1 day'
+        FROM (VALUES ('first', 400), ('second', 300), ('current', 20)) given (id, days);
+      UPDATE workspaces SET read_workspaces = '{}';
+      INSERT INTO audit_events (actor, token_id, request, subject, created_at)
+        SELECT actor, '', '', '', now() - days * interval '1 day' FROM (VALUES ('old', 40), ('recent', 5)) given (actor, days)`);
+    for (const [days, left] of [
+      ["0", "current first old recent second"],
+      ["30", "current recent second"],
+      ["1", "current"],
+    ]) {
+      await publishSetting(database, "kept-state-days", days);
+      await publishSetting(database, "kept-audit-days", days);
+      await cleanUp(database);
+      const all = "SELECT id FROM state_versions WHERE workspace_id = 'kept' UNION SELECT actor FROM audit_events";
+      expect(server.query(`SELECT string_agg(id, ' ' ORDER BY id) FROM (${all}) found`).trim()).toBe(left);
     }
   });
 

@@ -167,9 +167,32 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     expect((await attributesOf("service", "service")).input.value).toBe((await attributesOf("db", "db")).id);
   });
 
-  it("plans no reader whose inputs stay the same, and still triggers its run", async () => {
+  it("shows the dependent workspaces outside of the group as behind, until they catch up", async () => {
+    const behind = await server.api("GET", "/organizations/default/workspaces?filter[behind]=true");
+    expect(behind.map(({ attributes }) => `${attributes.name}: ${attributes.behind.reason}`)).toEqual([
+      "closed: The output cidr of network has changed.",
+      "foreign: The output cidr of network has changed.",
+    ]);
+    expect((await server.send("GET", "/metrics")).text).toContain("landform_behind_workspaces 2");
+    const status = async () => (await forge("/commits/main/status")).statuses[0];
+    expect(await status()).toMatchObject({
+      status: "failure",
+      description: expect.stringContaining("closed is behind"),
+    });
+
+    await server.api("POST", `/workspaces/${workspaces.closed.id}/actions/lock`, { reason: "incident" });
+    const { id, attributes } = await server.api("POST", `/workspaces/${workspaces.closed.id}/actions/catch-up`);
+    expect(attributes["waiting-for"].reason).toBe("Waiting for the lock of closed, which admin holds (incident).");
+    await server.api("POST", `/workspaces/${workspaces.closed.id}/actions/unlock`);
+    await server.settled(id);
+    await server.api("POST", `/runs/${id}/actions/apply`);
+    await until(async () => (await status()).status === "success");
+    expect((await attributesOf("closed", "rule")).input.value).toBe("allow 10.1.0.0/16");
+  });
+
+  it("plans no dependent workspace for an output that it does not use, and still triggers its run", async () => {
     const before = runCounts();
-    const files = { "network/extra.tf": 'resource "terraform_data" "extra" {}' };
+    const files = { "network/extra.tf": 'resource "terraform_data" "extra" {}\noutput "unused" { value = 1 }' };
     const { pull, comment } = await propose("same", files);
     expect(comment).not.toMatch(/read each other|new outputs/);
     expect(runsSince(before)).toBe("network 1");
@@ -222,7 +245,7 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     expect(statesOf(await groupWith(id, "failed"))).toEqual([
       "db errored",
       "firewall applied",
-      "late planned_and_finished",
+      "late unchanged",
       "network applied",
       "service held",
     ]);
@@ -263,6 +286,6 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     expect(await merge(first.pull, "Waiting for a person")).toMatch(/changes differ.*stamp.*input/);
     await server.api("POST", `/runs/${(await runsOf("late"))[0].id}/actions/discard`);
     const second = await propose("stamp-again", { "late/main.tf": stamp("b") });
-    expect(await merge(second.pull)).toContain("## Applied");
+    expect(await merge(second.pull, "Applied")).toContain("terraform_data.stamp");
   });
 });

@@ -80,6 +80,36 @@ it.each([
   },
 );
 
+it("greets with a domain, and repeats a message only for a deferred recipient", async () => {
+  const greetings: string[] = [];
+  const full = new Set(["b@example.test"]);
+  const { port, messages, close } = await startMailServer({
+    authOptional: true,
+    onRcptTo({ address }, { hostNameAppearsAs }, done) {
+      greetings.push(hostNameAppearsAs);
+      done(full.delete(address) ? Object.assign(new Error("Later"), { responseCode: 451 }) : undefined);
+    },
+  });
+  onTestFinished(close);
+  const settings = { host: "127.0.0.1", port, tls: "offered", user: "", password: "", from: "L <l@example.test>" };
+  const send = (remaining?) =>
+    sendMail(
+      settings,
+      ["a@example.test", "b@example.test"],
+      JSON.stringify({ version: 1, subject: "a", text: "b" }),
+      remaining,
+    );
+  const first = await send();
+  expect(first).toEqual({
+    result: "sent to 1 of 2 recipients, and 1 deferred",
+    isFinal: false,
+    deferred: ["b@example.test"],
+  });
+  expect(await send(first.deferred)).toEqual({ result: "sent to 1 of 1 remaining recipients", isFinal: true });
+  expect(messages.map(({ to }) => to)).toEqual([["a@example.test"], ["b@example.test"]]);
+  expect(greetings[0]).toMatch(/^[\w-]+(\.[\w-]+)+$/);
+});
+
 describe.skipIf(!havePostgres)(`notifications by e-mail (${withoutPostgres})`, () => {
   it("report an apply, and a check that fails in a drift check", async () => {
     const { port, messages, close } = await startMailServer();

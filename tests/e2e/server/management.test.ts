@@ -394,7 +394,7 @@ resource "terraform_data" "x" {
       ).rejects.toThrow(/403.*organization's token is replaced/);
   });
 
-  it("gives a custom access only its rights, and records who changed what, without values", async () => {
+  it("gives a custom access only its rights, and records who changed what, without secrets", async () => {
     const workspace = await server.workspace();
     const team = await create("/organizations/default/teams", { name: "auditors" });
     const rights = { access: "custom", variables: "write", "state-versions": "read-outputs" };
@@ -407,7 +407,12 @@ resource "terraform_data" "x" {
     await expect(ask("GET", "/current-state-version")).rejects.toThrow("403");
     await expect(ask("POST", "/actions/lock")).rejects.toThrow("403");
 
-    const [{ attributes }] = await server.api("GET", "/organizations/default/audit-events");
+    const [refused, { attributes }] = await server.api("GET", "/organizations/default/audit-events");
+    expect(refused.attributes).toMatchObject({
+      actor: "auditors",
+      request: expect.stringMatching(/lock$/),
+      status: 403,
+    });
     expect(attributes).toMatchObject({
       actor: "auditors",
       request: `POST /api/v2/workspaces/${workspace.id}/vars`,
@@ -415,7 +420,16 @@ resource "terraform_data" "x" {
       members: ["key", "value"],
       status: 201,
     });
-    expect(server.sql("SELECT audit_events FROM audit_events")).not.toMatch(/hunter2|\/signed\/\w+\/[\w-]+\//);
+    await ask("PATCH", `/vars/${variable.id}`, resource({ value: "hunter3", description: "Of the database" }));
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ "auto-apply": true, name: workspace.name }));
+    const changes = (await server.api("GET", "/organizations/default/audit-events")).map(
+      (each) => each.attributes.changes,
+    );
+    expect(changes.slice(0, 2)).toEqual([
+      { "auto-apply": { from: false, to: true } },
+      { description: { from: "", to: "Of the database" } },
+    ]);
+    expect(server.sql("SELECT audit_events FROM audit_events")).not.toMatch(/hunter|\/signed\/\w+\/[\w-]+\//);
     await ask("DELETE", `/vars/${variable.id}`);
     await server.api("DELETE", `/teams/${team}`);
     await expect(ask("GET", "")).rejects.toThrow("401");

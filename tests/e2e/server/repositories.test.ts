@@ -484,7 +484,11 @@ describe.skipIf(!havePostgres || !haveGitea)(
         execFileSync("git", args, { cwd: clone, stdio: "pipe" });
       await checkNow();
       await until(async () => (await status(merged, `${context}/push`)) === "pending");
-      expect(await status(merged, `${context}/apply`)).toBe("success");
+      // An earlier test has discarded the run of a merge.
+      expect(await statusOf(merged, `${context}/apply`)).toMatchObject({
+        status: "failure",
+        description: expect.stringMatching(/^Nothing is affected\. .*test.* behind the branch/),
+      });
     });
 
     it("refuses what it cannot honour, and neither shows nor stores the token", async () => {

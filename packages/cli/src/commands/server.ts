@@ -14,6 +14,7 @@ import type { Command } from "../command.js";
 import { mailFlags, mailOptions, mailSettings } from "../service/mail-flags.js";
 import { databaseSettings, readFlagFile, runService, type Service } from "../service/run-service.js";
 import { signOnFlags, signOnOptions, signOnSettings } from "../service/sign-on-flags.js";
+import { watchCertificate } from "../service/watch-certificate.js";
 import { ownCommand, workerFlags, workerSettings } from "../service/worker-flags.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 
@@ -27,6 +28,9 @@ const serverFlags = {
   listen: flag.string("127.0.0.1:8443"),
   organization: flag.optionalString(),
   "keep-runs": flag.integer(0),
+  "keep-states": flag.integer(0),
+  "keep-audit": flag.integer(0),
+  "access-log": flag.bool(),
   "retire-keys": flag.bool(),
   "rate-limit": flag.integer(100),
   "tls-cert": flag.string(),
@@ -51,7 +55,7 @@ export const server: Command = {
       { flag: "-url=URL", text: "Where clients reach the server, if that is not the address that it listens on." },
       {
         flag: "-tls-cert=path",
-        text: "The certificate chain, as PEM. Without it, the server speaks plain HTTP to a proxy at -url.",
+        text: "The certificate chain, as PEM, which is read again when it changes. Without it, the server speaks plain HTTP to a proxy at -url.",
       },
       { flag: "-tls-key=path", text: "The certificate's key, as PEM." },
       { flag: "-rate-limit=100", text: "Requests a second for each token." },
@@ -59,6 +63,9 @@ export const server: Command = {
         flag: "-keep-runs=DAYS",
         text: "Delete runs and their logs this long after they end. The server that starts last sets it for all.",
       },
+      { flag: "-keep-states=DAYS", text: "The same for state versions, after a newer one has replaced them." },
+      { flag: "-keep-audit=DAYS", text: "The same for the entries of the audit log." },
+      { flag: "-access-log", text: "Write a line for each request to standard error." },
       ...signOnOptions,
       ...mailOptions,
       {
@@ -90,7 +97,7 @@ function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
   if (/^(tls-|create-token|retire-keys)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
   if (name !== "retire-keys" && flags["retire-keys"]) return `-${name} cannot be used with -retire-keys.`;
-  if (/^(oidc-|smtp-|keep-runs)/.test(name) && flags["create-token"] !== "")
+  if (/^(oidc-|smtp-|keep-|access-log)/.test(name) && flags["create-token"] !== "")
     return `-${name} cannot be used with -create-token.`;
   if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
   if (name === "smtp-from" && flags["smtp-url"] === "") return "-smtp-from needs -smtp-url.";
@@ -119,7 +126,8 @@ async function serveAlone(service: Service, flags: Flags): Promise<number> {
     tls: await certificateOf(flags),
   };
   const database = await openDatabase(connection, service.note);
-  const { url, stop } = await serve(database, settings, service.note);
+  const { url, stop, renewCertificate } = await serve(database, settings, service.note);
+  if (settings.tls) watchCertificate(settings.tls, () => readCertificate(flags), renewCertificate, service.note);
   service.note(`Serving ${url}`);
   await service.signals[0];
   await stop();
@@ -169,12 +177,8 @@ function defaultDataDirectory(): string {
   return path.join(home, ".landform-server");
 }
 
-function addressOf({
-  listen,
-  url,
-  "rate-limit": requestsPerSecond,
-  "keep-runs": keptRunDays,
-}: Flags): Omit<ServerSettings, "tls"> {
+function addressOf(flags: Flags): Omit<ServerSettings, "tls"> {
+  const { listen, url, "rate-limit": requestsPerSecond } = flags;
   const [, host, port] = /^\[?([^\s/\]]*)]?:(\d{1,5})$/.exec(listen) ?? [];
   if (host === undefined || Number(port) > 65_535)
     throw new SetupError("Invalid -listen", `${JSON.stringify(listen)} is not an address such as 127.0.0.1:8443.`);
@@ -186,16 +190,40 @@ function addressOf({
       "The server listens on every interface, so say where clients reach it, as in -url=https://landform.example.com.",
     );
   if (requestsPerSecond < 1) throw new SetupError("Invalid -rate-limit", "Use 1 or more.");
-  if (keptRunDays < 0) throw new SetupError("Invalid -keep-runs", "Use a number of days, or 0 to keep all runs.");
-  return { keptRunDays, host, port: Number(port), url: url === "" ? undefined : new URL(url), requestsPerSecond };
+  return {
+    host,
+    port: Number(port),
+    url: url === "" ? undefined : new URL(url),
+    requestsPerSecond,
+    keptRunDays: keptDays(flags, "keep-runs"),
+    keptStateDays: keptDays(flags, "keep-states"),
+    keptAuditDays: keptDays(flags, "keep-audit"),
+    logsAccess: flags["access-log"],
+  };
 }
 
-async function certificateOf({ "tls-cert": certificate, "tls-key": key, url }: Flags): Promise<ServerSettings["tls"]> {
+/** A hundred years. PostgreSQL cannot subtract much more from a date. */
+const mostKeptDays = 36_500;
+
+function keptDays(flags: Flags, name: "keep-runs" | "keep-states" | "keep-audit"): number {
+  if (flags[name] < 0) throw new SetupError(`Invalid -${name}`, "Use a number of days, or 0 to keep all.");
+  return Math.min(flags[name], mostKeptDays);
+}
+
+async function certificateOf(flags: Flags): Promise<ServerSettings["tls"]> {
+  const { "tls-cert": certificate, "tls-key": key, url } = flags;
   if (certificate === "" && key === "" && url !== "") return undefined;
   if (certificate === "" || key === "")
     throw new SetupError(
       "Missing certificate or key",
       "Clients need HTTPS. Give -tls-cert and -tls-key, or the -url of a proxy that ends TLS.",
     );
-  return { certificate: await readFlagFile("tls-cert", certificate), key: await readFlagFile("tls-key", key) };
+  return readCertificate(flags);
+}
+
+async function readCertificate(flags: Flags): Promise<NonNullable<ServerSettings["tls"]>> {
+  return {
+    certificate: await readFlagFile("tls-cert", flags["tls-cert"]),
+    key: await readFlagFile("tls-key", flags["tls-key"]),
+  };
 }

@@ -1,10 +1,11 @@
 import { z } from "zod";
-import type { GroupView, MemberView } from "../groups/describe-group.js";
 import { inGroup } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
 import { decideGroup, groupDecisions } from "../runs/group/decide-group.js";
+import type { GroupView, MemberView } from "../runs/group/describe-group.js";
 import { readDocument } from "./read-document.js";
 import type { Resource } from "./resource.js";
+import { waitAttribute } from "./run-resources.js";
 import { send, sendNothing } from "./send.js";
 
 /** With the `version` that a person has seen, an approval is refused if a plan has been replaced since. */
@@ -50,12 +51,13 @@ function groupResource({ group, status, version, members, hiddenCount, mayApprov
   return { type: "run-groups", id: group.id, attributes };
 }
 
-function memberAttributes({ workspace, state, reason, run, preview, shown, reads, causes }: MemberView): object {
+function memberAttributes({ workspace, state, reason, wait, run, preview, shown, reads, causes }: MemberView): object {
   return {
     "workspace-id": workspace.id,
     "workspace-name": workspace.name,
     state,
     reason: reason ?? null,
+    "waiting-for": waitAttribute(wait),
     "run-id": run?.id ?? null,
     "preview-id": preview?.id ?? null,
     status: shown?.status ?? null,

@@ -7,6 +7,7 @@ import { groupRoutes } from "./group-routes.js";
 import { installationRoutes } from "./installation-routes.js";
 import { emptyListRoutes } from "./missing-features.js";
 import { moduleRoutes, moduleUploadRoute } from "./module-routes.js";
+import { withOldValues } from "./old-values.js";
 import { organizationRoutes } from "./organization-routes.js";
 import { policyRoutes } from "./policy-routes.js";
 import { poolRoutes } from "./pool-routes.js";
@@ -28,7 +29,7 @@ import { workspaceRelationRoutes } from "./workspace-relation-routes.js";
 import { workspaceRoutes } from "./workspace-routes.js";
 
 /** These take a bearer token. Their paths are below `/api/v2`. */
-export const apiRoutes: readonly Route[] = [
+export const apiRoutes: readonly Route[] = withOldValues([
   ...organizationRoutes,
   ...policyRoutes,
   ...auditRoutes,
@@ -54,7 +55,7 @@ export const apiRoutes: readonly Route[] = [
   ...moduleRoutes,
   ...sshKeyRoutes,
   ...poolRoutes,
-];
+]);
 
 /** These take a bearer token too, and follow other protocols than the API. */
 export const protocolRoutes: readonly Route[] = [...registryRoutes, ...gitRelayRoutes];

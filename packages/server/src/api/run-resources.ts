@@ -6,6 +6,7 @@ import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
 import { isPossible, mayDecide } from "../runs/decisions.js";
 import { isStartedByCommit, phaseStatus } from "../runs/status.js";
+import { formatWait, type Wait, waitOfRun } from "../runs/waits.js";
 import { may } from "../security/access.js";
 import { listEvents, type RunEvent } from "../store/run-events.js";
 import { groupsOfRuns } from "../store/run-groups.js";
@@ -28,9 +29,15 @@ export async function runResources(
     database,
     runs.map(({ id }) => id),
   );
+  const waits = new Map<string, Wait | undefined>();
+  for (const run of runs) waits.set(run.id, await waitOfRun(database, run, workspace));
   return runs.map((run) => {
     const events = all.filter(({ runId }) => runId === run.id);
-    const attributes = { ...attributesOf(run, events), ...possibilitiesOf(run, workspace, token) };
+    const attributes = {
+      ...attributesOf(run, events),
+      ...possibilitiesOf(run, workspace, token),
+      "waiting-for": waitAttribute(waits.get(run.id)),
+    };
     const onRequest = { "run-events": async () => events.map(eventResource) };
     const relationships = {
       ...relationshipsOf(run, events),
@@ -38,6 +45,10 @@ export async function runResources(
     };
     return { type: "runs", id: run.id, attributes, relationships, onRequest };
   });
+}
+
+export function waitAttribute(wait: Wait | undefined): object | null {
+  return wait ? { kind: wait.kind, reason: formatWait(wait), path: wait.path ?? null } : null;
 }
 
 function timeOf(events: readonly RunEvent[], ...actions: readonly RunAction[]): Date | undefined {

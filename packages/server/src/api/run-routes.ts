@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { RequestError } from "../errors.js";
 import { type InWorkspace, inRun, inWorkspace, organizationMember } from "../http/finders.js";
 import { pageRequest, validated, wholeNumber } from "../http/input.js";
 import { type AuthenticatedRequest, notFound, param, queryList, type Route, route } from "../http/route.js";
@@ -8,12 +9,14 @@ import { createRun } from "../runs/create-run.js";
 import { decide, decisions, forceExecute } from "../runs/decisions.js";
 import { startDriftCheck } from "../runs/drift.js";
 import { startWithReaders } from "../runs/group/start-with-readers.js";
-import { fixDrift, retryRun } from "../runs/repeat-run.js";
+import { catchUp, fixDrift, isRetryable, retryRun } from "../runs/repeat-run.js";
 import { hasPhaseEnded, isExecuting } from "../runs/status.js";
+import { findConfiguration } from "../store/configurations.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { readLog } from "../store/run-logs.js";
 import { listRuns, type Run, type RunFilter, runOperations, unfinishedRuns } from "../store/runs.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
+import { newestCommit } from "../vcs/connect-workspace.js";
 import { readDocument } from "./read-document.js";
 import { inRequestedWorkspace, runRequestOf } from "./run-request.js";
 import { phaseResource, runResource, runResources } from "./run-resources.js";
@@ -50,8 +53,23 @@ export const runRoutes: readonly Route[] = [
     return send(request, runResource(request, run, request.workspace), 201);
   }),
   route("POST /runs/:run/actions/retry", "plan", inRun, async (request) => {
-    const run = await request.database.transaction((each) => retryRun(each, request.run, request.token));
-    return send(request, runResource(request, run, request.workspace), 201);
+    const { database, workspace, token, run: earlier } = request;
+    if (!isRetryable(earlier))
+      throw new RequestError(
+        409,
+        "Only a plan or an apply that has failed, or was canceled or discarded, can be retried.",
+      );
+    const { ingress } = (await findConfiguration(database, earlier.configurationId)) ?? {};
+    const isOfBranch = ingress && ingress.pull === undefined;
+    const newest = isOfBranch ? await newestCommit(database, workspace, earlier.kind === "speculative") : undefined;
+    const run = await database.transaction((each) => retryRun(each, earlier, newest, token));
+    return send(request, runResource(request, run, workspace), 201);
+  }),
+  route("POST /workspaces/:workspace/actions/catch-up", "plan", inWorkspace, async (request) => {
+    const { database, workspace, token } = request;
+    const newest = await newestCommit(database, workspace, false);
+    const run = await database.transaction((each) => catchUp(each, workspace, newest, token));
+    return send(request, runResource(request, run, workspace), 201);
   }),
   route(`GET /workspaces/:workspace/runs?${filters}`, "read", inWorkspace, async (request) => {
     const { database, workspace } = request;

@@ -20,6 +20,7 @@ export async function send(
   const result = await resource;
   const { data, included } = await withIncluded(request, [result]);
   noteResult(request.trail, result.id, result.attributes);
+  request.trail.after = { ...result.attributes, ...result.relationships };
   const warnings = request.trail.warnings.map((each) => ({ attribute: each.attribute, detail: formatWarning(each) }));
   for (const { detail } of warnings) request.http.header("Warning", `299 - "${detail}"`, { append: true });
   return sendDocument(request, { data: data[0], included, ...(warnings.length > 0 && { meta: { warnings } }) }, status);

@@ -1,9 +1,11 @@
 import { type AuthenticatedRequest, demand, existing } from "../http/route.js";
+import { behindReasons } from "../runs/behind/reasons.js";
 import { may } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
 import { findProject } from "../store/projects.js";
 import { findLinks } from "../store/repository-links.js";
 import { type WorkspaceDetails, workspaceDetails } from "../store/workspace-details.js";
+import { settingOf, settingValues } from "../store/workspace-settings.js";
 import { effectiveDriftSeconds, type Workspace } from "../store/workspaces.js";
 import { vcsRepoAttribute } from "./forge-resources.js";
 import { link, links, type Resource } from "./resource.js";
@@ -22,12 +24,20 @@ export async function workspaceResources(
   const linked = new Map(
     (await findLinks(request.database, [...details.keys()])).map((each) => [each.workspaceId, each]),
   );
+  const readable = workspaces.filter((workspace) => may(request.token, "read", { workspace }));
+  const reasons = await behindReasons(request.database, readable, request.token);
   return workspaces.map((workspace) => {
     const [resource, found] = [resourceOf(request, workspace, details.get(workspace.id)), linked.get(workspace.id)];
     const repository = { "vcs-repo": found ? vcsRepoAttribute(found, request.url) : null };
     // Unless it has been turned off, merges start runs.
-    const defaults = found && { "queue-all-runs": workspace.notes["queue-all-runs"] ?? true };
-    return { ...resource, attributes: { ...resource.attributes, ...defaults, ...repository } };
+    const defaults = { "queue-all-runs": settingOf(workspace, "queue-all-runs") ?? found !== undefined };
+    const behind = workspace.behind && {
+      reason: reasons.get(workspace.id) ?? null,
+      "commit-sha": workspace.behind.commit,
+      "has-changed-inputs": workspace.behind.outputs.length > 0,
+      "is-catching-up": workspace.behind.isCatchingUp,
+    };
+    return { ...resource, attributes: { ...resource.attributes, ...defaults, ...repository, behind } };
   });
 }
 
@@ -75,24 +85,11 @@ function attributesOf(workspace: Workspace): object {
   const { drift, lockHolder } = workspace;
   const hasOwnMode = !workspace.inheritsExecutionMode;
   return {
-    "file-triggers-enabled": true,
-    "speculative-enabled": true,
-    "queue-all-runs": false,
-    ...workspace.notes,
-    name: workspace.name,
-    description: workspace.description,
+    ...settingValues(workspace),
     source: "tfe-api",
     "execution-mode": workspace.executionMode,
     "setting-overwrites": { "execution-mode": hasOwnMode, "agent-pool": hasOwnMode },
     operations: workspace.executionMode !== "local",
-    "auto-apply": workspace.autoApply,
-    "auto-apply-run-trigger": workspace.autoAppliesTriggered,
-    "allow-destroy-plan": workspace.allowsDestroy,
-    "working-directory": workspace.workingDirectory,
-    "terraform-version": workspace.terraformVersion,
-    dialect: workspace.dialect,
-    "global-remote-state": workspace.sharesState,
-    "project-remote-state": workspace.sharesStateInProject,
     // This one ignores `assessments-enforced`, so that a client that manages it plans no change.
     "assessments-enabled": workspace.driftIntervalSeconds > 0,
     "drift-interval-seconds": effectiveDriftSeconds(workspace),
@@ -105,8 +102,6 @@ function attributesOf(workspace: Workspace): object {
     "tag-names": workspace.tagNames,
     "resource-count": workspace.resourceCount,
     "workspace-kpis-runs-count": workspace.runCount,
-    "structured-run-output-enabled": workspace.hasStructuredLogs,
-    "inherits-project-auto-destroy": workspace.notes["inherits-project-auto-destroy"] ?? true,
     locked: lockHolder !== null,
     "locked-by": lockHolder,
     "locked-reason": workspace.lockReason,

@@ -29,7 +29,7 @@ const workspaceShape = {
 
 const filters = [
   "search[name]&search[wildcard-name]&search[tags]&search[exclude-tags]&sort",
-  "filter[tagged]*&filter[project][id]&filter[current-run][status]&filter[drifted]",
+  "filter[tagged]*&filter[project][id]&filter[current-run][status]&filter[drifted]&filter[behind]",
   // By mistake, go-tfe sends a Go value under this name next to `filter[tagged]`.
   "TagBindings",
 ].join("&");
@@ -80,11 +80,15 @@ function sendWorkspace(request: AuthenticatedRequest, workspace: Workspace): Pro
   return send(request, workspaceResource(request, workspace));
 }
 
-const choices = z.object({ sort: z.enum(workspaceOrders).optional(), "filter[drifted]": z.literal("true").optional() });
+const choices = z.object({
+  sort: z.enum(workspaceOrders).optional(),
+  "filter[drifted]": z.literal("true").optional(),
+  "filter[behind]": z.literal("true").optional(),
+});
 
 function filterOf(request: AuthenticatedRequest): WorkspaceFilter {
   const { req } = request.http;
-  const { sort: order, "filter[drifted]": drifted } = validated(choices, req.query());
+  const { sort: order, "filter[drifted]": drifted, "filter[behind]": behind } = validated(choices, req.query());
   const tagged = taggedIn(req.query());
   if (tagged.length === 0 && req.query("TagBindings"))
     throw new RequestError(422, "TagBindings filters nothing. Give filter[tagged][N][key].");
@@ -97,6 +101,7 @@ function filterOf(request: AuthenticatedRequest): WorkspaceFilter {
     tagValues: tagged.filter(([, value]) => value !== ""),
     runStatuses: queryList(request, "filter[current-run][status]"),
     isDrifted: drifted !== undefined,
+    status: behind && "behind",
     order,
   };
 }

@@ -64,15 +64,8 @@ export class Database implements Store {
   }
 
   /** Repeat a transaction until the database is back. A commit's answer can be lost, so `work` must be idempotent. */
-  async retryTransaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
-    for (;;) {
-      try {
-        return await this.transaction(work);
-      } catch (error) {
-        if (!isTransient(error)) throw error;
-        await setTimeout(retryDelayMs);
-      }
-    }
+  retryTransaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    return retryTransient(() => this.transaction(work));
   }
 
   /** Rejects if the database does not answer. */
@@ -107,6 +100,18 @@ export class Database implements Store {
 async function nextQueuePosition(query: Queries): Promise<number> {
   const next = query.selectNoFrom((eb) => eb.fn<number>("nextval", [eb.val("queue_positions")]).as("position"));
   return (await next.executeTakeFirstOrThrow()).position;
+}
+
+/** Repeat `work` until the database is back. */
+export async function retryTransient<T>(work: () => Promise<T>): Promise<T> {
+  for (;;) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!isTransient(error)) throw error;
+      await setTimeout(retryDelayMs);
+    }
+  }
 }
 
 /** Lost connections, rollbacks, exhausted resources, shutdowns and a standby that has not been promoted yet. */

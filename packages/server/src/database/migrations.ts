@@ -5,6 +5,7 @@ import { migration4 } from "./migration-4.js";
 import { migration5 } from "./migration-5.js";
 import { migration6 } from "./migration-6.js";
 import { migration7 } from "./migration-7.js";
+import { migration8 } from "./migration-8.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -18,4 +19,5 @@ export const migrations: readonly string[] = [
   migration5,
   migration6,
   migration7,
+  migration8,
 ];

@@ -5,6 +5,7 @@ import { type Log, SetupError } from "../errors.js";
 import { Keyring } from "../security/keyring.js";
 import { Database } from "./database.js";
 import { migrations } from "./migrations.js";
+import { noticeRestore } from "./notice-restore.js";
 import { connectQueries, type Queries } from "./queries.js";
 import { application, dbosLogger, idleTransactionMs } from "./workflows.js";
 
@@ -39,7 +40,10 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
       applicationName: application.name,
       logger: dbosLogger(log),
     });
-    return new Database(pool, createPool(url, keys, 1), workflows, keys);
+    const database = new Database(pool, createPool(url, keys, 1), workflows, keys);
+    if (await noticeRestore(database))
+      log("The database has been restored or moved. Whatever it would repeat waits for a person.");
+    return database;
   } catch (error) {
     await pool.end();
     if (error instanceof SetupError) throw error;

@@ -10,6 +10,7 @@ import type { Tables } from "./tables.js";
 export interface Schema extends Omit<Tables, keyof Narrowed>, Narrowed {}
 
 interface Narrowed {
+  auditEvents: Narrow<Tables["auditEvents"], { changes: SettingChanges }>;
   configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus; ingress: Ingress }>;
   forgeConnections: Narrow<Tables["forgeConnections"], { kind: ForgeKind }>;
   groupFiles: Narrow<Tables["groupFiles"], { ingress: Ingress }>;
@@ -32,6 +33,7 @@ interface Narrowed {
       options: RunOptions;
       cancellation: Cancellation;
       summary: PlanSummary;
+      inputs: Inputs;
     }
   >;
   teamAccess: Narrow<Tables["teamAccess"], { level: AccessLevel; rights: Rights }>;
@@ -47,6 +49,9 @@ interface Narrowed {
       tags: Tags;
       notes: Notes;
       drift: Drift;
+      behind: Behind;
+      inputs: Inputs;
+      outputDigests: OutputDigests;
     }
   >;
 }
@@ -96,6 +101,8 @@ export interface Ingress {
   readonly submoduleRepositories?: readonly string[];
   /** Set if the commit is the head of a pull request. */
   readonly pull?: { readonly number: number; readonly url: string; readonly title: string };
+  /** Set if the commit has merged a pull request. */
+  readonly mergedPull?: { readonly number: number; readonly title: string; readonly author: string };
 }
 
 /** Where a module of the registry gets its versions. */
@@ -164,6 +171,40 @@ export interface Drift {
   readonly addresses: readonly string[];
 }
 
+/** What a workspace has yet to apply. */
+export interface Behind {
+  readonly version: 1;
+  /** The last commit with changes for the workspace, unless it has been applied. */
+  readonly commit: string | null;
+  /** The outputs that it uses, and that have changed since its last apply. */
+  readonly outputs: readonly { readonly workspaceId: string; readonly names: readonly string[] }[];
+  /** A run of the workspace is under way, or a group is about to start one. */
+  readonly isCatchingUp: boolean;
+}
+
+/** Keyed digests of the values in a state, by the outputs' names. */
+export interface OutputDigests {
+  readonly version: 1;
+  readonly digests: Readonly<Record<string, string>>;
+}
+
+/** What a plan has read from other workspaces. */
+export interface Inputs {
+  readonly version: 1;
+  readonly sources: readonly InputSource[];
+}
+
+export interface InputSource extends Pick<OutputDigests, "digests"> {
+  readonly workspaceId: string;
+  /** The outputs that the code uses. Null if it may use any. */
+  readonly used: readonly string[] | null;
+  /** An earlier release has applied the workspace last, so these are the outputs from before their first change since. */
+  readonly isAssumed?: boolean;
+}
+
+/** The values of settings before and after a request, by their names in the API. */
+export type SettingChanges = Readonly<Record<string, { readonly from: unknown; readonly to: unknown }>>;
+
 /** The events that a webhook can subscribe to. */
 export const triggers = [
   "run:created",
@@ -175,5 +216,6 @@ export const triggers = [
   "assessment:drifted",
   "assessment:check_failure",
   "assessment:failed",
+  "workspace:behind",
 ] as const;
 export type Trigger = (typeof triggers)[number];

@@ -12,6 +12,7 @@ export interface Tables {
     members: Generated<readonly string[]>;
     status: number | null;
     createdAt: Generated<Date>;
+    changes: Generated<object>;
   };
   configurations: {
     id: string;
@@ -133,6 +134,8 @@ export interface Tables {
     isSettled: Generated<boolean>;
     reportDigest: string | null;
     commentDigest: string | null;
+    title: Generated<string>;
+    author: Generated<string>;
   };
   registryModules: {
     id: string;
@@ -174,6 +177,10 @@ export interface Tables {
     hasSubmodules: Generated<boolean>;
     tagsRegex: Generated<string>;
     seenTags: Generated<readonly string[]>;
+    dueCommit: string | null;
+    dueSince: Date | null;
+    isDueApplied: Generated<boolean>;
+    isRestored: Generated<boolean>;
   };
   runArtifacts: {
     runId: string;
@@ -254,6 +261,8 @@ export interface Tables {
     endedAt: Date | null;
     source: Generated<string>;
     changedOutputs: Generated<readonly string[]>;
+    inputs: object | null;
+    groupId: string | null;
   };
   settings: {
     name: string;
@@ -422,7 +431,11 @@ export interface Tables {
     failedChecks: Generated<readonly string[]>;
     readWorkspaces: readonly string[] | null;
     firstTag: GeneratedAlways<string | null>;
-    statusFlags: GeneratedAlways<number>;
     codeReads: Generated<readonly string[]>;
+    behind: object | null;
+    inputs: object | null;
+    outputDigests: object | null;
+    isRestored: Generated<boolean>;
+    statusFlags: GeneratedAlways<number>;
   };
 }

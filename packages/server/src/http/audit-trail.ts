@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@landform/diagnostics";
+import type { SettingChanges } from "../database/schema.js";
 import { isId } from "../ids.js";
 import type { TokenRecord } from "../store/tokens.js";
 
@@ -10,6 +12,9 @@ export interface AuditTrail {
   links: readonly string[];
   /** The ID and the name of the object that was created or changed. */
   result: readonly string[];
+  /** The attributes and relationships of the object before a `PATCH`, and in the answer. */
+  before?: Readonly<Record<string, unknown>> | undefined;
+  after?: Readonly<Record<string, unknown>> | undefined;
   /** Set if the route's scope does not say whose log the change belongs in. */
   organization?: string | undefined;
   /** The answer and the server's log have these too. */
@@ -40,6 +45,20 @@ export function noteUnused(
 export function membersOf({ members, warnings }: AuditTrail): readonly string[] {
   const plain = members.filter((name) => !warnings.some(({ attribute }) => attribute === name));
   return [...plain, ...warnings.map(({ attribute, outcome }) => `${attribute} (${outcome})`)];
+}
+
+export function emptyTrail(): AuditTrail {
+  return { members: [], links: [], result: [], warnings: [] };
+}
+
+/** Answers have no secrets. These members are stored encrypted even so, and the audit log is not. */
+const encrypted = ["value", "url", "token", "email-addresses"];
+
+/** The old and new values of the members that the request has changed. */
+export function changesOf({ members, before, after }: AuditTrail): SettingChanges {
+  if (before === undefined || after === undefined) return {};
+  const changed = members.filter((name) => !encrypted.includes(name) && !isDeepStrictEqual(before[name], after[name]));
+  return Object.fromEntries(changed.map((name) => [name, { from: before[name] ?? null, to: after[name] ?? null }]));
 }
 
 /** These say what an object is, and are never secret. */

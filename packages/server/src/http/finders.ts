@@ -1,5 +1,5 @@
-import { describeGroup } from "../groups/describe-group.js";
 import { withPrefix } from "../ids.js";
+import { describeGroup } from "../runs/group/describe-group.js";
 import { may } from "../security/access.js";
 import { findConfiguration } from "../store/configurations.js";
 import { findOrganization } from "../store/organizations.js";

@@ -2,7 +2,7 @@ import { Gauge, Histogram, Registry } from "prom-client";
 import type { Database, Store } from "../database/database.js";
 import { secondsAgo } from "../database/expressions.js";
 import { countRows } from "../store/count-rows.js";
-import { hasDrifted } from "../store/workspaces.js";
+import { hasDrifted, isStayingBehind } from "../store/workspaces.js";
 
 /** The metrics need no token, so they are totals and name nothing. */
 export interface Metrics {
@@ -36,6 +36,11 @@ const totals: readonly {
         .select((eb) => eb.fn.sum<number | null>("workspaceCount").as("sum"));
       return (await sum.executeTakeFirstOrThrow()).sum ?? 0;
     },
+  },
+  {
+    name: "behind_workspaces",
+    help: "Workspaces that lack a commit or a changed output, and have no run under way",
+    read: ({ query }) => countRows(query.selectFrom("workspaces").where(isStayingBehind)),
   },
   {
     name: "drifted_workspaces",

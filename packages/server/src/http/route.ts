@@ -6,7 +6,7 @@ import { type Permission, permissionsOfRole, roles } from "../security/permissio
 import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
-import { type AuditTrail, formatWarning, membersOf } from "./audit-trail.js";
+import { type AuditTrail, changesOf, formatWarning, membersOf } from "./audit-trail.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {
@@ -61,10 +61,12 @@ export function route<Subject extends LabeledScope>(
     async answer(request) {
       const subject = await find(request);
       if (subject === undefined) throw notFound();
-      demand(request, permission, subject);
-      if (request.http.req.path.startsWith("/api/"))
-        checkQuery(request, isRead ? [...parameters, ...readParameters] : parameters);
-      const answer = async (): Promise<Response> => handle({ ...request, ...subject });
+      const answer = async (): Promise<Response> => {
+        demand(request, permission, subject);
+        if (request.http.req.path.startsWith("/api/"))
+          checkQuery(request, isRead ? [...parameters, ...readParameters] : parameters);
+        return handle({ ...request, ...subject });
+      };
       return isRead ? answer() : audited(request, subject, answer);
     },
   };
@@ -105,6 +107,7 @@ async function audited(
     endAuditEvent(database, id, {
       status,
       members: status < 400 ? membersOf(trail) : trail.members,
+      changes: status < 400 ? changesOf(trail) : {},
       subject: [...new Set([...names, ...trail.result, ...trail.links])].join(" "),
       ...(trail.organization !== undefined && { organization: trail.organization }),
     }).catch(() => undefined);

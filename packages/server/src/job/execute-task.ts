@@ -23,7 +23,15 @@ import { debugLogs } from "./debug-logs.js";
 import { withGitAccess } from "./git-access.js";
 import { namesTool, packWork, prepareDirectory } from "./job-directory.js";
 import { type LinkedPlan, linkedPlan } from "./linked-plan.js";
-import type { ArtifactName, Outcome, RunOptions, StoredOutputs, StoredReach, Task } from "./protocol.js";
+import {
+  type ArtifactName,
+  mostChangedOutputs,
+  type Outcome,
+  type RunOptions,
+  type StoredOutputs,
+  type StoredReach,
+  type Task,
+} from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -77,9 +85,10 @@ async function execute(
 ): Promise<Outcome> {
   const { task, channel, signal } = job;
   if (task.action === "plan") {
-    const linked = task.keepsReview
-      ? await linkedPlan(task, channel, planSettings(job, task.options), (settings) => job.project.plan(settings))
-      : { plan: await createPlan(job, task.options) };
+    const linked =
+      task.keepsReview || task.keepsPlan
+        ? await linkedPlan(task, channel, planSettings(job, task.options), (settings) => job.project.plan(settings))
+        : { plan: await createPlan(job, task.options) };
     if (linked === undefined) return { kind: "paused" };
     const unknown = openOperations(linked.plan.warnings);
     return keepPlan(job, linked, unknown.length > 0 ? unknownOutcomes(unknown, linked.plan.json()) : undefined);
@@ -150,6 +159,7 @@ async function continueApply(
     changes: await comparablePlan(each, job.task.secrets),
   });
   const holdReason =
+    job.task.holdReason ??
     unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ??
     unapprovedChanges(await compared(approvedPlan), await compared(plan));
   if (holdReason !== undefined) return keepPlan(job, { plan }, holdReason);
@@ -186,7 +196,8 @@ async function keepPlan(
     // The plan of what an interrupted apply has left always waits for a person.
     if (task.action === "plan") await keep("changes", JSON.stringify(await storeChanges(plan, secrets, place)));
   }
-  if (planned) await keep("outputs", JSON.stringify({ version: 1, ...planned } satisfies StoredOutputs));
+  if (planned && task.keepsReview)
+    await keep("outputs", JSON.stringify({ version: 1, ...planned } satisfies StoredOutputs));
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());
     await keep("directory", await packWork(root));
@@ -194,7 +205,7 @@ async function keepPlan(
   const changed = plan.changes.filter(({ action }) => action !== "read").slice(0, mostAddresses);
   const { summary } = plan;
   const hasChanges = plan.hasChanges || planned?.isUnfinished === true;
-  const changedOutputs = planned?.changedOutputs.slice(0, mostAddresses) ?? [];
+  const changedOutputs = planned?.changedOutputs.slice(0, mostChangedOutputs) ?? [];
   const failed = (content?.plan.checkResults ?? []).filter(({ status }) => status === "fail" || status === "error");
   const changedAddresses = changed.map(({ address }) => address);
   const failedChecks = failed.slice(0, mostAddresses).map(({ configAddress }) => configAddress);

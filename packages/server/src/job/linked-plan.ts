@@ -23,8 +23,9 @@ export async function linkedPlan(
     host,
     organization,
     secrets: { variables: secretVariables, outputs: secretOutputs },
-    async above(names) {
-      const reply: OutputsReply = JSON.parse((await channel.request({ kind: "readOutputs", names })).toString());
+    async above(names, used) {
+      const answer = await channel.request({ kind: "readOutputs", names, used: [...used] });
+      const reply: OutputsReply = JSON.parse(answer.toString());
       if (reply.kind === "ready") return reply.above;
       awaited = reply.awaited;
       throw new Error("Another workspace comes first.");

@@ -49,6 +49,8 @@ export interface ProviderRelease {
 export interface Task {
   /** After an interrupted apply, `continue` recovers the state and applies the rest, and `recover` only recovers it. */
   readonly action: "plan" | "apply" | "continue" | "recover";
+  /** With `continue`: why the rest waits for a person, whatever the approval covers. */
+  readonly holdReason?: string | undefined;
   /** The run does not hold the workspace's lock, so the state is read-only. */
   readonly isUnlocked: boolean;
   /** The plan may be applied later, so it is kept with the working directory. */
@@ -116,11 +118,21 @@ export interface StoredOutputs extends PlannedWorkspace {
   readonly version: 1;
 }
 
+/** The workspaces that the code of a run reads, by their names in lower case. */
+export interface CodeReads {
+  readonly names: readonly string[];
+  /** The outputs that it takes from each. A workspace from which it may take any is left out. */
+  readonly used: readonly (readonly [workspace: string, outputs: readonly string[]])[];
+}
+
 /** The reply to `readOutputs`. */
 export type OutputsReply =
   | { readonly kind: "ready"; readonly above: readonly WorkspaceAbove[] }
   /** These workspaces of the run's group come first, so the job must end. */
   | { readonly kind: "early"; readonly awaited: readonly string[] };
+
+/** An outcome lists no more, so a list of this length may be incomplete. */
+export const mostChangedOutputs = 100;
 
 export type Outcome =
   | {
@@ -168,7 +180,7 @@ export interface ObjectProgress {
 export type JobRequest =
   | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
   | { readonly kind: "readMarks" }
-  | { readonly kind: "readOutputs"; readonly names: readonly string[] }
+  | ({ readonly kind: "readOutputs" } & CodeReads)
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
   | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
   /** The body is a list of `ObjectProgress` as JSON: all objects of the apply, and then those that have changed. */

@@ -11,6 +11,7 @@ import { appendLog } from "../store/run-logs.js";
 import { findRun, type Run, runForUpdate, updateRun } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, type WorkspaceChanges, workspaceForUpdate } from "../store/workspaces.js";
+import { recordEnd } from "./behind/record.js";
 import { unlocked } from "./locks.js";
 import { notifyOfStatus } from "./notify.js";
 import { currentPhase } from "./status.js";
@@ -61,6 +62,7 @@ export class RunChange {
     const matchesState = status === "applied" || (status === "planned_and_finished" && kind === "apply");
     if (this.workspace.lockRunId === id)
       await this.updateWorkspace({ ...unlocked, ...(matchesState && { appliedRunId: id, drift: null }) });
+    if (kind === "apply" || kind === "saved") await recordEnd(this.transaction, this.workspace, this.run);
     await this.announce(cause);
   }
 

@@ -1,11 +1,13 @@
 import type { Transaction } from "../database/database.js";
 import type { Task } from "../job/protocol.js";
+import { saveInputs } from "../store/inputs.js";
 import { recordEvent } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
 import { holdsLease } from "../store/workers.js";
 import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
+import { hold } from "./conclude.js";
 import { endCanceled } from "./decisions.js";
 import { cancelDriftChecks, recordDrift } from "./drift.js";
 import { isExecuting } from "./status.js";
@@ -34,6 +36,7 @@ export async function claimRun(
   const action = isExecuting(change.run) ? await resume(change) : await start(change);
   if (action === undefined) return undefined;
   await change.update({ workerId, attempt: change.run.attempt + 1 });
+  if (action === "plan") await saveInputs(transaction, "runs", runId, undefined);
   await deleteRunTokens(transaction, runId);
   return { action, run: change.run, workspace: change.workspace };
 }
@@ -54,6 +57,8 @@ async function start(change: RunChange): Promise<Claim["action"] | undefined> {
     await change.moveTo("planning");
     return "plan";
   }
+  // A restore has withdrawn the approval.
+  if (change.run.holdReason !== null) return void (await hold(change, change.run.holdReason));
   await change.moveTo("applying", {}, { hasStartedApply: true });
   await cancelDriftChecks(change);
   if (plannedStateId === change.workspace.stateVersionId) return "apply";

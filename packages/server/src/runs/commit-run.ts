@@ -38,7 +38,8 @@ export async function startCommitRun(
 
 /** The message of a commit's runs, and of their group. */
 export function messageOf(ingress: Ingress | null): string {
-  const { pull, tag, message = "" } = ingress ?? {};
+  const { tag, message = "" } = ingress ?? {};
+  const pull = ingress?.pull ?? ingress?.mergedPull;
   if (pull) return `#${pull.number}: ${pull.title}`;
   return `${tag === undefined ? "" : `${tag}: `}${message.split("\n")[0] ?? ""}`;
 }

@@ -1,6 +1,8 @@
 import { unreachable } from "@landform/diagnostics";
+import { restoreReason } from "../database/notice-restore.js";
 import type { Outcome } from "../job/protocol.js";
 import { may } from "../security/access.js";
+import { recordAutomaticApply } from "../store/audit-events.js";
 import { findConfiguration } from "../store/configurations.js";
 import { isOverdue } from "../store/people.js";
 import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
@@ -8,6 +10,7 @@ import { recordEvent } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { publishedSetting, publishedUrl } from "../store/settings.js";
 import { deleteRunTokens, findToken } from "../store/tokens.js";
+import { recordOutputs } from "./behind/record.js";
 import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
@@ -75,11 +78,15 @@ async function pause(change: RunChange): Promise<void> {
 
 async function concludePlan(change: RunChange, outcome: Planned, { artifacts, stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
-  const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, options } = change.run;
+  const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, plannedStateId, options } = change.run;
   for (const artifact of artifacts) await saveArtifact(change.transaction, artifact);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
   if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
-  if (hasStartedApply) return hold(change, outcome.holdReason ?? "The apply was interrupted.");
+  if (hasStartedApply) {
+    // The part that is done may have changed outputs, and the rest can wait for days.
+    await recordOutputs(change.transaction, change.workspace, plannedStateId, change.run);
+    return hold(change, outcome.holdReason ?? "The apply was interrupted.");
+  }
   await change.update({ changedOutputs: outcome.changedOutputs });
   const member = kind === "apply" ? await memberOfRun(change.transaction, change.run.id) : undefined;
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
@@ -93,6 +100,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
   if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
+  if (change.workspace.isRestored && !member?.approvedBy) return hold(change, restoreReason);
   const holdReason = await unreviewedChanges(change);
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
@@ -102,6 +110,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   const objection = await objectionToAutoApply(change);
   if (objection !== undefined) return hold(change, objection);
   const { tag } = (await findConfiguration(change.transaction, change.run.configurationId))?.ingress ?? {};
+  if (creatorTokenId === null) await recordAutomaticApply(change.transaction, change.run, change.workspace);
   return change.moveTo("confirmed", {
     actor: { id: creatorTokenId ?? "", name: createdBy },
     comment:
@@ -142,7 +151,7 @@ async function objectionToAutoApply({ transaction, workspace, run }: RunChange):
 }
 
 /** A client that has approved the run is following the apply's log, so the reason goes there. */
-async function hold(change: RunChange, holdReason: string): Promise<void> {
+export async function hold(change: RunChange, holdReason: string): Promise<void> {
   const url = (await publishedUrl(change.transaction)) + runPath(change.workspace, change.run.id);
   await change.log(`\nThis run waits for a person.\n\n${holdReason}\n\nApprove or discard its plan at\n${url}\n\n`);
   await change.moveTo("planned", { comment: holdReason }, { holdReason });

@@ -10,6 +10,8 @@ import { toolOfState } from "../store/state-file.js";
 import { readState } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { compareWorkspaces } from "./behind/compare.js";
+import { goingBackWarning } from "./behind/going-back.js";
 import { RunChange } from "./change-run.js";
 import { freezeVariables } from "./frozen-variables.js";
 import { runWarnings } from "./run-warnings.js";
@@ -71,8 +73,12 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   const change = new RunChange(transaction, workspace, run);
   const warnings = await runWarnings(transaction, workspace, options);
   if (warnings !== "") await change.log(warnings);
+  const applies = kind === "apply" || kind === "saved";
+  const goingBack = applies ? await goingBackWarning(transaction, workspace, configuration) : undefined;
+  if (goingBack !== undefined) await change.log(`Warning: ${goingBack}\n\n`);
   // A proposal's plan says nothing about the workspace, so it does not become the current run.
-  if (kind === "apply" || kind === "saved") await change.updateWorkspace({ latestRunId: run.id });
+  if (applies) await change.updateWorkspace({ latestRunId: run.id });
+  if (kind === "apply" && workspace.behind !== null) await compareWorkspaces(transaction, [workspace.id]);
   await change.announce({ actor: token });
   // Runs that need the lock wait in line. The others each get a partition of their own.
   await transaction.enqueue(

@@ -80,6 +80,31 @@ export async function notify(
   }
 }
 
+/** Queue the deliveries for an event that belongs to no run. */
+export async function notifyOfWorkspace(
+  transaction: Transaction,
+  workspace: Workspace,
+  trigger: Trigger,
+  message: string,
+): Promise<void> {
+  const { id: workspaceId, organization, name } = workspace;
+  const webhooks = await listWebhooks(transaction, { organization, workspaceId });
+  for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
+    const url = `${await publishedUrl(transaction)}/app/${organization}/${name}`;
+    const notice = { heading: `${organization}/${name}: ${message}`, text: "", url };
+    const payload = (format === "email" ? mailMessage(notice) : chatMessage(format, notice)) ?? {
+      payload_version: 1,
+      notification_configuration_id: id,
+      workspace_url: url,
+      workspace_id: workspaceId,
+      workspace_name: name,
+      organization_name: organization,
+      notifications: [{ trigger, message }],
+    };
+    await transaction.enqueue("webhook", {}, id, JSON.stringify(payload));
+  }
+}
+
 /** Queue a delivery that only shows that the webhook works. */
 export async function notifyOfTest(transaction: Transaction, { id, name, format }: Webhook): Promise<void> {
   if (format === "email" && (await publishedMailServer(transaction)) === undefined)

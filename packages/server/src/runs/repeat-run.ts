@@ -1,26 +1,52 @@
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
-import { findConfiguration } from "../store/configurations.js";
+import { type Configuration, findConfiguration } from "../store/configurations.js";
 import { findRun, type Run, readRunVariables } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
-import { createRun, type RunRequest } from "./create-run.js";
-import { heldBelow, startWithReaders } from "./group/start-with-readers.js";
+import { messageOf } from "./commit-run.js";
+import { createRun, currentInputs, ordinaryPlan, type RunRequest } from "./create-run.js";
+import { startWithReaders } from "./group/start-with-readers.js";
 
 export function isRetryable({ kind, status }: Run): boolean {
   return kind !== "drift" && ["errored", "canceled", "discarded"].includes(status);
 }
 
-/** A run of a group is retried together with the workspaces that it has held back. */
-export async function retryRun(transaction: Transaction, run: Run, token: Token): Promise<Run> {
-  if (!isRetryable(run))
-    throw new RequestError(
-      409,
-      "Only a plan or an apply that has failed, or was canceled or discarded, can be retried.",
-    );
-  const request = await repetitionOf(transaction, run, token);
-  const held = run.kind === "apply" ? await heldBelow(transaction, run) : [];
-  return held.length > 0 ? startWithReaders(transaction, { ...request, token }, held) : createRun(transaction, request);
+/**
+ * Repeat a run with the `newest` commit of its workspace, if there is one. An apply of a group is retried together with the
+ * workspaces that depend on it.
+ */
+export async function retryRun(
+  transaction: Transaction,
+  run: Run,
+  newest: Configuration | undefined,
+  token: Token,
+): Promise<Run> {
+  const repetition = await repetitionOf(transaction, run, token);
+  const hasNewerCommit = newest !== undefined && newest.ingress?.commit !== repetition.configuration.ingress?.commit;
+  const message = hasNewerCommit && run.creatorTokenId === null ? messageOf(newest.ingress) : run.message;
+  const request = { ...repetition, configuration: newest ?? repetition.configuration, message, token };
+  const isInGroup = run.kind === "apply" && run.groupId !== null;
+  return isInGroup ? startWithReaders(transaction, request) : createRun(transaction, request);
+}
+
+/** Plan the `newest` commit of a workspace, or else its current upload, together with the workspaces that depend on it. */
+export async function catchUp(
+  transaction: Transaction,
+  workspace: Workspace,
+  newest: Configuration | undefined,
+  token: Token,
+): Promise<Run> {
+  const inputs = newest ? { configuration: newest, variables: [] } : await currentInputs(transaction, workspace);
+  return startWithReaders(transaction, {
+    ...inputs,
+    kind: "apply",
+    source: "tfe-api",
+    autoApply: false,
+    message: "Catch up",
+    options: ordinaryPlan,
+    token,
+  });
 }
 
 /** Start an apply of what the drift check planned, which need not be the newest upload. */

@@ -75,7 +75,9 @@ export async function missingChanges({ transaction, run, workspace }: RunChange)
   const commit = (await findConfiguration(transaction, run.configurationId))?.ingress?.commit;
   if (commit === undefined || !isStartedByCommit(run)) return undefined;
   for (const { number, runId } of await mergedPlans(transaction, workspace.id, commit)) {
-    if ((await findRun(transaction, runId))?.hasChanges)
+    const shown = await findRun(transaction, runId);
+    // If the state has changed since, another run has made them, such as that of an earlier merge or a retry.
+    if (shown?.hasChanges && shown.plannedStateId === run.plannedStateId)
       return `The changes that pull request ${number} showed are no longer planned. Check that they have been made.`;
   }
   return undefined;

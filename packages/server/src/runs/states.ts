@@ -15,6 +15,7 @@ import {
 } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { recordOutputs } from "./behind/record.js";
 import { RunChange } from "./change-run.js";
 import { holdsLock, lockedError } from "./locks.js";
 
@@ -27,11 +28,13 @@ export async function replaceState(
 ): Promise<StateVersion> {
   const { id: workspaceId } = workspace;
   const version = await saveStateVersion(transaction, { workspaceId, ...origin, ...state });
-  await updateWorkspace(transaction, workspace, {
+  const changed = await updateWorkspace(transaction, workspace, {
     ...summary,
     stateVersionId: version.id,
     resourceCount: version.resourceCount,
   });
+  // The outputs of a run count when it has ended, and has triggered its dependents' runs.
+  if (!origin.runId) await recordOutputs(transaction, changed, workspace.stateVersionId);
   for (const { id } of await unfinishedRuns(transaction, workspace, ["planned_and_saved"]))
     await (await RunChange.begin(transaction, id))?.end("discarded", {
       comment: "The state has changed since this plan.",

@@ -1,11 +1,11 @@
 import { RequestError } from "../errors.js";
-import { loadGroup } from "../groups/load-group.js";
-import { allAbove } from "../groups/progress.js";
 import { findGroup, type GroupMember, memberOfRun, updateMember } from "../store/run-groups.js";
 import { listRunTriggers } from "../store/run-triggers.js";
-import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { markRestored, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { RunChange } from "./change-run.js";
 import { createRun, currentInputs, ordinaryPlan } from "./create-run.js";
+import { loadGroup } from "./group/load-group.js";
+import { allAbove } from "./group/progress.js";
 
 /** Start a run in each workspace that follows this one, unless the run's group has one for it. The apply's log says what became of each. */
 export async function triggerRuns(change: RunChange): Promise<void> {
@@ -28,6 +28,8 @@ export async function triggerRun(change: RunChange, workspaceId: string, workspa
   const { transaction, workspace: source, run } = change;
   try {
     const workspace = await workspaceForUpdate(transaction, workspaceId);
+    // If the source repeats an apply, this trigger has fired before too.
+    if (source.isRestored) await markRestored(transaction, [workspaceId]);
     const started = await createRun(transaction, {
       ...(await currentInputs(transaction, workspace)),
       kind: "apply",

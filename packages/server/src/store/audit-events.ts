@@ -1,10 +1,10 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { contains } from "../database/expressions.js";
-import type { Schema } from "../database/schema.js";
+import type { Schema, SettingChanges } from "../database/schema.js";
 import { limitTo, type PageRequest } from "./pages.js";
 
-/** One request that was allowed to change something, or one repository that a run has fetched. It holds no setting's value, because values can be secret. */
+/** One request to change something, one apply without an approval, or one repository that a run has fetched. */
 export interface AuditEvent {
   readonly id: number;
   /** Null for the whole server, and after the organization has been deleted. */
@@ -17,6 +17,8 @@ export interface AuditEvent {
   readonly subject: string;
   /** The names of the attributes and relationships in the request. */
   readonly members: readonly string[];
+  /** Of the settings that are not secret. */
+  readonly changes: SettingChanges;
   /** Null if the server ended before it had answered, so that the change may or may not have been made. */
   readonly status: number | null;
   readonly createdAt: Date;
@@ -33,7 +35,7 @@ export async function beginAuditEvent(
 export async function endAuditEvent(
   store: Store,
   id: number,
-  result: Pick<AuditEvent, "status" | "subject" | "members"> & { readonly organization?: string },
+  result: Pick<AuditEvent, "status" | "subject" | "members" | "changes"> & { readonly organization?: string },
 ): Promise<void> {
   await store.query.updateTable("auditEvents").set(result).where("id", "=", id).execute();
 }
@@ -41,12 +43,22 @@ export async function endAuditEvent(
 /** For a change that is not a request. */
 export async function recordAuditEvent(
   store: Store,
-  event: Omit<AuditEvent, "id" | "status" | "createdAt">,
+  event: Omit<AuditEvent, "id" | "status" | "changes" | "createdAt">,
 ): Promise<void> {
   await store.query
     .insertInto("auditEvents")
     .values({ ...event, status: 200 })
     .execute();
+}
+
+/** An apply that no person has approved: that of a merge, a tag or a run trigger. */
+export function recordAutomaticApply(
+  store: Store,
+  run: { readonly id: string; readonly createdBy: string },
+  { organization, name }: { readonly organization: string; readonly name: string },
+): Promise<void> {
+  const event = { actor: run.createdBy, tokenId: "", request: `apply ${run.id}`, subject: `${name} ${run.id}` };
+  return recordAuditEvent(store, { ...event, organization, members: [] });
 }
 
 /** A repository that the server has read for a run, or has refused to. Repeating the call adds no second entry. */

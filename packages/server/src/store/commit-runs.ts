@@ -8,14 +8,30 @@ export async function hasApplyRun(store: Store, workspaceId: string): Promise<bo
   return (await runs.where("kind", "in", ["apply", "saved"]).limit(1).executeTakeFirst()) !== undefined;
 }
 
-/** For each workspace, the newest run that is to apply all of a commit, whoever has started it. */
-export function runsOfCommit(store: Store, workspaceIds: readonly string[], commit: string): Promise<readonly Run[]> {
-  return newest(store, ofCommit(store, workspaceIds, commit).where("source", "<>", "tfe-run-trigger"));
-}
-
-/** The same for any commit. */
-export function lastCommitRuns(store: Store, workspaceIds: readonly string[]): Promise<readonly Run[]> {
-  return newest(store, wholeRuns(store, workspaceIds));
+/**
+ * For each workspace, the run that stands for a commit: the one that the commit has started. If that has not applied it,
+ * another run of all of the commit takes its place, whoever has started it.
+ */
+export async function runsOfCommit(
+  store: Store,
+  workspaceIds: readonly string[],
+  commit: string,
+): Promise<readonly Run[]> {
+  const found = await ofCommit(store, workspaceIds, commit)
+    .select(["runs.id", "runs.workspaceId", "runs.status", "source"])
+    .where("source", "<>", "tfe-run-trigger")
+    .orderBy("position")
+    .execute();
+  const chosen = new Map<string, (typeof found)[number]>();
+  for (const run of found) {
+    const earlier = chosen.get(run.workspaceId);
+    const isOpen = earlier === undefined || ["errored", "canceled", "discarded"].includes(earlier.status);
+    if (isOpen || run.source === "tfe-configuration-version") chosen.set(run.workspaceId, run);
+  }
+  return findRuns(
+    store,
+    Array.from(chosen.values(), ({ id }) => id),
+  );
 }
 
 /** The workspaces in which the arrival of a commit on their branch has started a run. Connecting to it does not count. */
@@ -54,17 +70,4 @@ function wholeRuns(store: Store, workspaceIds: readonly string[]) {
 
 function ofCommit(store: Store, workspaceIds: readonly string[], commit: string) {
   return wholeRuns(store, workspaceIds).where((eb) => eb(eb.ref("ingress", "->>").key("commit"), "=", commit));
-}
-
-async function newest(store: Store, runs: ReturnType<typeof wholeRuns>): Promise<readonly Run[]> {
-  const found = await runs
-    .select("runs.id")
-    .distinctOn("runs.workspaceId")
-    .orderBy("runs.workspaceId")
-    .orderBy("position", "desc")
-    .execute();
-  return findRuns(
-    store,
-    found.map(({ id }) => id),
-  );
 }

@@ -21,12 +21,32 @@ export interface Configuration {
   readonly queuesRun: boolean;
   /** Null for an upload. */
   readonly ingress: Ingress | null;
+  /** For a commit, when it has reached the workspace. */
+  readonly createdAt: Date;
 }
 
-const selected = ["id", "workspaceId", "status", "isSpeculative", "isProvisional", "queuesRun", "ingress"] as const;
+const selected = [
+  "id",
+  "workspaceId",
+  "status",
+  "isSpeculative",
+  "isProvisional",
+  "queuesRun",
+  "ingress",
+  "createdAt",
+] as const;
 
 export function findConfiguration(store: Store, id: string): Promise<Configuration | undefined> {
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
+}
+
+export function findConfigurations(store: Store, ids: readonly string[]): Promise<readonly Configuration[]> {
+  return store.query.selectFrom("configurations").select(selected).where("id", "=", anyOf(ids)).execute();
+}
+
+/** Whether a configuration has other files than `commit`, and came before it. */
+export function precedes({ ingress, createdAt }: Configuration, commit: string | null, since: Date | null): boolean {
+  return since !== null && createdAt < since && (commit === null || ingress?.commit !== commit);
 }
 
 /** The ID of the configuration that a run gets if it names none: the newest, unless its upload has been abandoned. */
@@ -61,11 +81,6 @@ export async function currentCommits(
     .where("id", "in", ids)
     .execute();
   return new Map(found.map(({ workspaceId, commit }) => [workspaceId, commit ?? ""]));
-}
-
-export async function uploadTime(store: Store, id: string): Promise<Date> {
-  const row = store.query.selectFrom("configurations").select("createdAt").where("id", "=", id);
-  return (await row.executeTakeFirstOrThrow()).createdAt;
 }
 
 /** Newest first. */
@@ -112,7 +127,7 @@ function isUnused({ not, exists, selectFrom, and }: ExpressionBuilder<Schema, "c
 /** `since` is its place among the workspace's configurations, if it is stored later than it has arrived. */
 export function createConfiguration(
   store: Store,
-  settings: Omit<Configuration, "id" | "status">,
+  settings: Omit<Configuration, "id" | "status" | "createdAt">,
   since?: Date,
 ): Promise<Configuration> {
   return store.query

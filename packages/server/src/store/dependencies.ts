@@ -62,7 +62,10 @@ export async function readingsOf(store: Store, sources: readonly Workspace[]): P
     });
 }
 
-/** Those whose source has applied a change of its outputs since the last run that the reader has completed. */
+/**
+ * Those whose source has applied a change of its outputs since the last run that the reader has completed. This estimate is
+ * only for a reader whose inputs are not recorded, because an earlier release has applied it last.
+ */
 export async function outdatedReadings({ query }: Store, readings: readonly Reading[]): Promise<readonly Reading[]> {
   if (readings.length === 0) return [];
   const changing = await query
@@ -81,6 +84,28 @@ export async function outdatedReadings({ query }: Store, readings: readonly Read
     (runs) => new Map(runs.map((run) => [run.workspaceId, run.position])),
   );
   return readings.filter(({ source, reader }) => (changedAt?.get(source.id) ?? 0) > (readAt?.get(reader.id) ?? 0));
+}
+
+/** Add to the names of the workspaces that a workspace's code is known to read. */
+export async function addCodeReads({ query }: Store, id: string, names: readonly string[]): Promise<void> {
+  const added = names.map((name) => name.toLowerCase());
+  await query
+    .updateTable("workspaces")
+    .set({ codeReads: sql`ARRAY (SELECT DISTINCT unnest(code_reads || ${added}::text[]))` })
+    .where("id", "=", id)
+    .execute();
+}
+
+/** The workspaces of an organization that have these names, which are in lower case. */
+export function workspacesNamed(
+  store: Store,
+  organization: string,
+  names: readonly string[],
+): Promise<readonly Workspace[]> {
+  return selectWorkspaces(store)
+    .where("organization", "=", organization)
+    .where((eb) => eb(eb.fn<string>("lower", ["name"]), "=", anyOf(names)))
+    .execute();
 }
 
 /** An earlier release stored states without their summaries. A migration cannot add them, because it has no keys. */

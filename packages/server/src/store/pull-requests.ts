@@ -11,6 +11,9 @@ export interface PullKey {
 export interface Pull extends PullKey {
   readonly headCommit: string;
   readonly baseBranch: string;
+  /** Both are empty if an earlier release has seen it last. */
+  readonly title: string;
+  readonly author: string;
   /** Null while it is open. */
   readonly mergeCommit: string | null;
   /** It has been merged, and its comment has the results of all runs. */
@@ -90,6 +93,16 @@ export async function unsettlePulls(store: Store, repositoryId: string, commits:
     .where("mergeCommit", "=", anyOf(commits))
     .where("isSettled", "=", true)
     .execute();
+}
+
+/** The pull request that `commit` has merged into `baseBranch`. */
+export function pullMergedAs(store: Store, repositoryId: string, baseBranch: string, commit: string) {
+  return store.query
+    .selectFrom("pullRequests")
+    .select(["number", "title", "author"])
+    .where((eb) => eb.and({ repositoryId, baseBranch, mergeCommit: commit }))
+    .where("title", "<>", "")
+    .executeTakeFirst();
 }
 
 /** The base branches of the pull requests that `commit` has merged. */

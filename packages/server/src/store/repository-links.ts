@@ -1,5 +1,5 @@
 import type { Store } from "../database/database.js";
-import { anyOf } from "../database/expressions.js";
+import { anyOf, now } from "../database/expressions.js";
 
 /** The connection of one workspace to a branch. The API calls it `vcs-repo`. */
 export interface RepositoryLink {
@@ -22,6 +22,12 @@ export interface RepositoryLink {
   readonly seenCommit: string;
   /** Why that commit got no run although it needs one. */
   readonly problem: string | null;
+  /** The last commit that has brought changes for the workspace, and when it arrived. */
+  readonly dueCommit: string | null;
+  readonly dueSince: Date | null;
+  readonly isDueApplied: boolean;
+  /** The database has been restored since the last check, so what is new to it may have been applied before. */
+  readonly isRestored: boolean;
 }
 
 /** With the facts of its connection. */
@@ -45,7 +51,17 @@ export function listLinks(store: Store, repositoryId: string): Promise<readonly 
 /** A link that exists keeps what it has seen. */
 export async function saveLink(
   store: Store,
-  link: Omit<RepositoryLink, "problem" | "seenCommit" | "seenTags">,
+  link: Pick<
+    RepositoryLink,
+    | "workspaceId"
+    | "repositoryId"
+    | "connectionId"
+    | "installationId"
+    | "identifier"
+    | "branch"
+    | "hasSubmodules"
+    | "tagsRegex"
+  >,
   seen: Pick<RepositoryLink, "seenCommit" | "seenTags">,
 ): Promise<void> {
   await store.query
@@ -63,7 +79,7 @@ export async function deleteLink(store: Store, workspaceId: string): Promise<voi
 export async function recordSeen(
   store: Store,
   workspaceId: string,
-  seen: Partial<Pick<RepositoryLink, "seenCommit" | "seenTags" | "problem">>,
+  seen: Partial<Pick<RepositoryLink, "seenCommit" | "seenTags" | "problem" | "isDueApplied">>,
 ): Promise<void> {
   await store.query.updateTable("repositoryLinks").set(seen).where("workspaceId", "=", workspaceId).execute();
 }
@@ -78,6 +94,26 @@ export async function recordSeenByAll(
     .updateTable("repositoryLinks")
     .set({ seenCommit, problem: null })
     .where("workspaceId", "=", anyOf(workspaceIds))
+    .execute();
+}
+
+/** Record that a commit brings changes for these workspaces. */
+export async function recordDue(store: Store, workspaceIds: readonly string[], dueCommit: string): Promise<void> {
+  await store.query
+    .updateTable("repositoryLinks")
+    .set({ dueCommit, dueSince: now, isDueApplied: false })
+    .where("workspaceId", "=", anyOf(workspaceIds))
+    .execute();
+}
+
+/** Record that a check has taken all that these links had missed in a restore. */
+export async function endRestore(store: Store, links: readonly RepositoryLink[]): Promise<void> {
+  const ids = links.filter(({ isRestored }) => isRestored).map(({ workspaceId }) => workspaceId);
+  if (ids.length === 0) return;
+  await store.query
+    .updateTable("repositoryLinks")
+    .set({ isRestored: false })
+    .where("workspaceId", "=", anyOf(ids))
     .execute();
 }
 

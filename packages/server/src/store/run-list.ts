@@ -1,4 +1,4 @@
-import { type Expression, expressionBuilder, type SqlBool } from "kysely";
+import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf, contains } from "../database/expressions.js";
 import type { RunKind, RunStatus, Schema } from "../database/schema.js";
@@ -14,6 +14,8 @@ export interface RunListFilter {
   readonly part: string;
   /** The ID of the last run of the previous page, or empty. */
   readonly before: string;
+  /** Of each group, list only the newest run that matches. */
+  readonly collapsesGroups: boolean;
 }
 
 const eb = expressionBuilder<Schema, "runs">();
@@ -38,11 +40,23 @@ export async function listVisibleRuns(
   // PostgreSQL reads the runs of a few workspaces by their own index only if the statement lists those.
   const few = conditions.length > 0 ? await visible.limit(fewWorkspaces + 1).execute() : undefined;
   const isListed = few !== undefined && few.length <= fewWorkspaces;
+  const matches = eb.and([
+    isListed ? eb("workspaceId", "=", anyOf(few.map(({ id }) => id))) : eb("workspaceId", "in", visible),
+    ...conditionsOf(filter),
+  ]);
+  const previous = eb
+    .selectFrom("runs as previous")
+    .select("previous.position")
+    .where("previous.id", "=", filter.before);
+  // The columns in `matches` have no table's name, so here they are those of `newer`.
+  const isNewestOfGroup = sql<SqlBool>`(group_id IS NULL OR NOT EXISTS (
+    SELECT FROM runs newer WHERE newer.group_id = runs.group_id AND newer.position > runs.position AND ${matches}))`;
   const rows = await store.query
     .selectFrom("runs")
     .select("id")
-    .where(isListed ? eb("workspaceId", "=", anyOf(few.map(({ id }) => id))) : eb("workspaceId", "in", visible))
-    .where(eb.and(conditionsOf(filter)))
+    .where(matches)
+    .$if(filter.collapsesGroups, (query) => query.where(isNewestOfGroup))
+    .$if(filter.before !== "", (query) => query.where("position", "<", previous))
     .orderBy("position", "desc")
     .limit(size + 1)
     .execute();
@@ -51,15 +65,13 @@ export async function listVisibleRuns(
   return { items: ids.flatMap((id) => runs.get(id) ?? []), hasMore: rows.length > size };
 }
 
-function conditionsOf({ statuses, kinds, part, before }: RunListFilter): readonly Expression<SqlBool>[] {
+function conditionsOf({ statuses, kinds, part }: RunListFilter): readonly Expression<SqlBool>[] {
   const isUnfinished = statuses.length > 0 && !statuses.some((status) => finalStatuses.includes(status));
-  const previous = eb.selectFrom("runs as previous").select("previous.position").where("previous.id", "=", before);
   return [
     statuses.length > 0 && eb("status", "=", anyOf(statuses)),
     // The statuses imply this condition, which selects the small index of unfinished runs.
     isUnfinished && eb("endedAt", "is", null),
     kinds.length > 0 && eb("kind", "=", anyOf(kinds)),
     part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
-    before !== "" && eb("position", "<", previous),
   ].filter((condition) => condition !== false);
 }

@@ -38,11 +38,13 @@ export interface Run {
   readonly hasChanges: boolean;
   /** Null until there is a plan. */
   readonly summary: PlanSummary | null;
-  /** The outputs that the plan changes. Only a run of a commit or of a group records them. */
+  /** The outputs that the plan changes. A drift check, and a plan of an upload that is in no group, record none. */
   readonly changedOutputs: readonly string[];
   /** The state version that the plan was made from. */
   readonly plannedStateId: string | null;
   readonly hasStartedApply: boolean;
+  /** It stays set when a later preview has taken its place in the group. */
+  readonly groupId: string | null;
   readonly createdAt: Date;
   readonly endedAt: Date | null;
 }
@@ -88,6 +90,7 @@ const selected = [
   "changedOutputs",
   "plannedStateId",
   "hasStartedApply",
+  "groupId",
   "createdAt",
   "endedAt",
 ] as const;
@@ -185,6 +188,23 @@ export function unfinishedRuns(
     .where("organization", "=", place.organization)
     .where((each) => each.and(visibleTo(place.holder, place.organization)));
   return runs.where("workspaceId", "in", visible).execute();
+}
+
+/** Those of the workspaces in which a run that applies has not ended. */
+export async function workspacesWithRuns(store: Store, workspaceIds: readonly string[]): Promise<readonly string[]> {
+  const runs = await store.query
+    .selectFrom("runs")
+    .select("workspaceId")
+    .where("workspaceId", "=", anyOf(workspaceIds))
+    .where("endedAt", "is", null)
+    .where("kind", "=", "apply")
+    .execute();
+  return runs.map(({ workspaceId }) => workspaceId);
+}
+
+export async function assignRuns(store: Store, groupId: string, runIds: readonly string[]): Promise<void> {
+  if (runIds.length > 0)
+    await store.query.updateTable("runs").set({ groupId }).where("id", "=", anyOf(runIds)).execute();
 }
 
 export async function insertRun(store: Store, run: NewRun, variables: RunVariables): Promise<Run> {

@@ -1,6 +1,13 @@
 import type { Store } from "../database/database.js";
 
-type SettingName = "url" | "kept-run-days" | "recheck-seconds" | "sealed mail server";
+type SettingName =
+  | "url"
+  | "kept-run-days"
+  | "kept-state-days"
+  | "kept-audit-days"
+  | "sealed digest key"
+  | "recheck-seconds"
+  | "sealed mail server";
 
 /** Servers publish their settings for the workers. */
 export async function publishSetting(store: Store, name: SettingName, value: string): Promise<void> {

@@ -23,6 +23,12 @@ export async function holdsLease(store: Store, id: string): Promise<boolean> {
   return (await selectWorkers(store, { isDead: false }).where("id", "=", id).executeTakeFirst()) !== undefined;
 }
 
+/** Whether a worker without a pool has been seen in the last minute. */
+export async function hasSharedWorker(store: Store): Promise<boolean> {
+  const shared = selectWorkers(store, { isDead: false }).where("poolId", "is", null);
+  return (await shared.where("seenAt", ">", secondsAgo(60)).limit(1).executeTakeFirst()) !== undefined;
+}
+
 export async function silentWorkers(store: Store, leaseSeconds: number): Promise<readonly string[]> {
   const silent = selectWorkers(store, { isDead: false }).where("seenAt", "<", secondsAgo(leaseSeconds));
   return (await silent.execute()).map(({ id }) => id);

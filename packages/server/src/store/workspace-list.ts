@@ -27,9 +27,9 @@ export interface WorkspaceFilter {
 const eb = expressionBuilder<Schema, "workspaces">();
 
 /** The bits of the column `status_flags`. Sorting by it puts the most urgent first. */
-const statusFlags = { approval: 32, failed: 16, drifted: 8, checks: 4, running: 2, locked: 1 } as const;
+const statusFlags = { approval: 64, failed: 32, behind: 16, drifted: 8, checks: 4, running: 2, locked: 1 } as const;
 
-export const workspaceStatuses = ["approval", "failed", "drifted", "checks", "running", "locked"] as const;
+export const workspaceStatuses = ["approval", "failed", "behind", "drifted", "checks", "running", "locked"] as const;
 export type WorkspaceStatus = (typeof workspaceStatuses)[number];
 
 export function needsAttention(workspace: Workspace): boolean {

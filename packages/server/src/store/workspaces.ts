@@ -1,7 +1,7 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
 import { anyOf, columnOf, rowsOf } from "../database/expressions.js";
-import type { Drift, ExecutionMode, Notes, Schema, Tags } from "../database/schema.js";
+import type { Behind, Drift, ExecutionMode, Notes, Schema, Tags } from "../database/schema.js";
 import type { DialectName } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
@@ -68,6 +68,10 @@ export interface Workspace extends WorkspaceSettings {
   /** The organization's `assessments-enforced`. */
   readonly isDriftEnforced: boolean;
   readonly drift: Drift | null;
+  /** Null if it has applied all that it should. `runs/behind/compare.ts` keeps it up to date. */
+  readonly behind: Behind | null;
+  /** Its runs may repeat what was done after a backup, so each waits for a person until the workspace has caught up. */
+  readonly isRestored: boolean;
   /** The addresses of the checks that failed in the last apply or drift check. */
   readonly failedChecks: readonly string[];
   /** The bits of `statusFlags` in workspace-list.ts, which the database computes. */
@@ -142,6 +146,8 @@ const selected = [
   "appliedRunId",
   "runCount",
   "drift",
+  "behind",
+  "isRestored",
   "failedChecks",
   "statusFlags",
   "createdAt",
@@ -182,6 +188,25 @@ export const hasDrifted: Expression<SqlBool> = eb(
   "=",
   sql.lit("drifted" as const),
 );
+
+/** It is behind, and nothing is under way to change that. */
+export function staysBehind({ behind }: Pick<Workspace, "behind">): boolean {
+  return behind !== null && !behind.isCatchingUp;
+}
+
+/** The same as a condition. Its first part matches a partial index. */
+export const isStayingBehind: Expression<SqlBool> = sql`behind IS NOT NULL AND behind -> 'isCatchingUp' = 'false'`;
+
+/** Those of the workspaces that are behind, by name. */
+export async function behindWorkspaces(store: Store, ids: readonly string[]): Promise<readonly Workspace[]> {
+  if (ids.length === 0) return [];
+  return selectWorkspaces(store).where("id", "=", anyOf(ids)).where("behind", "is not", null).orderBy("name").execute();
+}
+
+export async function markRestored({ query }: Store, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  await query.updateTable("workspaces").set({ isRestored: true }).where("id", "=", anyOf(ids)).execute();
+}
 
 export function findWorkspace(store: Store, id: string): Promise<Workspace | undefined> {
   return selectWorkspaces(store).where("id", "=", id).executeTakeFirst();

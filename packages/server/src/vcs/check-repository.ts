@@ -1,6 +1,7 @@
 import { messageOf } from "@landform/diagnostics";
 import { type Forge, ForgeError, type PullRequest } from "@landform/forge";
 import type { Database } from "../database/database.js";
+import { noticeRestore } from "../database/notice-restore.js";
 import { type Log, RequestError } from "../errors.js";
 import { findConnection } from "../store/forge-connections.js";
 import { modulesOfRepository } from "../store/modules.js";
@@ -12,7 +13,7 @@ import {
   takeHints,
   updateRepository,
 } from "../store/repositories.js";
-import { listLinks } from "../store/repository-links.js";
+import { endRestore, listLinks } from "../store/repository-links.js";
 import { publishedUrl } from "../store/settings.js";
 import { addUnreported, listUnreported } from "../store/unreported-commits.js";
 import { findWorkspaces } from "../store/workspaces.js";
@@ -58,6 +59,7 @@ export async function checkRepository(
       },
     );
   await attempt(repository.identifier, async () => {
+    await noticeRestore(database);
     await database.transaction(async (transaction) => {
       const commits = await takeHints(transaction, repository.id);
       await unsettlePulls(transaction, repository.id, commits);
@@ -79,15 +81,18 @@ export async function checkRepository(
     // Runs may need the versions that were tagged with their commit.
     for (const module of modules)
       await attempt(`Module ${module.name}`, async () => publishTags(database, forge, module, await check.tags()));
-    for (const link of links.values())
-      if (link.tagsRegex !== "") await attempt(`Tags ${link.tagsRegex}`, () => followTags(check, link));
-    if (links.size > 0) await catchUp(check, attempt);
+    for (const link of links.values()) {
+      const isFollowed =
+        link.tagsRegex !== "" && (await attempt(`Tags ${link.tagsRegex}`, () => followTags(check, link)));
+      if (isFollowed) await endRestore(database, [link]);
+    }
+    if (links.size > 0) await followBranches(check, attempt);
   });
   return problems;
 }
 
 /** Pull requests are read before branches, so the head of a branch includes each merge that is known. */
-async function catchUp(check: Check, attempt: Attempt): Promise<void> {
+async function followBranches(check: Check, attempt: Attempt): Promise<void> {
   const { database, forge, repository } = check;
   const open: PullRequest[] = [];
   for (const pull of await forge.openPullRequests()) if (await trackPull(check, pull)) open.push(pull);
@@ -96,8 +101,11 @@ async function catchUp(check: Check, attempt: Attempt): Promise<void> {
     if (known.mergeCommit !== null || open.some(({ number }) => number === known.number)) continue;
     if (!(await attempt(`#${known.number}`, () => followUp(check, known)))) unclear.add(known.baseBranch);
   }
-  for (const branch of check.branches.filter((each) => !unclear.has(each)))
-    if (!(await attempt(branch, () => followBranch(check, branch)))) unclear.add(branch);
+  for (const branch of check.branches.filter((each) => !unclear.has(each))) {
+    const links = check.followersOf(branch).map(({ link }) => link);
+    if (await attempt(branch, () => followBranch(check, branch))) await endRestore(database, links);
+    else unclear.add(branch);
+  }
   for (const pull of open) await attempt(`#${pull.number}`, () => planPull(check, pull));
   const reported = (await unsettledPulls(database, repository.id)).filter(({ number, mergeCommit, baseBranch }) =>
     mergeCommit === null

@@ -17,6 +17,7 @@ export interface Origin {
   readonly tag?: string;
   /** Set for the head of a pull request, which can be planned but never applied. */
   readonly pull?: PullRequest;
+  readonly mergedPull?: Ingress["mergedPull"] | undefined;
 }
 
 /** Store a commit as a configuration. One of the workspace's branch becomes its current one, unless `isSpeculative`. */
@@ -39,7 +40,7 @@ export async function saveCommit(
 
 export function ingressOf(
   snapshot: Snapshot,
-  { connection, identifier, branch, isDefaultBranch, tag, pull }: Origin,
+  { connection, identifier, branch, isDefaultBranch, tag, pull, mergedPull }: Origin,
 ): Ingress {
   const { commit } = snapshot;
   const submoduleRepositories = snapshot.kind === "files" ? snapshot.submoduleRepositories : undefined;
@@ -57,11 +58,12 @@ export function ingressOf(
     message: storable(commit.message.trim()),
     author: storable(pull?.author ?? commit.author),
     ...(submoduleRepositories && { submoduleRepositories }),
+    ...(mergedPull && { mergedPull }),
     ...(pull && { pull: { number: pull.number, url: linked(pull.url), title: storable(pull.title) } }),
   };
 }
 
 /** PostgreSQL's JSON takes neither NUL nor half of a surrogate pair. */
-function storable(text: string): string {
+export function storable(text: string): string {
   return Buffer.from(text.slice(0, 900).replaceAll("\0", "")).toString();
 }

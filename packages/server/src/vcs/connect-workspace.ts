@@ -1,11 +1,12 @@
 import type { Database, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
+import { compareWorkspaces } from "../runs/behind/compare.js";
 import { startCommitRun } from "../runs/commit-run.js";
 import type { Changes } from "../store/changes.js";
 import { type Configuration, currentConfiguration } from "../store/configurations.js";
 import { hintWorkspace, useRepository } from "../store/repositories.js";
-import { deleteLink, findLink, type RepositoryLink, saveLink } from "../store/repository-links.js";
-import type { Workspace } from "../store/workspaces.js";
+import { deleteLink, findLink, type RepositoryLink, recordDue, saveLink } from "../store/repository-links.js";
+import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { type Origin, saveCommit } from "./commit-runs.js";
 import { keyOfTag, matchingTags } from "./follow-tags.js";
 import { type Account, askForge, connectionOf, repositoriesOf } from "./open-forge.js";
@@ -40,7 +41,7 @@ export async function saveWithLink(
   const target = change && (await targetOf(database, organization, change, before));
   const isNew = targetMembers.some((name) => target?.[name] !== before?.[name]);
   const head = target && isNew ? await readHead(database, organization, target) : undefined;
-  return database.transaction(async (transaction) => {
+  const saveBoth = async (transaction: Transaction): Promise<Workspace> => {
     const repository = head && (await useRepository(transaction, head.origin.connection, head.origin.identifier));
     const workspace = await save(transaction);
     // Its pull requests may depend on any setting.
@@ -61,9 +62,17 @@ export async function saveWithLink(
     await saveLink(transaction, link, head.seen);
     await hintWorkspace(transaction, workspace.id);
     const configuration = await saveCommit(transaction, workspace, head.snapshot, head.origin);
-    if (triggersOf(workspace)["queue-all-runs"] === true)
+    if (triggersOf(workspace)["queue-all-runs"] === true) {
+      await recordDue(transaction, [workspace.id], head.snapshot.commit.id);
       await startCommitRun(transaction, workspace, configuration, head.snapshot);
+    }
     return workspace;
+  };
+  return database.transaction(async (transaction) => {
+    const workspace = await saveBoth(transaction);
+    // The execution mode and the link decide what it can be behind with.
+    await compareWorkspaces(transaction, [workspace.id]);
+    return workspaceForUpdate(transaction, workspace.id);
   });
 }
 

@@ -1,10 +1,11 @@
 import type { Tag } from "@landform/forge";
 import { RequestError } from "../errors.js";
-import { findLink, type RepositoryLink, recordSeen } from "../store/repository-links.js";
-import { workspaceForUpdate } from "../store/workspaces.js";
+import { compareWorkspaces } from "../runs/behind/compare.js";
+import { findLink, type RepositoryLink, recordDue, recordSeen } from "../store/repository-links.js";
+import { markRestored, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { usableBy } from "./snapshot.js";
-import { startRun } from "./take-commit.js";
+import { awaitsFirstRun, startRun } from "./take-commit.js";
 
 const byNumbers = new Intl.Collator("en", { numeric: true });
 
@@ -43,7 +44,10 @@ export async function followTags(check: Check, link: RepositoryLink): Promise<vo
     )
       return;
     const origin = { ...check.originOf(""), tag: tag.name };
+    if (!(await awaitsFirstRun(transaction, workspace))) await recordDue(transaction, [workspace.id], tag.commit);
+    if (now.isRestored) await markRestored(transaction, [workspace.id]);
     const problem = await startRun(transaction, workspace, usableBy(workspace, snapshot), origin);
     await recordSeen(transaction, workspace.id, { seenCommit: tag.commit, seenTags: tags.map(keyOfTag), problem });
+    await compareWorkspaces(transaction, [workspace.id]);
   });
 }

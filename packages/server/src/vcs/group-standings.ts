@@ -1,9 +1,10 @@
 import { linkedNames, markdownLink } from "@landform/forge";
 import type { Store } from "../database/database.js";
-import { type LoadedGroup, loadGroup } from "../groups/load-group.js";
-import { allAbove, type Progress } from "../groups/progress.js";
+import { type LoadedGroup, loadGroup } from "../runs/group/load-group.js";
+import { allAbove, type Progress, usedAmong } from "../runs/group/progress.js";
 import { groupPath } from "../runs/notify.js";
 import { readingsOf } from "../store/dependencies.js";
+import { findInputs } from "../store/inputs.js";
 import type { RunGroup } from "../store/run-groups.js";
 import type { Standing } from "./standings.js";
 
@@ -26,17 +27,17 @@ export class CommitGroups {
   }
 
   /**
-   * What its group says about a workspace, whose newest run for the commit is in `standing`. Undefined if it is no member,
+   * What its group says about a workspace, whose run for the commit is in `standing`. Undefined if it is no member,
    * and empty if the commit turns out not to concern it.
    */
   standingOf({ workspace, run: newest }: Standing): readonly Standing[] | undefined {
     const progress = this.#members.get(workspace.id);
     if (progress === undefined) return undefined;
-    const { member, hasBegun } = progress;
+    const { member } = progress;
     const own = progress.run ?? (this.#groups[0]?.group.kind === "plan" ? progress.preview : undefined);
     const above = allAbove(progress).map((each) => each.member.workspaceId);
     if (member.outcome === null) {
-      const run = hasBegun ? (newest ?? own) : own;
+      const run = progress.kind === "failed" ? (newest ?? own) : own;
       const preview = run === undefined ? progress.planned : undefined;
       return [{ workspace, above, ...(run && { run }), ...(preview && { preview }) }];
     }
@@ -63,8 +64,17 @@ export async function readerParagraphs(
 ): Promise<readonly string[]> {
   const sources = standings.flatMap(({ workspace, run }) => (run?.changedOutputs.length ? workspace : []));
   const above = new Map(standings.map((each) => [each.workspace.id, each.above]));
-  const left = (await readingsOf(store, sources)).filter(
+  const changed = new Map(standings.map(({ workspace, run }) => [workspace.id, run?.changedOutputs ?? []]));
+  const outside = (await readingsOf(store, sources)).filter(
     ({ source, reader }) => !above.get(reader.id)?.includes(source.id),
+  );
+  const inputs = await findInputs(
+    store,
+    "workspaces",
+    outside.map(({ reader }) => reader.id),
+  );
+  const left = outside.filter(
+    ({ source, reader }) => usedAmong(changed.get(source.id) ?? [], inputs.get(reader.id) ?? [], source.id).length > 0,
   );
   const named = new Map(
     left.map(({ reader: { organization, name } }) => [name, { name, url: `${serverUrl}/app/${organization}/${name}` }]),

@@ -1,17 +1,18 @@
 import { createHash } from "node:crypto";
-import { firstNames, keepComment, type Report, renderReport, roomOf, type StatusState } from "@landform/forge";
+import { keepComment, type Report, renderReport, roomOf, type StatusState } from "@landform/forge";
 import { runsOfCommit, startedByCommit } from "../store/commit-runs.js";
 import { listPullPlans, markShown, type Pull, type PullPlan, updatePull } from "../store/pull-requests.js";
 import { findLinks } from "../store/repository-links.js";
 import { groupOfPull, groupsOfCommit } from "../store/run-groups.js";
 import { findRuns } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
-import type { Workspace } from "../store/workspaces.js";
+import { staysBehind, type Workspace } from "../store/workspaces.js";
+import { behindAt, behindParagraphs, withBehind } from "./branch-status.js";
 import { type Check, CheckOvertaken } from "./check.js";
 import { CommitGroups, readerParagraphs } from "./group-standings.js";
 import { isCurrent } from "./plan-pull.js";
 import { hasResult } from "./run-entry.js";
-import { haveResults, namesBehind, reportOf, type Standing } from "./standings.js";
+import { haveResults, reportOf, type Standing } from "./standings.js";
 import { commentDigestOf } from "./track-pulls.js";
 import { triggerParagraphs } from "./triggered-runs.js";
 import { unreadParagraphs } from "./unread-files.js";
@@ -20,6 +21,8 @@ import { setWorkspaceStatuses } from "./workspace-statuses.js";
 interface Subject {
   readonly pull: Pull;
   readonly standings: readonly Standing[];
+  /** Empty unless its merge is the newest commit of the branch. */
+  readonly behind: readonly Workspace[];
   /** About the workspaces that are behind, and the runs that the applies trigger. */
   readonly paragraphs: readonly string[];
 }
@@ -48,11 +51,12 @@ async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> 
     const groups = await groupsOf(check, pull);
     const standings = inOrderOfGroup(await standingsOf(check, pull, groups));
     const readers = await readerParagraphs(check.database, serverUrl, groups.urlOf(serverUrl, standings), standings);
-    const behind = await behindParagraphs(check, pull, standings);
+    const others = pull.mergeCommit === null ? [] : await behindParagraphs(check, pull.baseBranch, standings);
     subjects.push({
       pull,
       standings,
-      paragraphs: [...readers, ...behind, ...(await triggerParagraphs(check.database, standings))],
+      behind: pull.mergeCommit === null ? [] : await behindAt(check, pull.mergeCommit, [pull.baseBranch]),
+      paragraphs: [...readers, ...others, ...(await triggerParagraphs(check.database, standings))],
     });
   }
   const reportDigest = digestOf(serverUrl, subjects);
@@ -130,21 +134,18 @@ function isAffected(plan: PullPlan | undefined): boolean {
   return plan !== undefined && (plan.runId ?? plan.refusal) !== null;
 }
 
-/** The status of a merge covers only its own runs. */
-async function behindParagraphs(check: Check, pull: Pull, standings: readonly Standing[]): Promise<readonly string[]> {
-  const names = pull.mergeCommit === null ? [] : await namesBehind(check, [pull.baseBranch], standings);
-  if (names.length === 0) return [];
-  return [
-    `**Behind the branch,** because their last run has failed or been stopped: ${firstNames(names)}. This merge starts no run there.`,
-  ];
-}
-
 const noRunOfItsOwn = "This merge has no run of its own. The workspace's next run includes its changes.";
 
 /** Of all that the reports depend on, so that neither a plan is read nor the forge is asked while nothing changes. */
 function digestOf(serverUrl: string, subjects: readonly Subject[]): string {
-  const facts = subjects.map(({ pull, standings, paragraphs }) => [
-    [pull.number, pull.headCommit, pull.mergeCommit, ...paragraphs],
+  const facts = subjects.map(({ pull, standings, behind, paragraphs }) => [
+    [
+      pull.number,
+      pull.headCommit,
+      pull.mergeCommit,
+      ...paragraphs,
+      ...behind.map((each) => [each.name, staysBehind(each)]),
+    ],
     standings.map(({ workspace: { organization, name }, run, preview, refusal }) => [
       [organization, name, refusal, ...(preview ? [preview.id] : [])],
       run && [run.id, hasResult(run) && [run.status, run.attempt]],
@@ -173,12 +174,8 @@ async function publish(check: Check, subjects: readonly Subject[], serverUrl: st
     await recordShown(check, subject, report);
     if (pull.mergeCommit === null) await setWorkspaceStatuses(check, pull.baseBranch, report);
     const [first, second] = report.entries;
-    statuses.push({
-      commit: report.commit,
-      state,
-      description,
-      url: (second === undefined && first?.url) || comment.url,
-    });
+    const own = { state, description, url: (second === undefined && first?.url) || comment.url };
+    statuses.push({ commit: report.commit, ...(await withBehind(check, own, subject.behind)) });
   }
   const worst = statuses.sort((a, b) => severities.indexOf(a.state) - severities.indexOf(b.state)).at(-1);
   if (worst === undefined) return;

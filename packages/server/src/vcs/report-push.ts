@@ -4,9 +4,10 @@ import { branchesMergedBy } from "../store/pull-requests.js";
 import { groupsOfCommit } from "../store/run-groups.js";
 import { publishedUrl } from "../store/settings.js";
 import { addUnreported, removeUnreported } from "../store/unreported-commits.js";
+import { behindAt, withBehind } from "./branch-status.js";
 import { type Check, CheckOvertaken } from "./check.js";
 import { CommitGroups } from "./group-standings.js";
-import { namesBehind, reportOf, type Standing } from "./standings.js";
+import { reportOf, type Standing } from "./standings.js";
 
 /** Bring the status of a commit up to date, for the branches that it has reached without a pull request. */
 export async function reportPush(check: Check, commit: string): Promise<void> {
@@ -28,27 +29,26 @@ async function publish(check: Check, commit: string): Promise<void> {
   const { database, forge, repository } = check;
   const merged = await branchesMergedBy(database, repository.id, commit);
   const pushed = check.branches.filter((branch) => !merged.includes(branch));
-  const standings = pushed.length === 0 ? [] : await standingsOf(check, commit, pushed);
-  if (standings.length === 0) return;
+  if (pushed.length === 0) return;
+  const standings = await standingsOf(check, commit, pushed);
+  // A merge has its own status, which says all that there is to say unless the commit has started runs elsewhere.
+  if (standings.length === 0 && merged.length > 0) return;
+  const behind = await behindAt(check, commit, pushed);
   // The status of a pull request's merge commit must not be replaced.
   const context = `${check.context}/${merged.length === 0 ? "apply" : "push"}`;
+  const last = (await forge.statuses(commit)).find((each) => each.context === context);
+  if (standings.length + behind.length === 0 && last === undefined) return;
   const report = await reportOf(check, commit, standings, await publishedUrl(database));
   const { state, description: title } = renderReport(report, roomOf(forge, context));
-  const behind = (await namesBehind(check, pushed, standings)).length;
-  const remarks = [
-    ...standings.flatMap(({ refusal }) => refusal ?? []).slice(0, 1),
-    ...(behind === 0
-      ? []
-      : [`${behind === 1 ? "1 other workspace is" : `${behind} other workspaces are`} behind the branch.`]),
-  ];
-  const description = remarks.reduce((text, remark) => `${text.replace(/\.$/, "")}. ${remark}`, title);
+  const refusal = standings.find((each) => each.refusal !== undefined)?.refusal;
+  const description = refusal === undefined ? title : `${title.replace(/\.$/, "")}. ${refusal}`;
   const entry =
     report.entries.find((_, index) => standings[index]?.run?.status === "planned") ??
     report.entries.find(({ outcome, url }) => outcome !== "applied" && url !== undefined);
+  const status = await withBehind(check, { state, description, url: (entry ?? report.entries[0])?.url }, behind);
   // Forges limit the statuses of a commit, and most changes of a run leave the status as it is.
-  const last = (await forge.statuses(commit)).find((each) => each.context === context);
-  if (last?.state === state && last.description === description) return;
-  await forge.setStatus(commit, { context, state, description, url: (entry ?? report.entries[0])?.url });
+  if (last?.state === status.state && last.description === status.description) return;
+  await forge.setStatus(commit, { context, ...status });
 }
 
 async function standingsOf(check: Check, commit: string, branches: readonly string[]): Promise<readonly Standing[]> {

@@ -1,6 +1,5 @@
 import type { Report, ReportEntry } from "@landform/forge";
 import { runPath } from "../runs/notify.js";
-import { lastCommitRuns } from "../store/commit-runs.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
@@ -19,26 +18,6 @@ export interface Standing {
 
 export function haveResults(standings: readonly Standing[]): boolean {
   return standings.every(({ run, refusal }) => (run ? hasResult(run) : refusal !== undefined));
-}
-
-/** The names of the other workspaces of `branches` whose last run of a commit has ended without applying it. */
-export async function namesBehind(
-  check: Check,
-  branches: readonly string[],
-  standings: readonly Standing[],
-): Promise<readonly string[]> {
-  const listed = new Set(standings.map(({ workspace }) => workspace.id));
-  const others = branches
-    .flatMap((branch) => check.followersOf(branch))
-    .filter(({ workspace }) => !listed.has(workspace.id));
-  const runs = await lastCommitRuns(
-    check.database,
-    others.map(({ workspace }) => workspace.id),
-  );
-  const behind = new Set(
-    runs.flatMap((run) => (["discarded", "canceled", "errored"].includes(run.status) ? run.workspaceId : [])),
-  );
-  return others.flatMap(({ workspace }) => (behind.has(workspace.id) ? workspace.name : []));
 }
 
 /** The entries are in the order of `standings`. */

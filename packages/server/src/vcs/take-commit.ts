@@ -1,14 +1,15 @@
 import { ForgeError, isSettingsFile } from "@landform/forge";
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
+import { compareWorkspaces } from "../runs/behind/compare.js";
 import { startCommitRun } from "../runs/commit-run.js";
 import { findMembers } from "../runs/group/find-members.js";
 import { hasApplyRun } from "../store/commit-runs.js";
-import { type PullKey, plansOfMerge, updatePullPlan } from "../store/pull-requests.js";
+import { type PullKey, plansOfMerge, pullMergedAs, updatePullPlan } from "../store/pull-requests.js";
 import { hintRepository } from "../store/repositories.js";
-import { listLinks, recordSeen, recordSeenByAll } from "../store/repository-links.js";
+import { listLinks, recordDue, recordSeen, recordSeenByAll } from "../store/repository-links.js";
 import { type GroupMember, groupOfPull, listMembers, unstartedMembers } from "../store/run-groups.js";
-import { lockWorkspaces, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { lockWorkspaces, markRestored, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check, Follower } from "./check.js";
 import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
 import { type Origin, saveCommit } from "./commit-runs.js";
@@ -44,13 +45,15 @@ interface Decision extends Arrival {
 /** Start the runs that a commit needs in the workspaces of its branch, all or none. Those that read each other form a group. */
 export async function takeCommit(check: Check, place: Place, arrivals: readonly Arrival[]): Promise<void> {
   const decisions = await decide(check, place, arrivals);
+  const mergedPull = await pullMergedAs(check.database, check.repository.id, place.branch, place.commit);
+  const origin = { ...check.originOf(place.branch), mergedPull };
   await check.write(async (transaction) => {
     const links = new Map((await listLinks(transaction, check.repository.id)).map((link) => [link.workspaceId, link]));
     const current = decisions.filter(({ link, from }) => {
       const now = links.get(link.workspaceId);
       return now?.seenCommit === from && now.branch === link.branch && now.tagsRegex === "";
     });
-    const alone = await startTogether(transaction, check, place, current);
+    const alone = await startTogether(transaction, check, { ...place, origin }, current);
     for (const { workspace, pull, isUnshown, reviewFiles } of current) {
       if (isUnshown) await outdatePlans(transaction, workspace.id, place.remaining);
       if (pull && reviewFiles.length > 0) await updatePullPlan(transaction, pull, workspace.id, { reviewFiles });
@@ -62,17 +65,17 @@ export async function takeCommit(check: Check, place: Place, arrivals: readonly 
     );
     for (const { workspace: known, snapshot } of alone) {
       const workspace = await workspaceForUpdate(transaction, known.id);
-      const problem = await startRun(
-        transaction,
-        workspace,
-        usableBy(workspace, snapshot),
-        check.originOf(place.branch),
-      );
-      if (problem === null) continue;
-      await recordSeen(transaction, workspace.id, { problem });
-      // There is no run whose hint would have the commit's status set.
-      await hintRepository(transaction, check.repository.id, place.commit);
+      const problem = await startRun(transaction, workspace, usableBy(workspace, snapshot), origin);
+      if (problem !== null) await recordSeen(transaction, workspace.id, { problem });
     }
+    await compareWorkspaces(
+      transaction,
+      alone.map(({ workspace }) => workspace.id),
+    );
+    // Only the status of the branch's newest commit covers the workspaces that are behind, so it moves on.
+    const previous = current.filter(({ workspace }) => workspace.behind !== null).map(({ from }) => from);
+    for (const commit of new Set([...previous, place.commit]))
+      await hintRepository(transaction, check.repository.id, commit);
   });
 }
 
@@ -110,7 +113,7 @@ function snapshotIfAny({ forge }: Check, commit: string): Promise<Snapshot | und
 async function startTogether(
   transaction: Transaction,
   check: Check,
-  { branch }: Place,
+  { commit, origin }: Place & { readonly origin: Origin },
   decisions: readonly Decision[],
 ): Promise<readonly Decision[]> {
   const byId = new Map(decisions.map((decision) => [decision.workspace.id, decision]));
@@ -126,13 +129,19 @@ async function startTogether(
   });
   const ids = found.map(({ workspaceId }) => workspaceId);
   await lockWorkspaces(transaction, [...ids, ...affected.map(({ workspace }) => workspace.id)]);
+  const due = required.filter(({ id }) => byId.get(id)?.hasOwnChanges).map(({ id }) => id);
+  await recordDue(transaction, due, commit);
+  await markRestored(
+    transaction,
+    ids.filter((id) => byId.get(id)?.link.isRestored),
+  );
   // Even a single run must not get ahead of an earlier commit that still waits in a group.
   if (found.length <= 1 && (await unstartedMembers(transaction, ids)).length === 0) return affected;
   const members = found.flatMap((member) => {
     const decision = byId.get(member.workspaceId);
     return decision ? { ...member, snapshot: decision.snapshot, hasOwnChanges: decision.hasOwnChanges } : [];
   });
-  await startCommitGroup(transaction, check, check.originOf(branch), members);
+  await startCommitGroup(transaction, check, origin, members);
   return affected.filter(({ workspace }) => !required.includes(workspace));
 }
 
@@ -141,7 +150,7 @@ async function membersOfPull(transaction: Transaction, pull: PullKey | undefined
   return group ? listMembers(transaction, group.id) : [];
 }
 
-async function awaitsFirstRun(transaction: Transaction, workspace: Workspace): Promise<boolean> {
+export async function awaitsFirstRun(transaction: Transaction, workspace: Workspace): Promise<boolean> {
   return triggersOf(workspace)["queue-all-runs"] === false && !(await hasApplyRun(transaction, workspace.id));
 }
 

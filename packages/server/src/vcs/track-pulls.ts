@@ -11,6 +11,7 @@ import {
 import { cancelRun } from "../runs/change-run.js";
 import { deletePull, findPull, listPullPlans, markShown, type Pull, savePull } from "../store/pull-requests.js";
 import type { Check } from "./check.js";
+import { storable } from "./commit-runs.js";
 import { dropGroup } from "./plan-pull.js";
 import { triggersOf } from "./triggers.js";
 
@@ -26,7 +27,14 @@ export async function trackPull(check: Check, pull: PullRequest): Promise<boolea
     return true;
   const isDoubtful = mergeCommit !== null && !(await hasOwnComment(check, number));
   await check.write(async (transaction) => {
-    await savePull(transaction, { ...key, headCommit, baseBranch, mergeCommit });
+    await savePull(transaction, {
+      ...key,
+      headCommit,
+      baseBranch,
+      mergeCommit,
+      title: storable(pull.title),
+      author: storable(pull.author),
+    });
     const runIds = (await listPullPlans(transaction, key)).flatMap(({ runId }) => runId ?? []);
     if (isDoubtful) await markShown(transaction, runIds, false);
   });

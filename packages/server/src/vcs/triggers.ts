@@ -1,22 +1,29 @@
 import path from "node:path";
 import { type FileIndex, isConfigurationFile, pinsOf, upFrom, wayOut } from "@landform/forge";
 import { matchesGlob } from "@landform/system";
-import { z } from "zod";
+import { settingOf } from "../store/workspace-settings.js";
 import type { Workspace } from "../store/workspaces.js";
 
-const stored = z.object({
-  "file-triggers-enabled": z.boolean().default(true),
-  "speculative-enabled": z.boolean().default(true),
-  "queue-all-runs": z.boolean().optional(),
-  "trigger-prefixes": z.array(z.string()).default([]),
-  "trigger-patterns": z.array(z.string()).default([]),
-});
-
 /** Which commits start runs in a workspace, by the API's names. */
-export type Triggers = z.infer<typeof stored> & { readonly directory: string };
+export interface Triggers {
+  readonly "file-triggers-enabled": boolean;
+  readonly "speculative-enabled": boolean;
+  readonly "queue-all-runs": boolean | undefined;
+  readonly "trigger-prefixes": readonly string[];
+  readonly "trigger-patterns": readonly string[];
+  readonly directory: string;
+}
 
-export function triggersOf({ notes, workingDirectory }: Pick<Workspace, "notes" | "workingDirectory">): Triggers {
-  return { ...stored.parse(notes), directory: fromTop(workingDirectory) };
+/** The plans of pull requests store the result as text, so another order of its members would plan them all again. */
+export function triggersOf(workspace: Pick<Workspace, "notes" | "workingDirectory">): Triggers {
+  return {
+    "file-triggers-enabled": settingOf(workspace, "file-triggers-enabled"),
+    "speculative-enabled": settingOf(workspace, "speculative-enabled"),
+    "queue-all-runs": settingOf(workspace, "queue-all-runs"),
+    "trigger-prefixes": settingOf(workspace, "trigger-prefixes") ?? [],
+    "trigger-patterns": settingOf(workspace, "trigger-patterns") ?? [],
+    directory: fromTop(workspace.workingDirectory),
+  };
 }
 
 export interface Change {

@@ -18,7 +18,7 @@ export interface Form {
   /** The page that follows, by default the present one. `:id` and `:name` stand for those of the API's answer. */
   readonly back?: string;
   /** The attributes as the form shows them. The request leaves out those that the visitor has not changed. */
-  readonly shown?: Readonly<Record<string, string | number | boolean>>;
+  readonly shown?: Readonly<Record<string, unknown>>;
 }
 
 /** A button or a list named `endpoint` among the fields replaces `endpoint`. */

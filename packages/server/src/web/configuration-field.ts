@@ -1,6 +1,6 @@
 import { html } from "hono/html";
 import type { Store } from "../database/database.js";
-import { currentConfiguration, uploadTime } from "../store/configurations.js";
+import { currentConfiguration, findConfiguration } from "../store/configurations.js";
 import { findLink } from "../store/repository-links.js";
 import { findRun, runOfConfiguration } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -26,11 +26,11 @@ export async function configurationField(store: Store, { id, appliedRunId }: Wor
 
 /** An upload has no recorded author, so that of its first run stands in. */
 async function describeUpload(store: Store, id: string): Promise<Html> {
-  const [uploadedAt, first, last] = await Promise.all([
-    uploadTime(store, id),
+  const [upload, first, last] = await Promise.all([
+    findConfiguration(store, id),
     runOfConfiguration(store, id, "first"),
     runOfConfiguration(store, id, "last"),
   ]);
   const author = first?.creatorTokenId ? ` by ${first.createdBy}` : "";
-  return html`Uploaded ${time(uploadedAt)}${author}. ${last ? html`Its last run: ${statusBadge(last)}` : "It has no run."}`;
+  return html`Uploaded ${upload && time(upload.createdAt)}${author}. ${last ? html`Its last run: ${statusBadge(last)}` : "It has no run."}`;
 }

@@ -1,6 +1,7 @@
 import { html } from "hono/html";
 import type { PlanSummary } from "landform";
-import type { RunStatus, Tags } from "../database/schema.js";
+import type { Ingress, RunStatus, Tags } from "../database/schema.js";
+import type { Wait } from "../runs/waits.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import { badge, type Html, type Link, type Tone } from "./layout.js";
@@ -60,6 +61,16 @@ export function summaryCounts(summary: PlanSummary, length?: "short"): Html {
         html`<span class="${tone}">${length ? `${sign}${amount}` : `${amount} to ${verb}`}</span> `,
     );
   return html`<span class="counts">${shown.length > 0 ? shown : html`<span class="muted">No object changes</span>`}</span>`;
+}
+
+export function waitText({ subject, path }: Wait): Html {
+  return html`Waiting for ${path === undefined ? subject : html`<a href="${path}">${subject}</a>`}.`;
+}
+
+/** The author of a run's pull request or commit, unless a person has started it. */
+export function authorOf({ createdBy }: Pick<Run, "createdBy">, ingress: Ingress | null | undefined): string {
+  if (createdBy !== "repository" || !ingress) return createdBy;
+  return ingress.mergedPull?.author ?? ingress.author;
 }
 
 export function workspacePath({ organization, name }: Workspace): string {

@@ -4,15 +4,17 @@ import type { RunKind, RunStatus } from "../database/schema.js";
 import { organizationMember } from "../http/finders.js";
 import { pageRequest, validated } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
-import { runPath } from "../runs/notify.js";
+import { describeGroup, type GroupView, type MemberView } from "../runs/group/describe-group.js";
+import { groupPath, runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
+import { findConfigurations } from "../store/configurations.js";
 import { listProjects, type Project } from "../store/projects.js";
 import { listVisibleRuns, type RunListFilter } from "../store/run-list.js";
 import type { Run } from "../store/runs.js";
 import { findWorkspaces, type Workspace } from "../store/workspaces.js";
 import { type Choice, select } from "./api-forms.js";
-import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
-import { groupTags } from "./group/group-links.js";
+import { authorOf, changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { groupBadge, totalCounts } from "./group/group-page.js";
 import { ago, type Html, olderLink, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
 
@@ -53,19 +55,29 @@ type ListQuery = z.infer<typeof listQuery>;
 export const runListPage: Route = route("GET /app/:organization/@runs", "read", organizationMember, async (request) => {
   const { database, http, organization, token } = request;
   const query = validated(listQuery, http.req.query());
+  const filter = filterOf(query);
   const [{ items, hasMore }, allProjects] = await Promise.all([
-    listVisibleRuns(database, { organization, holder: token }, filterOf(query), pageRequest(request, 50).size),
+    listVisibleRuns(database, { organization, holder: token }, filter, pageRequest(request, 50).size),
     listProjects(database, organization),
   ]);
   const workspaces = await findWorkspaces(
     database,
     items.map(({ workspaceId }) => workspaceId),
   );
-  const groups = await groupTags(request, organization, items);
-  const rows = items.flatMap((run) => {
+  const configurations = await findConfigurations(
+    database,
+    items.map(({ configurationId }) => configurationId),
+  );
+  const rows: (readonly unknown[])[] = [];
+  for (const run of items) {
     const workspace = workspaces.find(({ id }) => id === run.workspaceId);
-    return workspace && may(token, "read", { workspace }) ? [rowOf(run, workspace, groups.get(run.id))] : [];
-  });
+    if (workspace === undefined || !may(token, "read", { workspace })) continue;
+    const author = authorOf(run, configurations.find(({ id }) => id === run.configurationId)?.ingress);
+    const view =
+      run.groupId === null || !filter.collapsesGroups ? undefined : await describeGroup(database, run.groupId, token);
+    const affected = view?.members.filter(({ state }) => state !== "unchanged") ?? [];
+    rows.push(view && affected.length > 1 ? groupRow(view, affected, author) : runRow(run, workspace, author));
+  }
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
   const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
   const body = html`${tabHeading("Runs", "Of all workspaces that you may read, the newest first.")}
@@ -82,6 +94,8 @@ function filterOf({ search, workspace, status, kind, project, before }: ListQuer
     kinds: kindChoices.get(kind)?.[1] ?? [],
     part: search,
     before,
+    // Whoever filters by workspace looks for its own runs.
+    collapsesGroups: workspace === "",
   };
 }
 
@@ -101,13 +115,33 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
   </form>`;
 }
 
-function rowOf(run: Run, workspace: Workspace, group: Html | undefined): readonly unknown[] {
+function runRow(run: Run, workspace: Workspace, author: string): readonly unknown[] {
   return [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${group}`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
     html`<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
     statusBadge(run),
     changeCounts(run),
-    run.createdBy,
+    author,
     ago(run.createdAt),
+  ];
+}
+
+const mostNames = 3;
+
+function groupRow(view: GroupView, affected: readonly MemberView[], author: string): readonly unknown[] {
+  const { group, members } = view;
+  const links = affected
+    .slice(0, mostNames)
+    .map(
+      ({ workspace }, index) => html`${index > 0 && ", "}<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
+    );
+  const kind = group.kind === "plan" ? "Group of plans" : "Group";
+  return [
+    html`<a class="name" href="${groupPath(group)}">${group.message || "Group of runs"}</a> <span class="tag">${kind}</span>`,
+    html`${links}${affected.length > mostNames && ` and ${affected.length - mostNames} more`}`,
+    groupBadge(view),
+    totalCounts(members),
+    author,
+    ago(group.createdAt),
   ];
 }

@@ -6,18 +6,21 @@ import { inRun } from "../http/finders.js";
 import { validated, wholeNumber } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { limits } from "../limits.js";
+import { goingBackWarning } from "../runs/behind/going-back.js";
 import { type Decision, decisions, isPossible, mayDecide } from "../runs/decisions.js";
 import { variablesChangedSince } from "../runs/frozen-variables.js";
 import { runPath } from "../runs/notify.js";
 import { isRetryable } from "../runs/repeat-run.js";
-import { isStartedByCommit } from "../runs/status.js";
+import { isConfirmable, isStartedByCommit } from "../runs/status.js";
+import { waitOfRun } from "../runs/waits.js";
 import { may } from "../security/access.js";
+import { type Configuration, findConfiguration } from "../store/configurations.js";
 import { listEvents, type RunEvent } from "../store/run-events.js";
 import { readLog } from "../store/run-logs.js";
 import type { Run } from "../store/runs.js";
-import { apiForm, hidden } from "./api-forms.js";
+import { apiForm, fixedLink, hidden } from "./api-forms.js";
 import { progressSection } from "./apply-progress.js";
-import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
+import { changeCounts, runTitle, statusBadge, statuses, trailTo, waitText } from "./describe.js";
 import { groupNotice } from "./group/group-links.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
@@ -66,15 +69,19 @@ async function showRun(request: RunPageRequest): Promise<Response> {
   const plan = html`<details ${(!hasStartedApply || status === "planned") && "open"}><summary>Plan <a href="${path}/plan">Full window</a></summary>
     <iframe title="Plan" sandbox="allow-scripts" loading="lazy" src="${path}/plan"></iframe></details>`;
   const isDriftFinding = workspace.drift?.runId === run.id && run.hasChanges;
+  const configuration = await findConfiguration(database, run.configurationId);
+  const goingBack = configuration && (await goingBackWarning(database, workspace, configuration));
+  const isToApply = endedAt === null && (run.kind === "apply" || run.kind === "saved");
   const events = (await listEvents(database, run.id)).filter(({ action }) => !action.endsWith("_queued"));
   const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
       <div><h1>${runTitle(run)} ${statusBadge(run)}</h1>
         <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}</p></div>
-      <div class="row">${changeCounts(run)}${retryButton(request)}${isDriftFinding && fixDriftButton(request)}</div>
+      <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
     ${await commitLine(request)}${await groupNotice(request)}
-    ${status === "planned" && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
-    ${waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
+    ${isConfirmable(run) && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
+    ${isToApply && goingBack !== undefined && notice("attention", goingBack)}
+    ${await waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
     ${await progressSection(database, run)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
     ${showsPlan && plan}
@@ -94,12 +101,9 @@ function optionsOf({ options: { mode, targets, replace, refresh } }: Run): strin
   return flags.length === 0 ? "" : ` · ${flags.join(" ")}`;
 }
 
-function waitingNotice({ run, workspace }: RunPageRequest): Html | false {
-  const { lockHolder, lockRunId } = workspace;
-  const needsLock = (run.status === "pending" && run.kind === "apply") || run.status === "confirmed";
-  if (!needsLock || lockHolder === null || lockRunId === run.id) return false;
-  const holder = lockRunId === null ? lockHolder : html`<a href="${runPath(workspace, lockRunId)}">an earlier run</a>`;
-  return html`<p class="notice busy"><span>Waiting for the workspace's lock, which ${holder} holds.</span></p>`;
+async function waitingNotice({ database, run, workspace }: RunPageRequest): Promise<Html | false> {
+  const wait = await waitOfRun(database, run, workspace);
+  return wait !== undefined && notice("busy", waitText(wait));
 }
 
 async function variablesNotice({ database, run, workspace, token }: RunPageRequest): Promise<Html | false> {
@@ -134,7 +138,18 @@ function decisionForm({ http, run, workspace, token }: RunPageRequest): Html | f
   );
 }
 
-/** Not for an older apply, which would bring back its configuration. A pull request's plan has a button of its own. */
+/** An applied run of an older commit can be repeated, and the button says what that does. */
+function goBackButton(request: RunPageRequest, configuration: Configuration): Html | false {
+  const { run, workspace, token } = request;
+  const isOffered = run.status === "applied" && configuration.status === "uploaded" && configuration.ingress !== null;
+  const question = "This plans to undo what later commits have changed. The workspace is then behind its branch.";
+  const form = { button: "Go back to this commit", question, back: runPath(workspace, ":id") };
+  const fields = html`${fixedLink(workspace.id, "workspace")}${fixedLink(configuration.id, "configuration-version")}
+    ${hidden("switch:attributes.auto-apply")}${hidden("text:attributes.message", `Go back to ${configuration.ingress?.commit.slice(0, 7)}`)}`;
+  return isOffered && may(token, "plan", { workspace }) && apiForm(request, "POST /runs", form, fields);
+}
+
+/** Not for an apply that a later run has replaced. A pull request's plan has a button of its own. */
 function retryButton(request: RunPageRequest): Html | false {
   const { run, workspace, token } = request;
   const isCurrent = run.kind === "speculative" ? !isStartedByCommit(run) : run.id === workspace.latestRunId;

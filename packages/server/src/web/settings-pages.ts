@@ -6,6 +6,7 @@ import { effectiveVariables } from "../runs/effective-variables.js";
 import { may } from "../security/access.js";
 import { listProjects } from "../store/projects.js";
 import { listVariables } from "../store/variables.js";
+import { settingSwitches, settingValues } from "../store/workspace-settings.js";
 import {
   apiForm,
   type Choice,
@@ -61,14 +62,6 @@ async function showVariables(request: WorkspacePageRequest): Promise<Response> {
   return sendTab(request, "Variables", body);
 }
 
-const switches = [
-  ["auto-apply", "autoApply", "Apply runs of merges and of the API without approval"],
-  ["auto-apply-run-trigger", "autoAppliesTriggered", "Apply triggered runs without approval"],
-  ["allow-destroy-plan", "allowsDestroy", "Allow destroy plans"],
-  ["project-remote-state", "sharesStateInProject", "Runs of the same project may read this state"],
-  ["global-remote-state", "sharesState", "Runs of all other workspaces may read this state"],
-] as const;
-
 const driftIntervals = { 0: "Never", 3600: "Every hour", 21600: "Every 6 hours", 86400: "Daily", 604800: "Weekly" };
 
 function settingsForm(request: WorkspacePageRequest): Html {
@@ -80,16 +73,12 @@ function settingsForm(request: WorkspacePageRequest): Html {
     ...driftIntervals,
     ...(workspace.isDriftEnforced && executionMode !== "local" && { 0: "Daily, as the organization enforces" }),
   });
+  const values = settingValues(workspace);
   // Sending an unchanged mode would end its inheritance, and sending an unchanged version would pin it.
   const shown = {
-    name,
-    description,
-    dialect,
+    ...values,
     "execution-mode": executionMode,
-    "working-directory": workingDirectory,
-    "terraform-version": terraformVersion,
     "drift-interval-seconds": seconds,
-    ...Object.fromEntries(switches.map(([attribute, setting]) => [attribute, workspace[setting]])),
   };
   const fields = html`<div class="row">${textField("Name", "name", name, "After a change, update the cloud block, and the data sources that read this state.")}
     ${textField("Description", "description", description)}</div>
@@ -98,7 +87,7 @@ function settingsForm(request: WorkspacePageRequest): Html {
     <div class="row">${choiceField("Dialect", "dialect", [...new Set([...dialectChoices, dialect])], dialect, "With auto, the uploaded files decide, and then the first client that applies.")}
     ${textField("Version", "terraform-version", terraformVersion, "Runs behave like this release, and clients of another refuse to edit the state. With latest, the files and the client decide.")}</div>
     ${field("Drift checks", select("number:attributes.drift-interval-seconds", intervals, String(seconds)))}
-    <div>${switches.map(([attribute, setting, label]) => switchField(label, attribute, workspace[setting]))}</div>`;
+    <div>${settingSwitches.map((each) => switchField(each.label, each.name, values[each.name] === true))}</div>`;
   const form = { heading: "General", button: "Save", back: `/app/${organization}/:name/settings`, shown };
   return apiForm(request, `PATCH /workspaces/${id}`, form, fields);
 }

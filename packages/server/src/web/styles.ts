@@ -50,7 +50,7 @@ main { max-width: 1240px; margin: 0 auto; padding: 20px 24px 48px; }
 .side a { padding: 6px 10px; border-radius: 6px; color: var(--muted); }
 .side [aria-current="page"] { background: var(--panel); color: var(--text); font-weight: 600; }
 .pager { display: flex; gap: 16px; justify-content: center; margin-top: 16px; }
-.tiles { display: grid; grid-template-columns: repeat(4, 1fr); gap: 12px; margin-bottom: 16px; }
+.tiles { display: grid; grid-template-columns: repeat(5, 1fr); gap: 12px; margin-bottom: 16px; }
 .tiles a { display: flex; gap: 10px; align-items: baseline; padding: 8px 14px; border: 1px solid var(--line); border-radius: 8px; color: var(--text); text-decoration: none; }
 .tiles a:hover, .tiles [aria-current="true"] { border-color: var(--accent); background: var(--panel); }
 .tiles b { font-size: 22px; }
@@ -193,7 +193,7 @@ ins { color: var(--green); } ins::before { content: "+ "; }
   td, .objects td { padding: 0; border: 0; }
   td:first-child { width: 100%; }
   td:last-child:has(.end) { margin-left: auto; }
-  td:empty, .workspaces td:nth-child(n + 4), .run span, summary .aside, summary .muted { display: none; }
+  td:empty, .workspaces td:nth-child(n + 4), .run span, .reason, summary .aside, summary .muted { display: none; }
   table, tbody { display: block; }
   .workspaces td:nth-child(3) { margin-left: auto; }
   .tabs { column-gap: 16px; }

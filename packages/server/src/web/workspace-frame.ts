@@ -1,11 +1,13 @@
 import { html } from "hono/html";
 import type { InWorkspace } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
+import { behindReasons } from "../runs/behind/reasons.js";
 import { holdsLock } from "../runs/locks.js";
 import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
 import { findRun } from "../store/runs.js";
+import { staysBehind } from "../store/workspaces.js";
 import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
 import { configurationField } from "./configuration-field.js";
 import { objectCount, runTitle, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
@@ -52,7 +54,7 @@ export async function sendTab(
       <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}</p></div>
       <div class="row">${await actions(request)}</div>
     </div>
-    ${await lockNotice(request)}${driftNotice(request)}
+    ${await lockNotice(request)}${await behindNotice(request)}${driftNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
     ${isSetting ? html`<div class="split">${navigation("side", links(settingsTabs), tab)}<div>${content}</div></div>` : content}`;
@@ -88,7 +90,7 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
   } as const;
   const runFields = html`${textField("Message (optional)", "message")}
     ${field("Kind", select("choice:attributes", runKinds))}
-    ${switchField("Include readers: the workspaces that read its outputs", "include-readers")}
+    ${switchField("Include the workspaces that depend on its outputs", "include-readers")}
     ${field("Replace (optional)", textArea("lines:attributes.replace-addrs", "", 2), "One address a line, such as aws_instance.web[0].")}
     ${field("Target (optional)", textArea("lines:attributes.target-addrs", "", 2), "One address a line. The run plans only these, and what they depend on.")}`;
   return [
@@ -123,6 +125,16 @@ async function lockNotice(request: WorkspacePageRequest): Promise<Html | false> 
   const unlock = apiForm(request, `POST /workspaces/${id}/actions/${action}`, { button, question });
   const text = html`Locked by <b>${lockHolder}</b>${lockReason && `: ${lockReason}`}`;
   return notice("neutral", text, (isOwn || may(token, "admin", request)) && unlock);
+}
+
+async function behindNotice(request: WorkspacePageRequest): Promise<Html | false> {
+  const { database, workspace, token } = request;
+  if (!staysBehind(workspace) || !may(token, "read", request)) return false;
+  const reason = (await behindReasons(database, [workspace], token)).get(workspace.id);
+  const form = { button: "Catch up", back: runPath(workspace, ":id") };
+  const button =
+    may(token, "plan", request) && apiForm(request, `POST /workspaces/${workspace.id}/actions/catch-up`, form);
+  return notice("attention", html`<b>Behind.</b> ${reason}`, button);
 }
 
 function driftNotice(request: WorkspacePageRequest): Html | false {

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { organizationMember } from "../http/finders.js";
 import { pageRequest, validated } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
+import { behindReasons } from "../runs/behind/reasons.js";
 import { may } from "../security/access.js";
 import { listProjects, type Project } from "../store/projects.js";
 import type { Run } from "../store/runs.js";
@@ -14,7 +15,7 @@ import {
   type WorkspaceStatus,
   workspaceStatuses,
 } from "../store/workspace-list.js";
-import type { Workspace } from "../store/workspaces.js";
+import { staysBehind, type Workspace } from "../store/workspaces.js";
 import { apiForm, type Choice, linkField, select, textField } from "./api-forms.js";
 import { runTitle, tagLinks, workspacePath } from "./describe.js";
 import { ago, type Html, pager, type Tone, table } from "./layout.js";
@@ -24,6 +25,7 @@ import { statusBadges, withCurrentRuns } from "./workspace-status.js";
 const statusTexts: Readonly<Record<WorkspaceStatus, string>> = {
   approval: "Needs approval",
   failed: "Failed",
+  behind: "Behind",
   drifted: "Drifted",
   checks: "Failed checks",
   running: "In progress",
@@ -33,6 +35,7 @@ const statusTexts: Readonly<Record<WorkspaceStatus, string>> = {
 const tiles: readonly (readonly [WorkspaceStatus, Tone])[] = [
   ["approval", "attention"],
   ["failed", "bad"],
+  ["behind", "attention"],
   ["drifted", "attention"],
   ["checks", "bad"],
 ];
@@ -64,10 +67,17 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
     listProjects(database, organization),
   ]);
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
-  const listed = await withCurrentRuns(database, page.items);
+  const [listed, reasons] = await Promise.all([
+    withCurrentRuns(database, page.items),
+    behindReasons(
+      database,
+      page.items.filter((workspace) => staysBehind(workspace) && may(token, "read", { workspace })),
+      token,
+    ),
+  ]);
   const firstSteps = html`There is no workspace yet. <code>init</code> creates the one that a <code>cloud</code> block names.`;
   const section = (heading: string | false, entries: typeof listed): Html => {
-    const rows = entries.map(([workspace, run]) => rowOf(workspace, run, projects));
+    const rows = entries.map(([workspace, run]) => rowOf(workspace, run, reasons.get(workspace.id), projects));
     const whenEmpty = record.workspaceCount === 0 ? firstSteps : "No workspace matches.";
     return html`${heading && html`<h2>${heading}</h2>`}${table(["Workspace", "Status", "Current run", "Project", "Objects"], rows, whenEmpty, "workspaces")}`;
   };
@@ -119,14 +129,20 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
   </form>`;
 }
 
-function rowOf(workspace: Workspace, run: Run | undefined, projects: readonly Project[]): readonly unknown[] {
+function rowOf(
+  workspace: Workspace,
+  run: Run | undefined,
+  behindReason: string | undefined,
+  projects: readonly Project[],
+): readonly unknown[] {
   const project = projects.find(({ id }) => id === workspace.projectId);
+  const current = run
+    ? html`<div class="run"><span>${runTitle(run)}</span> ${ago(run.createdAt)}</div>`
+    : html`<span class="muted">No run yet</span>`;
   return [
     html`<a class="name" href="${workspacePath(workspace)}">${workspace.name}</a> ${tagLinks(workspace, project?.tags)}`,
     statusBadges(workspace, run),
-    run
-      ? html`<div class="run"><span>${runTitle(run)}</span> ${ago(run.createdAt)}</div>`
-      : html`<span class="muted">No run yet</span>`,
+    html`${current}${behindReason && html`<div class="help reason">${behindReason}</div>`}`,
     project && html`<a class="muted" href="?project=${project.id}">${project.name}</a>`,
     workspace.resourceCount,
   ];

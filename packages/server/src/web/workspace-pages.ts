@@ -3,8 +3,9 @@ import { inRun, inWorkspace } from "../http/finders.js";
 import { pageRequest } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { runPath } from "../runs/notify.js";
+import { findConfigurations } from "../store/configurations.js";
 import { listRuns } from "../store/runs.js";
-import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { authorOf, changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
 import { groupTags } from "./group/group-links.js";
 import { ago, pager, table } from "./layout.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
@@ -30,11 +31,15 @@ async function showRuns(request: WorkspacePageRequest): Promise<Response> {
   const { database, workspace } = request;
   const page = await listRuns(database, workspace, pageRequest(request));
   const groups = await groupTags(request, workspace.organization, page.items);
+  const configurations = await findConfigurations(
+    database,
+    page.items.map(({ configurationId }) => configurationId),
+  );
   const rows = page.items.map((run) => [
     html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${groups.get(run.id)}`,
     statusBadge(run),
     changeCounts(run),
-    run.createdBy,
+    authorOf(run, configurations.find(({ id }) => id === run.configurationId)?.ingress),
     ago(run.createdAt),
   ]);
   const block = `cloud {\n  hostname     = "${new URL(request.url).host}"\n  organization = "${workspace.organization}"\n  workspaces { name = "${workspace.name}" }\n}`;

@@ -3,7 +3,7 @@ import type { Store } from "../database/database.js";
 import { runPath } from "../runs/notify.js";
 import { findRuns, type Run } from "../store/runs.js";
 import { needsAttention } from "../store/workspace-list.js";
-import type { Workspace } from "../store/workspaces.js";
+import { staysBehind, type Workspace } from "../store/workspaces.js";
 import { statusBadge, workspacePath } from "./describe.js";
 import { badge, type Html } from "./layout.js";
 
@@ -22,12 +22,14 @@ export function statusBadges(workspace: Workspace, run: Run | undefined): Html {
   const { drift, failedChecks, lockTokenId } = workspace;
   const link = (runId: string | undefined, content: Html): Html =>
     html`<a href="${runId === undefined ? workspacePath(workspace) : runPath(workspace, runId)}">${content}</a> `;
-  // A green badge would distract from the problem beside it.
+  // A green or grey badge would distract from the problem beside it.
   const isOverruled =
-    needsAttention(workspace) && (run?.status === "applied" || run?.status === "planned_and_finished");
+    needsAttention(workspace) &&
+    ["applied", "planned_and_finished", "canceled", "discarded"].includes(run?.status ?? "");
   const checks = failedChecks.length === 1 ? "1 failed check" : `${failedChecks.length} failed checks`;
   return html`${[
     run && !isOverruled && link(run.id, statusBadge(run)),
+    staysBehind(workspace) && link(undefined, badge("attention", "Behind")),
     drift?.status === "drifted" && link(drift.runId, badge("attention", "Drifted")),
     drift?.status === "failed" && link(drift.runId, badge("bad", "Drift check failed")),
     failedChecks.length > 0 && link(undefined, badge("bad", checks)),

@@ -59,6 +59,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   const isCompared = Boolean(ingress) || (await memberOfRun(store, run.id)) !== undefined;
   return {
     action,
+    holdReason: run.holdReason ?? undefined,
     isUnlocked: workspace.lockRunId !== run.id,
     keepsPlan: run.kind === "apply" || run.kind === "saved",
     keepsReview: isCompared && run.kind !== "drift",

@@ -7,11 +7,19 @@ import { publishedSetting } from "../store/settings.js";
 
 const daySeconds = 24 * 3600;
 
-/** Delete what is no longer needed. State versions stay for as long as their workspace. */
+/** Delete what is no longer needed. */
 export async function cleanUp(database: Database): Promise<void> {
   const { query } = database;
   const keptDays = Number(await publishedSetting(database, "kept-run-days"));
   if (keptDays > 0) while ((await deleteOldRuns(database, keptDays)) > 0);
+  const stateDays = Number(await publishedSetting(database, "kept-state-days"));
+  if (stateDays > 0) while ((await deleteOldStates(database, stateDays)) > 0);
+  const auditDays = Number(await publishedSetting(database, "kept-audit-days"));
+  if (auditDays > 0)
+    await query
+      .deleteFrom("auditEvents")
+      .where("createdAt", "<", secondsAgo(auditDays * daySeconds))
+      .execute();
   await deleteEmptyGroups(database);
   await summarizeOldStates(database);
   await archiveUnused(database)
@@ -64,4 +72,27 @@ function deleteOldRuns(database: Database, days: number): Promise<number> {
     await query.deleteFrom("runs").where("id", "=", ids).execute();
     return old.length;
   });
+}
+
+/** Deletes one batch of the versions that were replaced more than `days` ago, and resolves to its size. */
+async function deleteOldStates({ query }: Database, days: number): Promise<number> {
+  const cutoff = secondsAgo(days * daySeconds);
+  const old = query
+    .selectFrom("stateVersions as old")
+    .innerJoin("workspaces", "workspaces.id", "old.workspaceId")
+    .select("old.id")
+    .where("old.createdAt", "<", cutoff)
+    .whereRef("old.id", "is distinct from", "workspaces.stateVersionId")
+    .where(({ exists, selectFrom }) =>
+      exists(
+        selectFrom("stateVersions as newer")
+          .select("newer.id")
+          .whereRef("newer.workspaceId", "=", "old.workspaceId")
+          .whereRef("newer.createdAt", ">", "old.createdAt")
+          .where("newer.createdAt", "<", cutoff)
+          .where("newer.content", "is not", null),
+      ),
+    )
+    .limit(200);
+  return Number((await query.deleteFrom("stateVersions").where("id", "in", old).executeTakeFirst()).numDeletedRows);
 }

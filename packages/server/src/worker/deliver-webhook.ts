@@ -23,17 +23,22 @@ const reasons: Readonly<Record<ConnectionFailure | "other", string>> = {
   other: "the TLS handshake or the worker's proxy failed, or the reply was not HTTP",
 };
 
-/** Deliver a payload once. False if the attempt should be repeated. */
-export async function deliverWebhook(database: Database, id: string, payload: string): Promise<boolean> {
+/** Deliver a payload once. Resolves to false if the attempt should be repeated, or to the recipients for which it should. */
+export async function deliverWebhook(
+  database: Database,
+  id: string,
+  payload: string,
+  remaining?: readonly string[],
+): Promise<boolean | readonly string[]> {
   const webhook = await database.retryTransaction((store) => findWebhook(store, id));
   const target = await database.retryTransaction((store) => readWebhookTarget(store, id));
   if (webhook === undefined || target === undefined) return true;
-  const { result, isFinal } =
+  const { result, isFinal, deferred } =
     webhook.format === "email"
-      ? await sendMail(await database.retryTransaction(publishedMailServer), target.addresses ?? [], payload)
+      ? await sendMail(await database.retryTransaction(publishedMailServer), target.addresses ?? [], payload, remaining)
       : await post(target, payload);
   await database.retryTransaction((store) => recordDelivery(store, id, `${new Date().toISOString()}: ${result}`));
-  return isFinal;
+  return deferred ?? isFinal;
 }
 
 async function post(target: WebhookTarget, payload: string): Promise<Attempt> {

@@ -2,6 +2,8 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { messageOf } from "@landform/diagnostics";
 import type { Database } from "../database/database.js";
+import { retryTransient } from "../database/database.js";
+import { noticeRestore } from "../database/notice-restore.js";
 import type { Log } from "../errors.js";
 import { formatSize } from "../limits.js";
 import { RunChange } from "../runs/change-run.js";
@@ -66,6 +68,8 @@ export class JobRunner {
 
   async #claimAndExecute(runId: string): Promise<void> {
     const { id, poolId, database, log } = this.#worker;
+    // A failover needs no restart of the workers.
+    await retryTransient(() => noticeRestore(database));
     const claim = await database.retryTransaction((transaction) => claimRun(transaction, runId, { id, poolId }));
     if (claim === undefined) return;
     const { organization, name } = claim.workspace;

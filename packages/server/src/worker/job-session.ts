@@ -8,6 +8,7 @@ import {
   type JobMessage,
   type JobRequest,
   marksName,
+  mostChangedOutputs,
   type Outcome,
   type Task,
 } from "../job/protocol.js";
@@ -37,7 +38,11 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
   request: z.union([
     z.object({ kind: z.enum(["log", "readConfiguration", "readState", "writeState", "confirmLock", "listJournal"]) }),
     z.object({ kind: z.literal("readMarks") }),
-    z.object({ kind: z.literal("readOutputs"), names: z.array(z.string()).max(10_000) }),
+    z.object({
+      kind: z.literal("readOutputs"),
+      names: z.array(z.string()).max(10_000),
+      used: z.array(z.tuple([z.string(), z.array(z.string()).max(10_000)])).max(10_000),
+    }),
     z.object({
       kind: z.enum(["readJournal", "writeJournal", "deleteJournal"]),
       name: z.string().regex(/^[a-z0-9-]{1,63}$/),
@@ -54,7 +59,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
           hasChanges: z.boolean(),
           summary: z.object({ add: count, change: count, destroy: count, import: count, forget: count }),
           changedAddresses: z.array(z.string().max(10_000)).max(100),
-          changedOutputs: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(100),
+          changedOutputs: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(mostChangedOutputs),
           failedChecks: z.array(z.string().max(10_000)).max(100),
           holdReason: z.string().max(100_000).optional(),
           namesTool: z.boolean().optional(),
@@ -121,7 +126,7 @@ export class JobSession {
       case "readMarks":
         return database.retryTransaction((store) => readJournalEntry(store, workspace.id, marksName));
       case "readOutputs":
-        return Buffer.from(JSON.stringify(await supplyOutputs(database, this.#claim, request.names)));
+        return Buffer.from(JSON.stringify(await supplyOutputs(database, this.#claim, request)));
       case "writeJournal":
         return this.#withLock((store) => writeJournalEntry(store, workspace.id, request.name, body));
       case "deleteJournal":

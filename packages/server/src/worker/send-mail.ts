@@ -1,3 +1,4 @@
+import { hostname } from "node:os";
 import process from "node:process";
 import { codeOf, isRecord } from "@landform/diagnostics";
 import { trustedCertificates } from "@landform/http";
@@ -10,6 +11,8 @@ export interface Attempt {
   readonly result: string;
   /** Repeating the attempt would not help. */
   readonly isFinal: boolean;
+  /** Set if only these recipients need another attempt. */
+  readonly deferred?: readonly string[];
 }
 
 const timeoutMs = 30_000;
@@ -30,21 +33,26 @@ export async function sendMail(
   server: MailServer | undefined,
   addresses: readonly string[],
   payload: string,
+  /** Those of the addresses that an earlier attempt has left over. */
+  remaining: readonly string[] = addresses,
 ): Promise<Attempt> {
-  const recipients = addresses.filter(isMailAddress);
+  const recipients = addresses.filter((address) => isMailAddress(address) && remaining.includes(address));
   if (server === undefined) return { result: "not sent: no mail server is set", isFinal: true };
   if (recipients.length === 0) return { result: "not sent: there is no recipient", isFinal: true };
   const { subject, text } = mailPayload.parse(JSON.parse(payload));
   const transport = await openTransport(server);
   try {
-    const { accepted } = await transport.sendMail({
+    const { accepted, rejectedErrors } = await transport.sendMail({
       from: server.from,
       to: recipients.map((address) => ({ name: "", address })),
       subject,
       text,
       headers: { "Auto-Submitted": "auto-generated" },
     });
-    return { result: `sent to ${accepted.length} of ${addresses.length} recipients`, isFinal: true };
+    const result = `sent to ${accepted.length} of ${remaining.length} ${remaining === addresses ? "" : "remaining "}recipients`;
+    const deferred = deferredIn(rejectedErrors);
+    if (deferred.length === 0) return { result, isFinal: true };
+    return { result: `${result}, and ${deferred.length} deferred`, isFinal: false, deferred };
   } catch (error) {
     const status = isRecord(error) && typeof error.responseCode === "number" ? error.responseCode : undefined;
     const result = `not sent: ${reasons[codeOf(error)] ?? otherReason}${status === undefined ? "" : ` (status ${status})`}`;
@@ -55,11 +63,27 @@ export async function sendMail(
   }
 }
 
-async function openTransport({ host, port, tls, user, password }: MailServer) {
+/** The recipients that the mail server has refused for now. */
+function deferredIn(errors: readonly unknown[] = []): readonly string[] {
+  return errors
+    .filter(isRecord)
+    .flatMap(({ responseCode, recipient }) =>
+      Number(responseCode) < 500 && typeof recipient === "string" ? recipient : [],
+    );
+}
+
+/** Relays refuse a greeting without a domain, and the host name of a container has none. */
+function greetingName(from: string): string | undefined {
+  const isDomain = hostname().includes(".") && !hostname().startsWith("localhost");
+  return isDomain ? hostname() : /@([^\s@<>]+)>?\s*$/.exec(from)?.[1];
+}
+
+async function openTransport({ host, port, tls, user, password, from }: MailServer) {
   const { createTransport } = await import("nodemailer");
   return createTransport({
     host,
     port,
+    name: greetingName(from),
     secure: tls === "implicit",
     requireTLS: tls === "required",
     // Where plain text would do as well, checking the certificate protects nothing, and local relays often sign their own.

@@ -11,6 +11,7 @@ import {
   type Workflows,
 } from "../database/workflows.js";
 import { advanceRun, type NextStep } from "../runs/advance.js";
+import { compareStaleWorkspaces } from "../runs/behind/compare-stale.js";
 import { startDueDriftChecks } from "../runs/drift.js";
 import { advanceGroup } from "../runs/group/advance-group.js";
 import { cleanUp } from "./clean-up.js";
@@ -30,7 +31,10 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
   registerGroupWorkflow(worker, own);
   registerWebhookWorkflow(worker, own);
   const schedules = [
-    schedule("drift-checks", "* * * * *", () => startDueDriftChecks(database)),
+    schedule("drift-checks", "* * * * *", async () => {
+      await startDueDriftChecks(database);
+      await compareStaleWorkspaces(database);
+    }),
     schedule("clean-up", "17 * * * *", () => cleanUp(database)),
   ];
   DBOS.setConfig({
@@ -108,9 +112,12 @@ function registerGroupWorkflow({ database, log }: WorkerParts, own: OwnWorkflows
 
 function registerWebhookWorkflow({ database }: WorkerParts, own: OwnWorkflows): void {
   register(own, "webhook", async (id, payload) => {
+    let remaining: readonly string[] | undefined;
     for (const seconds of [0, ...webhookDelaysSeconds]) {
       if (seconds > 0) await DBOS.sleepSeconds(seconds);
-      if (await DBOS.runStep(() => deliverWebhook(database, id, payload), { name: "deliver" })) return;
+      const outcome = await DBOS.runStep(() => deliverWebhook(database, id, payload, remaining), { name: "deliver" });
+      if (outcome === true) return;
+      if (outcome !== false) remaining = outcome;
     }
   });
 }

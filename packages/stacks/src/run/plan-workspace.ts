@@ -12,13 +12,14 @@ import {
 import { withDeferringProviders } from "../deferring-providers.js";
 import { changesObjects } from "../link/lookups.js";
 import { decodeUpstream, encodeOutputs, type PlannedOutput } from "../link/planned-outputs.js";
-import { readsState, remoteStatesOf } from "../link/remote-states.js";
+import { type RemoteState, readsState, remoteStatesOf } from "../link/remote-states.js";
 import type { Upstream } from "../link/upstream.js";
 import { rootError } from "../root.js";
 import { type GivenSecrets, withOtherStates } from "../secrets/other-states.js";
 import { secretVariable } from "../secrets/received-secrets.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
 import { attemptPlan, deferAll, type Manner, meetsUnknowns, roundNotes } from "./plan-dependent.js";
+import { usedOutputs } from "./used-outputs.js";
 
 /** What the plan of a workspace means for those that read it. */
 export interface PlannedWorkspace {
@@ -40,8 +41,14 @@ export interface OtherWorkspaces {
   readonly host: string;
   readonly organization: string;
   readonly secrets: GivenSecrets;
-  /** Gets the names, in lower case, of all workspaces that the code is known to read so far. A rejection ends the plan. */
-  readonly above: (names: readonly string[]) => Promise<readonly WorkspaceAbove[]>;
+  /**
+   * Gets the names, in lower case, of all workspaces that the code is known to read so far. `used` has the outputs that it
+   * takes from each, and lacks a workspace from which it may take any. A rejection ends the plan.
+   */
+  readonly above: (
+    names: readonly string[],
+    used: ReadonlyMap<string, readonly string[]>,
+  ) => Promise<readonly WorkspaceAbove[]>;
   /** Called for a plan without errors. `notes` say what it leaves to the apply or to a later plan. */
   readonly onPlanned: (planned: PlannedWorkspace, notes: readonly string[]) => void;
 }
@@ -69,15 +76,15 @@ export async function planWorkspace(
     others.onPlanned(planned, roundNotes(plan, awaited, postponed));
   };
   if (!readsState(project.root)) {
-    await others.above([]);
+    await others.above([], new Map());
     const result = await runPlan(request, hooks);
     if (result.kind === "paused") finish(result.plan, [], []);
     return { result, project };
   }
-  const read = new Set(
-    remoteStatesOf(project, variables).flatMap(({ location }) => workspaceAt(location, others) ?? []),
-  );
-  for (let above = await others.above([...read]); ; ) {
+  const states = remoteStatesOf(project, variables);
+  const read = new Set(states.flatMap(({ location }) => workspaceAt(location, others) ?? []));
+  const used = usedByWorkspace(project, states, others);
+  for (let above = await others.above([...read], used); ; ) {
     const upstreams = upstreamsOf(above);
     if (upstreams === undefined) {
       hooks.report(
@@ -98,7 +105,7 @@ export async function planWorkspace(
       startRun(request, hooks, { others, upstreams, read }, manner),
     );
     // A name that only the plan reveals, such as one from another data source, may be that of a changing workspace.
-    const now = read.size > knownCount ? await others.above([...read]) : above;
+    const now = read.size > knownCount ? await others.above([...read], used) : above;
     if (now.length > above.length) {
       above = now;
       continue;
@@ -110,6 +117,28 @@ export async function planWorkspace(
     finish(result.plan, awaited, attempt.postponed);
     return { result: { ...result, plan: shown(result.plan) }, project: attempt.project };
   }
+}
+
+function usedByWorkspace(
+  { root }: Project,
+  states: readonly RemoteState[],
+  others: OtherWorkspaces,
+): ReadonlyMap<string, readonly string[]> {
+  // A data source whose workspace only the plan reveals may read any of them.
+  if (states.some(({ location }) => location === undefined)) return new Map();
+  const blocks = new Set(states.map(({ block }) => block));
+  const byBlock = new Map(Array.from(blocks, (block) => [block, usedOutputs(root, block)]));
+  const used = new Map<string, readonly string[]>();
+  const usedInFull = new Set<string>();
+  for (const { block, location } of states) {
+    const name = workspaceAt(location, others);
+    if (name === undefined) continue;
+    const outputs = byBlock.get(block);
+    if (outputs === undefined) usedInFull.add(name);
+    else used.set(name, [...new Set([...(used.get(name) ?? []), ...outputs])]);
+  }
+  for (const name of usedInFull) used.delete(name);
+  return used;
 }
 
 /** The name of the organization's workspace at `location`, in lower case. */

@@ -1,8 +1,7 @@
 import { unreachable } from "@landform/diagnostics";
 import type { Transaction } from "../../database/database.js";
 import { RequestError } from "../../errors.js";
-import { loadGroup } from "../../groups/load-group.js";
-import type { Progress } from "../../groups/progress.js";
+import { addCodeReads } from "../../store/dependencies.js";
 import { updatePullPlan } from "../../store/pull-requests.js";
 import { hintRepository } from "../../store/repositories.js";
 import {
@@ -13,11 +12,15 @@ import {
   updateMember,
   wakeGroup,
 } from "../../store/run-groups.js";
+import { assignRuns } from "../../store/runs.js";
 import { lockWorkspaces } from "../../store/workspaces.js";
+import { compareWorkspaces } from "../behind/compare.js";
 import { cancelRun, RunChange } from "../change-run.js";
 import { triggerRun } from "../trigger-runs.js";
+import { loadGroup } from "./load-group.js";
 import { startMemberRun } from "./member-runs.js";
 import { type MemberStep, nextStep } from "./next-step.js";
+import { hasFailed, isDone, type Progress } from "./progress.js";
 
 /** Move a group as far as it goes without a job or a person. Repeating the call is harmless. */
 export async function advanceGroup(transaction: Transaction, id: string): Promise<"wait" | "end"> {
@@ -35,7 +38,7 @@ export async function advanceGroup(transaction: Transaction, id: string): Promis
       return step === undefined ? [] : { step, progress };
     });
     if (steps.length === 0) {
-      const hasEnded = members.every(({ isDone, hasFailed }) => isDone || hasFailed);
+      const hasEnded = members.every((each) => isDone(each) || hasFailed(each));
       if (hasEnded) await finish(transaction, group, members);
       for (const later of laterGroups) await wakeGroup(transaction, later);
       if (hasActed && group.repositoryId !== null)
@@ -46,6 +49,7 @@ export async function advanceGroup(transaction: Transaction, id: string): Promis
     // With these locks, a group that is being created either sees what happens here, or is seen by it.
     await lockWorkspaces(transaction, [...ids]);
     for (const { step, progress } of steps) await perform(transaction, group, step, progress);
+    if (group.kind === "apply") await compareWorkspaces(transaction, [...ids]);
     for (const { groupId, position } of group.kind === "apply" ? await unstartedMembers(transaction, [...ids]) : [])
       if (position > group.position) laterGroups.add(groupId);
   }
@@ -77,7 +81,7 @@ async function perform(transaction: Transaction, group: RunGroup, step: MemberSt
 }
 
 async function skip(transaction: Transaction, { member, name }: Progress): Promise<void> {
-  await cancelRun(transaction, member.previewId, "The outputs that it reads stay the same.");
+  await cancelRun(transaction, member.previewId, "The outputs that it uses stay the same.");
   const { triggerRunId } = await updateMember(transaction, member, { outcome: "unchanged" });
   const source = triggerRunId === null ? undefined : await RunChange.begin(transaction, triggerRunId);
   if (source !== undefined) await triggerRun(source, member.workspaceId, name);
@@ -85,11 +89,20 @@ async function skip(transaction: Transaction, { member, name }: Progress): Promi
 
 /** A commit that is not applied gets a run which has been canceled, so that the workspace shows it, and it can be retried. */
 async function hold(transaction: Transaction, group: RunGroup, progress: Progress): Promise<void> {
-  const { member, blocker } = progress;
+  const { member, above, upstream } = progress;
+  const blocker = upstream.kind === "failed" ? upstream.name : "a workspace before it";
   const reason = `Held back, because ${blocker} was not ${group.kind === "apply" ? "applied" : "planned"}.`;
   const needsRun = group.kind === "apply" && member.runId === null && member.isRequired && member.filesId !== null;
   const started = needsRun ? await attempt(() => startMemberRun(transaction, group, member, "run")) : undefined;
   const runId = typeof started === "object" ? started.id : member.runId;
+  if (typeof started === "object") await assignRuns(transaction, group.id, [started.id]);
+  // Its code may be the first to read these, and no job has said so yet. The group that repairs them must find it.
+  if (group.kind === "apply")
+    await addCodeReads(
+      transaction,
+      member.workspaceId,
+      above.map(({ name }) => name),
+    );
   for (const id of [runId, member.previewId]) await cancelRun(transaction, id, reason);
   await updateMember(transaction, member, { runId, outcome: "held", reason });
 }
@@ -110,6 +123,7 @@ async function start(
   const unapproved = { approvedBy: null, approverTokenId: null };
   const changes = purpose === "run" ? { runId: run.id } : { previewId: run.id, previewBasis: basis, ...unapproved };
   await updateMember(transaction, member, changes);
+  await assignRuns(transaction, group.id, [run.id]);
   const { repositoryId, pullNumber: number } = group;
   if (repositoryId !== null && number !== null)
     await updatePullPlan(transaction, { repositoryId, number }, member.workspaceId, { runId: run.id });

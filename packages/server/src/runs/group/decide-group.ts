@@ -1,12 +1,12 @@
 import type { Database } from "../../database/database.js";
 import { RequestError } from "../../errors.js";
-import { coveredMembers, mayApprove, versionOf } from "../../groups/describe-group.js";
-import { loadGroup } from "../../groups/load-group.js";
-import { awaitsApproval } from "../../groups/progress.js";
 import { groupForUpdate, updateMember } from "../../store/run-groups.js";
 import type { Token } from "../../store/tokens.js";
 import { lockWorkspaces } from "../../store/workspaces.js";
 import { decideIn } from "../decisions.js";
+import { coveredMembers, mayApprove, versionOf } from "./describe-group.js";
+import { loadGroup } from "./load-group.js";
+import { awaitsApproval } from "./progress.js";
 
 export const groupDecisions = ["apply", "discard"] as const;
 
@@ -44,8 +44,9 @@ export function decideGroup(database: Database, id: string, request: GroupDecisi
         );
       if (seenVersion !== undefined && seenVersion !== versionOf(loaded))
         throw new RequestError(409, "The group has new plans since you opened this page. Review those first.");
-      for (const { member, hasBegun } of coveredMembers(loaded))
-        if (!hasBegun) await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });
+      for (const { member, kind } of coveredMembers(loaded))
+        if (kind === "waiting")
+          await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });
     }
     for (const run of waiting) await decideIn(transaction, run.id, { decision, token, comment });
     return coveredMembers(loaded).map(({ member }) => member.workspaceId);

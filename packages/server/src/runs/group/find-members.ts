@@ -2,8 +2,9 @@ import { addToGroup } from "@landform/diagnostics";
 import type { Store } from "../../database/database.js";
 import { isSharedWithRuns } from "../../security/access.js";
 import { outdatedReadings, type Reading, readingsOf } from "../../store/dependencies.js";
+import { findInputs } from "../../store/inputs.js";
 import type { GroupMember } from "../../store/run-groups.js";
-import type { Workspace } from "../../store/workspaces.js";
+import { staysBehind, type Workspace } from "../../store/workspaces.js";
 
 export interface FoundMember extends Pick<GroupMember, "workspaceId" | "isRequired" | "waitsFor"> {
   readonly workspace: Workspace;
@@ -48,8 +49,15 @@ export async function findMembers(
   for (const [readerId, sourceIds] of found)
     for (const id of sourceIds) if (workspaces.has(id)) addToGroup(readers, id, readerId);
   const ordered = withoutCycles(requiredIds, readers);
-  // The inputs of a reader that was held back have changed already, even if no plan of this group changes them.
-  for (const { reader } of await outdatedReadings(store, edges)) requiredIds.add(reader.id);
+  // A dependent that is behind catches up, even if no plan of this group changes its inputs.
+  for (const { reader } of edges) if (staysBehind(reader)) requiredIds.add(reader.id);
+  const recorded = await findInputs(
+    store,
+    "workspaces",
+    edges.map(({ reader }) => reader.id),
+  );
+  const unrecorded = edges.filter(({ reader }) => !recorded.has(reader.id));
+  for (const { reader } of await outdatedReadings(store, unrecorded)) requiredIds.add(reader.id);
   return [...ordered].flatMap(([workspaceId, waitsFor]) => {
     const workspace = workspaces.get(workspaceId);
     return workspace ? { workspace, workspaceId, isRequired: requiredIds.has(workspaceId), waitsFor } : [];

@@ -6,6 +6,7 @@ import { findLink } from "../../store/repository-links.js";
 import { type GroupMember, type RunGroup, readGroupFiles } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
 import { findToken } from "../../store/tokens.js";
+import { settingOf } from "../../store/workspace-settings.js";
 import { type Workspace, workspaceForUpdate } from "../../store/workspaces.js";
 import { startCommitRun } from "../commit-run.js";
 import { createRun, currentInputs, ordinaryPlan } from "../create-run.js";
@@ -41,7 +42,7 @@ async function startForCommit(
   // A member can wait for days, and its workspace may have withdrawn from the repository by then.
   if ((await findLink(transaction, workspace.id))?.repositoryId !== group.repositoryId)
     throw new RequestError(409, `${workspace.name} no longer follows this repository.`);
-  if (group.pullNumber !== null && workspace.notes["speculative-enabled"] === false)
+  if (group.pullNumber !== null && !settingOf(workspace, "speculative-enabled"))
     throw new RequestError(409, `${workspace.name} no longer plans pull requests.`);
   const { ingress, archive } = await readGroupFiles(transaction, filesId);
   const reason = member.filesRefusal;

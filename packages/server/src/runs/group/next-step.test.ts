@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { awaitsApproval, progressOf } from "../../groups/progress.js";
 import { withoutCycles } from "./find-members.js";
 import { nextStep } from "./next-step.js";
+import { awaitsApproval, progressOf } from "./progress.js";
 
 /** `STATUS`, with `+` if its plan changes outputs. */
 function runOf(id: string, text: string | undefined) {
@@ -21,7 +21,7 @@ function runOf(id: string, text: string | undefined) {
 /** Each of `a`, `b` and `c` reads the one before it. Only `a` is required by default. */
 function chain(kind, given) {
   const members = ["a", "b", "c"].map((name, index, names) => {
-    const { run, preview, ...rest } = given[name] ?? {};
+    const { run, preview, used, ...rest } = given[name] ?? {};
     const waitsFor = names.slice(Math.max(0, index - 1), index);
     const member = {
       workspaceId: name,
@@ -32,7 +32,8 @@ function chain(kind, given) {
       outcome: null,
       ...rest,
     };
-    return { name, member, run: runOf(name, run), preview: runOf(`${name}-preview`, preview) };
+    const inputs = used ? [{ workspaceId: waitsFor[0], used }] : [];
+    return { name, member, inputs, run: runOf(name, run), preview: runOf(`${name}-preview`, preview) };
   });
   return progressOf(kind, members.reverse());
 }
@@ -52,7 +53,11 @@ describe("nextStep", () => {
       { a: { preview: finished }, b: { isRequired: true, preview: "pending", pausedRunId: "b-preview" } },
       "b resume",
     ],
+    ["plan", { a: { preview: `${finished}+` }, b: { used: ["x"] } }, "b preview"],
+    ["plan", { a: { preview: `${finished}+` }, b: { used: ["y"] } }, "b skip"],
     ["apply", {}, "a run"],
+    ["apply", { a: { run: "applied+" }, b: { used: ["y"] } }, "b skip"],
+    ["apply", { a: { run: "applied+" }, b: { used: ["y"], isRequired: true } }, "b run"],
     ["apply", { a: { run: "applying+" } }, ""],
     ["apply", { a: { run: "applied+" } }, "b run"],
     ["apply", { a: { run: "applying" }, b: { outcome: "unchanged" }, c: { isRequired: true } }, ""],

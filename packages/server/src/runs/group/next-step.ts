@@ -1,24 +1,25 @@
 import type { GroupKind } from "../../database/schema.js";
-import { changesOutputs, isPaused, type Progress } from "../../groups/progress.js";
+import { canPreview, changesFor, isPaused, needsPlan, type Progress } from "./progress.js";
 
-/** `skip`: what it reads stays the same. `resume`: its paused run or preview goes on. */
+/** `skip`: the outputs that it uses stay the same. `resume`: its paused run or preview goes on. */
 export type MemberStep = "skip" | "hold" | "run" | "preview" | "resume";
 
 /** What a group does now for one member. `hasTurn` is false while an earlier group may still start a run in its workspace. */
 export function nextStep(kind: GroupKind, progress: Progress, hasTurn: boolean): MemberStep | undefined {
-  const { member, run, preview, above, blocker, basis } = progress;
-  if (member.outcome !== null || progress.hasBegun) return undefined;
-  if (!member.isRequired && member.pausedRunId === null && above.every(keepsOutputs)) return "skip";
+  if (progress.kind !== "waiting") return undefined;
+  const { member, run, preview, currentPreview, above, upstream, basis } = progress;
+  const keepsInputs = (source: Progress): boolean =>
+    source.kind === "unchanged" ||
+    ("main" in source && source.planned !== undefined && changesFor(progress, source).length === 0);
+  if (!member.isRequired && member.pausedRunId === null && above.every(keepsInputs)) return "skip";
   const mayAct = kind === "plan" || hasTurn || run !== undefined;
-  if (blocker !== undefined) return mayAct ? "hold" : undefined;
-  if (kind === "apply" && progress.isClear) return run ? "resume" : mayAct ? "run" : undefined;
+  if (upstream.kind === "failed") return mayAct ? "hold" : undefined;
+  if (kind === "apply" && upstream.kind === "done") {
+    if (run !== undefined) return "resume";
+    return mayAct ? "run" : undefined;
+  }
   const wantsPreview = kind === "plan" || basis.length > 0;
-  if (!wantsPreview || !progress.canPreview || !(progress.needsPlan || preview)) return undefined;
-  if (preview === undefined || !progress.hasCurrentPreview) return "preview";
-  return isPaused(member, preview) ? "resume" : undefined;
-}
-
-function keepsOutputs(progress: Progress): boolean {
-  const { member, hasBegun, planned } = progress;
-  return member.outcome === "unchanged" || (hasBegun && planned !== undefined && !changesOutputs(progress));
+  if (!wantsPreview || !canPreview(progress) || !(needsPlan(progress) || preview)) return undefined;
+  if (currentPreview === undefined) return "preview";
+  return isPaused(member, currentPreview) ? "resume" : undefined;
 }

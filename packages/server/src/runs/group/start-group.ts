@@ -8,6 +8,8 @@ import {
   type RunGroup,
   saveGroupFiles,
 } from "../../store/run-groups.js";
+import { assignRuns } from "../../store/runs.js";
+import { compareWorkspaces } from "../behind/compare.js";
 import { advanceGroup } from "./advance-group.js";
 
 export interface MemberRequest extends Omit<NewMember, "filesId"> {
@@ -35,6 +37,16 @@ export async function startGroup(
     rows.push({ ...member, filesId: (files && filesIds.get(files.archive)) ?? null });
   }
   await insertMembers(transaction, group.id, rows);
+  await assignRuns(
+    transaction,
+    group.id,
+    rows.flatMap(({ runId, previewId }) => runId ?? previewId ?? []),
+  );
+  if (group.kind === "apply")
+    await compareWorkspaces(
+      transaction,
+      rows.map(({ workspaceId }) => workspaceId),
+    );
   await transaction.enqueue("group", { workflowID: group.id }, group.id);
   await advanceGroup(transaction, group.id);
   return group;

@@ -1,10 +1,7 @@
 import type { Transaction } from "../../database/database.js";
 import { RequestError } from "../../errors.js";
-import { loadGroup } from "../../groups/load-group.js";
-import { allAbove, type Progress } from "../../groups/progress.js";
 import { may } from "../../security/access.js";
 import { currentConfiguration } from "../../store/configurations.js";
-import { findGroup, memberOfRun } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
 import { publishedUrl } from "../../store/settings.js";
 import type { Token } from "../../store/tokens.js";
@@ -15,14 +12,10 @@ import { groupPath } from "../notify.js";
 import { findMembers } from "./find-members.js";
 import { startGroup } from "./start-group.js";
 
-/**
- * Start a person's run in a group with the readers of its workspace, as far as that person may plan in them. Those that
- * an earlier group has `held` back with a run are planned in any case.
- */
+/** Start a person's run in a group with the workspaces that depend on its own, as far as that person may plan in them. */
 export async function startWithReaders(
   transaction: Transaction,
   request: RunRequest & { readonly token: Token },
-  held: readonly Progress[] = [],
 ): Promise<Run> {
   const { configuration, options, kind, token, autoApply } = request;
   if (options.mode !== "normal" || kind === "saved")
@@ -42,13 +35,7 @@ export async function startWithReaders(
   };
   const [own] = await findWorkspaces(transaction, [configuration.workspaceId]);
   if (own === undefined) throw new RequestError(404, "The workspace has been deleted.");
-  const required = [own];
-  for (const workspace of await findWorkspaces(
-    transaction,
-    held.flatMap(({ member }) => (member.isRequired ? member.workspaceId : [])),
-  ))
-    if (await admits(workspace)) required.push(workspace);
-  const members = await findMembers(transaction, { required, admits, earlier: held.map(({ member }) => member) });
+  const members = await findMembers(transaction, { required: [own], admits });
   await lockWorkspaces(
     transaction,
     members.map(({ workspaceId }) => workspaceId),
@@ -57,7 +44,7 @@ export async function startWithReaders(
   const log = async (text: string) => (await RunChange.begin(transaction, run.id))?.log(`${text}\n\n`);
   if (leftOut.size > 0)
     await log(
-      `Warning: These readers are left out, because they allow no run with your token: ${[...leftOut].join(", ")}.`,
+      `Warning: These dependent workspaces are left out, because they allow no run with your token: ${[...leftOut].join(", ")}.`,
     );
   if (members.length === 1) return run;
   const isPlan = run.kind === "speculative";
@@ -82,11 +69,4 @@ export async function startWithReaders(
     `The workspaces that read this one follow in a group:\n${(await publishedUrl(transaction)) + groupPath(group)}`,
   );
   return run;
-}
-
-/** The members of a run's group that come after it, and have been held back. */
-export async function heldBelow(transaction: Transaction, run: Run): Promise<readonly Progress[]> {
-  const group = await findGroup(transaction, (await memberOfRun(transaction, run.id))?.groupId ?? "");
-  const { members = [] } = (group && (await loadGroup(transaction, group))) ?? {};
-  return members.filter((each) => !each.isDone && allAbove(each).some(({ member }) => member.runId === run.id));
 }

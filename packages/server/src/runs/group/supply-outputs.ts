@@ -1,30 +1,33 @@
 import type { WorkspaceAbove } from "landform/internal";
 import { z } from "zod";
 import type { Database, Transaction } from "../../database/database.js";
-import { type LoadedGroup, loadGroup } from "../../groups/load-group.js";
-import { allAbove, type Progress } from "../../groups/progress.js";
-import type { OutputsReply, StoredOutputs } from "../../job/protocol.js";
+import type { CodeReads, OutputsReply, StoredOutputs } from "../../job/protocol.js";
 import { isSharedWithRuns } from "../../security/access.js";
 import { readArtifact } from "../../store/run-artifacts.js";
 import { groupForUpdate, memberOfRun, updateMember, wakeGroup } from "../../store/run-groups.js";
 import { findRun } from "../../store/runs.js";
 import { parseJson } from "../../store/state-file.js";
 import { updateWorkspace } from "../../store/workspaces.js";
+import { recordReads } from "../behind/record.js";
 import { type Claim, isClaimCurrent } from "../claim.js";
+import { type LoadedGroup, loadGroup } from "./load-group.js";
+import { allAbove, canPreview, type Progress } from "./progress.js";
 
 const nothing: OutputsReply = { kind: "ready", above: [] };
 
 /**
- * Answer a job whose code reads the workspaces `names`, and record those edges. The job is not trusted: it gets planned
+ * Answer a job whose code reads other workspaces, and record those edges. The job is not trusted: it gets planned
  * outputs only from its own group, and only of states that are shared with its workspace.
  */
-export async function supplyOutputs(database: Database, claim: Claim, given: readonly string[]): Promise<OutputsReply> {
+export async function supplyOutputs(database: Database, claim: Claim, reads: CodeReads): Promise<OutputsReply> {
   const { run, workspace } = claim;
-  const names = given.filter((name) => /^[\w.-]{1,200}$/.test(name));
+  const names = reads.names.filter((name) => /^[\w.-]{1,200}$/.test(name));
   const isCurrent = async (transaction: Transaction) => isClaimCurrent(claim, await findRun(transaction, run.id));
-  if (run.kind === "apply")
+  if (run.kind === "apply" || run.kind === "saved")
     await database.retryTransaction(async (transaction) => {
-      if (await isCurrent(transaction)) await updateWorkspace(transaction, workspace, { codeReads: names });
+      if (!(await isCurrent(transaction))) return;
+      await updateWorkspace(transaction, workspace, { codeReads: names });
+      await recordReads(transaction, run, workspace, { ...reads, names });
     });
   if (names.length === 0) return nothing;
   return database.retryTransaction(async (transaction) => {
@@ -68,7 +71,7 @@ async function answer(
   const isPreview = own.member.previewId === run.id;
   // The member has room for one paused run, so the preview of such a run makes do with what there is.
   const mayPause = !(isPreview && own.run);
-  if (mayPause && !(isPreview ? own.canPreview : own.isClear)) {
+  if (mayPause && !(isPreview ? canPreview(own) : own.upstream.kind === "done")) {
     await updateMember(transaction, own.member, { pausedRunId: run.id });
     return { kind: "early", awaited: sources.map(({ name }) => name) };
   }

@@ -52,7 +52,7 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
     return [time(event.createdAt), html`<div>${sentence}</div>${details(event)}`, outcomeBadge(event)];
   });
   const help =
-    "Each request that could change something, from the API or these pages, and each repository that a run has fetched.";
+    "Each request to change something, each apply without an approval, and each repository that a run has fetched.";
   const whenEmpty = isFiltered(query) ? "No entry matches." : "Nothing has been changed yet.";
   const body = html`${tabHeading("Audit log", help)}${filterForm(request, query)}
     ${table(["When", "What", "Outcome"], rows, whenEmpty, "audit")}${hasMore && olderLink(request, items.at(-1)?.id)}`;
@@ -100,8 +100,12 @@ function shownName({ name, id }: Name, organization: string, objects: readonly N
 }
 
 /** The entry as it is stored, since a sentence omits IDs and has some present names. */
-function details({ request, subject, members }: AuditEvent): Html {
-  return html`<div class="help">${members.length > 0 && `${members.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
+function details({ request, subject, members, changes }: AuditEvent): Html {
+  const texts = members.map((name) => {
+    const change = Object.hasOwn(changes, name) ? changes[name] : undefined;
+    return change ? `${name}: ${JSON.stringify(change.from)} → ${JSON.stringify(change.to)}` : name;
+  });
+  return html`<div class="help">${texts.length > 0 && `${texts.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
 }
 
 function outcomeBadge({ status }: AuditEvent): Html {

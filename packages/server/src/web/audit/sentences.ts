@@ -18,6 +18,8 @@ const runs: Sentences = {
   "POST /runs/*/actions/force-execute": "move {run:run} to the front of the queue in {workspace:first}",
   "POST /runs/*/actions/retry": "retry {run:run} in {workspace:first}",
   "POST /runs/*/actions/plan-again": "repeat the plan of a pull request in {workspace:first}",
+  "apply run-*": "start the apply of {run:run} in {workspace:first} without an approval",
+  "POST /workspaces/*/actions/catch-up": "start a run that catches up {workspace:first}",
   "POST /runs/*/comments": "comment on {run:run} in {workspace:first}",
   "POST /run-groups/*/actions/apply": "approve {group of runs:group}[ in {workspace:ws}]",
   "POST /run-groups/*/actions/discard": "discard {group of runs:group}[ in {workspace:ws}]",

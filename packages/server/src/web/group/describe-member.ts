@@ -1,6 +1,7 @@
 import { html } from "hono/html";
-import type { GroupView, MemberView } from "../../groups/describe-group.js";
+import type { GroupView, MemberView } from "../../runs/group/describe-group.js";
 import { runPath } from "../../runs/notify.js";
+import type { Run } from "../../store/runs.js";
 import { statusBadge, workspacePath } from "../describe.js";
 import { badge, type Html } from "../layout.js";
 
@@ -17,10 +18,14 @@ export function memberBadge({ state, shown, approvedBy }: MemberView, { status }
   if (shown === undefined) return badge("neutral", "Waiting");
   // A finished preview is not a finished workspace: its run is still to come.
   if (state === "started" || shown.status !== "planned_and_finished") return statusBadge(shown);
+  if (!changesAnything(shown)) return badge("neutral", "No changes");
   if (approvedBy !== undefined) return badge("busy", "Approved");
-  return status === "needs_approval" && shown.hasChanges
-    ? badge("attention", "Needs approval")
-    : badge("neutral", "Waiting");
+  return status === "needs_approval" ? badge("attention", "Needs approval") : badge("neutral", "Waiting");
+}
+
+/** A preview reads the planned outputs in a data source, which by itself is nothing to approve. */
+function changesAnything({ hasChanges, summary, changedOutputs }: Run): boolean {
+  return hasChanges && (changedOutputs.length > 0 || Object.values(summary ?? {}).some((count) => count > 0));
 }
 
 /** The changed outputs that a workspace reads from, each with a link to the run that changes them. */

@@ -1,5 +1,5 @@
 import { html } from "hono/html";
-import type { GroupView, MemberView } from "../../groups/describe-group.js";
+import type { GroupView, MemberView } from "../../runs/group/describe-group.js";
 import type { ProgressCounts } from "../../store/run-progress.js";
 import { progressBar } from "../apply-progress.js";
 import { changeCounts } from "../describe.js";

@@ -1,6 +1,6 @@
 import { html } from "hono/html";
-import { describeGroup } from "../../groups/describe-group.js";
 import type { AuthenticatedRequest } from "../../http/route.js";
+import { describeGroup } from "../../runs/group/describe-group.js";
 import { groupPath } from "../../runs/notify.js";
 import { groupsOfRuns } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";

@@ -1,14 +1,14 @@
 import { html } from "hono/html";
 import type { RunStatus } from "../../database/schema.js";
-import type { GroupView, MemberView } from "../../groups/describe-group.js";
 import { inGroup } from "../../http/finders.js";
 import { type AuthenticatedRequest, type Route, route } from "../../http/route.js";
+import type { GroupView, MemberView } from "../../runs/group/describe-group.js";
 import { runPath } from "../../runs/notify.js";
 import { findConfiguration } from "../../store/configurations.js";
 import { countProgress, type ProgressCounts } from "../../store/run-progress.js";
 import { hidden } from "../api-forms.js";
 import { progressBar } from "../apply-progress.js";
-import { changeCounts, summaryCounts } from "../describe.js";
+import { changeCounts, summaryCounts, waitText } from "../describe.js";
 import { badge, type Html, notice, sendPage, type Tone, table, time } from "../layout.js";
 import { tabPath } from "../organization-frame.js";
 import { commitText } from "../repository-pages.js";
@@ -55,13 +55,13 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
 });
 
 /** A group that a person has stopped has not failed. */
-function groupBadge({ status, members }: GroupView): Html {
+export function groupBadge({ status, members }: GroupView): Html {
   const has = (wanted: RunStatus): boolean => members.some(({ shown }) => shown?.status === wanted);
   const isDiscarded = status === "failed" && has("discarded") && !has("errored") && !has("applied");
   return isDiscarded ? badge("neutral", "Discarded") : badge(...statuses[status]);
 }
 
-function totalCounts(members: readonly MemberView[]): Html | false {
+export function totalCounts(members: readonly MemberView[]): Html | false {
   const summaries = members.flatMap(({ shown }) => (shown?.hasChanges && shown.summary) || []);
   const sum = (name: keyof (typeof summaries)[number]): number =>
     summaries.reduce((total, each) => total + each[name], 0);
@@ -99,14 +99,14 @@ function decisionForm({ http, view: { group, status, version, mayApprove } }: Gr
 }
 
 function rowOf(member: MemberView, view: GroupView, progress: ReadonlyMap<string, ProgressCounts>): readonly unknown[] {
-  const { workspace, run, shown } = member;
+  const { workspace, run, shown, wait } = member;
   const counts = run && run.status !== "applied" ? progress.get(run.id) : undefined;
   const reason = reasonOf(member);
   return [
     html`<a class="name" href="${memberPath(member)}">${workspace.name}</a>`,
     memberBadge(member, view),
     html`${shown && changeCounts(shown)}${counts && progressBar(counts)}`,
-    html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${reason}</div>`}`,
+    html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${reason}</div>`}${wait && html`<div class="help">${waitText(wait)}</div>`}`,
   ];
 }
 

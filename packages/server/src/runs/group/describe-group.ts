@@ -1,12 +1,14 @@
 import { createHash } from "node:crypto";
-import type { Store } from "../database/database.js";
-import type { MemberOutcome } from "../database/schema.js";
-import { type Holder, may } from "../security/access.js";
-import { findGroup, type RunGroup } from "../store/run-groups.js";
-import type { Run } from "../store/runs.js";
-import type { Workspace } from "../store/workspaces.js";
+import type { Store } from "../../database/database.js";
+import type { MemberOutcome } from "../../database/schema.js";
+import { type Holder, may } from "../../security/access.js";
+import { findGroup, type RunGroup, unstartedMembers } from "../../store/run-groups.js";
+import type { Run } from "../../store/runs.js";
+import type { Workspace } from "../../store/workspaces.js";
+import { groupPath, runPath } from "../notify.js";
+import { type Wait, waitOfRun } from "../waits.js";
 import { type LoadedGroup, loadGroup } from "./load-group.js";
-import { awaitsApproval, changesOutputs, type Progress } from "./progress.js";
+import { awaitsApproval, changesFor, isDone, type Progress } from "./progress.js";
 
 /** A group as one token may see it. */
 export interface GroupView {
@@ -28,6 +30,7 @@ export interface MemberView {
   readonly state: "waiting" | "started" | MemberOutcome;
   /** A sentence for the states `held` and `refused`. */
   readonly reason: string | undefined;
+  readonly wait: Wait | undefined;
   readonly run: Run | undefined;
   /** Its plan with the planned outputs of the workspaces above, unless that is outdated. */
   readonly preview: Run | undefined;
@@ -53,7 +56,11 @@ export async function describeGroup(store: Store, id: string, holder: Holder): P
   if (group === undefined) return undefined;
   const loaded = await loadGroup(store, group);
   const visible = new Map([...loaded.workspaces].filter(([, workspace]) => may(holder, "read", { workspace })));
-  const members = loaded.members.flatMap((each) => viewOf(each, loaded, visible) ?? []);
+  const waits = group.endedAt === null ? await waitsOf(store, loaded, visible) : undefined;
+  const members = loaded.members.flatMap((each) => {
+    const view = viewOf(each, loaded, visible);
+    return view ? { ...view, wait: waits?.get(each.member.workspaceId) } : [];
+  });
   if (members.length === 0) return undefined;
   const hiddenCount = loaded.members.length - members.length;
   const ifVisible = (text: "message" | "createdBy"): string =>
@@ -72,39 +79,73 @@ function viewOf(
   progress: Progress,
   { group }: LoadedGroup,
   visible: ReadonlyMap<string, Workspace>,
-): MemberView | undefined {
-  const { member, run, hasBegun, hasCurrentPreview, above } = progress;
+): Omit<MemberView, "wait"> | undefined {
+  const { member, run, currentPreview: preview, above } = progress;
   const workspace = visible.get(member.workspaceId);
   if (workspace === undefined) return undefined;
-  const preview = hasCurrentPreview ? progress.preview : undefined;
-  const causes = above.filter(changesOutputs).flatMap(({ member: { workspaceId }, planned }) => {
-    const source = visible.get(workspaceId);
-    return source && planned ? { workspace: source, runId: planned.id, outputs: planned.changedOutputs } : [];
+  const causes = above.flatMap((each) => {
+    const source = visible.get(each.member.workspaceId);
+    const outputs = changesFor(progress, each);
+    return source && each.planned && outputs.length > 0 ? { workspace: source, runId: each.planned.id, outputs } : [];
   });
   // The stored reason names the workspace that has failed.
   const hidesReason = member.outcome === "held" && above.some((each) => !visible.has(each.member.workspaceId));
   return {
     workspace,
-    state: member.outcome ?? (hasBegun ? "started" : "waiting"),
+    state: member.outcome ?? (progress.kind === "waiting" ? "waiting" : "started"),
     reason: hidesReason ? "A workspace before it did not finish." : (member.reason ?? undefined),
     run,
     preview,
-    shown: hasBegun && group.kind === "apply" ? run : (preview ?? run),
+    shown: progress.kind !== "waiting" && group.kind === "apply" ? (run ?? preview) : (preview ?? run),
     approvedBy: (preview && member.approvedBy) ?? undefined,
     reads: member.waitsFor.filter((each) => visible.has(each)),
     causes,
   };
 }
 
+/** By the ID of each visible member that waits. */
+async function waitsOf(
+  store: Store,
+  { group, members }: LoadedGroup,
+  visible: ReadonlyMap<string, Workspace>,
+): Promise<ReadonlyMap<string, Wait | undefined>> {
+  const unstarted = group.kind === "apply" ? await unstartedMembers(store, [...visible.keys()]) : [];
+  const waitOf = async (progress: Progress, workspace: Workspace): Promise<Wait | undefined> => {
+    if (progress.kind === "running") return waitOfRun(store, progress.main, workspace);
+    if (progress.kind !== "waiting") return undefined;
+    const ofPreview = progress.currentPreview && (await waitOfRun(store, progress.currentPreview, workspace));
+    if (ofPreview !== undefined) return ofPreview;
+    const source = progress.above.find((each) => !isDone(each) || each.upstream.kind !== "done");
+    if (source !== undefined) {
+      const seen = visible.get(source.member.workspaceId);
+      if (seen === undefined) return { kind: "workspace", subject: "a workspace before it", path: undefined };
+      const path = "main" in source ? runPath(seen, source.main.id) : `/app/${seen.organization}/${seen.name}`;
+      return { kind: "workspace", subject: seen.name, path };
+    }
+    const earlier = unstarted.find(
+      ({ workspaceId, position }) => workspaceId === workspace.id && position < group.position,
+    );
+    return (
+      earlier && { kind: "group", subject: "an earlier group", path: groupPath({ ...group, id: earlier.groupId }) }
+    );
+  };
+  const waits = new Map<string, Wait | undefined>();
+  for (const progress of members) {
+    const workspace = visible.get(progress.member.workspaceId);
+    if (workspace !== undefined) waits.set(workspace.id, await waitOf(progress, workspace));
+  }
+  return waits;
+}
+
 function statusOf({ group, members }: LoadedGroup): GroupView["status"] {
-  if (group.endedAt !== null) return members.every(({ isDone }) => isDone) ? "finished" : "failed";
+  if (group.endedAt !== null) return members.every(isDone) ? "finished" : "failed";
   return awaitsApproval(members) ? "needs_approval" : "running";
 }
 
 /** The members with a plan that is still to be approved. */
 export function coveredMembers({ members }: LoadedGroup): readonly Progress[] {
-  return members.filter(({ run, hasBegun, planned, member }) =>
-    hasBegun ? run?.status === "planned" : member.outcome === null && planned !== undefined,
+  return members.filter(({ kind, run, planned }) =>
+    kind === "waiting" ? planned !== undefined : run?.status === "planned",
   );
 }
 

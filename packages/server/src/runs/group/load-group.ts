@@ -1,7 +1,8 @@
-import type { Store } from "../database/database.js";
-import { listMembers, type RunGroup } from "../store/run-groups.js";
-import { findRuns } from "../store/runs.js";
-import { findWorkspaces, type Workspace } from "../store/workspaces.js";
+import type { Store } from "../../database/database.js";
+import { findInputs } from "../../store/inputs.js";
+import { listMembers, type RunGroup } from "../../store/run-groups.js";
+import { findRuns } from "../../store/runs.js";
+import { findWorkspaces, type Workspace } from "../../store/workspaces.js";
 import { type MemberRuns, type Progress, progressOf } from "./progress.js";
 
 export interface LoadedGroup {
@@ -17,11 +18,13 @@ export async function loadGroup(store: Store, group: RunGroup): Promise<LoadedGr
   const runIds = [...members.values()].flatMap(({ runId, previewId }) => [runId ?? [], previewId ?? []].flat());
   const runs = new Map((await findRuns(store, runIds)).map((run) => [run.id, run]));
   const workspaces = await findWorkspaces(store, [...members.keys()]);
-  const withRuns = workspaces.flatMap(({ id, name }): readonly MemberRuns[] => {
+  const recorded = await findInputs(store, "workspaces", [...members.keys()]);
+  const withRuns = workspaces.flatMap(({ id, name, behind }): readonly MemberRuns[] => {
     const member = members.get(id);
-    return member
-      ? [{ member, name, run: runs.get(member.runId ?? ""), preview: runs.get(member.previewId ?? "") }]
-      : [];
+    if (member === undefined) return [];
+    const mayHaveNewCode = member.isRequired || Boolean(behind?.commit);
+    const inputs = mayHaveNewCode ? [] : (recorded.get(id) ?? []);
+    return [{ member, name, inputs, run: runs.get(member.runId ?? ""), preview: runs.get(member.previewId ?? "") }];
   });
   return {
     group,

@@ -1,0 +1,21 @@
+import type { Store } from "../../database/database.js";
+import { type Configuration, findConfiguration, precedes } from "../../store/configurations.js";
+import { findRun } from "../../store/runs.js";
+import type { Workspace } from "../../store/workspaces.js";
+
+/** The warning for a run whose configuration is older than the one that its workspace has applied. Undefined for any other. */
+export async function goingBackWarning(
+  store: Store,
+  workspace: Workspace,
+  own: Configuration,
+): Promise<string | undefined> {
+  const run = await findRun(store, workspace.appliedRunId);
+  const applied = run && (await findConfiguration(store, run.configurationId));
+  if (applied === undefined || !precedes(own, applied.ingress?.commit ?? null, applied.createdAt)) return undefined;
+  return `This run goes back to ${nameOf(own)}, which is older than ${nameOf(applied)} that has been applied. It undoes what has changed since.`;
+}
+
+function nameOf({ id, ingress }: Configuration): string {
+  if (ingress === null) return `the upload ${id}`;
+  return ingress.tag === undefined ? `the commit ${ingress.commit.slice(0, 7)}` : `the tag ${ingress.tag}`;
+}

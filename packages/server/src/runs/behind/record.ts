@@ -1,0 +1,96 @@
+import { isDeepStrictEqual } from "node:util";
+import type { Transaction } from "../../database/database.js";
+import type { InputSource } from "../../database/schema.js";
+import type { CodeReads } from "../../job/protocol.js";
+import { isSharedWithRuns } from "../../security/access.js";
+import { findConfiguration, precedes } from "../../store/configurations.js";
+import { readingsOf, workspacesNamed } from "../../store/dependencies.js";
+import { digestsOfState, findInputs, findOutputDigests, saveInputs, saveOutputDigests } from "../../store/inputs.js";
+import { findLink, recordSeen } from "../../store/repository-links.js";
+import type { Run } from "../../store/runs.js";
+import { lockWorkspaces, markRestored, type Workspace } from "../../store/workspaces.js";
+import { compareWorkspaces } from "./compare.js";
+
+// The facts that `compareWorkspaces` compares: what a run has read, what it has applied, and what the outputs are now.
+
+/** Record the outputs that a plan is about to read. A workspace that is already recorded for this plan keeps its entry. */
+export async function recordReads(
+  transaction: Transaction,
+  run: Run,
+  dependent: Workspace,
+  reads: CodeReads,
+): Promise<void> {
+  const inputs = [...((await findInputs(transaction, "runs", [run.id])).get(run.id) ?? [])];
+  const named = reads.names.length === 0 ? [] : await workspacesNamed(transaction, dependent.organization, reads.names);
+  const sources = named
+    .filter((source) => source.id !== dependent.id && isSharedWithRuns(source, dependent))
+    .filter(({ id }) => !inputs.some(({ workspaceId }) => workspaceId === id));
+  const stored = await findOutputDigests(
+    transaction,
+    sources.map(({ id }) => id),
+  );
+  const usedByName = new Map(reads.used);
+  for (const { id, name, stateVersionId } of sources) {
+    const all = stored.get(id) ?? (await digestsOfState(transaction, stateVersionId)) ?? {};
+    const used = usedByName.get(name.toLowerCase()) ?? null;
+    const digests = Object.fromEntries(Object.entries(all).filter(([output]) => used?.includes(output) ?? true));
+    inputs.push({ workspaceId: id, used, digests });
+  }
+  await saveInputs(transaction, "runs", run.id, inputs);
+}
+
+/** Record what a run that has ended means for its workspace and for those that depend on it. */
+export async function recordEnd(transaction: Transaction, workspace: Workspace, run: Run): Promise<void> {
+  const { mode, targets, excludes = [] } = run.options;
+  const hasSucceeded = run.status === "applied" || (run.status === "planned_and_finished" && run.kind === "apply");
+  const isComplete = hasSucceeded && mode !== "refresh-only" && targets.length + excludes.length === 0;
+  if (isComplete) {
+    const inputs: readonly InputSource[] | undefined =
+      mode === "destroy" ? [] : (await findInputs(transaction, "runs", [run.id])).get(run.id);
+    await saveInputs(transaction, "workspaces", workspace.id, inputs);
+  }
+  const link = await findLink(transaction, workspace.id);
+  const configuration = link && (await findConfiguration(transaction, run.configurationId));
+  if (link && configuration) {
+    const isOlder = precedes(configuration, link.dueCommit, link.dueSince);
+    const hasGoneBack = isOlder && run.hasStartedApply && mode !== "refresh-only";
+    if (hasGoneBack) await recordSeen(transaction, workspace.id, { isDueApplied: false });
+    else if (isComplete && !isOlder) await recordSeen(transaction, workspace.id, { isDueApplied: true });
+  }
+  await compareWorkspaces(transaction, [workspace.id]);
+  if (run.hasStartedApply) await recordOutputs(transaction, workspace, run.plannedStateId, run);
+}
+
+/** Compare the workspaces that depend on `source`, whose state was `earlierStateId` before `run` or a client replaced it. */
+export async function recordOutputs(
+  transaction: Transaction,
+  source: Workspace,
+  earlierStateId: string | null,
+  run?: Run,
+): Promise<void> {
+  const dependents = (await readingsOf(transaction, [source])).map(({ reader }) => reader);
+  const stored = (await findOutputDigests(transaction, [source.id])).get(source.id);
+  if (dependents.length === 0 && stored === undefined) return;
+  const before = stored ?? (await digestsOfState(transaction, earlierStateId)) ?? {};
+  // Of an encrypted state, the server knows only which outputs a run has planned to change.
+  const planned = Object.fromEntries(run?.changedOutputs.map((name) => [name, run.id]) ?? []);
+  const after = (await digestsOfState(transaction, source.stateVersionId)) ?? { ...before, ...planned };
+  if (isDeepStrictEqual(stored, after)) return;
+  await saveOutputDigests(transaction, source.id, after);
+  const ids = dependents.map(({ id }) => id);
+  // With these locks, a dependent's run that ends now either sees the new outputs, or is seen here.
+  await lockWorkspaces(transaction, ids);
+  const inputs = await findInputs(transaction, "workspaces", ids);
+  for (const dependent of dependents) {
+    const known = inputs.get(dependent.id);
+    const isRecorded = known?.some(({ workspaceId }) => workspaceId === source.id);
+    const isFromEarlierRelease = known === undefined || known.some(({ isAssumed }) => isAssumed);
+    if (isRecorded || !isFromEarlierRelease || dependent.appliedRunId === null || !isSharedWithRuns(source, dependent))
+      continue;
+    const assumed = { workspaceId: source.id, used: null, digests: before, isAssumed: true };
+    await saveInputs(transaction, "workspaces", dependent.id, [...(known ?? []), assumed]);
+  }
+  // If the source has repeated an apply, its dependents may have followed that before too.
+  if (source.isRestored) await markRestored(transaction, ids);
+  await compareWorkspaces(transaction, ids);
+}

@@ -1,0 +1,81 @@
+import { expressionsOf } from "@landform/analysis";
+import type { Module, ModuleNode, ResourceConfig } from "@landform/config";
+import { asString } from "@landform/cty";
+import { type Expression, type TraversalStep, walkExpressions } from "@landform/hcl";
+
+/** The steps of a reference, such as `["local", "network", "cidr"]`. A key that is not a literal string is undefined. */
+type Path = readonly (string | undefined)[];
+
+/** The attributes of `terraform_remote_state` and `tfe_outputs` that hold outputs. */
+const outputAttributes = ["outputs", "values", "nonsensitive_values"];
+
+/**
+ * The names of the outputs that the code takes from a data source which reads a state, directly or through local values.
+ * Undefined if it may take any, as when it passes all outputs to a function or a module.
+ */
+export function usedOutputs(root: ModuleNode, block: ResourceConfig): readonly string[] | undefined {
+  const module = moduleWith(root, block);
+  if (module === undefined || module.program !== undefined) return undefined;
+  const isRepeated = block.count !== undefined || block.forEach !== undefined;
+  const names = new Set<string>();
+  for (const [first, type, name, ...rest] of referencesIn(module)) {
+    if (first !== "data" || type !== block.type || name !== block.name) continue;
+    const [attribute, output] = isRepeated ? rest.slice(1) : rest;
+    if (attribute !== undefined && !outputAttributes.includes(attribute)) continue;
+    if (attribute === undefined || output === undefined) return undefined;
+    names.add(output);
+  }
+  return [...names];
+}
+
+function moduleWith(node: ModuleNode, block: ResourceConfig): Module | undefined {
+  if ([...node.module.dataResources.values()].includes(block)) return node.module;
+  return [...node.children.values()].map((child) => moduleWith(child, block)).find((found) => found !== undefined);
+}
+
+/** A local value that only names something else counts where it is used, with the steps that follow it there. */
+function referencesIn(module: Module): readonly Path[] {
+  const aliases = new Map<string, Path>();
+  const seen = new Set<Expression>();
+  for (const { name, expression } of module.locals.values()) {
+    const path = pathOf(expression, seen);
+    if (path !== undefined) aliases.set(name, path);
+  }
+  const resolve = (path: Path, depth: number): Path => {
+    const [first, name = "", ...rest] = path;
+    const alias = first === "local" && depth < aliases.size ? aliases.get(name) : undefined;
+    return alias === undefined ? path : resolve([...alias, ...rest], depth + 1);
+  };
+  const paths: Path[] = [];
+  for (const { expression } of expressionsOf(module))
+    walkExpressions(expression, (inner) => {
+      const path = seen.has(inner) ? undefined : pathOf(inner, seen);
+      if (path !== undefined) paths.push(resolve(path, 0));
+    });
+  return paths;
+}
+
+/** Undefined if `expression` is not a reference. Otherwise its parts are added to `seen`, so that none counts as a shorter one. */
+function pathOf(expression: Expression, seen: Set<Expression>): Path | undefined {
+  const extend = (start: Path | undefined, steps: Path): Path | undefined => {
+    if (start === undefined) return undefined;
+    seen.add(expression);
+    return [...start, ...steps];
+  };
+  switch (expression.kind) {
+    case "traversal":
+      return extend([expression.traversal.root], expression.traversal.steps.map(nameOf));
+    case "relativeTraversal":
+      return extend(pathOf(expression.source, seen), expression.steps.map(nameOf));
+    case "index":
+      return extend(pathOf(expression.collection, seen), [undefined]);
+    default:
+      return undefined;
+  }
+}
+
+function nameOf(step: TraversalStep): string | undefined {
+  if (step.kind === "attribute") return step.name;
+  const isText = step.kind === "index" && step.key.kind === "known" && step.key.type.kind === "string";
+  return isText ? asString(step.key) : undefined;
+}
