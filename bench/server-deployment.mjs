@@ -1,6 +1,6 @@
 // A deployment of the run server on loopback, for the server-*.mjs scripts: PostgreSQL with its default durability, and
 // `landform server` and `landform worker` as separate processes. Needs Linux, and Debian's PostgreSQL or one on the PATH.
-import { execFileSync, spawn } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
@@ -12,9 +12,11 @@ import { pipeline } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import pg from "pg";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
+const run = promisify(execFile);
 const isRoot = process.getuid() === 0;
 const testFile = (name) => fs.readFileSync(new URL(`../tests/support/testdata/${name}`, import.meta.url));
 
@@ -41,14 +43,16 @@ export class Deployment {
   #postgresPort;
   #pool;
   #port;
+  #program;
   #token;
 
   /**
    * Start PostgreSQL and a server. Everything is stopped and deleted when this process exits.
-   * `withProxy` lets runs and forges reach the server, through this process.
+   * `withProxy` lets runs and forges reach the server, through this process. `program` is the launcher of another build.
    */
-  static async start({ withProxy = false } = {}) {
+  static async start({ withProxy = false, program = landform } = {}) {
     const deployment = new Deployment();
+    deployment.#program = program;
     process.once("exit", () => deployment.#remove());
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
     await deployment.#createDatabase();
@@ -76,6 +80,22 @@ export class Deployment {
 
   async restartServer() {
     await stop(this.server, "SIGKILL");
+    await this.#startServer();
+  }
+
+  /** Resolves to the file, as `pg_dump` writes it while everything runs. */
+  async backUp() {
+    const file = path.join(this.directory, "backup.dump");
+    await run(postgresProgram("pg_dump"), ["--format=custom", `--file=${file}`, this.#databaseUrl("bench")]);
+    return file;
+  }
+
+  /** Stop the server, restore `file` into the emptied database, and start the server. Stop the workers first. */
+  async restore(file) {
+    await stop(this.server, "SIGKILL");
+    await this.rows("DROP SCHEMA public, dbos CASCADE");
+    await this.rows("CREATE SCHEMA public");
+    await run(postgresProgram("pg_restore"), ["--no-owner", `--dbname=${this.#databaseUrl("bench")}`, file]);
     await this.#startServer();
   }
 
@@ -157,11 +177,11 @@ export class Deployment {
   /** Resolves to the run's ID. */
   async queueRun({ id, configurationId }, values, autoApply = true) {
     const variables = Object.entries(values).map(([key, value]) => ({ key, value: JSON.stringify(value) }));
-    const run = await this.api("/runs", {
+    const created = await this.api("/runs", {
       attributes: { "auto-apply": autoApply, variables },
       relationships: { workspace: { data: { id } }, "configuration-version": { data: { id: configurationId } } },
     });
-    return run.id;
+    return created.id;
   }
 
   /** Resolves when every run has ended, and throws unless all were applied. */
@@ -220,7 +240,7 @@ export class Deployment {
   #landform(command, ...flags) {
     const secrets = { LANDFORM_DATABASE_URL: this.#databaseUrl(command), LANDFORM_SERVER_KEYS: this.#keys };
     const env = { PATH: process.env.PATH, SSL_CERT_FILE: this.#certificate, ...secrets };
-    return this.#spawn(command, process.execPath, [landform, command, ...flags], { env });
+    return this.#spawn(command, process.execPath, [this.#program, command, ...flags], { env });
   }
 
   #spawn(name, program, args, options) {

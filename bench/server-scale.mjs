@@ -1,5 +1,6 @@
 // Times listing and polling in a large database and in one with a tenth of its rows, with alternating requests.
 // Both hold one real run, and copies of its rows. Encrypted values do not open in a copy, so the log is the real run's.
+// With --against=LAUNCHER, both are large, and the first is served by that other build.
 import { parseArgs } from "node:util";
 import { Deployment, median, organization, range, smallConfiguration, stop } from "./server-deployment.mjs";
 
@@ -11,15 +12,16 @@ const { values } = parseArgs({
     /** A part of the names of the requests to time. */
     only: { type: "string", default: "" },
     requests: { type: "string", default: "200" },
+    against: { type: "string" },
   },
 });
-const mostRatio = 2;
+const mostRatio = values.against ? 1.2 : 2;
 /** Workers limit this number, so it does not grow with the database. */
 const executingRuns = 12;
 
 const sites = [];
-for (const share of [0.1, 1])
-  sites.push(await createSite(values.workspaces * share, values.runs * share, values.teams * share));
+for (const { share, program } of [{ share: values.against ? 1 : 0.1, program: values.against }, { share: 1 }])
+  sites.push(await createSite(values.workspaces * share, values.runs * share, values.teams * share, program));
 console.log(`median ms with ${sites.map(({ size }) => size).join(" and with ")}`);
 const ratios = [];
 for (const name of Object.keys(sites[0].urls).filter((each) => each.includes(values.only))) {
@@ -42,14 +44,15 @@ async function timeRequest({ deployment, cookie, member, urls }, name) {
   return performance.now() - startedAt;
 }
 
-async function createSite(workspaces, runs, teams) {
-  const deployment = await Deployment.start();
+async function createSite(workspaces, runs, teams, program) {
+  const deployment = await Deployment.start({ program });
   const worker = await deployment.startWorker();
   const original = await deployment.createWorkspace("original", deployment.pack(smallConfiguration));
   const runId = await deployment.queueRun(original, { generation: 1 });
   await deployment.allApplied();
   await stop(worker, "SIGTERM");
   await seed(deployment, workspaces, runs);
+  if (program === undefined) await seedBehind(deployment);
   await seedTeams(deployment, teams);
   await deployment.rows("VACUUM ANALYZE");
   await deployment.rows("CHECKPOINT");
@@ -73,6 +76,7 @@ async function createSite(workspaces, runs, teams) {
     "page, last page": `${page}?page[number]=${Math.floor(workspaces / 50)}`,
     "page, needs approval": `${page}?status=approval`,
     "page, drifted": `${page}?status=drifted`,
+    "page, failed": `${page}?status=failed`,
     "page, a project": `${page}?project=prj-7`,
     "page, tag, a quarter match": `${page}?tag=env=production`,
     "page, name, a tenth match": `${page}?name=billing`,
@@ -136,6 +140,16 @@ async function seed(deployment, workspaces, runs) {
     UPDATE runs SET status = 'applying', ended_at = NULL WHERE position > ${runs + 1 - executingRuns};
     UPDATE runs SET status = 'errored' WHERE position > ${runs - workspaces} AND position % 50 = 3 AND ended_at IS NOT NULL;
     UPDATE workspaces SET run_status = status FROM runs WHERE runs.id = latest_run_id`);
+}
+
+/** Each workspace that has failed lacks a commit, and one in 50 others a changed output. */
+async function seedBehind(deployment) {
+  const behind = (commit, outputs) => JSON.stringify({ version: 1, commit, outputs, isCatchingUp: false });
+  await deployment.rows("UPDATE workspaces SET behind = $1 WHERE run_status = 'errored'", behind("0".repeat(40), []));
+  await deployment.rows(
+    "UPDATE workspaces SET behind = $1 WHERE run_status = 'applied' AND random() < 0.02",
+    behind(null, [{ workspaceId: "ws-1", names: ["cidr"] }]),
+  );
 }
 
 /** Each team writes in a project of its own, and each workspace can also be read by one other team. */

@@ -1,0 +1,22 @@
+// @module-tag long
+import { execFile } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { haveGitea } from "../../support/gitea.js";
+import { isOnPath } from "../../support/loopback-service.js";
+import { havePostgres } from "../../support/postgres-server.js";
+
+const simulation = fileURLToPath(new URL("../../../bench/catch-up/simulate.mjs", import.meta.url));
+
+it.skipIf(!havePostgres || !haveGitea || !isOnPath("terraform"))(
+  "catches up after a kill and a restore (skipped without PostgreSQL, Gitea and terraform)",
+  { timeout: 600_000, tags: ["sampled"] },
+  async ({ signal }) => {
+    const flags = ["--seeds=1", "--steps=3", "--fault-every=1"];
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [simulation, ...flags], { signal }).catch(
+      (failure) => failure,
+    );
+    expect(stdout, stderr).toMatch(/1 restore.*^1 seeds of 3 steps, 0 problems$/ms);
+  },
+);
