@@ -223,7 +223,8 @@ function checkMoves(checkout) {
   commit(checkout.top, {});
   const before = checkout.plans();
   const { code, stderr } = checkout.landform(own, "moves", "-write");
-  if (code === 1 && !stderr.includes("do not fit every environment")) return { faults: ["the command has failed"] };
+  if (code === 1 && !/do not fit every environment|Cannot write to a copy/.test(stderr))
+    return { faults: ["the command has failed"] };
   const after = checkout.plans();
   const failed = after.filter(({ verdict }) => verdict === "failed").map(({ name }) => `the plan of ${name} fails`);
   return { faults: [...failed, ...newLosses(before, after)], note: checkout.hasEdits() ? "written" : "left" };

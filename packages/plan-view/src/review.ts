@@ -9,3 +9,4 @@ export type { PlanDetails, ReviewedPlan } from "./review/review.js";
 export { sharedChanges } from "./review/shared-changes.js";
 export { counted, hasChanges, tallyOf } from "./review/totals.js";
 export { renderSummary, type SummaryOptions } from "./summary/render-summary.js";
+export { replacingValues } from "./summary/replacing-values.js";

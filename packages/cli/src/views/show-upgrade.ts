@@ -6,7 +6,9 @@ import {
   markdownProse,
   type ReviewedPlan,
   renderMarkdown,
+  renderSharedChanges,
   renderSummary,
+  replacingValues,
 } from "@landform/plan-view/review";
 
 const mostNames = 5;
@@ -36,7 +38,7 @@ export function upgradeText({ upgrade, reviews, init }: UpgradeReport, style: Te
     upgrade.changes.length === 0 ? "" : `${changesHeading(upgrade)}\n${renderSummary(reviews, { style, width })}\n`;
   const next = upgrade.isWritten && upgrade.repairs.length === 0 ? `\nRun "${init}" to install the new releases.` : "";
   const verdict = style.bold(`Verdict: ${verdictText(upgrade)}`);
-  return `${paragraph(releaseLines(upgrade))}${shown(editSections(upgrade))}${changes}${shown(closingSections(upgrade))}${verdict}${next}\n`;
+  return `${paragraph(releaseLines(upgrade))}${shown(editSections(upgrade))}${changes}${shown([...valueSections(reviews), ...closingSections(upgrade)])}${verdict}${next}\n`;
 }
 
 /** The report for a pull request. The verdict comes first, and the whole fits into one comment. */
@@ -51,7 +53,9 @@ export function upgradeMarkdown({ upgrade, reviews }: UpgradeReport): string {
   ].join("\n\n");
   if (upgrade.changes.length === 0) return `${start}\n`;
   const maxLength = Math.max(2000, longestComment - start.length - 200);
-  return `${start}\n\n${markdownProse(changesHeading(upgrade))}\n\n${renderMarkdown(reviews, { maxLength })}`;
+  const changes =
+    reviews.length === 1 ? renderMarkdown(reviews, { maxLength }) : `${renderSharedChanges(reviews, maxLength)}\n`;
+  return `${start}\n\n${markdownProse(changesHeading(upgrade))}\n\n${changes}`;
 }
 
 function changesHeading({ isCompared }: Upgrade): string {
@@ -78,6 +82,15 @@ function editSections(upgrade: Upgrade): readonly Section[] {
       lines: suggested("unchecked"),
     },
   ].filter(({ lines }) => lines.length > 0);
+}
+
+/** The summary of a plan has the values of updates only. */
+function valueSections(reviews: readonly ReviewedPlan[]): readonly Section[] {
+  const lines = replacingValues(reviews).map(({ change, objects }) => {
+    const addresses = abridge([...new Set(objects.map(({ address }) => address))], 2).join(", ");
+    return `${change}  for ${addresses}${inEnvironments([...new Set(objects.map(({ plan }) => plan || "."))])}`;
+  });
+  return lines.length === 0 ? [] : [{ heading: "These values cannot be changed in place:", lines: abridge(lines, 30) }];
 }
 
 function closingSections(upgrade: Upgrade): readonly Section[] {
@@ -170,6 +183,11 @@ function argumentLines(argument: KeptArgument): readonly string[] {
 }
 
 function suggestionLines(argument: SuggestedArgument): readonly string[] {
+  const [first] = argument.values;
+  if (argument.reason === "unchecked" && first !== undefined) {
+    const keeps = [...new Set(argument.values.map(({ address }) => address))];
+    return argumentLines({ ...argument, value: first.value, keeps });
+  }
   const values = argument.values.map(
     ({ environment, address, value }) => `    ${oneLine(value)} for ${address}${inEnvironments([environment])}`,
   );

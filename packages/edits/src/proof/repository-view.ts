@@ -15,10 +15,12 @@ import { analyzeDirectory, functionAccess } from "@landform/project";
 import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
 import {
   type EnvironmentVariant,
+  isAtOrBelow,
   listDirectories,
   namedVariableFiles,
   openRepository,
   type Repository,
+  readRootsFile,
 } from "@landform/repository";
 import type { Environment as ProcessEnvironment } from "@landform/system";
 import type { Draft } from "../files/draft.js";
@@ -60,10 +62,21 @@ export class RepositoryView {
     const { repository } = this;
     const readers: Environment[] = [];
     for (const file of files) {
-      readers.push(...(await repository.readersOf(file)));
-      if (repository.isLinked(file) || this.#options.sharedFiles?.includes(file)) return repository.environments();
+      const found = await repository.readersOf(file);
+      const isLinked = repository.isLinked(file);
+      // The repository follows only the links to configuration files.
+      if ((isLinked && !isConfigurationFile(file)) || this.#options.sharedFiles?.includes(file))
+        return repository.environments();
+      readers.push(...found.filter(({ directory }) => !(isLinked && this.#onlyLends(file, directory))));
     }
     return readers;
+  }
+
+  /** A directory whose files others link to is no root itself if the roots file excludes it. */
+  #onlyLends(file: string, directory: string): boolean {
+    if (path.resolve(directory) !== path.dirname(file)) return false;
+    const name = path.relative(this.#top, directory).replaceAll(path.sep, "/");
+    return readRootsFile(this.#top, new DiagnosticList()).exclude.some((pattern) => isAtOrBelow(name, pattern));
   }
 
   /** The files outside `directory` that name one of these outputs of some root. */

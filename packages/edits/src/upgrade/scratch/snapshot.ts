@@ -119,16 +119,14 @@ export class UpgradeSnapshot {
     };
   }
 
-  /** The name of a file for the reader: where the user has it, or where `init` would put it. */
+  /** The name of a file for the reader: where the user has it, or where `init` would put it in any root. */
   shownName(file: string): string {
     const whole = path.resolve(this.#project.directory ?? ".", file);
     const origin = this.#originOf(whole);
     if (origin && !origin.isGenerated)
       return withSlashes(path.relative(this.#options.directory, origin.range.filename));
     const name = withSlashes(path.relative(this.root.usualDirectory, this.scratch.realOf(whole)));
-    const { directory, root } = this.#options;
-    const rootName = withSlashes(path.relative(directory, root.directory));
-    return this.root.unit ? `${path.posix.join(rootName, "(source)")}/${name}` : path.posix.join(rootName, name);
+    return this.root.unit ? `(source)/${name}` : name;
   }
 
   /** `text` with the paths in the scratch directory as they will be after `init`. */
