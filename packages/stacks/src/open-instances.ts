@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { shellWord } from "@landform/engine";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
 import { type ConnectedRoot, type ModuleScanner, placeOf } from "@landform/repository";
 import { chooseDialects } from "./find/choose-dialects.js";
@@ -34,9 +35,12 @@ export async function openInstances(
     const cliConfig = cliConfigs.get(dialect.name) ?? (await readCliConfig(dialect, options, diags));
     cliConfigs.set(dialect.name, cliConfig);
     if (warning) diags.add({ ...warning, note: `This is about the root ${root.name}.` });
+    // A plain `init` would set up another data directory than the instance's.
+    const advised =
+      own.instance === undefined ? dialect : { ...dialect, commandOptions: `-root=${shellWord(root.name)}` };
     const opened = {
       ...root,
-      options: { ...options.project(dialect), cliConfig, dialect, ...own },
+      options: { ...options.project(dialect), cliConfig, dialect: advised, ...own },
       modules: scanner.modulesOf(path.resolve(place.directory)),
       backendConfig,
       problems: [...root.problems, ...diagnostics],

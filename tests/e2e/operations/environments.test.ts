@@ -1,4 +1,5 @@
 // @module-tag long
+import { execFileSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { open } from "landform";
@@ -160,4 +161,51 @@ it("follows the only roots file from a directory above it", async () => {
   });
   expect((await box.run(["apply", "-all", "-auto-approve"])).stdout).toContain("infra/app");
   expect(box.read("infra/app/terraform.tfstate.d/blue/terraform.tfstate")).toContain("terraform_data");
+});
+
+function commitAll({ directory }) {
+  for (const line of ["init -q", "add -A", "commit -qm change"])
+    execFileSync("git", ["-c", "user.name=t", "-c", "user.email=t@example.test", ...line.split(" ")], {
+      cwd: directory,
+    });
+}
+
+it("guards a single environment whose state has been left behind", async () => {
+  const box = sandbox({ ".gitignore": ".terraform*\n*.tfstate*", "app/main.tf": 'resource "terraform_data" "a" {}' });
+  const run = async (line) => {
+    const { stdout, stderr } = await box.run([...line.split(" "), "-no-color"]);
+    return stdout + stderr;
+  };
+  commitAll(box);
+  await run("apply -all -auto-approve");
+  const instances = 'root "app" {\n for_each = ["prod"]\n workspace = each.key\n}\n';
+  box.write({ "landform.roots.hcl": instances });
+  expect(await run("-root=app@prod plan")).toContain("Warning: State may have been left behind");
+  box.write({ "landform.roots.hcl": `${instances}moved {\n from = "app"\n to = "app@prod"\n}` });
+  expect(await run("-root=app@prod plan")).toContain("Error: Move between roots is pending");
+});
+
+it("applies a unit's saved plan, and destroys the unit although its cache is left", async () => {
+  const box = sandbox({
+    ".gitignore": ".terra*\n*.state*",
+    "live/db/terragrunt.hcl": `terraform { source = "../../modules//db" }
+remote_state {
+  backend  = "local"
+  generate = { path = "backend.tf", if_exists = "overwrite" }
+  config   = { path = "\${get_repo_root()}/db.state" }
+}`,
+    "modules/db/main.tf": 'resource "terraform_data" "a" {}',
+  });
+  const run = async (line) => {
+    const { code, stdout, stderr } = await box.run([...line.split(" "), "-no-color"]);
+    expect(code, stderr).toBe(0);
+    return stdout;
+  };
+  commitAll(box);
+  expect(await run("-root=live/db plan -out=p")).toContain('landform -root=live/db apply "p"');
+  expect(await run("-root=live/db apply p")).toContain("1 added");
+  rmSync(path.join(box.directory, "live/db/terragrunt.hcl"));
+  box.write({ "landform.roots.hcl": 'exclude = ["modules"]\nremoved {\n from = "live/db"\n destroy = true\n}' });
+  expect(await run("apply -all -root=live -auto-approve")).toContain("1 destroyed");
+  expect(await run("apply -all -root=live -auto-approve")).toContain("No root is selected");
 });

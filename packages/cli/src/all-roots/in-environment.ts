@@ -56,5 +56,11 @@ export async function describeStateOwner(project: Project, context: CommandConte
 }
 
 export async function checkSavedPlan(project: Project, environment: SelectedEnvironment, context: CommandContext) {
-  return savedPlanProblems(project, environment, await projectOptions(context));
+  const options = await projectOptions(context);
+  // A unit runs in its working copy, which has its backend.
+  const { env } = context;
+  const own = context.unitDirectory
+    ? { ...environment, directory: ".", env, workspace: options.workspace ?? "default" }
+    : environment;
+  return savedPlanProblems(project, own, options);
 }

@@ -86,7 +86,12 @@ async function runAsUnit(
   const allArguments = /^(?:apply|show)$/.test(name) && extra.rest.length > 0 ? operandsLast(merged) : merged;
   let printed = "";
   // A unit that names its tool chooses the dialect as that command would.
-  const own = program === "landform" ? { ...dialect, command: program } : dialect;
+  const { commandOptions } = context.dialect;
+  const own = {
+    ...dialect,
+    ...(program === "landform" && { command: program }),
+    ...(commandOptions && { commandOptions }),
+  };
   const inner: CommandContext = {
     ...context,
     dialect: own,

@@ -119,7 +119,7 @@ export async function linkOwnStates(root: Root, base: string): Promise<void> {
   const original = path.join(base, pathOf(root));
   const unit = root.unit?.described;
   const entriesOf = (directory: string): readonly string[] =>
-    statSync(directory, { throwIfNoEntry: false })?.isDirectory()
+    existsSync(directory) && statSync(directory).isDirectory()
       ? readdirSync(directory).map((name) => path.join(directory, name))
       : [];
   try {

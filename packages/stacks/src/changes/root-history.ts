@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
-import { parseRootsFile, type RootRemoval, rootsFileName, splitCommit } from "@landform/repository";
+import { parseRootsFile, type RootRemoval, type RootsFile, rootsFileName, splitCommit } from "@landform/repository";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import { type CommitCopy, copyOfCommit, linkOutsideState, linkOwnStates } from "./commit-copy.js";
@@ -93,9 +93,7 @@ export class RootHistory {
   /** The `removed` blocks that the revision `since` already had. */
   async earlierRemovals(): Promise<readonly RootRemoval[]> {
     const start = await this.#start();
-    const text = start && (await this.rootsFileAt(start));
-    const file = path.join(this.#directory, rootsFileName);
-    const removals = text ? parseRootsFile(Buffer.from(text), file, new DiagnosticList()).removals : [];
+    const removals = start ? (await this.#blocksAt(start)).removals : [];
     return removals.map((block) => ({ ...block, from: this.#past.naming.shown(block.from) }));
   }
 
@@ -144,6 +142,11 @@ export class RootHistory {
     return (await this.#try(["cat-file", "blob", `${commit}:./${rootsFileName}`])) ?? "";
   }
 
+  async #blocksAt(commit: string): Promise<Pick<RootsFile, "renames" | "removals">> {
+    const text = await this.rootsFileAt(commit);
+    return parseRootsFile(Buffer.from(text), path.join(this.#directory, rootsFileName), new DiagnosticList());
+  }
+
   async #listRootDirectories(commit: string): Promise<ReadonlySet<string>> {
     const files = (await this.#try(["ls-tree", "-r", "--name-only", "-z", commit])) ?? "";
     return new Set(files.split("\0").filter(definesRoot).map(path.posix.dirname));
@@ -173,9 +176,9 @@ export class RootHistory {
   /** The last commit without a block for `name`, after which that cannot have been a root. Undefined if there is none. */
   async #beforeBlock(name: string): Promise<string | undefined> {
     const head = (await this.#git(["rev-parse", "--verify", "HEAD"])).trim();
+    const { renames, removals } = await this.#blocksAt(head);
+    if (![...renames, ...removals].some(({ from }) => from === name)) return head;
     const pattern = `from *= *"(\\./)?${name.replace(/[.[(*+?{|^$\\]/g, "\\$&")}/?"`;
-    if ((await this.#try(["grep", "--quiet", "-E", "-e", pattern, head, "--", rootsFileName])) === undefined)
-      return head;
     const log = ["log", "--first-parent", "-m", "-1", "--no-show-signature", "--no-patch", "--format=%P"];
     return /^[\da-f]+/.exec(await this.#git([...log, `-G${pattern}`, head, "--", rootsFileName]))?.[0];
   }

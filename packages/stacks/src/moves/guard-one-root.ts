@@ -18,6 +18,7 @@ import {
 } from "./guard-moves.js";
 import { MoveStates } from "./move-states.js";
 import { pendingRenameError, uncheckedError, unmovedSourceProblems } from "./pending-renames.js";
+import { sharedWorkspace } from "./shared-workspace.js";
 
 /** The plan of a root that runs without the others. */
 export interface LonePlan {
@@ -71,7 +72,7 @@ export async function guardOneRoot(
     directory: base,
     env: mergeEnvironments(project.env, {
       TF_DATA_DIR: path.isAbsolute(dataDirectory ?? "") ? undefined : dataDirectory,
-      TF_WORKSPACE: project.workspace,
+      TF_WORKSPACE: sharedWorkspace(project.workspace, directory),
     }),
     variables: [],
     units: { command: "output", args: [], print() {}, signal },

@@ -13,6 +13,7 @@ import { FormerStates } from "./former-states.js";
 import { renamedRoots } from "./likely-renames.js";
 import { leftStateNote } from "./propose-moves.js";
 import { relocatedRoots } from "./relocated-roots.js";
+import { sharedWorkspace } from "./shared-workspace.js";
 
 /**
  * A warning if a root that runs alone in `directory` would create the objects of a state that is left behind: that of a root
@@ -27,10 +28,11 @@ export async function renamedAloneWarnings(
 ): Promise<readonly Diagnostic[]> {
   const { parent, instance } = splitDataDirectory(options.env.TF_DATA_DIR);
   const TF_DATA_DIR = instance === undefined || path.isAbsolute(parent ?? "") ? undefined : parent;
-  const env = mergeEnvironments(options.env, { TF_DATA_DIR, TF_WORKSPACE: shown.project.workspace });
+  const env = mergeEnvironments(options.env, { TF_DATA_DIR });
   try {
     const git = gitIn(directory, env);
-    const since = (await git([...lastAddition, "--", ...definitions])).trim().split("\n")[0] || "HEAD";
+    // The first commit has no parent.
+    const [since = "HEAD"] = (await git([...lastAddition, "--", ...definitions])).match(/[\da-f]{40,}/) ?? [];
     const { base: own, top, deleted } = await gitChanges(directory, since, env);
     const mayBeRenamed = deleted.some((file) => definesRoot(file) && path.dirname(file) !== own);
     const base = findRootsFile(own);
@@ -39,7 +41,16 @@ export async function renamedAloneWarnings(
     const naming = new RootNaming(base ?? top, own);
     const name = naming.inFile(".") + (instance === undefined ? "" : `@${instance}`);
     const units = { command: "output", args: [], print() {}, signal };
-    const opening = { ...options, env, base: naming.base, directory: naming.base, variables: [], units, offline: true };
+    const TF_WORKSPACE = sharedWorkspace(shown.project.workspace, own);
+    const opening = {
+      ...options,
+      env: mergeEnvironments(env, { TF_WORKSPACE }),
+      base: naming.base,
+      directory: naming.base,
+      variables: [],
+      units,
+      offline: true,
+    };
     const { value: set } = await openSome(opening, name);
     const states = new FormerStates(set, { signal, rootParallelism: defaultRootParallelism });
     const plans = [{ name, shown }];
@@ -53,7 +64,7 @@ export async function renamedAloneWarnings(
   }
 }
 
-/** Prints the parent of the last commit that has added one of the files. */
+/** Prints the parents of the last commit that has added one of the files. */
 const lastAddition = [
   "log",
   "--first-parent",
@@ -62,7 +73,7 @@ const lastAddition = [
   "--no-show-signature",
   "--no-patch",
   "--no-renames",
-  "--format=%H^",
+  "--format=%P",
   "--diff-filter=A",
   "HEAD",
 ];

@@ -456,6 +456,16 @@ describe("a root that gets another state", () => {
     expectSilence(await repo.plan());
   });
 
+  it("is destroyed in its new state by a block that has replaced the moved block", async () => {
+    const repo = await setUp({ ...app("old"), ...root("other", thing("b")) });
+    const commit = repo.git("rev-parse", "HEAD").toString().trim();
+    repo.commit({ ...app("new"), [file]: relocation("app", commit) });
+    await repo.apply();
+    repo.write({ app: null, [file]: removed("app") });
+    await repo.apply();
+    expect(repo.calls).toEqual(["delete prod"]);
+  });
+
   it("is reported after a new key of all units", async () => {
     const repo = await setUp({ ...shared, ...unit("db", "", thing("a")) });
     repo.commit({ "root.hcl": shared["root.hcl"].replace(".json", "-new.json") });

@@ -174,7 +174,7 @@ async function matchRoots(
   const excluded = patterns.flatMap((each) => (each.startsWith("!") ? each.slice(1) : []));
   // Scripts for Terragrunt leave out directories that have no unit.
   const unmatched = [...included, ...excluded.filter((each) => !each.startsWith("="))]
-    .filter((pattern) => !names.some((name) => matches(name, pattern)))
+    .filter((pattern) => !names.some((name) => matches(name, pattern)) && !matchesRemoved(set, pattern))
     .map((pattern) =>
       rootError("Root not found", `"${pattern}" matches no root. The roots are: ${namesHere(set).join(", ")}.`),
     );
@@ -207,6 +207,15 @@ async function matchRoots(
   for (const root of asked) if (isExcluded(root, selection)) run.onStage?.(root.name, "excluded");
   for (const { name } of matched) run.onStage?.(name, "selected");
   return { ...changed.value, names: namesOf(matched), leftOut };
+}
+
+/** A pipeline goes on naming a directory after its last root has been destroyed. */
+function matchesRemoved({ directory, past }: RootSet, pattern: string): boolean {
+  return (past?.removals ?? []).some(({ from: name }) => {
+    const instance = /@([^/@]+)$/.exec(name)?.[1];
+    const root = { name, settings: instance === undefined ? {} : { instance } };
+    return matchesFrom(directory, root, pattern.replace(/^=/, ""), isAtOrBelow);
+  });
 }
 
 function unsearchedWarnings(names: readonly string[]): readonly Diagnostic[] {
