@@ -1,6 +1,7 @@
 import { Limiter } from "@landform/dag";
 import { addToGroup, type Diagnostic, DiagnosticList, groupBy, invariant } from "@landform/diagnostics";
 import { hideKeys, type PlanRequest, type Project } from "@landform/project";
+import { splitCommit } from "@landform/repository";
 import type { State } from "@landform/state";
 import type { LinkedRoots } from "../link/link-roots.js";
 import { type RootsRun, rootError } from "../root.js";
@@ -197,6 +198,9 @@ async function isEncrypted(project: Project | undefined): Promise<boolean> {
 
 function renameNotes(name: string, renames: readonly PendingRename[]): readonly string[] {
   return renames.flatMap(({ from, to }) => {
+    const { commit } = splitCommit(from);
+    if (to === name && commit !== undefined)
+      return `This root's state moves here from where it was in commit ${commit}.`;
     if (to === name) return `This root was ${from}, whose state moves here.`;
     return from === name ? `This root is now ${to}, and its state moves there.` : [];
   });
