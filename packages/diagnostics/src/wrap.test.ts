@@ -8,3 +8,9 @@ it.each([
   const gap = " ".repeat(blanks);
   expect(wrapParagraphs(`a${gap}b${gap}`, 10)).toBe(want);
 });
+
+it("keeps the phrase on one line by which Terratest retries", () => {
+  expect(wrapParagraphs("tcp: read: connection reset by peer. Again", 20)).toBe(
+    "tcp:\nread: connection reset by peer.\nAgain",
+  );
+});

@@ -9,11 +9,14 @@ export function wrapParagraphs(text: string, width: number): string {
     .join("\n");
 }
 
+/** Terratest looks for these phrases within one line in order to retry a command, so each counts as one word. */
+const words = /( *)(read: connection reset by peer[^ ]*|could not query provider registry for(?= )|[^ ]+)/gy;
+
 function wrapLine(line: string, width: number): string {
   const lines: string[] = [];
   let current = "";
   // A run of blanks stays with the word before it, so that double blanks inside a line survive.
-  for (const [, blanks = "", word = ""] of line.matchAll(/( *)([^ ]+)/gy)) {
+  for (const [, blanks = "", word = ""] of line.matchAll(words)) {
     if (current !== "" && length(current) + blanks.length + length(word) > width) {
       lines.push(current);
       current = word;

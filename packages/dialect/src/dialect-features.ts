@@ -129,6 +129,8 @@ export const featureReleases = {
   uninitializedResourceErrors: { terraform: "1.14" },
   /** `plan` shows a provider's warning once for a block, not once for each instance and walk, and equal errors once. */
   uniquePlanWarnings: { terraform: "1.12" },
+  /** `test` warns of each `-filter` that names no test file. */
+  unknownFilterWarning: { terraform: "1.16" },
   /** `validate -json` reports wrong arguments in its JSON document. */
   validateUsageAsJson: { terraform: "1.15" },
   /** Plans and states record the results of variable validations. */

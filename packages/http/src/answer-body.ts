@@ -9,7 +9,7 @@ const usualLimitBytes = 64 * 1024 * 1024;
 
 /** Documents and signatures: small answers, as a whole. */
 export async function readBytes(
-  { body, headers }: HttpAnswer,
+  { body, headers, url }: HttpAnswer,
   limitBytes = usualLimitBytes,
 ): Promise<Buffer | HttpProblem> {
   const chunks: Buffer[] = [];
@@ -26,7 +26,7 @@ export async function readBytes(
     }
     return Buffer.concat(chunks);
   } catch (error) {
-    return bodyProblem(error);
+    return bodyProblem(error, url);
   }
 }
 
@@ -49,13 +49,13 @@ export async function saveBody(
     return undefined;
   } catch (error) {
     await rm(file, { force: true });
-    return bodyProblem(error);
+    return bodyProblem(error, answer.url);
   }
 }
 
 /** The answer itself came: what is missing is its end. */
-function bodyProblem(error: unknown): HttpProblem {
-  const { message } = requestProblem("GET", new URL("http://localhost"), error);
+function bodyProblem(error: unknown, url: URL): HttpProblem {
+  const { message } = requestProblem("GET", url, error);
   const reason = message.replace(/^Get "[^"]*": /, "").replace(/^EOF$/, "unexpected EOF");
   return { kind: "httpProblem", message: reason, attempts: 1, isTemporary: true };
 }

@@ -92,7 +92,9 @@ const causes: Readonly<Record<string, (error: Error, url: URL) => string>> = {
   EHOSTUNREACH: (error, url) => `dial tcp ${addressIn(error, url)}: connect: no route to host`,
   ENETUNREACH: (error, url) => `dial tcp ${addressIn(error, url)}: connect: network is unreachable`,
   ETIMEDOUT: (error, url) => `dial tcp ${addressIn(error, url)}: i/o timeout`,
-  ECONNRESET: () => "EOF",
+  // Node has this code also for an orderly close that comes too early, but then no system call has failed.
+  ECONNRESET: (error, url) =>
+    "syscall" in error ? `read tcp ${addressIn(error, url)}: read: connection reset by peer` : "EOF",
   Z_BUF_ERROR: () => "EOF",
   Z_DATA_ERROR: (error) => `gzip: ${error.message}`,
   ERR_SSL_WRONG_VERSION_NUMBER: () => "http: server gave HTTP response to HTTPS client",

@@ -9,7 +9,7 @@ import path from "node:path";
 import type { TLSSocket } from "node:tls";
 import { gzipSync } from "node:zlib";
 import { landformVersion } from "@landform/system";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { readBytes } from "./answer-body.js";
 import { HttpClient, type HttpRequest, type TlsSettings } from "./http-client.js";
 import { isHttpProblem } from "./http-problem.js";
@@ -261,3 +261,38 @@ function socksServer(seen: string[], join: (client: net.Socket) => void): net.Se
     join(client);
   });
 }
+
+describe("a connection that breaks", () => {
+  const reset = /read tcp 127\.0\.0\.1:\d+: read: connection reset by peer$/;
+
+  it.each([
+    { start: "", end: "resetAndDestroy", want: reset },
+    { start: "", end: "end", want: /": EOF$/ },
+    { start: "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\npart", end: "resetAndDestroy", want: reset },
+    { start: "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\npart", end: "end", want: /^unexpected EOF$/ },
+  ])("has Go's words for $end after $start", async ({ start, end, want }) => {
+    const answer = (socket) => socket.write(start, () => setTimeout(() => socket[end](), 100));
+    const port = await listen(net.createServer((socket) => socket.once("data", () => answer(socket))));
+    const client = new HttpClient({ dialect, env: {} });
+    expect(await read(client, { url: new URL(`http://127.0.0.1:${port}`) })).toMatch(want);
+  });
+
+  it("recognizes a reset that arrives together with data", async () => {
+    const start = "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\npart";
+    const answer = (socket) => socket.write(start) && socket.resetAndDestroy();
+    const port = await listen(net.createServer((socket) => socket.once("data", () => answer(socket))));
+    expect(await read(new HttpClient({ dialect, env: {} }), { url: new URL(`http://127.0.0.1:${port}`) })).toMatch(
+      reset,
+    );
+  });
+
+  it("gives up on a TLS handshake after ten seconds", async () => {
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const port = await listen(net.createServer((socket) => socket.once("data", () => vi.advanceTimersByTime(10_000))));
+    const client = new HttpClient({ dialect, env: {} });
+    expect(await read(client, { url: new URL(`https://127.0.0.1:${port}`) })).toMatch(
+      /net\/http: TLS handshake timeout$/,
+    );
+  });
+});

@@ -1,7 +1,7 @@
 import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import https from "node:https";
 import type { Duplex } from "node:stream";
-import { type ConnectionOptions, connect, createSecureContext, type SecureContext } from "node:tls";
+import { type ConnectionOptions, connect, createSecureContext, type SecureContext, TLSSocket } from "node:tls";
 import { codeOf } from "@landform/diagnostics";
 import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpoint.js";
 import type { HttpClientOptions } from "./http-request.js";
@@ -32,6 +32,7 @@ interface Route {
 /** Go's limit. Node's 16 KiB is too small for some gateways' cookies and security policies. */
 const maxHeaderSize = 10 * 1024 * 1024;
 const silenceTimeoutMs = 300_000;
+const handshakeSeconds = 10;
 /** Shorter than the time after which common servers close an idle connection. */
 const idleTimeoutMs = 4000;
 
@@ -126,16 +127,37 @@ function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> 
     limitWaiting(outgoing, request.url, fail);
     outgoing.on("response", (incoming) => {
       response = incoming;
+      incoming.prependListener("error", (error) => wasReset() && Object.assign(error, { syscall: "read" }));
       resolve(incoming);
     });
-    outgoing.on("error", (error) => {
+    const wasReset = watchForReset(outgoing);
+    outgoing.on("error", (given) => {
+      const error = wasReset() ? Object.assign(given, { syscall: "read" }) : given;
       // A server may close an idle connection just as it is reused. A read can safely be repeated.
       const isStale = outgoing.reusedSocket && response === undefined && /^(ECONNRESET|EPIPE)$/.test(codeOf(error));
       if (isStale && (method === "GET" || method === "HEAD")) resolve(exchange(request, route));
+      // Otherwise a body that has begun would end with "aborted", whatever the cause.
+      else if (response?.complete === false) response.destroy(error);
       else reject(error);
     });
     outgoing.end(body);
   });
+}
+
+/**
+ * Node reports a reset that arrives together with data as an orderly end. The socket shows the difference, because it has no
+ * peer any more.
+ */
+function watchForReset(outgoing: ClientRequest): () => boolean {
+  let wasReset = false;
+  outgoing.on("socket", (socket) => {
+    const check = (): void => {
+      wasReset = !socket.destroyed && socket.remoteAddress === undefined;
+    };
+    socket.prependOnceListener("end", check);
+    outgoing.on("close", () => socket.off("end", check));
+  });
+  return () => wasReset;
 }
 
 function startRequest({ url, path, method, headers }: WireRequest, { agent, forwarder }: Route): ClientRequest {
@@ -153,11 +175,29 @@ function startRequest({ url, path, method, headers }: WireRequest, { agent, forw
   });
 }
 
+/** The messages are those of Go, because wrappers such as Terragrunt retry a command that prints them. */
 function limitWaiting(outgoing: ClientRequest, url: URL, fail: (error: Error) => void): void {
-  outgoing.on("timeout", () => fail(new Error(`${url.host}: i/o timeout`)));
+  outgoing.on("timeout", () =>
+    fail(new Error(`${outgoing.socket?.connecting ? "dial" : "read"} tcp ${url.host}: i/o timeout`)),
+  );
   outgoing.on("socket", (socket) => {
-    if (!socket.connecting) return;
+    const limitHandshake = (): void => {
+      const isShakingHands = socket instanceof TLSSocket && !outgoing.reusedSocket;
+      if (isShakingHands) afterHandshakeLimit(socket, () => fail(new Error("net/http: TLS handshake timeout")));
+    };
+    if (!socket.connecting) return limitHandshake();
     socket.setTimeout(connectTimeoutMs);
-    socket.once("connect", () => socket.setTimeout(silenceTimeoutMs));
+    socket.once("connect", () => {
+      socket.setTimeout(silenceTimeoutMs);
+      limitHandshake();
+    });
   });
+}
+
+/** It counts ticks, so that time in which this process was too busy to answer does not count. */
+function afterHandshakeLimit(socket: TLSSocket, onTimeout: () => void): void {
+  if (socket.getPeerFinished() !== undefined) return;
+  let seconds = 0;
+  const timer = setInterval(() => ++seconds === handshakeSeconds && onTimeout(), 1000);
+  for (const event of ["secureConnect", "close"]) socket.once(event, () => clearInterval(timer));
 }

@@ -94,6 +94,8 @@ async function runTests(
   const files = new Map(chosen);
   if (hasFeature(context.dialect, "emptyFilterWarning") && values.filter.length > 0 && files.size === 0)
     report(context, [nothingFiltered]);
+  if (hasFeature(context.dialect, "unknownFilterWarning"))
+    report(context, values.filter.filter((name) => !loaded.files.has(withSlashes(name))).map(unknownTestFile));
   const interrupts = watchInterrupts(context);
   const rootOf = (run: TestRun) => loaded.modules.get(run) ?? project.root;
   const view = showTests(context, lookup, values.verbose ? { ...(await allSchemas(project)), rootOf } : undefined);
@@ -137,6 +139,11 @@ async function runTests(
   } finally {
     interrupts.dispose();
   }
+}
+
+function unknownTestFile(name: string): Diagnostic {
+  const detail = `There is no test file "${name}". Give its path from the working directory, as in -filter=tests/main.tftest.hcl.`;
+  return { severity: "warning", summary: "Unknown test file", detail };
 }
 
 const nothingFiltered: Diagnostic = {

@@ -17,7 +17,7 @@ export function afterPlanNote(
           `Note: This plan was not saved, so "${command} apply" will plan again and may do something else. To apply exactly what you reviewed, save it with -out=FILE.`,
           terminal.width - 1,
         )
-      : `Saved the plan to: ${savedTo}\n\nTo apply it, run:\n    ${command} apply ${JSON.stringify(savedTo)}`;
+      : `${wrapParagraphs(`Saved the plan to: ${savedTo}`, terminal.width - 1)}\n\nTo apply it, run:\n    ${command} apply ${JSON.stringify(savedTo)}`;
   const generated =
     generatedTo === undefined
       ? ""
