@@ -12,6 +12,8 @@ export interface Environment {
   readonly moduleDirectory: string;
   /** Where a command is typed. It differs from `moduleDirectory` only for a unit. */
   readonly directory: string;
+  /** Set for a unit that a stack file copies from this directory. Its `directory` need not have been generated. */
+  readonly template?: string;
   /** The value of `path.cwd`, which for a unit is its working copy. Undefined if it is the module's directory. */
   readonly workingDirectory?: string;
   /** Set if a roots file describes the root: that file's directory, and the root's name for `-all` there. */

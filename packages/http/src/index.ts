@@ -12,7 +12,7 @@ export {
   defaultAwsSettings,
 } from "./aws/aws-settings.js";
 export { type AwsCredentials, escapePath, signedHeaders } from "./aws/aws-signature.js";
-export { awsIdentityOf, openAwsSession } from "./aws/open-aws-session.js";
+export { awsAccountAlias, awsIdentityOf, openAwsSession } from "./aws/open-aws-session.js";
 export { type AzureCloud, findAzureCloud } from "./azure/azure-cloud.js";
 export { type AzureSettings, azureSettings } from "./azure/azure-settings.js";
 export { signInToAzure } from "./azure/azure-sign-in.js";

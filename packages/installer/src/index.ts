@@ -3,6 +3,7 @@ export { impliedMirrors, userCacheDirectory } from "./cli-config/cli-config-loca
 export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-config.js";
 export { type DataDirectory, dataDirectoryName, dataDirectoryOf } from "./data-directory.js";
 export { findPlugin, userPluginDirectories } from "./find-plugin.js";
+export { chooseModuleVersion } from "./modules/choose-module-version.js";
 export { copyPackage } from "./modules/copy-package.js";
 export type { FetchProblem } from "./modules/fetch-problem.js";
 export { gitRefOf, listRemoteRefs, type RemoteRefs, withoutRef } from "./modules/git-refs.js";

@@ -289,3 +289,51 @@ describe("an action", () => {
     ]);
   });
 });
+
+describe("a stack's template", () => {
+  const template = "catalog/queue/terragrunt.hcl";
+  const placing = (values: string, more = ""): string =>
+    `unit "queue" {\n  source = "../../catalog/queue"\n  path = "queue"\n  values = ${values}\n  ${more}\n}\n`;
+  const catalog = {
+    "live/root.hcl": 'locals {\n  team = "ops"\n}\n',
+    [template]: `include "root" {\n  path = find_in_parent_folders("root.hcl")\n  expose = true\n}
+      inputs = { size = "\${include.root.locals.team}-\${values.size}\${file("suffix.txt")}" }\n`,
+    "catalog/queue/suffix.txt": "!",
+    "catalog/queue/main.tf": sized,
+  };
+  const files = {
+    ...catalog,
+    "live/dev/terragrunt.stack.hcl": placing('{ size = "s" }'),
+    "live/prod/terragrunt.stack.hcl": placing("{}", 'autoinclude { inputs = { size = "given" } }'),
+  };
+
+  it.each([
+    ["in its places", files, []],
+    ["if only another repository places it", catalog, []],
+    [
+      "if a place lacks a value",
+      { ...files, "live/qa/terragrunt.stack.hcl": placing("{}") },
+      ["Unsupported attribute"],
+    ],
+  ])("has the right errors %s", async (_, given, want) => {
+    expect(await problemsIn(given, template)).toEqual(want);
+  });
+
+  it.each([
+    ["dev", "ops-s! default"],
+    ["prod", "given default"],
+  ])("gives its module the values of %s, which follow the stack file", async (stage, want) => {
+    const editor = await openEditor(files, { environment: `live/${stage}/.terragrunt-stack/queue` });
+    await editor.type("catalog/queue/main.tf", sized);
+    expect(await lastHint(editor, "catalog/queue/main.tf")).toContain(want);
+    await editor.type(`live/${stage}/terragrunt.stack.hcl`, placing('{ size = "new" }'));
+    expect(await lastHint(editor, "catalog/queue/main.tf")).toContain("ops-new!");
+  });
+
+  it("leads to the file that it includes in its place", async () => {
+    const editor = await openEditor(files);
+    const at = await editor.type(template, files[template].replace("root.hcl", "ro‸ot.hcl"));
+    const found = await editor.connection.sendRequest<Location[]>("textDocument/definition", at);
+    expect(found.map(({ uri }) => uri)).toEqual([editor.uri("live/root.hcl")]);
+  });
+});

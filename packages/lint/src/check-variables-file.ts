@@ -19,7 +19,7 @@ export function checkVariablesFile(
   parseVariablesFile(file.source, file.path, diags);
   if (diags.hasErrors) return diags.items.slice(0, 1);
   const variables = module?.root.module.variables;
-  const isComplete = module !== undefined && hasAllVariables(module);
+  const isComplete = module !== undefined && hasAllDeclarations(module);
   const attributes = justAttributes(file.body, diags);
   const unset = [...(variables?.keys() ?? [])].filter((name) => !attributes.has(name));
   return [...attributes.values()].flatMap((attribute): readonly Diagnostic[] => {
@@ -87,9 +87,16 @@ export function typeMismatch(value: Value, variable: VariableConfig, written?: E
   return { detail, ...(part && { range: part.range }) };
 }
 
-/** Whether all declarations of the module were read, so that a variable that it lacks is undeclared. */
-export function hasAllVariables({ hasPrograms, diagnostics }: AnalyzedModule): boolean {
-  return !hasPrograms && !hasErrors(diagnostics);
+/**
+ * Whether all declarations of the module were read, so that a name that it lacks is undeclared. Errors of the modules that
+ * it calls do not matter, nor does one that is absent.
+ */
+export function hasAllDeclarations({ hasPrograms, diagnostics, files, extraFiles }: AnalyzedModule): boolean {
+  const mayHideDeclarations = ({ subject, extra }: Diagnostic): boolean =>
+    extra?.kind !== "missingModule" &&
+    extra?.kind !== "missingInput" &&
+    [...files, ...extraFiles].some(({ path }) => path === subject?.filename);
+  return !hasPrograms && !hasErrors(diagnostics.filter(mayHideDeclarations));
 }
 
 function isSecret({ sensitive, ephemeral }: VariableConfig): boolean {

@@ -6,12 +6,13 @@ export {
   decodeBaseline,
   encodeBaseline,
 } from "./baseline/baseline-file.js";
-export { checkVariablesFile } from "./check-variables-file.js";
+export { checkVariablesFile, hasAllDeclarations } from "./check-variables-file.js";
 export { type LintContext, loadContext } from "./context/lint-context.js";
 export { valueFiles } from "./context/runs.js";
 export { fixModule } from "./fix-module.js";
 export { acceptFindings, lintModule } from "./lint-module.js";
 export type { Finding, Rule } from "./rule.js";
+export { missingValue } from "./rules/evaluated/missing-value.js";
 export { hasSecretFormat, isSecretName, mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
 export { rules } from "./rules/index.js";
 export { defaultSettings, type LintSettings } from "./settings/lint-settings.js";

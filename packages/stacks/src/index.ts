@@ -88,5 +88,5 @@ export {
   selectRoots,
 } from "./select/select-roots.js";
 export type { OpenUnit, UnitNeeds } from "./units/one-unit.js";
-export { cleanStacks, generateStacks, openUnit, openUnitCommands } from "./units/open-unit.js";
+export { cleanStacks, dependentsToName, generateStacks, openUnit, openUnitCommands } from "./units/open-unit.js";
 export { fetchPackage as fetchUnitSource } from "./units/unit-packages.js";

@@ -50,7 +50,12 @@ export async function openSome(options: RootsOptions, only: string | undefined):
   const isOpened = (name: string): boolean => only === undefined || coversRoot(name, naming.inFile(only));
   const others = found.paths.filter((name) => !isOpened(name));
   const { stacks } = found;
-  const { plain, units } = await findUnits({ names: found.paths.filter(isOpened), stacks }, directory, options, diags);
+  const { plain, units, storedFilters } = await findUnits(
+    { names: found.paths.filter(isOpened), stacks },
+    directory,
+    options,
+    diags,
+  );
   if (diags.hasErrors) return failed();
 
   const instances = directory.expand(plain, diags);
@@ -95,7 +100,16 @@ export async function openSome(options: RootsOptions, only: string | undefined):
   };
   const past = { ...blocks, naming, env: options.env, openCopy: copyOpener(options, naming) };
   return {
-    value: { ...commonParts(options), roots, moves, past, chooseAgain, stacks, sources: sourceLookup(sources) },
+    value: {
+      ...commonParts(options),
+      roots,
+      moves,
+      past,
+      chooseAgain,
+      stacks,
+      storedFilters,
+      sources: sourceLookup(sources),
+    },
     diagnostics: distinct(diags.items),
   };
 }

@@ -100,15 +100,20 @@ export interface RootUnit extends UnitCommands {
    */
   readonly isOutdated: (applied: OutputsOfRoot, planned: OutputsOfRoot) => Promise<boolean>;
   /**
-   * Evaluate the unit with the applied outputs, and call `apply` between its hooks. Undefined if an error came first.
+   * Evaluate the unit with the applied outputs, and call `apply` between its hooks. Undefined if an error came first,
+   * and `ignored` if the apply has failed and an `ignore` rule matches.
    */
   readonly apply: <T>(
     planned: PlanToApply,
     applied: (name: string) => Outputs | undefined,
     run: RootsRun,
-    apply: (resolved: ReadonlyMap<string, Value>, run: RootsRun, links: readonly RootLink[]) => Promise<T>,
+    apply: (
+      resolved: ReadonlyMap<string, Value>,
+      run: RootsRun,
+      links: readonly RootLink[],
+    ) => Promise<WithDiagnostics<T>>,
     diags: DiagnosticList,
-  ) => Promise<T | undefined>;
+  ) => Promise<T | "ignored" | undefined>;
 }
 
 export interface PlanToApply extends PlanToReview {
@@ -136,8 +141,10 @@ export interface UnitPlan {
   readonly run: RootsRun;
   /** Repeat a plan that fails, as the unit's rules say. */
   readonly retrying: <T extends { readonly findings: readonly Diagnostic[] }>(plan: () => Promise<T>) => Promise<T>;
+  /** The warning of the `ignore` rule that matches the errors of a plan, if there is one. */
+  readonly ignore: (findings: readonly Diagnostic[]) => Promise<Diagnostic | undefined>;
   /** Run the hooks that follow a plan with these findings, and return their errors. */
-  readonly finish: (findings: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
+  readonly finish: (findings: readonly Diagnostic[], isIgnored: boolean) => Promise<readonly Diagnostic[]>;
 }
 
 /** A unit's project. Until the unit is prepared its directory is empty or outdated, so only the unit's own errors count. */

@@ -5,7 +5,7 @@ import type { ServiceHostsOptions } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
 import { isOutside, noSettings, type RootBlocks, type RootNaming, type RootSettings } from "@landform/repository";
 import type { Environment } from "@landform/system";
-import type { UnitSource } from "@landform/terragrunt";
+import type { Filter, UnitSource } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
 import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootUnit } from "./root-unit.js";
@@ -86,6 +86,8 @@ export interface RootSet {
   readonly chooseAgain?: (root: Root) => Promise<Root | undefined>;
   /** Set if there are Terragrunt stack files. */
   readonly stacks?: GeneratedStacks | undefined;
+  /** Those of Terragrunt's files in the working directory. They count beside the filters of each selection. */
+  readonly storedFilters?: readonly Filter[] | undefined;
   /** The text of the roots file. */
   readonly sources: SourceLookup;
 }
@@ -133,6 +135,8 @@ export interface RootsRun {
   readonly onLeftOut?: (reason: string) => void;
   /** The dependents of a root that fails are still planned and applied, with the outputs that its state has. */
   readonly continuesAfterFailure?: boolean;
+  /** A unit whose plan or apply fails as one of its `ignore` rules expects does not fail the run. */
+  readonly appliesIgnoreRules?: boolean;
   /** After a root has failed, no further root starts. */
   readonly failsFast?: boolean;
   /** Receives how far each root has come. Failures arrive in `report`. `cause` is the root that has kept it from running. */

@@ -56,6 +56,8 @@ export interface RootPlan {
    * `skipped`: not planned, because a dependency failed or the run was interrupted.
    */
   readonly status: "planned" | "partial" | "waiting" | "failed" | "skipped";
+  /** It has failed as an `ignore` rule expects, and is left out of the plan of all roots. */
+  readonly isIgnored?: boolean;
   /** The nearest roots of this plan that it depends on. A removed root is the other way round: see `withRemovalOrder`. */
   readonly dependsOn: readonly string[];
   /**

@@ -25,10 +25,7 @@ export async function assumeUnitRole(role: UnitRole, connection: Connection): Pr
 
 /** A part of the identity that STS reports for the unit's credentials. */
 export function callerIdentity(evaluation: Evaluation, part: "Account" | "Arn" | "UserId"): Answer | undefined {
-  const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY } = evaluation.env;
-  // With access keys in the environment, Terragrunt reports their identity and ignores `iam_role`. Bucket names are
-  // often built from it, so we do the same.
-  const role = AWS_ACCESS_KEY_ID && AWS_SECRET_ACCESS_KEY ? undefined : evaluation.role;
+  const role = reportedRole(evaluation);
   return evaluation.request(["identity", part, role], async () => {
     const session = await openSession(role, evaluation);
     if ("problem" in session) return session;
@@ -36,6 +33,25 @@ export function callerIdentity(evaluation: Evaluation, part: "Account" | "Arn" |
     const identity = await awsIdentityOf(session);
     return isAwsProblem(identity) ? { problem: identity.message } : (identity[part] ?? "");
   });
+}
+
+/** The alias of the account, or an empty text if it has none. */
+export function accountAlias(evaluation: Evaluation): Answer | undefined {
+  const role = reportedRole(evaluation);
+  return evaluation.request(["alias", role], async () => {
+    const session = await openSession(role, evaluation);
+    if ("problem" in session) return session;
+    const { awsAccountAlias } = await import("@landform/http");
+    return awsAccountAlias(session);
+  });
+}
+
+/**
+ * With access keys in the environment, Terragrunt reports their identity and ignores `iam_role`. Bucket names are often
+ * built from it, so we do the same.
+ */
+function reportedRole({ env, role }: Evaluation): UnitRole | undefined {
+  return env.AWS_ACCESS_KEY_ID && env.AWS_SECRET_ACCESS_KEY ? undefined : role;
 }
 
 async function openSession(

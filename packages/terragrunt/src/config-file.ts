@@ -6,13 +6,13 @@ import {
   type Block,
   type Body,
   didYouMean,
+  type Expression,
   evaluate,
-  functionCallsIn,
   justAttributes,
   partialContentOf,
   type Scope,
 } from "@landform/hcl";
-import { type BlockType, language, refusedFunctions, stackFileName } from "./language.js";
+import { autoincludeNames, type BlockType, language, stackFileName } from "./language.js";
 import { checkedMembers, checkField, type Section, sectionOfObject, unitError } from "./section.js";
 
 /** A block whose arguments have been checked by name, but not evaluated. */
@@ -21,6 +21,8 @@ export interface BlockSyntax {
   readonly label: string;
   readonly attributes: ReadonlyMap<string, Attribute>;
   readonly blocks: readonly BlockSyntax[];
+  /** In a `unit` or `stack` block. */
+  readonly autoinclude?: BlockSyntax | undefined;
   readonly range: SourceRange;
 }
 
@@ -29,6 +31,30 @@ export interface ConfigFile {
   readonly path: string;
   readonly top: BlockSyntax;
   readonly locals: ReadonlyMap<string, Attribute>;
+  /** The text that its ranges refer to. */
+  readonly source: Uint8Array;
+  /** Set for an `autoinclude` block that stands in for its file. The stack file evaluates all but `dependency`. */
+  readonly stackScope?: Scope;
+}
+
+export type FileType = "file" | "stack_file";
+
+/** The type of a file that no stack file includes. */
+export function fileTypeOf(path: string): FileType {
+  return [stackFileName, autoincludeNames.stack].includes(basename(path)) ? "stack_file" : "file";
+}
+
+export function blocksOf(file: ConfigFile, type: BlockType): readonly BlockSyntax[] {
+  return file.top.blocks.filter((block) => block.type === type);
+}
+
+/** The expressions of all arguments and locals in a file. */
+export function expressionsOf({ top, locals }: ConfigFile): readonly Expression[] {
+  const attributesIn = ({ attributes, blocks, autoinclude }: BlockSyntax): readonly Attribute[] => [
+    ...attributes.values(),
+    ...[...blocks, ...(autoinclude ? [autoinclude] : [])].flatMap(attributesIn),
+  ];
+  return [...locals.values(), ...attributesIn(top)].map(({ expression }) => expression);
 }
 
 /** Evaluated blocks by type and label. The file's own arguments have the type `file`, and no label is `""`. */
@@ -49,7 +75,11 @@ const fileKinds: Partial<Record<BlockType, string>> = {
 };
 
 /** Check a parsed file against the supported language. */
-export function decodeConfigFile(path: string, body: Body, diags: DiagnosticSink): ConfigFile {
+export function decodeConfigFile(
+  { path, source, type }: Pick<ConfigFile, "path" | "source"> & { readonly type: FileType },
+  body: Body,
+  diags: DiagnosticSink,
+): ConfigFile {
   const schema = { attributes: [], blocks: [{ type: "locals", labels: [] }] };
   const { content, remain } = partialContentOf(body, schema, diags);
   const [first, second] = content.blocks;
@@ -57,17 +87,17 @@ export function decodeConfigFile(path: string, body: Body, diags: DiagnosticSink
     diags.add(unitError("Duplicate locals block", "A file can have only one. Join them.", second.headerRange));
   const start = { filename: path, start: body.range.start, end: body.range.start };
   const locals = first ? justAttributes(first.body, diags) : new Map<string, Attribute>();
-  checkFunctions(locals, diags);
-  const type = basename(path) === stackFileName ? "stack_file" : "file";
-  return { path, top: decodeBlock(type, "", remain, start, diags), locals };
+  return { path, source, top: decodeBlock(type, "", remain, start, diags), locals };
 }
 
-function checkFunctions(attributes: ReadonlyMap<string, Attribute>, diags: DiagnosticSink): void {
-  const calls = [...attributes.values()].flatMap(({ expression }) => functionCallsIn(expression));
-  for (const { name, range } of calls.filter((call) => refusedFunctions.includes(call.name))) {
-    const detail = `landform does not support ${name}(). Replace it, or run this unit with Terragrunt.`;
-    diags.add(unitError("Unsupported function", detail, range));
-  }
+/** The `autoinclude` among the blocks of a `unit` or `stack`. Its body is checked as the file that it generates. */
+function decodeAutoinclude(type: BlockType, blocks: readonly Block[], diags: DiagnosticSink): BlockSyntax | undefined {
+  const [block, second] = blocks;
+  if (block === undefined) return undefined;
+  if (second) diags.add(unitError("Duplicate autoinclude block", "Join it with the other one.", second.headerRange));
+  if (block.labels.length > 0)
+    diags.add(unitError("Wrong number of labels", 'An "autoinclude" block has none.', block.headerRange));
+  return decodeBlock(type === "unit" ? "file" : "stack_file", "", block.body, block.headerRange, diags);
 }
 
 function decodeBlock(
@@ -85,7 +115,8 @@ function decodeBlock(
   const attributes = new Map([...written].filter(([name]) => !isIgnored(name)));
   const refuse = (what: string, name: string, known: readonly string[], subject: SourceRange): void => {
     const place = fileKinds[type] ?? `a "${type}" block`;
-    const advice = didYouMean(name, known) || " Remove it, or run this unit with Terragrunt.";
+    const forLocals = name === "locals" ? " Move it to the top of the file." : "";
+    const advice = forLocals || didYouMean(name, known) || " Remove it, or run this unit with Terragrunt.";
     diags.add(unitError(`Unsupported ${what}`, `landform does not support "${name}" in ${place}.${advice}`, subject));
   };
   for (const { name, nameRange } of attributes.values())
@@ -93,9 +124,11 @@ function decodeBlock(
   for (const [name, field] of Object.entries(fields))
     if (field.required && !attributes.has(name))
       diags.add(unitError("Missing required argument", `A "${type}" block needs "${name}".`, range));
-  checkFunctions(attributes, diags);
   const decoded = new Map<string, BlockSyntax>();
-  for (const block of blocks) {
+  const isAutoinclude = (block: Block): boolean =>
+    block.type === "autoinclude" && (type === "unit" || type === "stack");
+  const autoinclude = decodeAutoinclude(type, blocks.filter(isAutoinclude), diags);
+  for (const block of blocks.filter((each) => !isAutoinclude(each))) {
     const kind = types.find((each) => each === block.type);
     const name = block.labels[0] ?? "";
     if (kind === undefined) refuse("block type", block.type, types, block.typeRange);
@@ -104,7 +137,7 @@ function decodeBlock(
     else if (hasItsLabels(block, kind, diags))
       decoded.set(`${kind} ${name}`, decodeBlock(kind, name, block.body, block.headerRange, diags));
   }
-  return { type, label, attributes, blocks: [...decoded.values()], range };
+  return { type, label, attributes, blocks: [...decoded.values()], autoinclude, range };
 }
 
 function hasItsLabels({ labels, headerRange }: Block, type: BlockType, diags: DiagnosticSink): boolean {

@@ -14,6 +14,9 @@ import { membersOf, type Section } from "./section.js";
 const empty = stringValue("");
 const no = boolValue(false);
 
+/** Arguments of the `terraform` block that other files cannot read. */
+const hidden = ["mutable", "update_source_with_cas"];
+
 const defaults: Readonly<Partial<Record<BlockType, Readonly<Record<string, Value>>>>> = {
   file: {
     download_dir: empty,
@@ -51,7 +54,7 @@ export function configValue(config: Config, more: Readonly<Record<string, Value>
   }
   if (single("terraform") !== undefined) {
     const nested = (language.terraform.blocks ?? []).map((type): [string, Value] => [type, labelled(type)]);
-    const own = [...fieldValues("terraform", single("terraform"))].filter(([name]) => name !== "mutable");
+    const own = [...fieldValues("terraform", single("terraform"))].filter(([name]) => !hidden.includes(name));
     members.set("terraform", objectValue(new Map([...own, ...nested])));
   }
   return objectValue(new Map([...members, ...Object.entries(more)]));

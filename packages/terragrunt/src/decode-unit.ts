@@ -3,9 +3,11 @@ import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
 import { asList, asNumber, asString, toSafeInteger, valueToJson, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Environment } from "@landform/system";
+import { checkRelease } from "./check-release.js";
 import type { Config } from "./config-file.js";
+import { dependenciesAt } from "./dependency-outputs.js";
 import { generatedFile } from "./generated-files.js";
-import { type BlockType, terragruntVersion } from "./language.js";
+import type { BlockType } from "./language.js";
 import { pinsReleaseBefore } from "./pinned-release.js";
 import { mayBeFile } from "./program-functions.js";
 import { decodeRemoteState } from "./remote-state.js";
@@ -46,14 +48,12 @@ export function decodeUnit(
     : unitSource(scope.directory, terraform, textIn(top, "download_dir"), scope.evaluation);
   if (source === undefined) return undefined;
   const rangeOf = (name: string): SourceRange | undefined =>
-    [...scope.includes.map(({ file }) => file), scope.file]
+    [...scope.includes.map(({ file }) => file), scope.file, ...(scope.autoinclude ? [scope.autoinclude] : [])]
       .flatMap((file) => file.top.attributes.get(name) ?? [])
       .at(-1)?.range;
   const constraint = textIn(top, "terragrunt_version_constraint");
-  checkVersion(constraint, rangeOf("terragrunt_version_constraint"), diags);
-  const waitsFor = order
-    ? textsIn(order, "paths").map((each) => ({ file: scope.configFileAt(each), range: order.range }))
-    : [];
+  const laterRelease = checkRelease(scope, constraint, rangeOf("terragrunt_version_constraint"));
+  const waitsFor = order ? textsIn(order, "paths").flatMap((each) => dependenciesAt(each, order.range, scope)) : [];
   for (const file of filesNamedIn(config)) scope.evaluation.noteRead(path.resolve(scope.directory, file));
   const inputs = top?.values.get("inputs");
   return {
@@ -68,6 +68,7 @@ export function decodeUnit(
     exclusion:
       (flagIn(top, "skip") ? skipExclusion(scope, rangeOf("skip"), constraint) : undefined) ??
       exclusionOf(exclude, command),
+    laterRelease,
     tool: toolOf(env.TG_TF_PATH || textIn(top, "terraform_binary"), rangeOf("terraform_binary"), diags),
   };
 }
@@ -212,7 +213,7 @@ function skipExclusion(
   range: SourceRange | undefined,
   constraint: string | undefined,
 ): Exclusion | undefined {
-  const isInherited = !scope.file.top.attributes.has("skip");
+  const isInherited = ![scope.file, scope.autoinclude].some((file) => file?.top.attributes.has("skip"));
   if (isInherited && !inheritsSkip(scope, range?.filename ?? "", constraint)) return undefined;
   return { setting: isInherited ? "inherited skip" : "skip", range, withDependencies: false, noRun: true };
 }
@@ -251,19 +252,4 @@ function toolOf(program: string | undefined, range: SourceRange | undefined, dia
   const detail = `terraform_binary or TG_TF_PATH names "${name}", which landform would not run. Set TG_TF_PATH to terraform or tofu.`;
   diags.add(unitError("Unsupported program", detail, range));
   return undefined;
-}
-
-function checkVersion(text: string | undefined, range: SourceRange | undefined, diags: DiagnosticSink): void {
-  if (!text) return;
-  const constraints = parseConstraints(text);
-  // Patch releases share one language, so the constraint may allow any patch of ours. It is enough to test those at its
-  // bounds.
-  const series = terragruntVersion.replace(/\d+$/, "");
-  const patches = [...text.matchAll(/\d+\.\d+\.(\d+)/g)].flatMap(([, patch]) => [Number(patch), Number(patch) + 1]);
-  const versions = [terragruntVersion, ...patches.map((patch) => `${series}${patch}`)].flatMap(
-    (each) => parseVersion(each) ?? [],
-  );
-  if (constraints && versions.some((version) => satisfies(version, constraints))) return;
-  const detail = `terragrunt_version_constraint is "${text}", but landform behaves like Terragrunt ${terragruntVersion}. Widen the constraint.`;
-  diags.add(unitError("Unsupported Terragrunt version", detail, range));
 }

@@ -3,6 +3,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, evaluate } from "@landform/hcl";
 import { evaluateSection } from "./config-file.js";
 import { decodeArguments } from "./decode-unit.js";
+import { dependenciesAt } from "./dependency-outputs.js";
 import { generatedFile } from "./generated-files.js";
 import type { BlockType } from "./language.js";
 import { partialText } from "./partial-text.js";
@@ -26,12 +27,15 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
     !isSettled(section, "commands") || textsIn(section, "commands").includes(scope.evaluation.command);
   const blocks = sections("extra_arguments").filter(mayApply);
   const merged = top?.values.has("inputs") ? membersOf(top.values.get("inputs")) : new Map();
+  const waitsFor = sections("dependencies").flatMap((section) =>
+    textsIn(section, "paths").flatMap((each) => dependenciesAt(each, section.range, scope)),
+  );
   // An include that cannot be read may have held anything.
   const lacksInclude = scope.includes.length < scope.file.top.blocks.filter(({ type }) => type === "include").length;
   return {
     directory: scope.directory,
     source: scope.source() ?? (terraform && possibleSource(terraform, scope)),
-    dependencies: scope.dependencies,
+    dependencies: [...waitsFor, ...scope.dependencies],
     inputs: merged ?? ownInputs(scope) ?? new Map(),
     hasUnknownInputs: merged === undefined,
     inputExpressions: scope.inputExpressions(),
@@ -47,7 +51,7 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
 
 /** The inputs in the unit's own file, which replace those of its includes whatever these are, unless a merge is deep. */
 function ownInputs(scope: UnitScope): UnitDraft["inputs"] | undefined {
-  if (scope.includes.some(({ strategy }) => strategy === "deep")) return undefined;
+  if (scope.autoinclude || scope.includes.some(({ strategy }) => strategy === "deep")) return undefined;
   const own = evaluateSection(scope.file.top, scope.scopeOf(scope.file), new DiagnosticList(), ["inputs"]);
   return membersOf(own.values.get("inputs"));
 }

@@ -3,7 +3,8 @@ import type { DiagnosticList, SourceRange } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { FunctionTable, Scope } from "@landform/hcl";
 import type { Environment } from "@landform/system";
-import type { ConfigFile } from "./config-file.js";
+import type { ConfigFile, FileType } from "./config-file.js";
+import type { Placement } from "./placement.js";
 import type { OutputsOf, UnitRole } from "./unit.js";
 
 /** The settings that all units of one command share. */
@@ -22,6 +23,8 @@ export interface ReaderOptions {
   readonly separator?: string;
   /** Replaces the disk, for files with unsaved changes. Throws what `node:fs` throws. */
   readonly readFile?: (file: string) => Uint8Array;
+  /** `get_env` gives unknown values, so that the result is the same on every machine. */
+  readonly hidesEnvironment?: boolean;
   /** Receives what the programs of `run_cmd` print. */
   readonly onOutput?: (text: string) => void;
   readonly signal?: AbortSignal | undefined;
@@ -37,8 +40,12 @@ export interface Evaluation extends ReaderOptions {
   /** The role whose identity the AWS functions report. */
   readonly role: UnitRole | undefined;
   readonly diags: DiagnosticList;
+  /** Set if `unitFile` is a copy of a template that need not have been generated. */
+  readonly placement: Placement | undefined;
+  /** Where a path is on the disk. That is the path itself, unless it lies in such a copy. */
+  readonly locate: (file: string) => string;
   /** Undefined after errors, which have been reported at `from`. */
-  readonly load: (file: string, from?: SourceRange) => ConfigFile | undefined;
+  readonly load: (file: string, from?: SourceRange, type?: FileType) => ConfigFile | undefined;
   /** The arguments of a file of values, as an object. Undefined if there is no such file. */
   readonly loadValues: (file: string, scope?: Scope) => Value | undefined;
   /** A relative path with the separator of this evaluation. */

@@ -17,12 +17,16 @@ import {
   valueToJson,
 } from "@landform/cty";
 import type { FunctionTable } from "@landform/hcl";
-import { callerIdentity } from "./aws-identity.js";
+import { ancestorsOf } from "@landform/system";
+import { accountAlias, callerIdentity } from "./aws-identity.js";
 import { commandLine, needInput } from "./command-line.js";
 import type { ConfigFile } from "./config-file.js";
 import type { Answer } from "./evaluation.js";
+import { markGlobAsRead } from "./mark-glob.js";
+import { deepMergeFunction } from "./merge-configs.js";
 import { notingUnknownPaths } from "./path-functions.js";
 import { decryptFile, runCommand } from "./program-functions.js";
+import { defaultRetryableErrors } from "./retryable-errors.js";
 import type { UnitScope } from "./unit-scope.js";
 
 /** The place of a function call. `file` is the file of `scope`, or one that it includes. */
@@ -75,15 +79,18 @@ const definitions: Readonly<Record<string, Definition>> = {
   get_aws_account_id: identity("Account"),
   get_aws_caller_identity_arn: identity("Arn"),
   get_aws_caller_identity_user_id: identity("UserId"),
+  get_aws_account_alias: [0, 0, ({ scope }) => accountAlias(scope.evaluation)],
+  get_default_retryable_errors: [0, 0, () => defaultRetryableErrors],
   run_cmd: [1, Infinity, ({ scope }, ...args) => runCommand(scope.evaluation, scope.directory, args)],
   sops_decrypt_file: [1, 1, ({ scope }, file) => decryptFile(scope.evaluation, path.resolve(scope.directory, file))],
   read_tfvars_file: [1, 1, readVariables],
   mark_as_read: [1, 1, markAsRead],
+  mark_glob_as_read: [1, 2, ({ scope }, ...args) => markGlobAsRead(scope, args)],
   constraint_check: [2, 2, (_, version, constraint) => checkConstraint(version, constraint)],
 };
 
 export function ownFunctionNames(): readonly string[] {
-  return ["read_terragrunt_config", ...Object.keys(definitions)];
+  return ["read_terragrunt_config", "deep_merge", ...Object.keys(definitions)];
 }
 
 /** The functions of expressions in `file`: Terragrunt's own, and those of the language. */
@@ -91,6 +98,7 @@ export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable
   const builtIns = scope.evaluation.builtIns(file.path);
   const find = (name: string): CtyFunction | undefined => {
     if (name === "read_terragrunt_config") return readConfigFunction(scope);
+    if (name === "deep_merge") return deepMergeFunction;
     const definition = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
     return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
   };
@@ -132,10 +140,14 @@ function readConfigFunction(scope: UnitScope): CtyFunction {
     call([given, fallback]) {
       const file = scope.configFileAt(given ? asString(given) : "");
       scope.evaluation.noteRead(file);
-      if (!existsSync(file)) return fallback ?? functionError(`there is no file ${file}`);
+      if (!exists(file, scope)) return fallback ?? functionError(`there is no file ${file}`);
       return scope.read(file) ?? functionError(`${file} reads itself`);
     },
   };
+}
+
+function exists(file: string, { evaluation }: UnitScope): boolean {
+  return existsSync(evaluation.locate(file));
 }
 
 function findInParents({ scope }: Caller, name = "", fallback?: string): Result {
@@ -143,8 +155,9 @@ function findInParents({ scope }: Caller, name = "", fallback?: string): Result 
     const parent = path.dirname(below);
     const candidate = name === "" || name === "terragrunt.hcl" ? scope.configFileAt(parent) : path.join(parent, name);
     scope.evaluation.noteRead(candidate);
-    if (existsSync(candidate)) return candidate;
+    if (exists(candidate, scope)) return candidate;
   }
+  if (scope.evaluation.placement?.isElsewhere) return undefined;
   return fallback ?? { problem: `no directory above ${scope.directory} has "${name || "terragrunt.hcl"}"` };
 }
 
@@ -158,7 +171,9 @@ function withInclude({ scope, file }: Caller, name: string | undefined, use: (to
 }
 
 function withRepository({ scope }: Caller, use: (top: string, own: string) => string): Result {
-  const own = realpathSync(scope.directory);
+  // The directory of a placed template may not exist yet.
+  const present = ancestorsOf(scope.directory).find((each) => existsSync(each)) ?? scope.directory;
+  const own = path.join(realpathSync(present), path.relative(present, scope.directory));
   for (let top = own; ; top = path.dirname(top)) {
     if (existsSync(path.join(top, ".git"))) return use(top, own);
     if (path.dirname(top) === top) return { problem: `${own} is not in a Git repository` };
@@ -171,7 +186,8 @@ function relative({ scope }: Caller, from: string, to: string): string {
 
 function environmentVariable({ scope }: Caller, name: string, fallback?: string): Result {
   if (name === "") return { problem: "the name is empty" };
-  const { env } = scope.evaluation;
+  const { env, hidesEnvironment } = scope.evaluation;
+  if (hidesEnvironment) return undefined;
   // Terragrunt wants the exact name on Windows too, where `process.env` ignores letter case.
   const value = Object.keys(env).includes(name) ? env[name] : undefined;
   return value ?? fallback ?? { problem: `the environment variable ${name} is not set` };

@@ -1,7 +1,9 @@
 // Terragrunt configurations, described in docs/getting-started/from-terragrunt.md. Start with language.ts and unit.ts.
 
+export { autoincludeHeader } from "./autoinclude-text.js";
 export { type AssumedCredentials, assumeUnitRole } from "./aws-identity.js";
 export { languageRelease, laterFunctions } from "./built-ins.js";
+export { withCatalogSources } from "./catalog-sources.js";
 export { operandsLast, passedArguments } from "./command-line.js";
 export { blockTypesIn } from "./config-file.js";
 export {
@@ -12,16 +14,28 @@ export {
   relativePath,
   selectsStack,
 } from "./filters/apply-filters.js";
+export { filterLines, pathQueries, UnreadableFilters } from "./filters/filter-files.js";
 export { type Filter, type FilterTerm, parseFilter } from "./filters/parse-filter.js";
 export { ownFunctionNames } from "./functions.js";
 export { generationOf } from "./generated-files.js";
 export { inputText, partlyKnownInput } from "./input-text.js";
-export { type BlockType, language, removedFields, stackFileName, valuesFileName } from "./language.js";
+export {
+  autoincludeNames,
+  type BlockType,
+  language,
+  removedFields,
+  stackFileName,
+  terragruntVersion,
+  valuesFileName,
+} from "./language.js";
 export { isOptionOn, isOptionSet, withPresentNames } from "./option-variables.js";
 export { unknownVariable } from "./partial-text.js";
 export { pinsReleaseBefore } from "./pinned-release.js";
+export { foreignPlacement, placeTemplates } from "./place-templates.js";
+export { locateIn, type Placement } from "./placement.js";
 export { membersOf } from "./section.js";
-export { type StackComponent, stackDirectoryName, valuesHeader } from "./stack-file.js";
+export { stackDirectoryName } from "./stack-blocks.js";
+export { localSource, type StackComponent, valuesHeader } from "./stack-file.js";
 export type {
   ExtraArguments,
   GeneratedFile,

@@ -1,9 +1,11 @@
 import { bool, dynamic, listOf, mapOf, number, string, type Type } from "@landform/cty";
 
 /** The release of Terragrunt whose behaviour this package follows. */
-export const terragruntVersion = "1.0.6";
+export const terragruntVersion = "1.1.3";
 
 export const stackFileName = "terragrunt.stack.hcl";
+/** The files that `autoinclude` blocks generate, by the kind of their component. */
+export const autoincludeNames = { unit: "terragrunt.autoinclude.hcl", stack: "terragrunt.autoinclude.stack.hcl" };
 export const valuesFileName = "terragrunt.values.hcl";
 
 export interface Field {
@@ -59,6 +61,7 @@ const component: BlockKind = {
     no_dot_terragrunt_stack: flag,
     no_validation: flag,
     mutable: flag,
+    update_source_with_cas: flag,
   },
 };
 
@@ -70,7 +73,7 @@ export const removedFields: BlockKind["fields"] = {
   retry_sleep_interval_sec: { type: number },
 };
 
-/** Every block and argument that is supported, apart from `locals`. Any other is refused. */
+/** Every block and argument that is supported, apart from `locals` and `autoinclude`. Any other is refused. */
 export const language: Readonly<Record<BlockType, BlockKind>> = {
   file: {
     isLabelled: false,
@@ -100,6 +103,7 @@ export const language: Readonly<Record<BlockType, BlockKind>> = {
       copy_terraform_lock_file: flag,
       // Our copies can always be edited.
       mutable: flag,
+      update_source_with_cas: flag,
     },
     blocks: ["extra_arguments", "before_hook", "after_hook", "error_hook"],
   },
@@ -175,15 +179,7 @@ export const language: Readonly<Record<BlockType, BlockKind>> = {
   ignore: { isLabelled: true, fields: { ignorable_errors: required(texts), message: text, signals: anything } },
   // Only Terragrunt's commands `catalog` and `scaffold` use it.
   catalog: { isLabelled: false, fields: { urls: texts, default_template: text, no_shell: flag, no_hooks: flag } },
-  stack_file: { isLabelled: false, fields: {}, blocks: ["unit", "stack"] },
+  stack_file: { isLabelled: false, fields: {}, blocks: ["include", "unit", "stack"] },
   unit: component,
   stack: component,
 };
-
-/** Terragrunt's functions that are not supported. They are refused before evaluation, where `try` would hide the error. */
-export const refusedFunctions: readonly string[] = [
-  "get_aws_account_alias",
-  "get_default_retryable_errors",
-  "mark_glob_as_read",
-  "deep_merge",
-];

@@ -1,4 +1,16 @@
-import { asList, dynamicUnknown, objectValue, tupleValue, type Value, withMarks, withoutMarks } from "@landform/cty";
+import {
+  argumentError,
+  asList,
+  type CtyFunction,
+  dynamic,
+  dynamicUnknown,
+  emptyObjectValue,
+  objectValue,
+  tupleValue,
+  type Value,
+  withMarks,
+  withoutMarks,
+} from "@landform/cty";
 import type { Config } from "./config-file.js";
 import type { BlockType } from "./language.js";
 import { membersOf, type Section } from "./section.js";
@@ -60,3 +72,17 @@ export function mergeDeep(base: Value, over: Value, joinsLists: boolean): Value 
 function isPrimitive({ type }: Value): boolean {
   return type.kind === "string" || type.kind === "number" || type.kind === "bool";
 }
+
+/** `deep_merge`: later objects win, nested objects merge by key, and lists are concatenated. Null arguments are skipped. */
+export const deepMergeFunction: CtyFunction = {
+  description: "",
+  parameters: [],
+  variadic: { name: "objects", type: dynamic, allowNull: true, allowDynamic: true },
+  returnType: () => dynamic,
+  call(args) {
+    const wrong = args.findIndex((each) => each.kind === "known" && membersOf(each) === undefined);
+    if (wrong >= 0) return argumentError(wrong, "it must be a map or an object");
+    const objects = args.filter(({ kind }) => kind !== "null");
+    return objects.reduce((base, over) => mergeDeep(base, over, true), emptyObjectValue);
+  },
+};

@@ -11,8 +11,8 @@ const refused: readonly (readonly [RegExp, string])[] = [
   [/^(?:CONFIG|WORKING_DIR)$/, "use -chdir"],
   [/^FILTER(?:_AFFECTED)?$/, "use -all with -filter"],
   [/^REPORT_SCHEMA_FILE$/, ""],
-  [/^(?:AUTH_PROVIDER_CMD|INPUTS_DEBUG|DESTROY_DEPENDENCIES_CHECK)$/, ""],
-  [/^(?:QUEUE_IGNORE_DAG_ORDER|IGNORE_DEPENDENCY_ORDER|STRICT_(?:MODE|CONTROL)|EXPERIMENT(?:AL_ENGINE)?)$/, ""],
+  [/^(?:AUTH_PROVIDER_CMD|INPUTS_DEBUG)$/, ""],
+  [/^(?:QUEUE_IGNORE_DAG_ORDER|IGNORE_DEPENDENCY_ORDER|STRICT_(?:MODE|CONTROL)|EXPERIMENTAL_ENGINE)$/, ""],
 ];
 
 /**
@@ -29,8 +29,10 @@ const refusedForMany: typeof refused = [
   [/^EXPERIMENT_MODE$/, ""],
 ];
 
-/** These are part of Terragrunt 1.0, but scripts still ask for them. */
-const completedExperiments = /^(?:auto-provider-cache-dir|cli-redesign|filter-flag|report|runner-pool|stacks)$/;
+/** Scripts still ask for these. All but `deep-merge`, which only adds a function, are part of Terragrunt 1.1. */
+const acceptedExperiments =
+  `auto-provider-cache-dir cas catalog-redesign cli-redesign dag-queue-display deep-merge filter-flag
+  mark-many-as-read opt-out-auth report runner-pool stack-dependencies stacks`.split(/\s+/);
 
 /** The former names of options that we honour under their present ones. */
 const renamed: Readonly<Record<string, string>> = {
@@ -73,6 +75,8 @@ export function isOptionSet(value: string | undefined): boolean {
 const formerSwitches = {
   TG_BACKEND_REQUIRE_BOOTSTRAP: "TERRAGRUNT_FAIL_ON_STATE_BUCKET_CREATION",
   TG_DISABLE_BUCKET_UPDATE: "TERRAGRUNT_DISABLE_BUCKET_UPDATE",
+  TG_NO_DESTROY_DEPENDENCIES_CHECK: "TERRAGRUNT_NO_DESTROY_DEPENDENCIES_CHECK",
+  TG_NON_INTERACTIVE: "TERRAGRUNT_NON_INTERACTIVE",
   TG_QUEUE_IGNORE_ERRORS: "TERRAGRUNT_IGNORE_DEPENDENCY_ERRORS",
 } as const;
 
@@ -87,7 +91,7 @@ export function refusedOptions(env: Environment, isForMany: boolean): readonly D
   return Object.entries(env).flatMap(([name, value]) => {
     const option = /^(?:TG|TERRAGRUNT)_(\w+)$/.exec(name)?.[1];
     if (option === undefined || !value) return [];
-    if (option === "EXPERIMENT" && value.split(",").every((each) => completedExperiments.test(each))) return [];
+    if (option === "EXPERIMENT") return refusedExperiments(name, value);
     if (option === "CONFIG" && /^(?:\.\/)?terragrunt\.hcl$/.test(value)) return [];
     const rule = isOptionSet(value) ? rules.find(([pattern]) => pattern.test(option)) : undefined;
     const present = renamed[name];
@@ -98,4 +102,14 @@ export function refusedOptions(env: Environment, isForMany: boolean): readonly D
     const detail = `landform does not support ${name}${flag}. Remove it, ${advice ? `and ${advice}` : "or run Terragrunt"}.`;
     return [unitError("Unsupported Terragrunt option", detail)];
   });
+}
+
+function refusedExperiments(variable: string, value: string): readonly Diagnostic[] {
+  const names = isOptionSet(value) ? value.split(",").map((each) => each.trim()) : [];
+  return names
+    .filter((name) => !acceptedExperiments.includes(name))
+    .map((name) => {
+      const detail = `landform does not support the experiment "${name}". Remove it from ${variable} or --experiment, or run Terragrunt.`;
+      return unitError("Unsupported Terragrunt option", detail);
+    });
 }

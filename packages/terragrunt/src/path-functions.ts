@@ -37,7 +37,8 @@ export function abspathFunction(
   };
 }
 
-export const readsFiles = /^(?:file|templatefile$|read_|sops_decrypt_file$|find_in_parent_folders$|mark_as_read$)/;
+export const readsFiles =
+  /^(?:file|templatefile$|read_|sops_decrypt_file$|find_in_parent_folders$|mark_(?:glob_)?as_read$)/;
 
 /** The function `name`. If it reads files, it tells `evaluation` when their paths are unknown. */
 export function notingUnknownPaths(name: string, functions: Pick<FunctionTable, "get">, evaluation: Evaluation) {

@@ -18,10 +18,20 @@ export function pinsReleaseBefore(
   const pin = findPin(directory);
   if (pin === undefined) return undefined;
   noteRead?.(pin.file);
-  // The number may stand in a pattern or a constraint, such as `latest:^0.58` or `~> 0.58.0`.
-  const [, pinnedMajor, pinnedMinor] = /(\d+)\\?\.(\d+)/.exec(pin.version) ?? [];
-  if (pinnedMajor === undefined || pin.version.startsWith(">")) return false;
-  return Number(pinnedMajor) === major ? Number(pinnedMinor) < minor : Number(pinnedMajor) < major;
+  const series = seriesOf(pin.version);
+  if (series === undefined || pin.version.startsWith(">")) return false;
+  return series[0] === major ? series[1] < minor : series[0] < major;
+}
+
+/** The major and minor number of that pin. */
+export function pinnedSeries(directory: string): readonly [number, number] | undefined {
+  return seriesOf(findPin(directory)?.version ?? "");
+}
+
+/** The number may stand in a pattern or a constraint, such as `latest:^0.58` or `~> 0.58.0`. */
+function seriesOf(version: string): readonly [number, number] | undefined {
+  const [, major, minor] = /(\d+)\\?\.(\d+)/.exec(version) ?? [];
+  return major === undefined ? undefined : [Number(major), Number(minor)];
 }
 
 function findPin(directory: string): { readonly file: string; readonly version: string } | undefined {
@@ -38,6 +48,7 @@ function findPin(directory: string): { readonly file: string; readonly version: 
 
 /** A file that cannot be read pins nothing. */
 function textOf(file: string): string {
+  if (!existsSync(file)) return "";
   try {
     return decodeText(readBounded(file, limits.sourceFileBytes));
   } catch {

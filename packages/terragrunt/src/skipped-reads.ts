@@ -1,23 +1,19 @@
 import { isWhollyKnown } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, evaluate, functionCallsIn, type Scope, walkExpressions } from "@landform/hcl";
-import type { BlockSyntax, ConfigFile } from "./config-file.js";
+import { type ConfigFile, expressionsOf } from "./config-file.js";
 import { readsFiles } from "./path-functions.js";
 
 /** Whether an unknown value may keep a call that reads a file from being evaluated, as in a loop over an output. */
-export function maySkipReads({ top, locals }: ConfigFile, scope: Scope): boolean {
+export function maySkipReads(file: ConfigFile, scope: Scope): boolean {
   const readers: Expression[] = [];
-  for (const expression of [...[...locals.values()].map((each) => each.expression), ...expressionsIn(top)]) {
+  for (const expression of expressionsOf(file)) {
     if (!callsReader(expression)) continue;
     walkExpressions(expression, (inner) => {
       if (stopsAtUnknown(inner) && callsReader(inner)) readers.push(inner);
     });
   }
   return readers.some((expression) => refersToUnknown(expression, scope));
-}
-
-function expressionsIn({ attributes, blocks }: BlockSyntax): readonly Expression[] {
-  return [...[...attributes.values()].map(({ expression }) => expression), ...blocks.flatMap(expressionsIn)];
 }
 
 function stopsAtUnknown(expression: Expression): boolean {

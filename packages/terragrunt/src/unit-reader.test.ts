@@ -233,7 +233,7 @@ describe("reading a unit", () => {
     ],
     ["skipped = true", "1: Unsupported argument"],
     ["terraform {\n  sauce = 1\n}", "2: Unsupported argument"],
-    ["\ninputs = try(deep_merge({}), {})", "2: Unsupported function"],
+    ["\ninputs = deep_merge({}, [])", "2: Invalid function argument"],
     ["locals {\na = local.b\nb = local.a\n}", "2: Cycle"],
     ['include { path = "terragrunt.hcl" }', "1: Nested include"],
     ['include { path = "missing.hcl" }', "1: Failed to read file"],
@@ -246,10 +246,11 @@ describe("reading a unit", () => {
       'dependency "a" { config_path = "../a" }\nterraform { source = dependency.a.outputs.s }',
       "2: Value is not known early enough",
     ],
-    ['terraform { source = "tfr:///a/b/c" }', "1: Invalid source"],
+    ['terraform { source = "tfr:///a/b/c?version=" }', "1: Invalid source"],
+    ['terraform { source = "cas::sha1:00" }', "1: Invalid source"],
     ['terraform_binary = "./wrapper.sh"', "1: Unsupported program"],
     ['terragrunt_version_constraint = "< 1.0"', "1: Unsupported Terragrunt version"],
-    [{ "u/terragrunt.hcl": "", "u/terragrunt.autoinclude.hcl": "" }, "Unsupported Terragrunt file"],
+    [{ ".git/HEAD": "", "u/terragrunt.hcl": 'inputs = { a = mark_glob_as_read("/*") }' }, "1: Error in function call"],
   ])("refuses %j", async (files, want) => {
     const { unit, errors } = await read(files);
     expect({ unit, errors }).toEqual({ unit: undefined, errors: [want] });
@@ -260,7 +261,8 @@ describe("reading a unit", () => {
     ["TG_CONFIG", "terragrunt.hcl", 0],
     ["TG_CONFIG", "other.hcl", 1],
     ["TG_EXPERIMENT", "stacks", 0],
-    ["TG_EXPERIMENT", "stacks,cas", 1],
+    ["TG_EXPERIMENT", "stacks,cas,stack-dependencies", 0],
+    ["TG_EXPERIMENT", "stacks,symlinks,oci", 2],
     ["TG_OUT_DIR", "plans", 0],
     ["TG_QUEUE_IGNORE_DAG_ORDER", "true", 1],
     ["TERRAGRUNT_AUTO_INIT", "false", 1],
@@ -271,6 +273,46 @@ describe("reading a unit", () => {
     expect((await read("", { env: { [name]: value } })).errors).toEqual(
       Array(count).fill("Unsupported Terragrunt option"),
     );
+  });
+
+  it.each([
+    [">= 1.1.0", "", undefined],
+    ["~> 1.0.2", "", undefined],
+    [">= 0.50", "1.1.9", undefined],
+    ["= 1.2.3", "", "= 1.2.3"],
+    ["> 1.1, >= 2", "", "> 1.1, >= 2"],
+    [">= 1.0", "1.4.0", "1.4"],
+  ])("with the constraint %j and the pin %j names the later release %j", async (constraint, pin, want) => {
+    const text = `terragrunt_version_constraint = "${constraint}"`;
+    const { unit, errors } = await read({ ".terragrunt-version": pin, "u/terragrunt.hcl": text });
+    expect([errors, unit.laterRelease]).toEqual([[], want]);
+  });
+
+  it.each([
+    ["deep_merge({ a = { b = [1], c = 1 } }, null, { a = { b = [2], c = 2 } })", '{"a":{"b":[1,2],"c":2}}'],
+    ['[for file in mark_glob_as_read("c/*.yaml") : basename(file)]', '["a.yaml"]'],
+    ['[for file in mark_glob_as_read("c/**/*.yaml") : basename(file)]', '["b.yaml"]'],
+    ['[for file in mark_glob_as_read("c/{*.yaml,**/*.y?ml}") : basename(file)]', '["a.yaml","b.yaml"]'],
+    ['mark_glob_as_read("--terragrunt-boundary=.", "none/[a-z]")', "[]"],
+    ['contains(get_default_retryable_errors(), "(?s).*provider.*tcp.*timeout.*")', "true"],
+  ])("evaluates %s", async (expression, want) => {
+    const files = { "u/c/a.yaml": "", "u/c/d/b.yaml": "", "u/terragrunt.hcl": `inputs = { v = ${expression} }` };
+    expect(await read(files)).toMatchObject({ errors: [], inputs: { v: want } });
+  });
+
+  it("merges an autoinclude file over the unit, and evaluates nothing that it replaces", async () => {
+    const { unit, inputs, errors, top } = await read(
+      {
+        "u/terragrunt.values.hcl": "kept = 1",
+        "u/terragrunt.hcl": `dependency "db" { config_path = values.db }
+          inputs = merge({ kept = values.kept, id = values.id }, { tags = { a = 1 }, own = dependency.db.outputs.id })`,
+        "u/terragrunt.autoinclude.hcl": `dependency "db" { config_path = "../db" }
+          inputs = { id = dependency.db.outputs.id, tags = { b = 2 } }`,
+      },
+      { outputsOf: async () => objectValue({ id: stringValue("real") }) },
+    );
+    expect([errors, inputs]).toEqual([[], { kept: "1", id: "real", own: "real", tags: '{"b":2}' }]);
+    expect(unit.dependencies.map(({ file }) => path.relative(top, file))).toEqual([path.join("db", "terragrunt.hcl")]);
   });
 
   const modules = "git::https://example.com/modules.git";

@@ -5,7 +5,6 @@ import {
   asString,
   type CtyFunction,
   containsMark,
-  dynamic,
   dynamicUnknown,
   objectValue,
   type Value,
@@ -20,19 +19,21 @@ import {
   type SourceRange,
   type WithDiagnostics,
 } from "@landform/diagnostics";
-import { type Body, evaluate, type FunctionTable, justAttributes, type Scope } from "@landform/hcl";
+import { type Body, evaluate, type FunctionTable, justAttributes, type Scope, traversalsIn } from "@landform/hcl";
 import type { FileAccess } from "@landform/lang";
-import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
+import { nodeCharsets, nodeCrypto } from "@landform/lang/node";
 import { readBounded } from "@landform/system";
 import { builtInFunctions } from "./built-ins.js";
-import { type ConfigFile, decodeConfigFile } from "./config-file.js";
+import { type ConfigFile, decodeConfigFile, expressionsOf, type FileType, fileTypeOf } from "./config-file.js";
 import { decodeUnit, roleOf } from "./decode-unit.js";
 import { draftUnit, unreadableUnit } from "./draft-unit.js";
 import type { Answer, Evaluation, ReaderOptions } from "./evaluation.js";
 import { stackFileName } from "./language.js";
+import { notingFiles, readingFirst } from "./noting-files.js";
 import { notingSecrets } from "./noting-secrets.js";
 import { refusedOptions } from "./option-variables.js";
 import { abspathFunction } from "./path-functions.js";
+import { locateIn, type Placement } from "./placement.js";
 import { separatorProblems } from "./portable-state.js";
 import { unitError } from "./section.js";
 import { decodeStack, type Stack } from "./stack-file.js";
@@ -50,9 +51,11 @@ interface Access {
   readonly outputsOf?: OutputsOf;
   readonly role?: UnitRole | undefined;
   /** The functions that start programs or make requests return unknown values. */
-  readonly isOffline?: boolean;
+  readonly isOffline?: boolean | undefined;
   /** Replaces the reader's separator. */
   readonly separator?: string;
+  /** The file is the copy of this template. */
+  readonly placement?: Placement | undefined;
 }
 
 /** Reads units for one command. It parses each file once, and keeps the results of functions that start programs. */
@@ -62,7 +65,6 @@ export class UnitReader {
   readonly #options: ReaderOptions;
   readonly #refusedOptions: readonly Diagnostic[];
   readonly #files = new Map<string, WithDiagnostics<ConfigFile | undefined>>();
-  readonly #unsaved = new Map<string, Uint8Array>();
   #requests = new Map<string, Promise<void>>();
   #answers = new Map<string, Answer>();
   /** The results of `uuid` and similar functions, so that every pass over a unit gets the same values. */
@@ -137,33 +139,44 @@ export class UnitReader {
   }
 
   /** What the files alone say about a unit. It starts no program, and reports no errors. */
-  async draft(file: string): Promise<UnitDraft> {
-    const { value, filesRead } = await this.#settle(file, { isOffline: true }, draftUnit);
+  async draft(file: string, placement?: Placement): Promise<UnitDraft> {
+    const { value, filesRead } = await this.#settle(file, { isOffline: true, placement }, draftUnit);
     return { ...(value ?? unreadableUnit(file)), filesRead };
   }
 
   /**
-   * The errors that an editor shows for `file` with this content. No program starts, so errors are left out that are
-   * due to a result or an environment variable that is missing here.
+   * The errors that an editor or lint shows for `file`. No program starts, so errors are left out that are due to a result
+   * or an environment variable that is missing here.
    */
-  async check(file: string, content: Uint8Array): Promise<readonly Diagnostic[]> {
-    this.#unsaved.set(file, content);
+  async check(file: string, placement?: Placement): Promise<readonly Diagnostic[]> {
     // An included file has a meaning only in the unit that includes it.
-    if (!["terragrunt.hcl", stackFileName].includes(path.basename(file)))
-      return this.#load(file, undefined).diagnostics;
-    const { errors } = await this.#settle(file, { isOffline: true }, (scope) => scope.config());
+    if (!["terragrunt.hcl", stackFileName].includes(path.basename(file))) return this.#checkIncluded(file);
+    const isStack = path.basename(file) === stackFileName;
+    const evaluateAll = (scope: UnitScope): unknown => (isStack ? decodeStack(scope) : scope.config());
+    const { errors } = await this.#settle(file, { isOffline: true, placement }, evaluateAll);
     const isOpen = errors.some(({ extra }) => extra?.kind === "expression" && extra.causedByUnknown === true);
     return isOpen ? [] : errors.filter(({ functionCall }) => functionCall?.name !== "get_env");
   }
 
-  /** Read the stack file at the absolute path `file`. After errors, the result has the blocks that could be evaluated. */
-  async readStack(file: string, { isOffline = false } = {}): Promise<WithDiagnostics<Stack>> {
-    const { env } = this.#options;
-    const { value, errors, filesRead } = await this.#settle(
-      file,
-      { isOffline, role: roleOf(undefined, env) },
-      (scope) => decodeStack(scope.directory, scope.config(), env, scope.evaluation.diags),
+  /** A file with `unit` or `stack` blocks is one that a stack file includes. */
+  #checkIncluded(file: string): readonly Diagnostic[] {
+    const { value } = this.#load(file, undefined, "stack_file");
+    const isPartOfStack = value?.top.blocks.some(({ type }) => type !== "include") === true;
+    return isPartOfStack ? [] : this.#load(file, undefined).diagnostics;
+  }
+
+  refersToValues(file: string): boolean {
+    const { value } = this.#load(file, undefined);
+    return (
+      value !== undefined &&
+      expressionsOf(value).some((each) => traversalsIn(each).some(({ root }) => root === "values"))
     );
+  }
+
+  /** Read the stack file at the absolute path `file`. After errors, the result has the blocks that could be evaluated. */
+  async readStack(file: string, access: Pick<Access, "isOffline" | "placement"> = {}): Promise<WithDiagnostics<Stack>> {
+    const role = roleOf(undefined, this.#options.env);
+    const { value, errors, filesRead } = await this.#settle(file, { ...access, role }, decodeStack);
     return { value: { components: value ?? [], filesRead }, diagnostics: [...this.#refusedOptions, ...errors] };
   }
 
@@ -181,9 +194,7 @@ export class UnitReader {
       const detail = `This directory has a ${stackFileName}, and no unit of its own. Add -all to run the stack's units.`;
       return [unitError("Directory is a stack", detail)];
     }
-    const other = path.join(path.dirname(file), "terragrunt.autoinclude.hcl");
-    const detail = `landform does not support ${other}. Run it with Terragrunt.`;
-    return [...this.#refusedOptions, ...(existsSync(other) ? [unitError("Unsupported Terragrunt file", detail)] : [])];
+    return this.#refusedOptions;
   }
 
   /** Evaluate until nothing more has to be awaited. */
@@ -195,7 +206,7 @@ export class UnitReader {
       const read = new Set<string>();
       const pending = new Map<string, () => Promise<unknown>>();
       const secrets = new Set([...outputs.values()].filter((each) => containsMark(each, "sensitive")));
-      const common = this.#evaluation(file, diags, read, pending);
+      const common = this.#evaluation(file, access.placement, diags, read, pending);
       let readsUnknownPaths = false;
       let usesBackslash = false;
       const evaluation: Evaluation = {
@@ -231,6 +242,7 @@ export class UnitReader {
 
   #evaluation(
     unitFile: string,
+    placement: Placement | undefined,
     diags: DiagnosticList,
     read: Set<string>,
     pending: Map<string, () => Promise<unknown>>,
@@ -246,11 +258,14 @@ export class UnitReader {
       if (!this.#answers.has(key)) pending.set(key, () => this.#request(key, start));
       return this.#answers.get(key);
     };
-    const noteRead = (file: string): void => void read.add(path.resolve(file));
+    const locate = (file: string): string => locateIn(placement, path.resolve(file));
+    const noteRead = (file: string): void => void read.add(locate(file));
     return {
       ...this.#options,
       unitFile,
       diags,
+      placement,
+      locate,
       noteRead,
       request,
       requestAnew: (key, start) => request(numbered(key), start),
@@ -258,18 +273,18 @@ export class UnitReader {
         this.#builtIns(
           file,
           { ...this.#options, unitFile, diags },
-          notingFiles(noteRead, this.#options.readFile),
+          notingFiles({ noteRead, locate }, this.#options.readFile),
           numbered,
         ),
-      load: (file, from) => {
+      load: (file, from, type) => {
         noteRead(file);
-        const { value, diagnostics } = this.#load(file, from);
+        const { value, diagnostics } = this.#load(locate(file), from, type);
         diags.addAll(diagnostics);
-        return value;
+        return value && placement ? { ...value, path: file } : value;
       },
       loadValues: (file, scope) => {
         noteRead(file);
-        return existsSync(file) ? this.#loadValues(file, scope, diags) : undefined;
+        return existsSync(locate(file)) ? this.#loadValues(locate(file), scope, diags) : undefined;
       },
     };
   }
@@ -319,14 +334,19 @@ export class UnitReader {
     });
   }
 
-  #load(file: string, from: SourceRange | undefined): WithDiagnostics<ConfigFile | undefined> {
-    const known = this.#files.get(file);
+  #load(
+    file: string,
+    from: SourceRange | undefined,
+    type: FileType = fileTypeOf(file),
+  ): WithDiagnostics<ConfigFile | undefined> {
+    const known = this.#files.get(`${type} ${file}`);
     if (known !== undefined) return known;
     const diags = new DiagnosticList();
     const body = this.#parse(file, from, diags);
-    const decoded = body && decodeConfigFile(file, body, diags);
+    const decoded =
+      body && decodeConfigFile({ path: file, source: this.sources.get(file) ?? new Uint8Array(), type }, body, diags);
     const loaded = { value: diags.hasErrors ? undefined : decoded, diagnostics: diags.items };
-    if (body !== undefined) this.#files.set(file, loaded);
+    if (body !== undefined) this.#files.set(`${type} ${file}`, loaded);
     return loaded;
   }
 
@@ -342,7 +362,7 @@ export class UnitReader {
   #parse(file: string, from: SourceRange | undefined, diags: DiagnosticList): Body | undefined {
     let bytes: Uint8Array;
     try {
-      bytes = this.#unsaved.get(file) ?? this.#options.readFile?.(file) ?? readBounded(file, limits.sourceFileBytes);
+      bytes = this.#options.readFile?.(file) ?? readBounded(file, limits.sourceFileBytes);
     } catch (error) {
       diags.add(unitError("Failed to read file", `${file} cannot be read: ${fileProblem(error, file)}.`, from));
       return undefined;
@@ -356,40 +376,4 @@ export class UnitReader {
       diags.add(unitError("Invalid line endings", `The lines of ${file} end in CR alone. Save it with LF.`, from));
     return diags.hasErrors ? undefined : value;
   }
-}
-
-/** A template counts as read even while its variables are unknown, when the function would not be called. */
-function readingFirst(template: CtyFunction, directory: string, files: FileAccess): CtyFunction {
-  return {
-    ...template,
-    parameters: template.parameters.map((each, index) =>
-      index === 0 ? each : { ...each, allowUnknown: true, allowDynamic: true },
-    ),
-    returnType(args) {
-      const [file, variables] = args;
-      if (file?.kind === "known") files.kindOf(path.resolve(directory, asString(withoutMarks(file).value)));
-      return variables?.kind === "unknown" ? dynamic : template.returnType(args);
-    },
-    call: (args, type) => (args[1]?.kind === "unknown" ? dynamicUnknown : template.call(args, type)),
-  };
-}
-
-function notingFiles(noteRead: (file: string) => void, readFile: ReaderOptions["readFile"]): FileAccess {
-  const noted = (file: string): string => {
-    noteRead(file);
-    return file;
-  };
-  return {
-    ...nodeFiles,
-    read(file, limit) {
-      const stored = nodeFiles.read(noted(file), limit);
-      try {
-        return readFile?.(path.resolve(file)) ?? stored;
-      } catch {
-        return stored;
-      }
-    },
-    kindOf: (file) => nodeFiles.kindOf(noted(file)),
-    list: (file) => nodeFiles.list(noted(file)),
-  };
 }

@@ -14,16 +14,24 @@ import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import { type Expression, evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
 import { resolveAsStored } from "@landform/system";
 import { languageRelease } from "./built-ins.js";
-import { type BlockSyntax, type Config, type ConfigFile, evaluateConfig, evaluateSection } from "./config-file.js";
+import {
+  type BlockSyntax,
+  blocksOf,
+  type Config,
+  type ConfigFile,
+  evaluateConfig,
+  evaluateSection,
+} from "./config-file.js";
 import { configValue, renderedValue, sectionValue } from "./config-value.js";
+import { dependenciesAt, dependencyOutputs } from "./dependency-outputs.js";
 import type { Evaluation } from "./evaluation.js";
 import { unitFunctions } from "./functions.js";
-import { type BlockType, valuesFileName } from "./language.js";
-import { mergeConfigs, mergeDeep, mergeSections, mergeShallow } from "./merge-configs.js";
+import { autoincludeNames, type BlockType, stackFileName, valuesFileName } from "./language.js";
+import { mergeConfigs, mergeSections } from "./merge-configs.js";
 import { flagIn, isSettled, membersOf, reportNotKnown, type Section, textIn, textsIn, unitError } from "./section.js";
 import { maySkipReads } from "./skipped-reads.js";
 import { stackValue } from "./stack-file.js";
-import type { Mocks, UnitDependency, UnitSource } from "./unit.js";
+import type { UnitDependency, UnitSource } from "./unit.js";
 import { unitSource } from "./unit-source.js";
 
 export interface Include {
@@ -48,7 +56,8 @@ export class UnitScope {
   readonly #results = new Map<string, Value | "running">();
   readonly #scopes = new Map<ConfigFile, Scope>();
   readonly #configs = new Map<ConfigFile, Config>();
-  #includes: readonly Include[] | undefined;
+  readonly #includes = new Map<ConfigFile, readonly Include[]>();
+  #autoinclude: { readonly file: ConfigFile | undefined } | undefined;
 
   constructor(file: ConfigFile, evaluation: Evaluation, reader?: UnitScope) {
     this.file = file;
@@ -59,23 +68,32 @@ export class UnitScope {
   }
 
   get includes(): readonly Include[] {
-    if (this.#includes !== undefined) return this.#includes;
-    this.#includes = [];
-    this.#includes = blocksOf(this.file, "include").flatMap((block) => this.#include(block));
-    return this.#includes;
+    return this.#includesOf(this.file);
+  }
+
+  /** The file that a stack has generated beside this one, and that is merged over it. */
+  get autoinclude(): ConfigFile | undefined {
+    this.#autoinclude ??= { file: this.#loadAutoinclude() };
+    return this.#autoinclude.file;
+  }
+
+  locals(): Value {
+    return all(this.#locals(this.file));
   }
 
   /** Evaluate everything, and merge it. */
   config(): Config {
-    for (const file of [...this.includes.map((each) => each.file), this.file]) all(this.#locals(file));
+    const files = this.#tops().flatMap((top) => [...this.#includesOf(top).map((each) => each.file), top]);
+    for (const file of files) all(this.#locals(file));
     all(this.#dependencyValues(this.mergedFiles()));
-    const own = this.#configOf(this.file);
-    for (const file of [...this.includes.map((each) => each.file), this.file])
-      if (maySkipReads(file, this.scopeOf(file))) this.evaluation.noteUnknownPath();
-    return this.#merged().reduceRight(
-      (child, { file, strategy }) => mergeConfigs(this.#configOf(file), child, strategy === "deep"),
-      own,
+    const merged = this.#tops().map((top) =>
+      this.#mergedInto(top).reduceRight(
+        (child, { file, strategy }) => mergeConfigs(this.#configOf(file), child, strategy === "deep"),
+        this.#configOf(top),
+      ),
     );
+    for (const file of files) if (maySkipReads(file, this.scopeOf(file))) this.evaluation.noteUnknownPath();
+    return merged.reduce((under, over) => mergeConfigs(under, over, false));
   }
 
   /** The units that this one depends on. It evaluates nothing but their paths and what those refer to. */
@@ -93,29 +111,39 @@ export class UnitScope {
       const { range } = section;
       if (!isSettled(section)) reportNotKnown("A dependency", range, diags);
       const paths = [textsIn(section, "paths"), textIn(section, "config_path") || []].flat();
-      return paths.map((each) => ({ file: this.configFileAt(each), range }));
+      return paths.flatMap((each) => dependenciesAt(each, range, this));
     });
   }
 
   /** The configuration file that a path to a file or to a unit's directory means. */
   configFileAt(given: string): string {
     const target = resolveAsStored(this.directory, given);
-    if (existsSync(target) ? !statSync(target).isDirectory() : target.endsWith(".hcl")) return target;
+    const stored = this.evaluation.locate(target);
+    if (existsSync(stored) ? !statSync(stored).isDirectory() : target.endsWith(".hcl")) return target;
     const json = path.join(target, "terragrunt.hcl.json");
     return existsSync(json) ? json : path.join(target, "terragrunt.hcl");
   }
 
   /** The value of `read_terragrunt_config`. Undefined if the file is already being read. */
   read(file: string): Value | undefined {
-    if ([...this.#readers, this.file.path].includes(file)) return undefined;
-    return this.#once(`the configuration ${file}`, undefined, () => {
+    if (this.#isReading(file)) return undefined;
+    return this.once(`the configuration ${file}`, undefined, () => {
       if (path.basename(file) === valuesFileName) return this.#loadValues(file);
-      const loaded = this.evaluation.load(file);
-      if (loaded === undefined) return dynamicUnknown;
-      const other = new UnitScope(loaded, this.evaluation, this);
-      if (loaded.top.type === "stack_file") return stackValue(other.config(), all(other.#locals(loaded)));
-      return other.#valueOf(other.config(), loaded, other.mergedFiles());
+      const other = this.open(file);
+      if (other === undefined) return dynamicUnknown;
+      if (other.file.top.type === "stack_file") return stackValue(other);
+      return other.#valueOf(other.config(), other.file, other.mergedFiles());
     });
+  }
+
+  /** The scope of a file that this one reads. Undefined after errors, and if the file is already being read. */
+  open(file: string): UnitScope | undefined {
+    const loaded = this.#isReading(file) ? undefined : this.evaluation.load(file);
+    return loaded && new UnitScope(loaded, this.evaluation, this);
+  }
+
+  #isReading(file: string): boolean {
+    return file === this.file.path || this.#readers.includes(file);
   }
 
   /** The `inputs` arguments of the merged files, in rising precedence. */
@@ -138,7 +166,11 @@ export class UnitScope {
     const { diags } = this.evaluation;
     const last = (name: string, blocks: (file: ConfigFile) => readonly BlockSyntax[]): Section | undefined =>
       this.mergedFiles()
-        .flatMap((file) => blocks(file).map((block) => evaluateSection(block, this.scopeOf(file), diags, [name])))
+        .flatMap((file) =>
+          blocks(file).map((block) =>
+            evaluateSection(block, this.scopeOf(file), diags, [name, "update_source_with_cas"]),
+          ),
+        )
         .findLast(({ values }) => values.has(name));
     const terraform = last("source", (file) => blocksOf(file, "terraform"));
     const top = last("download_dir", (file) => [file.top]);
@@ -148,15 +180,42 @@ export class UnitScope {
 
   /** The value of `get_working_dir`. */
   workingDirectory(): Value {
-    return this.#once("get_working_dir()", undefined, () => {
+    return this.once("get_working_dir()", undefined, () => {
       const source = this.source();
       return source ? stringValue(source.workingDirectory) : dynamicUnknown;
     });
   }
 
-  #include(block: BlockSyntax): readonly Include[] {
+  #loadAutoinclude(): ConfigFile | undefined {
+    const { placement, load, locate } = this.evaluation;
+    const name = path.basename(this.file.path);
+    if (![stackFileName, "terragrunt.hcl", "terragrunt.hcl.json"].includes(name)) return undefined;
+    const file = path.join(this.directory, autoincludeNames[name === stackFileName ? "stack" : "unit"]);
+    if (placement?.autoinclude?.path === file) return placement.autoinclude;
+    // A placed template has no other than its own, whatever an earlier generation has left.
+    const isOutdated =
+      placement?.directory === this.directory && !existsSync(path.join(placement.template, path.basename(file)));
+    return !isOutdated && existsSync(locate(file)) ? load(file) : undefined;
+  }
+
+  /** The file and its autoinclude file. Each can have `include` blocks. */
+  #tops(): readonly ConfigFile[] {
+    return this.autoinclude ? [this.file, this.autoinclude] : [this.file];
+  }
+
+  #includesOf(file: ConfigFile): readonly Include[] {
+    const known = this.#includes.get(file);
+    if (known !== undefined || file.top.type === "stack_file") return known ?? [];
+    // The path of an include may call a function that asks for the includes.
+    this.#includes.set(file, []);
+    const includes = blocksOf(file, "include").flatMap((block) => this.#include(block, file));
+    this.#includes.set(file, includes);
+    return includes;
+  }
+
+  #include(block: BlockSyntax, from: ConfigFile): readonly Include[] {
     const { diags, load } = this.evaluation;
-    const section = evaluateSection(block, this.scopeOf(this.file), diags);
+    const section = evaluateSection(block, this.scopeOf(from), diags);
     const given = textIn(section, "path");
     if (!isSettled(section)) reportNotKnown("An include block", block.range, diags);
     const file = given === undefined ? undefined : load(path.resolve(this.directory, given), block.range);
@@ -171,28 +230,36 @@ export class UnitScope {
     return [{ label: block.label, file, isExposed: flagIn(section, "expose") === true, strategy }];
   }
 
-  #merged(): readonly Include[] {
-    return this.includes.filter(({ strategy }) => strategy !== "no_merge");
+  #mergedInto(top: ConfigFile): readonly Include[] {
+    return this.#includesOf(top).filter(({ strategy }) => strategy !== "no_merge");
   }
 
   /** The files that are merged into the configuration, in rising precedence. */
   mergedFiles(): readonly ConfigFile[] {
-    return [...this.#merged().map(({ file }) => file), this.file];
+    return this.#tops().flatMap((top) => [...this.#mergedInto(top).map(({ file }) => file), top]);
   }
 
   #configOf(file: ConfigFile): Config {
-    this.#once(`the content of ${file.path}`, file.top.range, () => {
-      this.#configs.set(file, evaluateConfig(file, this.scopeOf(file), this.evaluation.diags));
+    this.once(`the content of ${file.path}`, file.top.range, () => {
+      // A template may take an input from `values` that the stack gives through its autoinclude instead.
+      const over = file === this.file && this.autoinclude ? this.#configOf(this.autoinclude) : undefined;
+      const replaced = membersOf(over?.get("file")?.get("")?.values.get("inputs"));
+      const needed = replaced ? withoutInputs(file, replaced) : file;
+      this.#configs.set(file, evaluateConfig(needed, this.scopeOf(file), this.evaluation.diags));
       return dynamicNull;
     });
     return this.#configs.get(file) ?? new Map();
   }
 
   scopeOf(file: ConfigFile): Scope {
-    const scope = this.#scopes.get(file) ?? {
+    const { stackScope } = file;
+    const scope: Scope = this.#scopes.get(file) ?? {
       dialect: languageRelease,
-      functions: unitFunctions(this, file),
-      resolve: (reference: ScopeReference) => this.#resolve(reference, file),
+      functions: stackScope?.functions ?? unitFunctions(this, file),
+      resolve: (reference, diags) =>
+        stackScope && reference.root !== "dependency"
+          ? stackScope.resolve?.(reference, diags)
+          : this.#resolve(reference, file),
     };
     this.#scopes.set(file, scope);
     return scope;
@@ -206,14 +273,17 @@ export class UnitScope {
     if (root === "dependency") return member(this.#dependencyResults(files()), names[0], 0);
     if (root === "feature") return member(this.#features(files()), names[0], 0);
     if (root === "values") return this.#values();
-    return root === "include" && file === this.file ? this.#exposed(names) : undefined;
+    return root === "include" && this.#tops().includes(file) ? this.#exposed(names, file) : undefined;
   }
 
   /** An include's locals can be read without the rest of it, which may depend on the including file. */
-  #exposed(names: readonly (string | undefined)[]): ResolvedReference | undefined {
-    const exposed = this.includes.filter(({ isExposed }) => isExposed);
+  #exposed(names: readonly (string | undefined)[], top: ConfigFile): ResolvedReference | undefined {
+    const includes = this.#includesOf(top);
+    // An include that is unknown or has errors may expose anything.
+    if (includes.length < blocksOf(top, "include").length) return { value: dynamicUnknown, stepsTaken: 0 };
+    const exposed = includes.filter(({ isExposed }) => isExposed);
     const toValue = ({ file }: Include): Value => this.#valueOf(this.#configOf(file), file, [file]);
-    const bare = exposed.find(({ label }) => label === "" && this.includes.length === 1);
+    const bare = exposed.find(({ label }) => label === "" && includes.length === 1);
     const named = bare ?? exposed.find(({ label }) => label === names[0]);
     const taken = bare ? 0 : 1;
     if (named === undefined)
@@ -233,19 +303,21 @@ export class UnitScope {
   #locals(file: ConfigFile): Members {
     const evaluated = [...file.locals.values()].map(({ name, nameRange, expression }) => {
       const compute = (): Value => evaluate(expression, this.scopeOf(file), this.evaluation.diags);
-      return [name, () => this.#once(`local.${name} of ${file.path}`, nameRange, compute)] as const;
+      return [name, () => this.once(`local.${name} of ${file.path}`, nameRange, compute)] as const;
     });
     return new Map(evaluated);
   }
 
   #values(): ResolvedReference | undefined {
     const file = path.join(this.directory, valuesFileName);
-    const value = this.#once(file, undefined, () => this.#loadValues(file));
+    const value = this.once(file, undefined, () => this.#loadValues(file));
     return value.kind === "null" ? undefined : { value, stepsTaken: 0 };
   }
 
   /** A file of values can call functions, but has nothing to refer to. Null if there is no such file. */
   #loadValues(file: string): Value {
+    const { placement } = this.evaluation;
+    if (placement?.values !== undefined && path.dirname(file) === placement.directory) return placement.values;
     return this.evaluation.loadValues(file, { ...this.scopeOf(this.file), resolve: () => undefined }) ?? dynamicNull;
   }
 
@@ -259,7 +331,7 @@ export class UnitScope {
     const compute = (label: string): Value => {
       const same = found.filter(({ block }) => block.label === label);
       const key = `${type}.${label} of ${same.map(({ file }) => file.path).join(" and ")}`;
-      return this.#once(key, same[0]?.block.range, () => {
+      return this.once(key, same[0]?.block.range, () => {
         const merged = this.#mergedSection(type, label, files);
         return merged ? toValue(merged, label) : dynamicUnknown;
       });
@@ -279,8 +351,11 @@ export class UnitScope {
       const block = blocksOf(file, type).find((each) => each.label === label);
       if (block === undefined) continue;
       const section = evaluateSection(block, this.scopeOf(file), this.evaluation.diags, names);
-      const isDeep = this.includes.some((each) => each.file === file && each.strategy === "deep");
+      const includes = this.#tops().flatMap((top) => this.#includesOf(top));
+      const isDeep = includes.some((each) => each.file === file && each.strategy === "deep");
       merged = merged ? mergeSections(type, section, merged, isDeep) : section;
+      // The block of an autoinclude file replaces the others, which may lack their values.
+      if (file === this.autoinclude) break;
     }
     return merged;
   }
@@ -306,7 +381,7 @@ export class UnitScope {
   #dependencyValues(files: readonly ConfigFile[]): Members {
     return this.#labelled("dependency", files, (section, label) => {
       const members = new Map(membersOf(sectionValue("dependency", section, label)));
-      return objectValue(members.set("outputs", this.#outputs(section) ?? dynamicNull));
+      return objectValue(members.set("outputs", dependencyOutputs(section, this) ?? dynamicNull));
     });
   }
 
@@ -325,27 +400,8 @@ export class UnitScope {
     return new Map([...this.#dependencyValues(files)].map(([label, block]) => [label, () => result(block())]));
   }
 
-  /** The outputs of a `dependency` block. Undefined if it reads no outputs and has no mocks. */
-  #outputs(section: Section): Value | undefined {
-    const { diags, command, outputsOf } = this.evaluation;
-    const { range } = section;
-    const given = textIn(section, "config_path");
-    const isEnabled = flagIn(section, "enabled") !== false;
-    if (!isSettled(section, "config_path", "enabled", "skip_outputs")) reportNotKnown("A dependency", range, diags);
-    else if (!given && isEnabled)
-      diags.add(unitError("Missing required argument", 'A "dependency" block needs "config_path".', range));
-    const mocks = mocksOf(section, command);
-    const onlyMocks = (given: Mocks | undefined) => given && outputsOf({ file: undefined, range }, given);
-    const constants = section.values.get("mock_outputs");
-    // A disabled block has its mocks in every command.
-    if (!isEnabled) return onlyMocks(constants && { fill: () => constants });
-    if (!given) return dynamicUnknown;
-    const dependency = { file: this.configFileAt(given), range };
-    this.dependencies.push(dependency);
-    return flagIn(section, "skip_outputs") ? onlyMocks(mocks) : outputsOf(dependency, mocks);
-  }
-
-  #once(name: string, range: SourceRange | undefined, compute: () => Value): Value {
+  /** Compute a value when it is first needed, and report a cycle if it needs itself. */
+  once(name: string, range: SourceRange | undefined, compute: () => Value): Value {
     const known = this.#results.get(name);
     if (known === "running") {
       this.evaluation.diags.add(unitError("Cycle", `The value of ${name} depends on itself.`, range));
@@ -365,8 +421,18 @@ function dependencyInputsError(file: ConfigFile): Diagnostic {
   return unitError("Unsupported attribute", detail);
 }
 
-function blocksOf(file: ConfigFile, type: BlockType): readonly BlockSyntax[] {
-  return file.top.blocks.filter((block) => block.type === type);
+/** The file without these members of its `inputs`, as far as they are written out in objects. */
+function withoutInputs(file: ConfigFile, names: ReadonlyMap<string, unknown>): ConfigFile {
+  const without = (expression: Expression): Expression => {
+    if (expression.kind === "call" && expression.name === "merge")
+      return { ...expression, args: expression.args.map(without) };
+    if (expression.kind !== "object") return expression;
+    return { ...expression, items: expression.items.filter(({ key }) => !names.has(key.literalName ?? "")) };
+  };
+  const inputs = file.top.attributes.get("inputs");
+  if (inputs === undefined) return file;
+  const attributes = new Map(file.top.attributes).set("inputs", { ...inputs, expression: without(inputs.expression) });
+  return { ...file, top: { ...file.top, attributes } };
 }
 
 function member(members: Members, name: string | undefined, stepsBefore: number): ResolvedReference {
@@ -377,22 +443,4 @@ function member(members: Members, name: string | undefined, stepsBefore: number)
 
 function all(members: Members): Value {
   return objectValue(new Map([...members].map(([name, compute]) => [name, compute()])));
-}
-
-function mocksOf(section: Section, command: string): Mocks | undefined {
-  const mocks = section.values.get("mock_outputs");
-  const commands = textsIn(section, "mock_outputs_allowed_terraform_commands");
-  const isAllowed = commands.length === 0 || commands.includes(command) || command === "render";
-  if (mocks === undefined || !isAllowed) return undefined;
-  const strategy =
-    textIn(section, "mock_outputs_merge_strategy_with_state") ??
-    (flagIn(section, "mock_outputs_merge_with_state") ? "shallow" : "no_merge");
-  return {
-    reachApply: commands.length === 0 || commands.includes("apply"),
-    fill(stored) {
-      if (membersOf(stored)?.size === 0) return mocks;
-      if (strategy === "no_merge") return stored;
-      return strategy === "shallow" ? mergeShallow(mocks, stored) : mergeDeep(mocks, stored, false);
-    },
-  };
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import { parseModuleSource, splitSubdirectory } from "@landform/addrs";
 import type { Environment } from "@landform/system";
 import type { Evaluation } from "./evaluation.js";
-import { type Section, textIn, unitError } from "./section.js";
+import { flagIn, type Section, textIn, unitError } from "./section.js";
 import { mappedSource, sourceOption } from "./source-overrides.js";
 import type { SourcePackage, UnitSource } from "./unit.js";
 
@@ -17,7 +17,7 @@ export function unitSource(
   const { env, diags } = evaluation;
   const written = textIn(terraform, "source") || undefined;
   const text = sourceOption(written, evaluation) ?? (written && mappedSource(written, env));
-  const found = parseSource(text ?? ".", directory, env);
+  const found = parsePlacedSource(text ?? ".", directory, terraform, evaluation);
   if (typeof found === "string") {
     diags.add(unitError("Invalid source", `The source cannot be used: ${found}.`, terraform?.range));
     return undefined;
@@ -36,14 +36,28 @@ interface ParsedSource {
   readonly identity: string;
 }
 
+/** Like `parseSource`, for the `source` of `block`. In a copy that has not been generated, local paths lead to its template. */
+export function parsePlacedSource(
+  text: string,
+  directory: string,
+  block: Section | undefined,
+  { env, locate }: Evaluation,
+): ParsedSource | string {
+  const found = parseSource(text, flagIn(block, "update_source_with_cas") ? locate(directory) : directory, env);
+  if (typeof found === "string" || found.package.kind !== "local") return found;
+  return { ...found, package: { kind: "local", directory: locate(found.package.directory) } };
+}
+
 /** A relative path starts in `directory`. The result is a text if the source is invalid. */
 export function parseSource(text: string, directory: string, env: Environment): ParsedSource | string {
   const { address, subdirectory } = splitSubdirectory(text);
   if (/^\.\.(?:[/\\]|$)/.test(subdirectory)) return `the subdirectory "${subdirectory}" is outside the package`;
+  if (address.startsWith("cas::"))
+    return 'Terragrunt has generated it for its own store. Run "landform stack generate"';
   const identity = address.replace(/\?.*/, "");
   if (address.startsWith("tfr://")) {
-    const version = new URLSearchParams(address.slice(identity.length)).get("version");
-    if (!version) return 'a registry address needs "?version="';
+    const version = new URLSearchParams(address.slice(identity.length)).get("version") ?? undefined;
+    if (version === "") return '"?version=" is empty';
     const host = address.startsWith("tfr:///") ? (env.TG_TF_DEFAULT_REGISTRY_HOST ?? "") : "";
     const name = `${host}${identity.slice("tfr://".length)}`.replace(/^\//, "");
     return { package: { kind: "registry", address: name, version }, subdirectory, identity };

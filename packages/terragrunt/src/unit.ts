@@ -23,6 +23,8 @@ export interface Unit {
   readonly rendered: () => Value;
   /** The tool that `terraform_binary` or `TG_TF_PATH` names. */
   readonly tool: "terraform" | "tofu" | undefined;
+  /** The pin or the constraint, if it asks for a later Terragrunt than the one that landform follows. */
+  readonly laterRelease: string | undefined;
   /** The outputs and function results with sensitive parts. The settings may hold their texts, but have no marks. */
   readonly secrets: readonly Value[];
   /** Every file that the evaluation read or looked for. */
@@ -73,8 +75,8 @@ export interface UnitSource {
 export type SourcePackage =
   | { readonly kind: "local"; readonly directory: string }
   | { readonly kind: "remote"; readonly address: string }
-  /** `address` has no host if the source names none. */
-  | { readonly kind: "registry"; readonly address: string; readonly version: string };
+  /** `address` has no host if the source names none. Without a `version` it means the newest release. */
+  | { readonly kind: "registry"; readonly address: string; readonly version: string | undefined };
 
 export interface UnitDependency {
   /** The other unit's configuration file. */
@@ -189,6 +191,8 @@ export interface OutputsRequest {
   /** The other unit's configuration file. Undefined if the block is disabled or skips outputs, and has only its mocks. */
   readonly file: string | undefined;
   readonly range: SourceRange;
+  /** The block names a stack, whose units need not all have outputs. */
+  readonly isInStack?: boolean;
 }
 
 export interface Mocks {

@@ -127,3 +127,30 @@ describe("lint and the environments of a root", () => {
     for (const [name, text] of Object.entries(kept)) expect(box.read(name)).toBe(text);
   });
 });
+
+describe("lint and Terragrunt's files", () => {
+  it("checks a repository that has only units", async () => {
+    const remote = 'terraform { source = "tfr:///a/b/c?version=1.0.0" }\n';
+    const box = sandbox({ "live/a/terragrunt.hcl": `${remote}inputs = { a = { x = 1 }[get_env("KEY", "")] }` });
+    expect(await box.run(["lint", "-recursive"])).toMatchObject({ code: 0, stderr: "" });
+    box.write({ "live/b/terragrunt.hcl": `${remote}inputs = { a = local.absent }` });
+    const { code, stdout, stderr } = await box.run(["lint", "-recursive"]);
+    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("live/b/terragrunt.hcl line 2")]);
+  });
+
+  it("checks a template with the values of each place, also from a directory without modules", async () => {
+    const placing = (values) =>
+      `unit "app" {\n  source = "../../catalog/app"\n  path = "app"\n  values = ${values}\n}\n`;
+    const box = sandbox({
+      ".git/HEAD": "",
+      "modules/app/main.tf": size,
+      "catalog/app/terragrunt.hcl": 'terraform { source = "${get_repo_root()}/modules//app" }\ninputs = values\n',
+      "live/dev/terragrunt.stack.hcl": placing("{}"),
+      "live/prod/terragrunt.stack.hcl": placing("{ size = 7 }"),
+    });
+    expect(await findings(box, "", "catalog/app")).toEqual([
+      "catalog/app/terragrunt.hcl:2 landform_rejected_value",
+      "modules/app/main.tf:1 landform_missing_value",
+    ]);
+  });
+});

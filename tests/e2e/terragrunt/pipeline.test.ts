@@ -101,5 +101,5 @@ it("selects with the files that Terragrunt reads by itself", async () => {
     ".terragrunt-filters": "./live/*\n",
   });
   expect((await box.run(["run", "--all", "validate"])).stdout).toContain("Validated 1 root: live/app");
-  expect((await box.run(["validate", "-all"])).stderr).toContain("Unsupported Terragrunt file");
+  expect((await box.run(["validate", "-all"])).stdout).toContain("Validated 1 root: live/app");
 });

@@ -161,7 +161,7 @@ describe("Terragrunt units", () => {
   });
 
   it("retries and ignores errors by the unit's rules", async () => {
-    const { run, read } = units({
+    const { run, read, write } = units({
       "u/main.tf": `resource "terraform_data" "r" {
         provisioner "local-exec" { command = "echo x >> $LOG; test $(wc -l < $LOG) = 1 && echo fla''ky; false" }
       }`,
@@ -175,6 +175,7 @@ describe("Terragrunt units", () => {
     });
     expect(await run("-chdir=u apply -auto-approve")).toContain("Error is ignored");
     expect([read("log"), read("u/error-signals.json")]).toEqual(["x\nx\n", '{"revert":true}']);
+    write({ log: "" });
     expect(await run("apply -all -auto-approve", 1)).toContain("Error rule is not supported with -all");
   });
 

@@ -171,6 +171,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         options: requestOptions(requested),
         onLeftOut: (reason) => say(`${escapeLine(reason)}\n`),
         continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
+        appliesIgnoreRules: /^(?:plan|apply|destroy)$/.test(name),
         failsFast: common["fail-fast"],
         rootParallelism: rootParallelism > 0 ? rootParallelism : defaultRootParallelism,
       };

@@ -112,7 +112,7 @@ export function showRootsResult(job: Job, { status, roots }: RootsResult, isDest
   const verb = isDestroy ? "Destroy" : "Apply";
   const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
   say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}`);
-  const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
+  const remaining = roots.filter((root) => root.status !== "applied" && !root.isIgnored).map(({ name }) => name);
   if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${advice} to continue.\n`);
 }
 
@@ -145,14 +145,14 @@ export function showRootsProgress(
   say(`${context.terminal.style.bold(escapeLine(`[${name}] ${text}`))}\n`);
 }
 
-function outcomeText({ status, counts: rounds, reason }: RootOutcome): string {
+function outcomeText({ status, counts: rounds, reason, isIgnored }: RootOutcome): string {
   const sum = (key: "added" | "changed" | "destroyed"): string =>
     `${rounds.reduce((total, counts) => total + counts[key], 0)} ${key}`;
   const counts = [sum("added"), sum("changed"), sum("destroyed")].join(", ");
   return {
     applied: counts,
     waiting: `waits for another round (${counts})`,
-    failed: `failed (${counts})`,
+    failed: isIgnored ? "failed, which its errors block ignores" : `failed (${counts})`,
     skipped: `skipped, because ${escapeLine(reason ?? "")}`,
   }[status];
 }

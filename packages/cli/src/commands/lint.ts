@@ -24,7 +24,7 @@ export const lint: Command = {
     summary: "Find likely mistakes in the configuration",
     description: [
       "Checks modules against the lint rules. It needs no init or credentials, and starts no provider or program. Rules are chosen in landform.hcl or .tflint.hcl.",
-      "Each path is a module's directory or one of its files; the default is the current directory. The exit code is 2 when there are findings, and 1 on error.",
+      "Each path is the directory of a module or a Terragrunt unit, or one of its files; the default is the current directory. The exit code is 2 when there are findings, and 1 on error.",
     ],
     options: [
       { flag: "-recursive", text: "Also check the modules in subdirectories." },

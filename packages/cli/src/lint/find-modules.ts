@@ -14,10 +14,19 @@ export interface ModuleSearch {
   readonly onDirectory?: (directory: string) => void;
 }
 
-/** The directories to check. A file beside which there is no module is passed over, since hooks name every changed file. */
-export function findModules(search: ModuleSearch, diags: DiagnosticSink): readonly string[] {
+export interface FoundModules {
+  readonly modules: readonly string[];
+  /** The files of Terragrunt's units and stacks. */
+  readonly terragruntFiles: readonly string[];
+}
+
+const terragruntNames = ["terragrunt.hcl", "terragrunt.stack.hcl"];
+
+/** What there is to check. A file beside which there is no module is passed over, since hooks name every changed file. */
+export function findModules(search: ModuleSearch, diags: DiagnosticSink): FoundModules {
   const { paths, recursive, excluded, onDirectory } = search;
   const modules = new Set<string>();
+  const terragruntFiles = new Set<string>();
   for (const given of paths) {
     const isDirectory = attempt(given, () => statSync(given).isDirectory(), diags);
     if (isDirectory === undefined) continue;
@@ -28,13 +37,17 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): readon
       entries.some((entry) => !entry.isDirectory() && isConfigurationFile(entry.name)),
     );
     for (const { directory } of found) modules.add(withSlashes(directory));
-    if (found.length > 0 || !isDirectory) continue;
+    const ofTerragrunt = searched.flatMap(({ directory, entries }) =>
+      entries.filter(({ name }) => terragruntNames.includes(name)).map(({ name }) => path.join(directory, name)),
+    );
+    for (const file of ofTerragrunt) terragruntFiles.add(withSlashes(file));
+    if (found.length + ofTerragrunt.length > 0 || !isDirectory) continue;
     const detail = recursive
       ? `There are no .tf or .tofu files in or below "${given}".`
       : `There are no .tf or .tofu files in "${given}". To check the modules below it, add -recursive.`;
     diags.add({ severity: "error", summary: "No configuration files", detail });
   }
-  return [...modules];
+  return { modules: [...modules], terragruntFiles: [...terragruntFiles] };
 }
 
 /** The root of the Git repository that `directory` is in. */

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { AnalyzedModule, Environment } from "@landform/analysis";
+import { type AnalyzedModule, type Environment, isConfigurationFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import {
   addToGroup,
@@ -19,6 +19,7 @@ import {
   lintModule,
   loadContext,
   mayShowSecret,
+  missingValue,
   readLintSettings,
   valueFiles,
 } from "@landform/lint";
@@ -55,7 +56,7 @@ export async function lintPass(
   files = nodeConfigFiles,
 ): Promise<LintResult> {
   const problems = new DiagnosticList();
-  const directories = findModules(request, problems);
+  const { modules: directories, terragruntFiles } = findModules(request, problems);
   const pass: Pass = {
     context,
     request,
@@ -73,12 +74,15 @@ export async function lintPass(
   const accepted: AcceptedModule[] = [];
   /** For each file that gives values, whether lines of it may be secret to each of the modules that read it. */
   const secretTests = new Map<string, ((first: number, last: number) => boolean)[]>();
-  for (const directory of directories) {
-    const opened = await open(directory, pass);
+  const unitsByModule = await checkUnits(terragruntFiles, pass);
+  for (const directory of new Set([...directories, ...unitsByModule.keys()])) {
+    // A module that was not asked for is read only to check the inputs of its units.
+    const onlyUnits = directories.includes(directory) ? undefined : unitsByModule.get(directory);
+    const opened = await open(directory, pass, request.updatesBaseline ? undefined : onlyUnits);
     if (opened === undefined) continue;
     const { module, settings, lintContext, baselineFile } = opened;
     const errors = ownProblems(module);
-    problems.addAll(errors);
+    if (onlyUnits === undefined) problems.addAll(errors);
     for (const [name, source] of module.sources) pass.sources.set(name, source);
     for (const [name, file] of valueFiles(module, lintContext)) {
       pass.sources.set(name, file.source);
@@ -90,7 +94,9 @@ export async function lintPass(
       accepted.push({ directory, baselineFile, accepted: acceptFindings(module, settings, lintContext) });
       continue;
     }
-    const found = lintModule(module, settings, lintContext);
+    const isOfUnit = ({ code, subject }: Diagnostic): boolean =>
+      code === missingValue.id || path.posix.dirname(subject?.filename ?? "") !== directory;
+    const found = lintModule(module, settings, lintContext).filter((each) => !onlyUnits || isOfUnit(each));
     // `-fix` leaves a module with errors alone, so its findings must not promise a fix.
     findings.push(...(errors.length === 0 ? found : found.map(({ fix, ...finding }) => finding)));
   }
@@ -113,6 +119,26 @@ interface Pass {
   files: ConfigFiles;
 }
 
+/** Report the errors of Terragrunt's files. Returns their units by the local modules that these run. */
+async function checkUnits(terragruntFiles: readonly string[], pass: Pass): Promise<ReadonlyMap<string, Environment[]>> {
+  const byModule = new Map<string, Environment[]>();
+  for (const file of terragruntFiles) {
+    pass.request.onValueFile?.(file);
+    const { problems, units } = await pass.repositories.ofTerragruntFile(file);
+    // A file that is not committed, such as one with secrets, may be missing here.
+    const errors = problems.filter(({ functionCall }) => functionCall === undefined);
+    pass.problems.addAll(errors);
+    for (const name of errors.flatMap(({ subject }) => subject?.filename ?? [])) {
+      const source = await pass.files.read(name);
+      if (source !== undefined) pass.sources.set(name, source);
+    }
+    for (const unit of units)
+      if ((await pass.files.list(unit.moduleDirectory))?.some(isConfigurationFile))
+        addToGroup(byModule, unit.moduleDirectory, unit);
+  }
+  return byModule;
+}
+
 /** Returns the files that were changed. */
 async function fixModules(directories: readonly string[], pass: Pass, disk: ConfigFiles): Promise<readonly string[]> {
   const fixed: string[] = [];
@@ -133,7 +159,8 @@ async function fixModules(directories: readonly string[], pass: Pass, disk: Conf
 }
 
 /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
-async function open(directory: string, { context, request, problems, files, sources, searches, repositories }: Pass) {
+async function open(directory: string, pass: Pass, onlyUnits?: readonly Environment[]) {
+  const { context, request, problems, files, sources, searches, repositories } = pass;
   const { value, diagnostics, sources: own, baselineFile } = await readLintSettings(directory, files);
   problems.addAll(diagnostics);
   for (const [name, source] of own) sources.set(name, source);
@@ -146,7 +173,10 @@ async function open(directory: string, { context, request, problems, files, sour
   const analyze = (given: ConfigFiles, environment?: Pick<Environment, "extraFiles">) =>
     analyzeDirectory(directory, { dialect, files: given, env: context.env, environment });
   const around = await repositories.around(directory);
-  const loaded = await loadContext(around.environments, { files, analyze: (extra) => analyze(files, extra) });
+  const loaded = await loadContext(onlyUnits ?? around.environments, {
+    files,
+    analyze: (extra) => analyze(files, extra),
+  });
   const lintContext = { ...around, ...loaded };
   const settings = request.ignoresBaseline || request.updatesBaseline ? { ...value, accepted: undefined } : value;
   return { settings, baselineFile, analyze, lintContext, module: await analyze(files) };

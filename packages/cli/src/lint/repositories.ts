@@ -1,6 +1,7 @@
 import { lstatSync, realpathSync } from "node:fs";
 import path from "node:path";
 import type { Environment } from "@landform/analysis";
+import { type Diagnostic, groupBy } from "@landform/diagnostics";
 import type { LintContext } from "@landform/lint";
 import { openRepository, type Repository, repositoryTop } from "@landform/repository";
 import { ancestorsOf, isWithin, withSlashes } from "@landform/system";
@@ -13,6 +14,7 @@ export interface ModuleSurroundings extends Pick<LintContext, "isFragment" | "is
 /** The repositories that the modules of one pass are in. Each is searched once. */
 export class Repositories {
   readonly #opened = new Map<string, Repository>();
+  readonly #units = new Map<Repository, ReadonlyMap<string | undefined, readonly Environment[]>>();
   readonly #linkTargets = new Map<string, ReadonlySet<string>>();
 
   /** What the repository says about the module in `directory`. Paths are absolute if `directory` is, and else relative. */
@@ -27,6 +29,16 @@ export class Repositories {
     return { environments, isFragment: await repository.isAddedToUnits(directory), isShared };
   }
 
+  /** The errors of a Terragrunt file, and the units that it describes. */
+  async ofTerragruntFile(file: string): Promise<{ problems: readonly Diagnostic[]; units: readonly Environment[] }> {
+    const directory = path.posix.dirname(file);
+    const repository = this.#open(topFor(directory), path.isAbsolute(directory));
+    const units = this.#units.get(repository) ?? groupBy(await repository.environments(), unitDirectoryOf);
+    this.#units.set(repository, units);
+    const problems = await repository.checkTerragruntFile(file, { hidesEnvironment: true });
+    return { problems, units: units.get(directory) ?? [] };
+  }
+
   #open(top: string, isAbsolute: boolean): Repository {
     const key = `${isAbsolute} ${top}`;
     const spell = (file: string): string => withSlashes(isAbsolute ? file : path.relative(".", file) || ".");
@@ -35,6 +47,11 @@ export class Repositories {
     this.#opened.set(key, repository);
     return repository;
   }
+}
+
+/** The directory that has a unit's file. */
+function unitDirectoryOf({ origin, template, directory }: Environment): string | undefined {
+  return origin === "unit" ? (template ?? directory) : undefined;
 }
 
 /** Without Git, the working directory stands for the repository. */

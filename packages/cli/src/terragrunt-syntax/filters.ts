@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { fileProblem, limits } from "@landform/diagnostics";
-import { type Environment, readBounded, runGit } from "@landform/system";
-import { pinsReleaseBefore } from "@landform/terragrunt";
+import { type Environment, runGit } from "@landform/system";
+import { filterLines, pathQueries, pinsReleaseBefore } from "@landform/terragrunt";
 
 /** Terragrunt's options of one command line. Reading one removes it. */
 export interface Options {
@@ -13,8 +12,6 @@ export interface Options {
   readonly directory: string;
   readonly env: Record<string, Environment[string]>;
 }
-
-export class UnreadableFilters extends Error {}
 
 /** The queries of `--filter` and `--filter-affected`. Any of them makes a command run on many units. */
 export async function typedFilters({ take, has, directory, env }: Options): Promise<readonly string[]> {
@@ -28,11 +25,7 @@ export async function typedFilters({ take, has, directory, env }: Options): Prom
 export function allFilters(typed: readonly string[], options: Options): readonly string[] | undefined {
   const { take, has, directory } = options;
   const isFormer = (): boolean => options.hasFormerNames || pinsReleaseBefore(directory, [1, 0]) === true;
-  // Before 1.0, a pattern that starts with `**` also matched in the directory itself.
-  const asPaths = (pattern: string): readonly string[] => {
-    const [, rest] = /^(?:\.\/)?\*\*\/(.+)/s.exec(pattern) ?? [];
-    return rest !== undefined && isFormer() ? [`{${pattern}}`, `{${rest}}`] : [`{${pattern}}`];
-  };
+  const asPaths = (pattern: string): readonly string[] => pathQueries(pattern, isFormer);
   const included = [
     ...take("queue-include-dir").flatMap(asPaths),
     ...[...take("queue-include-units-reading"), ...take("units-that-include")].map((each) => `reading=${each}`),
@@ -44,7 +37,7 @@ export function allFilters(typed: readonly string[], options: Options): readonly
   const external = included.length > 0 && isFormer() ? included.map((each) => `${each}...`) : ["{./**}..."];
   const excluded = [
     ...take("queue-exclude-dir"),
-    ...linesOf(take("queue-excludes-file"), ".terragrunt-excludes", directory),
+    ...filterLines(take("queue-excludes-file"), ".terragrunt-excludes", directory),
   ];
   return [
     ...typed,
@@ -59,22 +52,10 @@ export function allFilters(typed: readonly string[], options: Options): readonly
 export function storedFilters({ take, has, directory, env }: Options): readonly string[] {
   const files = take("filters-file");
   const isTurnedOff = has("no-filters-file");
-  // Without this variable, a command with `-all` refuses these files.
+  // Without this variable, a command with `-all` would read these files again.
   if ([".terragrunt-filters", ".terragrunt-excludes"].some((each) => existsSync(path.join(directory, each))))
     env.TG_NO_FILTERS_FILE = "true";
-  return isTurnedOff ? [] : linesOf(files, ".terragrunt-filters", directory);
-}
-
-/** The lines of the last of `given`, or else of the file `usual` if it exists, without comments. */
-function linesOf(given: readonly string[], usual: string, directory: string): readonly string[] {
-  const file = path.resolve(directory, given.at(-1) ?? usual);
-  if (given.length === 0 && !existsSync(file)) return [];
-  try {
-    const lines = new TextDecoder().decode(readBounded(file, limits.sourceFileBytes)).split("\n");
-    return lines.map((line) => line.trim()).filter((line) => line !== "" && !line.startsWith("#"));
-  } catch (error) {
-    throw new UnreadableFilters(`${file} selects the units, but cannot be read: ${fileProblem(error, file)}.`);
-  }
+  return isTurnedOff ? [] : filterLines(files, ".terragrunt-filters", directory);
 }
 
 /** The branch that `--filter-affected` compares with. */

@@ -2,7 +2,8 @@ import type { Environment } from "@landform/system";
 import { isOptionSet } from "@landform/terragrunt";
 
 /** Terragrunt's options with a value. */
-const withValue = `auth-provider-cmd config download-dir experiment feature filter filters-file graph-root
+const withValue =
+  `auth-provider-cmd cas-clone-depth config download-dir experiment feature filter filters-file graph-root
   iam-assume-role iam-assume-role-duration iam-assume-role-session-name iam-assume-role-web-identity-token json-out-dir
   log-custom-format log-format log-level no-tip out-dir provider-cache-dir provider-cache-hostname provider-cache-port
   provider-cache-registry-names provider-cache-token queue-exclude-dir queue-excludes-file queue-include-dir
@@ -12,7 +13,8 @@ const withValue = `auth-provider-cmd config download-dir experiment feature filt
 const switches = `all backend-bootstrap backend-require-bootstrap dependency-fetch-output-from-state
   destroy-dependencies-check disable-bucket-update experiment-mode fail-fast filter-affected filter-allow-destroy graph
   inputs-debug log-disable log-show-abs-paths no-auto-approve no-auto-init no-auto-provider-cache-dir no-auto-retry no-cas
-  no-destroy-dependencies-check no-filters-file no-stack-generate no-stack-validate no-tips non-interactive provider-cache queue-exclude-external
+  no-destroy-dependencies-check no-discovery-auth-provider-cmd no-filters-file no-stack-generate no-stack-validate no-tips
+  non-interactive provider-cache queue-exclude-external
   queue-ignore-dag-order queue-ignore-errors queue-include-external queue-strict-include source-update strict-mode
   summary-disable summary-per-unit tf-forward-stdout use-partial-parse-config-cache`.split(/\s+/);
 

@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { Environment } from "@landform/system";
-import { operandsLast, withPresentNames } from "@landform/terragrunt";
-import { allFilters, type Options, storedFilters, typedFilters, UnreadableFilters } from "./filters.js";
+import { operandsLast, UnreadableFilters, withPresentNames } from "@landform/terragrunt";
+import { allFilters, type Options, storedFilters, typedFilters } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
 export interface Translation {
@@ -103,8 +103,8 @@ export async function translateTerragrunt(argv: readonly string[], original: Env
   }
   if (head === undefined) return { argv, env, nothingToRun: nothingIncluded };
   // These have no effect on one unit.
-  for (const option of ["queue-include-dir", "queue-exclude-dir", "parallelism", "non-interactive", "no-auto-approve"])
-    take(option);
+  for (const option of ["queue-include-dir", "queue-exclude-dir", "parallelism", "no-auto-approve"]) take(option);
+  if (!line.options.has("destroy-dependencies-check") && !env.TG_DESTROY_DEPENDENCIES_CHECK) take("non-interactive");
   const added = [
     ...leading.filter((word) => /^--?no-color$/.test(word)),
     ...(switchesByCommand[ours] ?? []).filter(has).map((each) => `-${each}`),

@@ -12,6 +12,7 @@ import { discardOlderPlan } from "../discard-older-plan.js";
 import { projectOptions } from "../project-options.js";
 import { RunReport } from "../run-report.js";
 import { report } from "../views/report.js";
+import { checkDependents } from "./check-dependents.js";
 
 /** `runAsUnit`, with the report that `--report-file` asks for. */
 export async function runInUnit(...given: Parameters<typeof runAsUnit>): Promise<number> {
@@ -69,6 +70,8 @@ async function runAsUnit(
       unitRounds(file, { ...options, command: "plan", presetVariables }, variables);
     return run({ ...context, unitDirectory: path.dirname(file), unitRounds: rounds }, args);
   }
+  const isDestroying = needs.destroys && command !== "plan";
+  if (isDestroying && !(await checkDependents(file, context, args))) return 1;
   const opening = await openUnit(file, needs, options);
   const { value: unit, sources } = opening;
   const aside = { ...context, printsDocument: true };

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { dialects } from "@landform/dialect";
 import { afterAll, assert, expect, it, onTestFinished, vi } from "vitest";
 import { type AwsSettings, defaultAwsSettings } from "./aws-settings.js";
-import { openAwsSession } from "./open-aws-session.js";
+import { awsAccountAlias, openAwsSession } from "./open-aws-session.js";
 
 const [past, future] = ["2000-01-01T00:00:00Z", "2200-01-01T00:00:00Z"];
 const tunnels: string[] = [];
@@ -27,6 +27,8 @@ const server = createServer((request, response) => {
     if (url === "/v1/token") return json({ accessToken: keys("renewed"), refreshToken: "r", expiresIn: 900 });
     if (url.startsWith("/federation"))
       return json({ roleCredentials: { ...keys(headers["x-amz-sso_bearer_token"]), expiration: Date.parse(future) } });
+    if (body.startsWith("Action=ListAccountAliases"))
+      return response.end(`<member>${/\d{8}\/([\w-]+\/\w+)/.exec(headers.authorization ?? "")?.[1]}</member>`);
     isThrottling = !isThrottling;
     if (isThrottling)
       return response.writeHead(400).end("<ErrorResponse><Error><Code>Throttling</Code></Error></ErrorResponse>");
@@ -157,4 +159,12 @@ it("reads endpoints from the profile", async () => {
     "http://s3.test",
     "http://all.test",
   ]);
+});
+
+it("asks IAM for the account's alias, signed for the region of its partition", async () => {
+  const { port } = server.address() as { port: number };
+  const env = { AWS_ACCESS_KEY_ID: "a", AWS_SECRET_ACCESS_KEY: "s", AWS_ENDPOINT_URL_IAM: `http://127.0.0.1:${port}` };
+  const session = await openAwsSession({ ...defaultAwsSettings, region: "eu-west-1" }, { dialect: dialects.tofu, env });
+  assert(session.kind === "awsSession");
+  expect(await awsAccountAlias(session)).toBe("us-east-1/iam");
 });

@@ -23,7 +23,7 @@ export interface AwsSettings {
 }
 
 /** As spelled in a `services` section of the shared configuration. */
-export type AwsService = "dynamodb" | "kms" | "s3" | "signin" | "sso" | "sso_oidc" | "sts";
+export type AwsService = "dynamodb" | "iam" | "kms" | "s3" | "signin" | "sso" | "sso_oidc" | "sts";
 
 /** Files to read instead of `~/.aws/config` and `~/.aws/credentials`. */
 export interface AwsFiles {

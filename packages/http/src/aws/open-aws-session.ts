@@ -13,3 +13,8 @@ export async function openAwsSession(
 export async function awsIdentityOf(session: AwsSession) {
   return (await import("./sts.js")).identityOf(session.clientConfig("sts"));
 }
+
+/** The alias of the session's account. Empty if it has none. */
+export async function awsAccountAlias(session: AwsSession) {
+  return (await import("./account-alias.js")).accountAliasOf(session);
+}

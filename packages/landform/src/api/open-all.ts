@@ -318,6 +318,7 @@ export class LandformRoots {
         lockTimeoutMs,
         options: declaredOptions(options),
         onlyWarnsOfEnvironment: true,
+        appliesIgnoreRules: true,
         rootParallelism,
       });
     });

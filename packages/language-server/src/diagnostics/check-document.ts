@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
 import { type Diagnostic, DiagnosticList, groupBy, hasErrors, type SourceRange } from "@landform/diagnostics";
-import { dialectNamed, dialects, hasFeature, languageOf } from "@landform/dialect";
+import { dialectNamed, hasFeature, languageOf } from "@landform/dialect";
 import { checkVariablesFile } from "@landform/lint";
 import { unknownDialect } from "@landform/project";
 import { type Document, isCopy } from "../workspace/document.js";
@@ -67,9 +67,7 @@ async function checkByKind(document: Document, workspace: Workspace): Promise<re
       return diags.items;
     }
     case "terragrunt": {
-      const { UnitReader } = await import("@landform/terragrunt");
-      const options = { env: workspace.env, dialect: dialects.tofu, command: "validate", args: [] };
-      const problems = await new UnitReader(options).check(file.path, file.source);
+      const problems = await workspace.environments.checkTerragruntFile(file.path);
       // Lint reports a wrong input where the unit sets it.
       const module = await moduleOfUnit(directory, workspace);
       return [...problems, ...(module === undefined ? [] : await checkDirectory(module, workspace))];

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { lintModule, loadContext, readLintSettings } from "@landform/lint";
+import type { Diagnostic } from "@landform/diagnostics";
+import { hasAllDeclarations, lintModule, loadContext, readLintSettings } from "@landform/lint";
 import { analyzeDirectory } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Workspace } from "../workspace/workspace.js";
@@ -66,10 +66,9 @@ async function check(
     },
     read: (path) => workspace.files.read(read(path)),
   };
-  const isOwn = ({ subject }: Diagnostic): boolean => module.files.some(({ path }) => path === subject?.filename);
   const loading = module.diagnostics.filter((problem) => !needsInput(problem, module));
   const isFragment = await workspace.environments.isFragment(module.directory);
-  const isIncomplete = module.hasPrograms || isFragment || own.mayHaveOtherFiles || hasErrors(loading.filter(isOwn));
+  const isIncomplete = isFragment || own.mayHaveOtherFiles || !hasAllDeclarations({ ...module, diagnostics: loading });
   const validator = answers && repeating(answers);
   const found = [...loading, ...(await validate(module, workspace, { read, validator }))];
   // The declaration may be in a program, in a file that is unknown here, or in a block that failed to load.

@@ -86,5 +86,5 @@ async function pathAt(document: Document, byte: number, workspace: Workspace): P
   if (place === "module.source")
     return (await nodeOf(document.directory, workspace)).children.get(blocks[0]?.labels[0] ?? "")?.module.directory;
   const isPath = ["include.path", "dependency.config_path", "terraform.source"].includes(place);
-  return isPath ? pathIn(document, attribute.expression) : undefined;
+  return isPath ? pathIn(document, attribute.expression, workspace) : undefined;
 }

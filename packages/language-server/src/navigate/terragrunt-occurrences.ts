@@ -35,11 +35,11 @@ export async function occurrencesInUnit(unit: Document, workspace: Workspace): P
     for (const { name, nameRange } of contentOf(locals).attributes)
       report({ scope, address: `local.${name}` }, "declaration", nameRange);
 
-  const targets = new Map([...includesOf(unit)].map(([name, file]) => [`include.${name}`, file]));
+  const targets = new Map([...(await includesOf(unit, workspace))].map(([name, file]) => [`include.${name}`, file]));
   for (const block of ["include", "dependency", "feature"].flatMap((type) => blocksOf(body, type, 1))) {
     const address = `${block.type}.${block.labels[0]}`;
     report({ scope, address }, "declaration", block.labelRanges[0] ?? block.headerRange, block);
-    const directory = pathIn(unit, argumentOf(block.body, "config_path"));
+    const directory = await pathIn(unit, argumentOf(block.body, "config_path"), workspace);
     const target = directory && (await moduleOfUnit(directory, workspace));
     if (!target) continue;
     targets.set(address, target);

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { Environment } from "@landform/analysis";
 import { plainEnvironment } from "@landform/analysis";
-import { addToGroup, type SourceRange } from "@landform/diagnostics";
+import { addToGroup, type Diagnostic, type SourceRange } from "@landform/diagnostics";
 import { openRepository, type Repository, repositoryTop } from "@landform/repository";
 import { homeDirectory, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
 import { isBuffer } from "./document.js";
@@ -17,8 +17,8 @@ export interface Assignment {
 
 /** All environments of a repository, arranged for the questions about one file or directory. */
 interface Index {
-  /** By the unit's directory. */
-  readonly units: Map<string, Environment>;
+  /** By the unit's directory, and by that of its template. */
+  readonly units: Map<string, Environment[]>;
   /** By variable file. */
   readonly readers: Map<string, Environment[]>;
   /** By the file that has them. */
@@ -91,11 +91,22 @@ export class Environments {
     return own.length > 0 ? own : [alone(directory)];
   }
 
-  /** The Terragrunt unit in a directory. */
+  /** The Terragrunt unit in a directory. For a template it is the first of its units. */
   async unitAt(directory: string): Promise<Environment | undefined> {
+    return (await this.unitsAt(directory))[0];
+  }
+
+  /** The unit in a directory, or those that stack files make of it. */
+  async unitsAt(directory: string): Promise<readonly Environment[]> {
     const file = `${directory}/terragrunt.hcl`;
-    const mayBeUnit = this.#files.open.has(file) || [file, `${file}.json`].some((each) => this.#files.diskStamp(each));
-    return mayBeUnit ? (await this.#indexOf(directory))?.units.get(directory) : undefined;
+    const hasFile = this.#files.open.has(file) || [file, `${file}.json`].some((each) => this.#files.diskStamp(each));
+    const mayBeUnit = hasFile || directory.includes("/.terragrunt-stack/");
+    return (mayBeUnit && (await this.#indexOf(directory))?.units.get(directory)) || [];
+  }
+
+  /** The errors of a Terragrunt file, in each place where it is used. */
+  async checkTerragruntFile(file: string): Promise<readonly Diagnostic[]> {
+    return isBuffer(file) ? [] : this.#repositoryOf(posix.dirname(file)).checkTerragruntFile(file);
   }
 
   /** The environments that read a variable file. */
@@ -161,7 +172,9 @@ export class Environments {
 function indexOf(environments: readonly Environment[]): Index {
   const index: Index = { units: new Map(), readers: new Map(), assignments: new Map() };
   for (const environment of environments) {
-    if (environment.origin === "unit") index.units.set(environment.directory, environment);
+    const { origin, directory, template = directory } = environment;
+    if (origin === "unit")
+      for (const each of new Set([directory, template])) addToGroup(index.units, each, environment);
     for (const { path } of environment.variableFiles) addToGroup(index.readers, path, environment);
     for (const [name, given] of environment.values)
       for (const { nameRange } of given)

@@ -52,8 +52,8 @@ export async function moduleOfUnit(directory: string, workspace: Workspace): Pro
 /** The environments that a user can choose from in a file. */
 export async function environmentsOfFile(document: Document, workspace: Workspace): Promise<readonly Environment[]> {
   const { environments } = workspace;
-  const unit = await environments.unitAt(document.directory);
-  if (unit !== undefined) return [unit];
+  const units = await environments.unitsAt(document.directory);
+  if (units.length > 0) return units;
   const owner = document.kind === "roots" ? undefined : await ownerOf(document, workspace);
   return owner === undefined ? [] : environments.of(owner);
 }

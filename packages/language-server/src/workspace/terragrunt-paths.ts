@@ -4,25 +4,37 @@ import { argumentOf, blocksOf, constantText } from "@landform/analysis";
 import type { Expression } from "@landform/hcl";
 import { ancestorsOf } from "@landform/system";
 import type { Document } from "./document.js";
+import type { Workspace } from "./workspace.js";
 
 // These find the targets of links in a Terragrunt file, also while it is half typed. They follow the usual ways to write a path.
 
 const { dirname, isAbsolute, join } = path.posix;
 
 /** The included files, by the label of their block. */
-export function includesOf(unit: Document): ReadonlyMap<string, string> {
+export async function includesOf(unit: Document, workspace: Workspace): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   for (const { labels, body } of blocksOf(unit.file.body, "include")) {
-    const file = pathIn(unit, argumentOf(body, "path"));
+    const file = await pathIn(unit, argumentOf(body, "path"), workspace);
     if (file !== undefined) files.set(labels[0] ?? "", file);
   }
   return files;
 }
 
-/** The absolute path that an expression of `unit` gives. */
-export function pathIn(unit: Document, expression: Expression | undefined): string | undefined {
-  const text = textOf(expression, unit.directory);
-  return text === undefined ? undefined : join(isAbsolute(text) ? "" : unit.directory, text, ".").replace(/\/$/, "");
+/**
+ * The absolute path that an expression of `unit` gives. In a template it starts where a stack file first puts that, and a
+ * generated unit stands for its own template.
+ */
+export async function pathIn(
+  unit: Document,
+  expression: Expression | undefined,
+  { environments }: Workspace,
+): Promise<string | undefined> {
+  const directory = (await environments.unitAt(unit.directory))?.directory ?? unit.directory;
+  const text = textOf(expression, directory);
+  if (text === undefined) return undefined;
+  const target = join(isAbsolute(text) ? "" : directory, text, ".").replace(/\/$/, "");
+  if (target.startsWith(`${directory}/`)) return unit.directory + target.slice(directory.length);
+  return (await environments.unitAt(target))?.template ?? target;
 }
 
 function textOf(expression: Expression | undefined, directory: string): string | undefined {

@@ -8,4 +8,10 @@ describe("the example of a rule", () => {
     expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
     expect((await findingsOf(rule, rule.example)).map(({ code }) => code)).toContain(rule.id);
   });
+
+  it.each(rules)("$id still has it beside the call of an absent module", async (rule) => {
+    const example = typeof rule.example === "string" ? { "main.tf": rule.example } : rule.example;
+    const texts = { ...example, "absent.tf": 'module "absent" {\n  source = "./vendor/absent"\n}\n' };
+    expect((await findingsOf(rule, texts)).map(({ code }) => code)).toContain(rule.id);
+  });
 });

@@ -5,6 +5,7 @@ import { unusedDeclarations, unusedLocal, unusedVariable } from "./declarations/
 import { changingValue } from "./evaluated/changing-value.js";
 import { failingExpression } from "./evaluated/failing-expression.js";
 import { impossibleComparison } from "./evaluated/impossible-comparison.js";
+import { missingValue } from "./evaluated/missing-value.js";
 import { quotedReference } from "./evaluated/quoted-reference.js";
 import { rejectedValue } from "./evaluated/rejected-value.js";
 import { unknownInstances } from "./evaluated/unknown-instances.js";
@@ -37,6 +38,7 @@ export const rules: readonly Rule[] = [
   quotedReference,
   rejectedValue,
   unusableValue,
+  missingValue,
   failingExpression,
   unmarkedSecret,
   typedVariables,

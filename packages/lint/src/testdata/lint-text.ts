@@ -42,18 +42,18 @@ export async function findingsOf(rule: Rule, texts: Texts, dialect?: Dialect): P
   const settings = await readLintSettings(".", filesOf(texts));
   const enabled = new Map(rules.map(({ id }) => [id, id === rule.id]));
   const module = await analyzeText(texts, dialect);
-  return lintModule(module, { ...settings.value, enabled }, contextOf(module));
+  return lintModule(module, { ...settings.value, enabled }, contextOf(module, Object.keys(texts).includes("landform.roots.hcl") ? "rootsFile" : "variableFile"));
 }
 
 /** One environment for each variable file beside the module. `tests/e2e/cli/lint-environments.test.ts` has real ones. */
-export function contextOf(module: AnalyzedModule): LintContext {
+export function contextOf(module: AnalyzedModule, origin: Environment["origin"] = "variableFile"): LintContext {
   const { environment: plain } = runWithoutValues(module);
   const environments = module.variableFiles.map((file): Environment => {
     const values = [...variablesIn(file)].map(([name, { expression, nameRange }]) => {
       const value = evaluate(expression, undefined, new DiagnosticList());
       return [name, [{ value, nameRange, range: expression.range }]] as const;
     });
-    return { ...plain, origin: "variableFile", variableFiles: [file], values: new Map(values) };
+    return { ...plain, origin, variableFiles: [file], values: new Map(values) };
   });
   return { environments };
 }

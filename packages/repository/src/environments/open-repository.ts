@@ -2,18 +2,19 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { type Environment, isConfigurationFile, isVariablesFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
-import { DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { ancestorsOf, type Environment as ProcessEnvironment, withSlashes } from "@landform/system";
 import { attempt } from "../file-reader.js";
 import { type Directory, listDirectories } from "../find/list-directories.js";
 import { ModuleScanner } from "../find/module-scanner.js";
 import { rootsFileName } from "../find/roots-file.js";
 import type { Reads } from "../reads/reads.js";
+import type { TemplatePlaces } from "../units/placed-units.js";
 import { unitFileNames } from "../units/unit-file.js";
 import { automaticNames } from "./given-values.js";
 import { KeptFiles } from "./kept-files.js";
 import { Layout, nameIn } from "./layout.js";
-import type { Run, RunContext } from "./run.js";
+import { type Run, type RunContext, spellRange } from "./run.js";
 
 export interface RepositoryOptions {
   /** The top of the repository: see `repositoryTop`. Everything below it is searched. */
@@ -38,7 +39,7 @@ export function repositoryTop(directory: string): string {
 
 /**
  * How the modules below a directory are run. It needs no `init`, state or network, starts no program and writes nothing.
- * Mistakes in files are not reported: what depends on them is unknown. An `Environment` stays the same object until a
+ * Only `checkTerragruntFile` reports mistakes in files. Elsewhere, what depends on them is unknown. An `Environment` stays the same object until a
  * file changes that it may come from.
  */
 export class Repository {
@@ -54,6 +55,7 @@ export class Repository {
   #units = new Map<string, Run>();
   #layout: Promise<Layout> | undefined;
   #settled: Layout | undefined;
+  readonly #places = new WeakMap<Layout, TemplatePlaces>();
   readonly #environments = new Map<Run, Environment>();
   #reads = new Map<Run, Reads>();
 
@@ -117,6 +119,22 @@ export class Repository {
     return [...this.#units.values()].some(
       (run) => run.module !== wanted && (run.directory === wanted || run.filesRead.some(isInside)),
     );
+  }
+
+  /**
+   * The errors of a Terragrunt file. A template is read in each place where a stack file puts it. With
+   * `hidesEnvironment`, nothing is reported that depends on `get_env`.
+   */
+  async checkTerragruntFile(file: string, { hidesEnvironment = false } = {}): Promise<readonly Diagnostic[]> {
+    const { planReader } = await import("./unit-runs.js");
+    const { TemplatePlaces } = await import("../units/placed-units.js");
+    const reader = planReader(this.#files, this.#context.env, { hidesEnvironment });
+    const places = this.#places.get(await this.#current()) ?? (await TemplatePlaces.find([], reader));
+    const problems = await places.check(path.resolve(file), reader, this.#top);
+    return problems.map(({ subject, context, ...problem }) => ({
+      ...problem,
+      ...(subject && { subject: spellRange(subject, this.#files) }),
+    }));
   }
 
   /** The variable files that no environment reads, such as those for `-backend-config`. */
@@ -212,28 +230,46 @@ export class Repository {
       const found = unitFileNames.find((each) => entries.includes(each));
       return found === undefined ? [] : path.join(this.#top, name, found);
     });
-    const layout = new Layout(this.#top, directories, await this.#readUnits(unitFiles), scanner);
+    const stackFiles = directories.flatMap(({ name, entries }) =>
+      entries.includes("terragrunt.stack.hcl") ? path.join(this.#top, name, "terragrunt.stack.hcl") : [],
+    );
+    const { runs, places } = await this.#readUnits(unitFiles, stackFiles);
+    const layout = new Layout(this.#top, directories, runs, scanner);
+    if (places) this.#places.set(layout, places);
+    for (const file of places?.filesRead ?? []) layout.filesRead.add(file);
     for (const file of layout.filesRead) this.#files.watch(file);
     return layout;
   }
 
-  /** The code for Terragrunt is loaded on demand. A file that another one includes is no unit. */
-  async #readUnits(unitFiles: readonly string[]): Promise<readonly Run[]> {
-    if (unitFiles.length === 0) return [];
+  /**
+   * The code for Terragrunt is loaded on demand. A file that another one includes is no unit. A template has a run for
+   * each of its places, which replaces that of a generated copy.
+   */
+  async #readUnits(unitFiles: readonly string[], stackFiles: readonly string[]) {
+    if (unitFiles.length + stackFiles.length === 0) return { runs: [] };
     const units = this.#units;
     const { planReader, unitRun } = await import("./unit-runs.js");
+    const { TemplatePlaces } = await import("../units/placed-units.js");
     const reader = planReader(this.#files, this.#context.env);
+    const places = await TemplatePlaces.find(stackFiles, reader);
     const included = new Set<string>();
     for (const file of unitFiles)
       for (const each of await reader.includedBy(file, { isOffline: true })) included.add(each);
+    const readings = unitFiles
+      .filter((file) => !included.has(file) && !places.isCopy(file))
+      .flatMap((file) => places.readingsOf(file, reader));
     const runs: Run[] = [];
-    for (const file of unitFiles.filter((each) => !included.has(each))) {
-      const run = units.get(file) ?? unitRun(nameIn(this.#top, path.dirname(file)), await reader.draft(file));
+    for (const { file, placement } of readings) {
+      const name = nameIn(this.#top, path.dirname(file));
+      const run = units.get(file) ?? unitRun(name, await reader.draft(file, placement), placement);
       if (!units.has(file)) for (const each of run.filesRead) this.#files.watch(each);
       units.set(file, run);
       runs.push(run);
     }
-    return runs;
+    // A stack file may no longer place a template, or have started to.
+    const current = new Set(runs);
+    for (const [file, run] of units) if (!current.has(run)) units.delete(file);
+    return { runs, places };
   }
 
   #describe(runs: readonly Run[]): readonly Environment[] {

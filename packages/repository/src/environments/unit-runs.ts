@@ -13,6 +13,8 @@ import {
   type ExtraArguments,
   generationOf,
   inputText,
+  locateIn,
+  type Placement,
   partlyKnownInput,
   type UnitDraft,
   UnitReader,
@@ -35,8 +37,9 @@ import {
 import { type Run, type RunContext, spellRange, variableFile } from "./run.js";
 
 /** A reader that evaluates units as a plan would. */
-export function planReader(files: FileReader, env: ProcessEnvironment): UnitReader {
+export function planReader(files: FileReader, env: ProcessEnvironment, { hidesEnvironment = false } = {}): UnitReader {
   return new UnitReader({
+    hidesEnvironment,
     env,
     dialect: dialects.tofu,
     command: "plan",
@@ -45,8 +48,9 @@ export function planReader(files: FileReader, env: ProcessEnvironment): UnitRead
   });
 }
 
-/** The run of a Terragrunt unit. */
-export function unitRun(name: string, unit: UnitDraft): Run {
+/** The run of a Terragrunt unit. With a `placement`, its files are read from the template. */
+export function unitRun(name: string, drafted: UnitDraft, placement?: Placement): Run {
+  const unit = placement ? inTemplate(drafted, placement) : drafted;
   const { directory, source } = unit;
   const local = localModuleOf(source);
   const module = local ?? directory;
@@ -86,7 +90,8 @@ export function unitRun(name: string, unit: UnitDraft): Run {
         name,
         origin: "unit",
         moduleDirectory: files.spell(module),
-        directory: files.spell(directory),
+        directory: files.spell(drafted.directory),
+        ...(placement && { template: files.spell(directory) }),
         ...(source && { workingDirectory: withSlashes(source.workingDirectory) }),
         workspace: unit.extraArguments.findLast((block) => block.env.TF_WORKSPACE)?.env.TF_WORKSPACE,
         variableFiles,
@@ -96,6 +101,22 @@ export function unitRun(name: string, unit: UnitDraft): Run {
         mayHaveOtherFiles: local === undefined || unit.generatesUnknownFiles,
       };
     },
+  };
+}
+
+function inTemplate(unit: UnitDraft, placement: Placement): UnitDraft {
+  const located = (file: string): string => (path.isAbsolute(file) ? locateIn(placement, path.resolve(file)) : file);
+  return {
+    ...unit,
+    directory: placement.template,
+    filesRead: [...new Set([...placement.filesRead, ...unit.filesRead])],
+    // The stack file of another repository may add inputs with an autoinclude block.
+    hasUnknownArguments: unit.hasUnknownArguments || placement.isElsewhere,
+    extraArguments: unit.extraArguments.map((block) => ({
+      ...block,
+      requiredFiles: block.requiredFiles.map(located),
+      optionalFiles: block.optionalFiles.map(located),
+    })),
   };
 }
 

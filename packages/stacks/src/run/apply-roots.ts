@@ -26,6 +26,8 @@ export interface RootOutcome {
   /** `waiting`: it needs another round. `skipped`: nothing was tried, for `reason`. */
   readonly status: "applied" | "waiting" | "failed" | "skipped";
   readonly reason?: string;
+  /** Its apply has failed as an `ignore` rule expects, which stops no other root. */
+  readonly isIgnored?: boolean;
   /** One entry for each round in which the root was applied. */
   readonly counts: readonly AppliedCounts[];
   readonly state?: State;
@@ -77,7 +79,10 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
     if (stopped.size > 0 && (!run.continuesAfterFailure || run.failsFast || run.signal.aborted))
       return result("failed");
     const waiting = plan.roots.filter(
-      (root) => (isUnfinished(root) || postponed.has(root.name)) && !stopped.has(root.name),
+      (root) =>
+        (isUnfinished(root) || postponed.has(root.name)) &&
+        !stopped.has(root.name) &&
+        !outcomes.get(root.name)?.isIgnored,
     );
     if (waiting.length === 0) return result(stopped.size > 0 ? "failed" : "complete");
     if (review.replan === undefined) return result(stopped.size > 0 ? "failed" : "waiting");
@@ -199,7 +204,8 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       const waiting: RootOutcome = { name, status: "waiting", counts: [] };
       if (paused === undefined) return waiting;
       // The plan relies on outputs that a failed apply may not have stored.
-      const followsFailedApply = !isDestroy && ended.some((each) => hasStopped(each) && acting.has(each.name));
+      const hasFailed = (each: RootOutcome): boolean => hasStopped(each) || each.isIgnored === true;
+      const followsFailedApply = !isDestroy && ended.some((each) => hasFailed(each) && acting.has(each.name));
       // Its users may let go of a removed root's objects only in a later round.
       const hasUnfinishedUser =
         !isDestroy && root.former !== undefined && before.some(({ status }) => status === "waiting");
@@ -212,7 +218,8 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       track(name);
       run.onStage?.(name, "started");
       const outcome = await applyRoot(root, paused, versions?.get(name), before, run);
-      if (outcome.status === "failed") firstFailure ??= outcome;
+      if (outcome.isIgnored) run.onStage?.(name, "done");
+      else if (outcome.status === "failed") firstFailure ??= outcome;
       else run.onStage?.(name, outcome.status === "applied" ? "done" : "planned");
       track(name, outcome);
       return outcome;
@@ -233,16 +240,23 @@ async function applyRoot(
 ): Promise<RootOutcome> {
   const { name } = root;
   const diags = new DiagnosticList();
-  const hooks = rootHooks(name, run, (found) => diags.addAll(found));
-  const resume = (resolved: ReadonlyMap<string, Value>, own: RootsRun, links: readonly RootLink[] = []) => {
+  const resume = async (resolved: ReadonlyMap<string, Value>, own: RootsRun, links: readonly RootLink[] = []) => {
     root.links.push(...links, ...linksToNewSecrets(root, before));
-    return paused.resume(rootSettings(name, own), hooks, resolved, version);
+    const found = new DiagnosticList();
+    const hooks = rootHooks(name, run, (each) => found.addAll(each));
+    return { value: await paused.resume(rootSettings(name, own), hooks, resolved, version), diagnostics: found.items };
+  };
+  const applyPlainRoot = async () => {
+    const { value, diagnostics } = await resume(resolvedInputs(paused.plan, root, before), run);
+    diags.addAll(diagnostics);
+    return value;
   };
   const result =
     root.unit && root.content
       ? await root.unit.apply(root.content, appliedOutputs(before), run, resume, diags)
-      : await resume(resolvedInputs(paused.plan, root, before), run);
+      : await applyPlainRoot();
   run.report(name, diags.items, root.content?.project.lookup);
+  if (result === "ignored") return { name, status: "failed", counts: [], isIgnored: !diags.hasErrors };
   const counts = result && result.kind !== "paused" && result.counts ? [result.counts] : [];
   if (result?.kind !== "applied" || diags.hasErrors) return { name, status: "failed", counts };
   return { name, status: isUnfinished(root) ? "waiting" : "applied", counts, state: result.state };
@@ -280,6 +294,6 @@ function resolvedInputs(
   return resolved;
 }
 
-function hasStopped({ status }: RootOutcome): boolean {
-  return status === "failed" || status === "skipped";
+function hasStopped({ status, isIgnored }: RootOutcome): boolean {
+  return (status === "failed" && !isIgnored) || status === "skipped";
 }

@@ -90,13 +90,15 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       root,
       dependsOn: root.former && mode !== "destroy" ? [] : nearestSelected(root, planning),
     }));
+  const isPassedOver = (plan: Planned): boolean =>
+    plan.isIgnored === true || (run.continuesAfterFailure === true && isUnplanned(plan));
   let firstFailure: RootPlan | undefined;
-  const plans = await walkRoots<(typeof roots)[number], RootPlan>(
+  const walked = await walkRoots<(typeof roots)[number], RootPlan>(
     roots,
     ({ dependsOn }) => (mode === "destroy" ? [] : dependsOn),
     run.rootParallelism,
     async ({ name, root, dependsOn }, dependencies) => {
-      const before = run.continuesAfterFailure ? dependencies.filter((each) => !isUnplanned(each)) : dependencies;
+      const before = dependencies.filter((each) => !isPassedOver(each));
       const failed = before.find(isUnplanned) ?? (run.failsFast ? firstFailure : undefined);
       const transfer = planning.moves.transferOf(name);
       const former = root.former && { commit: root.former.commit };
@@ -112,11 +114,12 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       if (failed === undefined && !run.signal.aborted) {
         run.onStage?.(name, "started");
         const planned = await withMoves(name, planning, () =>
-          planWithUnits(root, before, { mode: manner.mode, run: addressed }, plan),
+          planWithUnits(root, before, { mode: manner.mode, run: addressed, mayIgnore: transfer === undefined }, plan),
         );
-        if (isUnplanned(planned)) firstFailure ??= { ...planned, dependsOn };
+        if (planned.isIgnored) run.onStage?.(name, "done");
+        else if (isUnplanned(planned)) firstFailure ??= { ...planned, dependsOn };
         else run.onStage?.(name, "planned");
-        if (run.continuesAfterFailure && isUnplanned(planned)) {
+        if (isPassedOver(planned)) {
           // From here on it supplies its stored outputs, like a root that was never selected.
           selected.delete(name);
           planning.upstreams.dropPlanned(name);
@@ -139,6 +142,7 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       };
     },
   );
+  const plans = walked.filter(({ isIgnored }) => !isIgnored);
   const checked =
     mode === "destroy"
       ? withKeptObjectsChecked(plans, { ...run, options: merged })

@@ -156,7 +156,8 @@ async function matchRoots(
   selection: RootSelection,
   run: RootsRun,
 ): Promise<(ChangedRoots & { readonly leftOut: readonly string[] }) | undefined> {
-  const { roots: patterns = [], filters = [], names: only, changedSince } = selection;
+  const { roots: patterns = [], names: only, changedSince } = selection;
+  const filters = [...(selection.filters ?? []), ...(set.storedFilters ?? [])];
   const names = [...set.roots.keys()];
   const unfiltered =
     changedSince === undefined

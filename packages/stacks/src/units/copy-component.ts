@@ -1,7 +1,16 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import type { Diagnostic } from "@landform/diagnostics";
 import { isWithin, writeInPlace } from "@landform/system";
-import { type StackComponent, valuesFileName, valuesHeader } from "@landform/terragrunt";
+import {
+  autoincludeHeader,
+  autoincludeNames,
+  type StackComponent,
+  stackFileName,
+  valuesFileName,
+  valuesHeader,
+  withCatalogSources,
+} from "@landform/terragrunt";
 import { decodeCopyManifest, encodeCopyManifest, stackManifestName } from "./copy-manifest.js";
 import { type FileContent, filesBelow } from "./unit-files.js";
 import { isCurrent, putFile } from "./working-copy.js";
@@ -15,17 +24,28 @@ const neverCopied = /^\.(?:git|terraform|terragrunt-(?:cache|stack|stack-manifes
  */
 export async function copyComponent(
   source: string,
-  { directory, values }: StackComponent,
-): Promise<ReadonlyMap<string, string | undefined>> {
+  component: StackComponent,
+): Promise<ReadonlyMap<string, string | undefined> | Diagnostic> {
+  const { kind, directory } = component;
   const names = filesBelow(source, "", (name) => !neverCopied.test(path.posix.basename(name)), []);
   const files = new Map<string, FileContent>(
     names.map((name) => [path.join(directory, name), { from: path.join(source, name) }]),
   );
-  const [valuesFile, manifest] = [path.join(directory, valuesFileName), path.join(directory, stackManifestName)];
-  if (values !== undefined) files.set(valuesFile, { text: values });
-  // Terragrunt's manifest does not list the values file, so that file outlives the block's `values` there.
-  const hasOldValues = existsSync(valuesFile) && readFileSync(valuesFile, "utf8").startsWith(valuesHeader);
-  const earlier = [...listedIn(manifest), ...(hasOldValues ? [valuesFile] : [])];
+  const own = kind === "unit" ? "terragrunt.hcl" : stackFileName;
+  const text = names.includes(own) ? withCatalogSources(readFileSync(path.join(source, own)), component) : undefined;
+  if (typeof text === "object") return text;
+  if (text !== undefined) files.set(path.join(directory, own), { text });
+  const manifest = path.join(directory, stackManifestName);
+  const earlier = [...listedIn(manifest)];
+  for (const generated of [
+    { name: valuesFileName, header: valuesHeader, text: component.values },
+    { name: autoincludeNames[kind], header: autoincludeHeader, text: component.autoinclude },
+  ]) {
+    const file = path.join(directory, generated.name);
+    if (generated.text !== undefined) files.set(file, { text: generated.text });
+    // Terragrunt's manifest does not list these files, so they outlive their blocks there.
+    if (existsSync(file) && readFileSync(file, "utf8").startsWith(generated.header)) earlier.push(file);
+  }
   for (const file of earlier.filter((each) => !files.has(each))) rmSync(file, { force: true });
   mkdirSync(directory, { recursive: true });
   await writeInPlace(manifest, encodeCopyManifest([...files.keys()]));

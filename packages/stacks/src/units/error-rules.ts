@@ -41,20 +41,16 @@ export async function ignoreFailure({ unit, settings }: HookContext, failure: st
   return { severity: "warning", summary: "Error is ignored", detail, subject: rule.range };
 }
 
-/**
- * An error for a `retry` or `ignore` rule that matches, but that `-all` does not apply: there a failed unit always
- * stops its dependents, and a failed apply needs a new plan.
- */
-export function unappliedRules(
-  settings: UnitSettings,
-  failure: string | undefined,
-  step: "plan" | "apply",
-): readonly Diagnostic[] {
-  if (failure === undefined) return [];
-  const retryRules = step === "apply" ? settings.retryRules : [];
-  const rule = ignoreRuleFor(settings, failure) ?? retryRules.find(({ patterns }) => matches(patterns, failure));
-  const detail = `This rule matches the error, but -all neither ignores errors nor repeats an apply. Run the command again, or run it in the unit.`;
+/** An error for a `retry` rule that matches a failed apply of `-all`, which would need a new plan. */
+export function unappliedRetry({ retryRules }: UnitSettings, failure: string | undefined): readonly Diagnostic[] {
+  const rule = failure === undefined ? undefined : retryRules.find(({ patterns }) => matches(patterns, failure));
+  const detail = `This rule matches the error, but -all does not repeat an apply. Run the command again, or run it in the unit.`;
   return rule ? [rootError("Error rule is not supported with -all", detail, rule.range)] : [];
+}
+
+/** The diagnostics of a failure that a rule ignores. They are still shown, but no longer fail the command. */
+export function asWarnings(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return diagnostics.map((each) => ({ ...each, severity: "warning" }));
 }
 
 function ignoreRuleFor({ ignoreRules }: UnitSettings, failure: string): IgnoreRule | undefined {

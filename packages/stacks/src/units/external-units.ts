@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { addToGroup, DiagnosticList } from "@landform/diagnostics";
-import { type Directory, listDirectories, repositoryTop, unitFileNames } from "@landform/repository";
+import { type Directory, listDirectories, localModuleOf, repositoryTop, unitFileNames } from "@landform/repository";
 import { isWithin } from "@landform/system";
-import { addsByEdges, type Filter, type UnitOutline, type UnitReader } from "@landform/terragrunt";
+import { addsByEdges, type Filter, pinsReleaseBefore, type UnitOutline, type UnitReader } from "@landform/terragrunt";
+import { filesBelow } from "./unit-files.js";
 
 interface ReadUnit {
   readonly file: string;
@@ -24,7 +25,9 @@ export async function externalUnits<Found extends ReadUnit>(
   read: (file: string) => Promise<Found>,
 ): Promise<readonly Found[]> {
   const followsDependencies = addsByEdges(filters, "dependencies");
-  const dependents = addsByEdges(filters, "dependents") ? await dependentsOutside(base, reader) : undefined;
+  const dependents = addsByEdges(filters, "dependents")
+    ? await findDependents(base, reader, (file) => !isWithin(file, base))
+    : undefined;
   const units = new Map(own.map((unit) => [unit.file, unit]));
   for (const { file, outline } of units.values()) {
     const dependencies = followsDependencies ? outline.dependencies.map((each) => each.file) : [];
@@ -34,12 +37,24 @@ export async function externalUnits<Found extends ReadUnit>(
   return [...units.values()].slice(own.length);
 }
 
-/** For each unit's file, the files of the units outside `base` that depend on it. No program starts. */
-async function dependentsOutside(base: string, reader: UnitReader): Promise<ReadonlyMap<string, readonly string[]>> {
+/** The files of the units in the repository that depend on the unit `file`, directly or not. No program starts. */
+export async function allDependents(file: string, reader: UnitReader): Promise<readonly string[]> {
+  const dependents = await findDependents(path.dirname(file), reader, () => true);
+  const reached = new Set([file]);
+  for (const each of reached) for (const other of dependents.get(each) ?? []) reached.add(other);
+  return [...reached].slice(1).sort();
+}
+
+/** For each unit's file, those of the searched units in the repository of `base` that depend on it. */
+async function findDependents(
+  base: string,
+  reader: UnitReader,
+  isSearched: (file: string) => boolean,
+): Promise<ReadonlyMap<string, readonly string[]>> {
   const top = repositoryTop(base);
   const files = listDirectories(top, { exclude: [] }, new DiagnosticList())
     .flatMap((directory) => unitFileOf(top, directory) ?? [])
-    .filter((file) => !isWithin(file, base));
+    .filter(isSearched);
   const dependents = new Map<string, string[]>();
   const included = new Set<string>();
   for (const file of files) for (const each of await reader.includedBy(file, { isOffline: true })) included.add(each);
@@ -53,7 +68,16 @@ export function unitFileOf(base: string, { name, entries }: Directory): string |
   return found && path.join(base, name, found);
 }
 
-/** The files that a unit's configuration has read, without its own and those that it has only looked for. */
+/**
+ * The files that a unit's configuration has read, without its own and those that it has only looked for. Since Terragrunt
+ * 1.1 they include the configuration files of a local source.
+ */
 export function filesReadFor({ file, outline }: ReadUnit): readonly string[] {
-  return outline.filesRead.filter((each) => each !== file && existsSync(each));
+  const read = outline.filesRead.filter((each) => each !== file && existsSync(each));
+  const module = outline.source?.text === undefined ? undefined : localModuleOf(outline.source);
+  if (module === undefined || !existsSync(module) || pinsReleaseBefore(path.dirname(file), [1, 1])) return read;
+  const ofModule = filesBelow(module, "", (name) => !path.posix.basename(name).startsWith("."), [])
+    .filter((name) => /\.(?:hcl|(?:tf|tofu)(?:\.json)?)$/.test(name))
+    .map((name) => path.join(module, name));
+  return [...new Set([...read, ...ofModule])].filter((each) => each !== file);
 }

@@ -1,21 +1,23 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { abridge, type DiagnosticList } from "@landform/diagnostics";
+import { abridge, DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { loadCliConfig } from "@landform/installer";
 import { type RootsDirectory, rootsFileName, unitFileNames } from "@landform/repository";
 import { isWithin } from "@landform/system";
+import type { Filter } from "@landform/terragrunt";
 import { type Root, rootError } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { RootsOptions } from "../roots-options.js";
 import type { TreeOptions } from "./unit-roots.js";
 
-const refusedFileNames = [".terragrunt-excludes", ".terragrunt-filters"];
+const filterFileNames = [".terragrunt-excludes", ".terragrunt-filters"];
 
 export interface FoundUnits {
   /** The names of the roots that are plain modules. */
   readonly plain: readonly string[];
   readonly units: readonly Root[];
+  readonly storedFilters?: readonly Filter[];
 }
 
 /**
@@ -32,16 +34,10 @@ export async function findUnits(
     scanner.scan(path.join(base, name)).hasTerragruntFile
       ? candidates.map((each) => path.join(base, name, each)).filter((each) => existsSync(each))
       : [];
-  // Terragrunt reads these only where it is started. Its form of a command turns them into filters, and sets the variable.
-  const here = roots.nameOf(options.directory);
-  const refused = names.includes(here) && !options.env.TG_NO_FILTERS_FILE ? present(here, refusedFileNames) : [];
   const files = names.flatMap((name) => present(name, unitFileNames).slice(0, 1));
-  for (const each of refused) {
-    const detail = `${path.basename(each)} selects units only for Terragrunt's form of a command, such as "run --all plan". Use that form, or set TG_NO_FILTERS_FILE=true to ignore the file.`;
-    diags.add(rootError("Unsupported Terragrunt file", detail));
-  }
   if (files.length + (stacks?.failures.size ?? 0) === 0 || diags.hasErrors) return { plain: names, units: [] };
 
+  const storedFilters = await storedFiltersOf(options, diags);
   const { unitRoots } = await import("./unit-roots.js");
   const { roots: units, modules } = await unitRoots(
     base,
@@ -74,7 +70,7 @@ export async function findUnits(
     const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${abridge(near, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
     diags.add({ severity: "warning", summary: "Modules are not taken for roots", detail });
   }
-  return { plain: others.filter((name) => !doubtful.includes(name)), units };
+  return { plain: others.filter((name) => !doubtful.includes(name)), units, storedFilters };
 }
 
 /** The options with which Terragrunt files are evaluated and their sources fetched. */
@@ -83,5 +79,16 @@ export async function runnerOptions(options: RootsOptions): Promise<TreeOptions>
   const startDirectory = path.resolve(options.directory);
   const dialect = dialects.tofu;
   const { value: cliConfig } = await loadCliConfig(env, dialect, options.launchDirectory ?? startDirectory);
-  return { ...units, env, dialect, askedDialect, program, cliConfig, project, variables, startDirectory };
+  const filters = [...(units.filters ?? []), ...(await storedFiltersOf(options, new DiagnosticList()))];
+  return { ...units, filters, env, dialect, askedDialect, program, cliConfig, project, variables, startDirectory };
+}
+
+/**
+ * Terragrunt reads these files only where it is started. Its form of a command has already turned them into filters, and
+ * says so with the variable.
+ */
+async function storedFiltersOf({ directory, env }: RootsOptions, diags: DiagnosticList): Promise<readonly Filter[]> {
+  const hasFiles = filterFileNames.some((name) => existsSync(path.join(directory, name)));
+  if (!hasFiles || env.TG_NO_FILTERS_FILE) return [];
+  return (await import("./stored-filters.js")).readStoredFilters(path.resolve(directory), diags);
 }

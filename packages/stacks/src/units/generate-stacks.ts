@@ -6,6 +6,7 @@ import { isWithin, writeInPlace } from "@landform/system";
 import {
   type Filter,
   isOptionSet,
+  localSource,
   type ReaderOptions,
   type StackComponent,
   selectsStack,
@@ -142,6 +143,7 @@ class StackGenerator {
       if (isChecked && !existsSync(path.join(source, expected)))
         return fail(`${shown} has no ${expected}. Correct the source, or set no_validation = true.`);
       const files = await copyComponent(source, component);
+      if ("severity" in files) return files;
       for (const [file, from] of files) this.files.set(file, isLocal ? from : undefined);
       return [...files.keys()].filter((each) => path.basename(each) === stackFileName).map(path.dirname);
     } catch (error) {
@@ -160,10 +162,6 @@ class StackGenerator {
     this.#packages.set(key, fetching);
     return fetching;
   }
-}
-
-function localSource({ package: source, subdirectory }: StackComponent): string | undefined {
-  return source.kind === "local" ? path.resolve(source.directory, subdirectory) : undefined;
 }
 
 async function markUnit(directory: string): Promise<readonly string[]> {

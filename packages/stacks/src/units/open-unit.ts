@@ -1,4 +1,5 @@
 // The code for Terragrunt units is loaded on demand.
+import type { dependentsToName as findDependents } from "./destroy-check.js";
 import type { openOneUnit } from "./one-unit.js";
 import type { cleanStacksBelow, generateStacksBelow } from "./stack-commands.js";
 import type { commandsOfOneUnit } from "./unit-commands.js";
@@ -16,3 +17,6 @@ export const generateStacks: typeof generateStacksBelow = async (...args) =>
 export async function cleanStacks(...args: Parameters<typeof cleanStacksBelow>) {
   return (await import("./stack-commands.js")).cleanStacksBelow(...args);
 }
+
+export const dependentsToName: typeof findDependents = async (...args) =>
+  (await import("./destroy-check.js")).dependentsToName(...args);

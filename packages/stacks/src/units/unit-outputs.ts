@@ -58,7 +58,7 @@ export class UnitOutputs {
     const found = new DiagnosticList();
     const missing: Diagnostic[] = [];
     let awaitsApply = false;
-    const outputsOf: OutputsOf = async ({ file: other, range }, mocks) => {
+    const outputsOf: OutputsOf = async ({ file: other, range, isInStack }, mocks) => {
       // The block is disabled or skips outputs, so its mocks are the values that the unit means to use.
       if (other === undefined) return mocks?.fill(emptyObjectValue) ?? emptyObjectValue;
       const name = path.relative(path.dirname(file), path.dirname(other));
@@ -84,7 +84,7 @@ export class UnitOutputs {
         found.add(mocksWarning(detail, range));
         return filled;
       }
-      if (value.size > 0) return unmocked(stored);
+      if (value.size > 0 || isInStack) return unmocked(stored);
       const detail = `${name} has no outputs in its state${mocks ? ", and mock_outputs are never applied or saved in a plan" : ""}. Apply it first, or run both units with -all.`;
       missing.push(rootError("Dependency has no outputs", detail, range));
       return missingOutput;

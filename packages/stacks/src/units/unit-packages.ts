@@ -1,15 +1,17 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { parseRegistrySource } from "@landform/addrs";
+import { parseRegistrySource, type RegistryModuleSource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import {
+  chooseModuleVersion,
   type FetchedContent,
   type FetchProblem,
   type LockedFetch,
   lockedSource,
   type ModuleLocker,
   ModuleSources,
+  moduleLocksName,
   type PinnedFetch,
   ServiceHosts,
   type ServiceHostsOptions,
@@ -57,6 +59,8 @@ export class UnitPackages {
     const { package: wanted, range } = source;
     const name = wanted.kind === "local" ? undefined : lockedNameOf(wanted, options);
     if (wanted.kind === "local" || name === undefined) return this.directoryOf(source, options, isUpgraded);
+    if (wanted.kind === "registry" && wanted.version === undefined)
+      return { problem: `A unit with ${moduleLocksName} needs "?version=" in its source` };
     const address = digestOf(wanted);
     const version = wanted.kind === "registry" ? wanted.version : undefined;
     const earlier = isUpgraded ? undefined : fetchedPackage(source);
@@ -142,8 +146,17 @@ export async function fetchPackage(
   if (wanted.kind === "remote") return (await sources.fetch(wanted.address, target, pin)) ?? target;
   const module = parseRegistrySource(wanted.address, options.dialect.registryHost);
   if (module.kind !== "registry") return module;
-  const location = await sources.registry.locationOf(module, wanted.version);
+  const version = wanted.version ?? (await newestVersion(module, sources));
+  if (typeof version !== "string") return version;
+  const location = await sources.registry.locationOf(module, version);
   if (location.kind === "direct") return (await sources.fetchDirect(location, module.hostname, target, pin)) ?? target;
   if (location.kind !== "indirect") return location;
   return (await sources.fetch(location.source.address, target, pin)) ?? path.join(target, location.source.subdirectory);
+}
+
+async function newestVersion(module: RegistryModuleSource, { registry }: ModuleSources) {
+  const versions = await registry.versionsOf(module);
+  if (versions !== undefined && "message" in versions) return versions;
+  const { chosen } = chooseModuleVersion(Array.isArray(versions) ? versions : [], undefined);
+  return chosen ?? { message: "The registry has no release of this module" };
 }

@@ -34,6 +34,7 @@ import {
   assumeUnitRole,
   isOptionOn,
   isOptionSet,
+  terragruntVersion,
   type Unit,
   UnitReader,
   type UnitSettings,
@@ -95,6 +96,8 @@ export class UnitRunner {
   /** The backend arguments that each working directory has been initialized with in this command. */
   readonly #initialized = new Map<string, string>();
 
+  #hasAnnouncedRelease = false;
+
   constructor(options: RunnerOptions) {
     this.options = options;
     this.reader = new UnitReader({ ...options, onOutput: (text) => options.print(undefined, text) });
@@ -138,6 +141,7 @@ export class UnitRunner {
     return turn.run(async () => {
       const context = await this.hookContext(unit, settings, command, diags);
       if (context === undefined) return undefined;
+      this.#announceRelease(unit);
       if (!this.#announced.has(unit.file))
         for (const event of ["read-config", "terragrunt-read-config"])
           diags.addAll(await runAfterHooks(context, event, undefined));
@@ -172,6 +176,13 @@ export class UnitRunner {
         },
       };
     });
+  }
+
+  #announceRelease({ laterRelease }: Unit): void {
+    if (laterRelease === undefined || this.#hasAnnouncedRelease) return;
+    this.#hasAnnouncedRelease = true;
+    const line = `The repository asks for Terragrunt ${laterRelease}. landform follows ${terragruntVersion}, the newest release that it knows.\n`;
+    this.options.print(undefined, line);
   }
 
   /** Create the storage of the unit's `remote_state`. Units that share it do so once, and only the first gets the changes. */

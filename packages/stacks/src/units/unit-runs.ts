@@ -1,5 +1,5 @@
 import { Limiter } from "@landform/dag";
-import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { InitOptions } from "@landform/project";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { plannedOutputs } from "../link/upstream.js";
@@ -7,6 +7,7 @@ import type { Outputs } from "../loaded-root.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import type { RootUnit } from "../root-unit.js";
 import { hasChanges, type RootPlan } from "../roots-plan.js";
+import { asWarnings } from "./error-rules.js";
 
 type Planned = Omit<RootPlan, "dependsOn">;
 
@@ -27,7 +28,7 @@ export async function withPreparedUnits(set: RootSet, names: Iterable<string>, r
 export async function planWithUnits(
   root: LinkedRoot,
   before: readonly RootPlan[],
-  { run, mode }: { readonly run: RootsRun; readonly mode: string },
+  { run, mode, mayIgnore }: { readonly run: RootsRun; readonly mode: string; readonly mayIgnore: boolean },
   plan: (root: LinkedRoot, run: RootsRun) => Promise<Planned>,
 ): Promise<Planned> {
   const { name, unit } = root;
@@ -54,10 +55,25 @@ export async function planWithUnits(
     notes: ["Planning failed."],
   });
   if (started === undefined || diags.hasErrors) return failed(diags.items);
-  const planned = await started.retrying(() => plan({ ...root, ...started.root }, started.run));
-  const problems = await started.finish(planned.findings);
-  run.report(name, problems, unit.sources());
-  return problems.length > 0 ? failed([...planned.findings, ...problems]) : { ...planned, unit };
+  // The errors of an attempt are held back until it is known whether a rule ignores them.
+  const held: Parameters<RootsRun["report"]>[] = [];
+  const report: RootsRun["report"] = (...call) => (hasErrors(call[1]) ? void held.push(call) : run.report(...call));
+  const release = (isIgnored: boolean): void => {
+    for (const [about, found, sources] of held.splice(0))
+      run.report(about, isIgnored ? asWarnings(found) : found, sources);
+  };
+  const planned = await started.retrying(() => {
+    release(true);
+    return plan({ ...root, ...started.root }, { ...started.run, report });
+  });
+  // A plan that a policy has denied has its content.
+  const notice = planned.content === undefined && mayIgnore ? await started.ignore(planned.findings) : undefined;
+  const isIgnored = notice?.severity === "warning";
+  release(isIgnored);
+  const after = [...(notice ? [notice] : []), ...(await started.finish(planned.findings, isIgnored))];
+  run.report(name, after, unit.sources());
+  if (hasErrors(after)) return failed([...planned.findings, ...after]);
+  return { ...planned, unit, ...(isIgnored && { isIgnored }) };
 }
 
 /** A root that cannot even be previewed until those `before` it have been applied. */

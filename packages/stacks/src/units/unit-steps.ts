@@ -12,7 +12,7 @@ import { loadRoot, sharedVariableNames } from "../link/load-root.js";
 import type { Outputs } from "../loaded-root.js";
 import { type Root, type RootsRun, rootError } from "../root.js";
 import type { RootUnit } from "../root-unit.js";
-import { unappliedRules, withRetries } from "./error-rules.js";
+import { asWarnings, ignoreFailure, unappliedRetry, withRetries } from "./error-rules.js";
 import { namesSavedPlan, outdatedInputs } from "./saved-inputs.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { isWhollyResolved, type OutputSources, type UnitOutputs } from "./unit-outputs.js";
@@ -177,13 +177,10 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
         },
         run: withExtraArguments(run, context, command),
         retrying: (plan) => withRetries(context, plan, ({ findings }) => failureText(findings), run.signal),
-        async finish(findings) {
-          const failure = failureText(findings);
-          if (isApplying && failure === undefined) return [];
-          return [
-            ...unappliedRules(context.settings, failure, "plan"),
-            ...(await runAfterHooks(context, command, failure)),
-          ];
+        ignore: (findings) => ignored(context, failureText(findings), run),
+        async finish(findings, isIgnored) {
+          const failure = isIgnored ? undefined : failureText(findings);
+          return isApplying && failure === undefined && !isIgnored ? [] : runAfterHooks(context, command, failure);
         },
       };
     },
@@ -217,13 +214,23 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (context && !hasRunBeforeHooks && !diags.hasErrors) diags.addAll(await runBeforeHooks(context, command));
       const resolved = context && resolvedVariables(context.unit, plan, project, diags);
       if (context === undefined || resolved === undefined || diags.hasErrors) return undefined;
-      const result = await apply(resolved, withExtraArguments(run, context, command), secretLinks(context.unit));
-      const failure = failureText(diags.items);
-      diags.addAll(unappliedRules(context.settings, failure, "apply"));
+      const own = withExtraArguments(run, context, command);
+      const { value, diagnostics } = await apply(resolved, own, secretLinks(context.unit));
+      const notice = await ignored(context, failureText(diagnostics), run);
+      const isIgnored = notice?.severity === "warning";
+      const failure = isIgnored ? undefined : failureText(diagnostics);
+      diags.addAll(isIgnored ? asWarnings(diagnostics) : diagnostics);
+      diags.addAll(notice ? [notice] : unappliedRetry(context.settings, failure));
       diags.addAll(await runAfterHooks(context, command, failure));
-      return result;
+      return isIgnored ? "ignored" : value;
     },
   };
+}
+
+/** The warning of the `ignore` rule that matches a failure, if this run applies such rules. */
+async function ignored(context: HookContext, failure: string | undefined, run: RootsRun) {
+  const mayIgnore = run.appliesIgnoreRules === true && !run.signal.aborted;
+  return failure !== undefined && mayIgnore ? ignoreFailure(context, failure) : undefined;
 }
 
 function withExtraArguments(run: RootsRun, { unit, settings }: HookContext, command: string): RootsRun {

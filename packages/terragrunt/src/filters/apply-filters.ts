@@ -1,6 +1,7 @@
 import path from "node:path";
 import { addToGroup } from "@landform/diagnostics";
 import { matchesGlob, matchesName, withSlashes } from "@landform/system";
+import { pinsReleaseBefore } from "../pinned-release.js";
 import type { Filter, FilterTarget, FilterTerm } from "./parse-filter.js";
 
 /** What filters choose from: a unit, a stack, another root or a file. */
@@ -19,8 +20,8 @@ export interface Filterable {
 }
 
 /**
- * The items that `filters` select, in their order. `base` is an absolute path. Filters add up. One that starts with `!`
- * takes away what its negated terms name. External items are selected only by following edges.
+ * The items that `filters` select, in their order. `base` is an absolute path. Filters add up. One whose terms all have `!`
+ * takes away what they name. Before Terragrunt 1.1 a `!` in the first term was enough. External items are selected only by following edges.
  */
 export function applyFilters<Item extends Filterable>(
   filters: readonly Filter[],
@@ -46,9 +47,11 @@ export function applyFilters<Item extends Filterable>(
       },
       followsEdges(filter[0]) ? items : own,
     );
-  const adding = filters.filter(([first]) => !first.isNegated);
+  const takesAway = (filter: Filter): boolean =>
+    filter.every(isNegated) || (filter[0].isNegated && pinsReleaseBefore(base, [1, 1]) === true);
+  const adding = filters.filter((filter) => !takesAway(filter));
   const added = new Set(adding.length === 0 ? own : adding.flatMap(intersect));
-  const negations = filters.filter(([first]) => first.isNegated).flatMap((terms) => terms.filter(isNegated));
+  const negations = filters.filter(takesAway).flatMap((terms) => terms.filter(isNegated));
   const taken = new Set(negations.flatMap((term) => [...named(term)]));
   return items.filter((item) => added.has(item) && !taken.has(item.name));
 }

@@ -82,7 +82,7 @@ export function sourceDependency(
     return git && { ...common, ...git };
   }
   const source = parseRegistrySource(wanted.address, dialect.registryHost);
-  if (source.kind !== "registry") return undefined;
+  if (source.kind !== "registry" || wanted.version === undefined) return undefined;
   const allows = parseConstraints(wanted.version) ?? [];
   const constraints = [{ text: `version=${wanted.version}`, allows, range, ...ownPlace(range) }];
   return { ...common, ...inRegistry(source, dialect), present: onlyVersion(allows), constraints };

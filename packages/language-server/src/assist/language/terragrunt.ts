@@ -32,7 +32,17 @@ function membersIn(type: BlockType): readonly Member[] {
         ...((name === "source" || name === "config_path") && { expects: "source" }),
       }),
     );
-  return [...blocks, ...fields];
+  return [...blocks, ...(type === "unit" || type === "stack" ? [autoincludeIn(type)] : []), ...fields];
+}
+
+function autoincludeIn(type: "unit" | "stack"): Member {
+  return {
+    name: "autoinclude",
+    kind: "block",
+    description: `Configuration that is merged over that of the generated ${type}.`,
+    labels: [],
+    nested: () => membersIn(type === "unit" ? "file" : "stack_file"),
+  };
 }
 
 const descriptions: Readonly<Record<BlockType, string>> = {
@@ -61,10 +71,13 @@ const descriptions: Readonly<Record<BlockType, string>> = {
 /** Terragrunt's own functions: their parameters, and what they return. */
 export const terragruntFunctions: Readonly<Record<string, readonly [parameters: string, description: string]>> = {
   constraint_check: ["version constraint", "Whether a version meets a constraint."],
+  deep_merge: ["objects...", "Merges objects at every depth, and concatenates their lists."],
   find_in_parent_folders: ["name fallback", "The path of the nearest file of this name above the unit."],
+  get_aws_account_alias: ["", "The alias of the account of the current AWS credentials."],
   get_aws_account_id: ["", "The account of the current AWS credentials."],
   get_aws_caller_identity_arn: ["", "The ARN of the current AWS identity."],
   get_aws_caller_identity_user_id: ["", "The user ID of the current AWS identity."],
+  get_default_retryable_errors: ["", "Patterns of errors that are usually temporary, for a `retry` block."],
   get_env: ["name fallback", "The value of an environment variable."],
   get_original_terragrunt_dir: ["", "The unit's directory, also in a file that the unit reads."],
   get_parent_terragrunt_dir: ["include", "The directory of the included file."],
@@ -82,6 +95,7 @@ export const terragruntFunctions: Readonly<Record<string, readonly [parameters: 
   get_terragrunt_source_cli_flag: ["", "The source that `--source` or `TG_SOURCE` gives."],
   get_working_dir: ["", "The directory in which the unit's commands run."],
   mark_as_read: ["path", "Returns the path, and records that the unit depends on the file."],
+  mark_glob_as_read: ["pattern", "The files that match. It records that the unit depends on them."],
   path_relative_from_include: ["include", "The path from the unit to the included file's directory."],
   path_relative_to_include: ["include", "The path from the included file's directory to the unit."],
   read_terragrunt_config: ["path fallback", "The settings and local values of another file."],

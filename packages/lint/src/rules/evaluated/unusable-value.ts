@@ -6,7 +6,7 @@ import { didYouMean, type Expression } from "@landform/hcl";
 import {
   checkAttributes,
   checkVariablesFile,
-  hasAllVariables,
+  hasAllDeclarations,
   type Mismatch,
   typeMismatch,
 } from "../../check-variables-file.js";
@@ -61,7 +61,7 @@ function* inOtherInputs(run: Run, context: LintContext): Generator<Finding> {
 /** The inputs whose names are close to a variable that the environment does not set. */
 function* misspeltInputs(run: Run): Generator<Finding> {
   const { environment, module } = run;
-  if (environment.mayHaveOtherFiles || !hasAllVariables(module)) return;
+  if (environment.mayHaveOtherFiles || !hasAllDeclarations(module)) return;
   const { variables } = module.root.module;
   const stored = new Set(storedVariableFiles(run).map(({ path }) => path));
   const unset = [...variables.keys()].filter((name) => !environment.values.has(name));
@@ -70,7 +70,7 @@ function* misspeltInputs(run: Run): Generator<Finding> {
     const nameRange = all.findLast((given) => given.nameRange)?.nameRange;
     if (variables.has(name) || nameRange === undefined || stored.has(nameRange.filename)) continue;
     const range = writtenAt(nameRange, environment);
-    const isOwn = cleanPath(`${range.filename}/..`) === environment.directory;
+    const isOwn = cleanPath(`${range.filename}/..`) === (environment.template ?? environment.directory);
     const suggestion = didYouMean(name, isOwn ? unset : missing);
     const detail = `The module has no variable ${quoted(name)}, so the value is ignored.${suggestion}`;
     if (suggestion !== "") yield { range, detail, about: name };

@@ -1,0 +1,17 @@
+import path from "node:path";
+import { withSlashes } from "@landform/system";
+import { isOptionOn, isOptionSet, pinsReleaseBefore, type ReaderOptions, UnitReader } from "@landform/terragrunt";
+import { allDependents } from "./external-units.js";
+
+/**
+ * The units to name before the unit `file` is destroyed, as paths from its directory. Terragrunt looks for them by default
+ * from 0.33 to 0.95, and since then with `--destroy-dependencies-check`.
+ */
+export async function dependentsToName(file: string, options: ReaderOptions): Promise<readonly string[]> {
+  const directory = path.dirname(file);
+  const isDefault = pinsReleaseBefore(directory, [0, 96]) === true && !pinsReleaseBefore(directory, [0, 33]);
+  const isAsked = isOptionSet(options.env.TG_DESTROY_DEPENDENCIES_CHECK);
+  if (!isAsked && (!isDefault || isOptionOn(options.env, "TG_NO_DESTROY_DEPENDENCIES_CHECK"))) return [];
+  const dependents = await allDependents(file, new UnitReader(options));
+  return dependents.map((each) => withSlashes(path.relative(directory, path.dirname(each))));
+}

@@ -1,0 +1,34 @@
+import type { DiagnosticSink } from "@landform/diagnostics";
+import {
+  type Filter,
+  filterLines,
+  parseFilter,
+  pathQueries,
+  pinsReleaseBefore,
+  UnreadableFilters,
+} from "@landform/terragrunt";
+import { rootError } from "../root.js";
+
+/** The filters that `.terragrunt-filters` and `.terragrunt-excludes` in `directory` stand for. */
+export function readStoredFilters(directory: string, diags: DiagnosticSink): readonly Filter[] {
+  const fail = (detail: string): readonly Filter[] => {
+    diags.add(rootError("Invalid filter", detail));
+    return [];
+  };
+  try {
+    const excluded = filterLines([], ".terragrunt-excludes", directory).flatMap((pattern) =>
+      pathQueries(pattern, () => pinsReleaseBefore(directory, [1, 0]) === true),
+    );
+    const queries = [...filterLines([], ".terragrunt-filters", directory), ...excluded.map((each) => `!${each}`)];
+    return queries.flatMap((query) => {
+      const filter = parseFilter(query);
+      if (typeof filter === "string")
+        return fail(`"${query}" in .terragrunt-filters or .terragrunt-excludes: ${filter}`);
+      if (filter.every(({ target }) => target.kind !== "changes")) return [filter];
+      return fail(`.terragrunt-filters has the Git range "${query}". Use "run --all", or pass it with -filter.`);
+    });
+  } catch (error) {
+    if (!(error instanceof UnreadableFilters)) throw error;
+    return fail(error.message);
+  }
+}

@@ -1,0 +1,50 @@
+import path from "node:path";
+import { splitSubdirectory } from "@landform/addrs";
+import { stringValue } from "@landform/cty";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type Block, evaluate, formatValue, parseConfig } from "@landform/hcl";
+import { withSlashes } from "@landform/system";
+import { unitError } from "./section.js";
+import { localSource, type StackComponent } from "./stack-file.js";
+
+/**
+ * A template's own file, with each `source` beside `update_source_with_cas = true` rewritten. Such a path starts in the
+ * catalog, and must lead to the same directory from the copy. Undefined if there is nothing to rewrite.
+ */
+export function withCatalogSources(content: Buffer, component: StackComponent): string | Diagnostic | undefined {
+  if (!content.includes("update_source_with_cas")) return undefined;
+  const { value: body } = parseConfig(content, "");
+  let text = "";
+  let end = 0;
+  for (const block of body.blocks.filter((each) => constantIn(each, "update_source_with_cas")?.raw === true)) {
+    const source = constantIn(block, "source");
+    if (typeof source?.raw !== "string") {
+      const detail = `A "${block.type}" block of its source has update_source_with_cas, and so needs a constant "source".`;
+      return unitError(`Failed to generate the ${component.kind} "${component.name}"`, detail, component.range);
+    }
+    if (!/^\.\.?(?:\/|$)/.test(source.raw)) continue;
+    text += content.toString("utf8", end, source.range.start.byte);
+    text += formatValue(stringValue(sourceFromCopy(source.raw, component)));
+    end = source.range.end.byte;
+  }
+  return text + content.toString("utf8", end);
+}
+
+function constantIn({ body }: Block, name: string) {
+  const expression = body.kind === "native" ? body.attributes.get(name)?.expression : undefined;
+  const value = expression && evaluate(expression, undefined, new DiagnosticList());
+  return expression && value?.kind === "known" ? { raw: value.raw, range: expression.range } : undefined;
+}
+
+function sourceFromCopy(written: string, component: StackComponent): string {
+  const { address, subdirectory } = splitSubdirectory(written);
+  const { package: catalog } = component;
+  if (catalog.kind === "local") {
+    const top = path.relative(component.directory, path.resolve(localSource(component) ?? "", address));
+    return subdirectory === "" ? withSlashes(top) : `${withSlashes(top)}//${subdirectory}`;
+  }
+  const inCatalog = path.posix.join(component.subdirectory, address, subdirectory);
+  if (catalog.kind === "remote") return catalog.address.replace(/\?|$/, (query) => `//${inCatalog}${query}`);
+  const host = catalog.address.split("/").length > 3 ? "" : "/";
+  return `tfr://${host}${catalog.address}//${inCatalog}${catalog.version ? `?version=${catalog.version}` : ""}`;
+}

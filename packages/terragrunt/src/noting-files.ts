@@ -1,0 +1,45 @@
+import path from "node:path";
+import { asString, type CtyFunction, dynamic, dynamicUnknown, withoutMarks } from "@landform/cty";
+import type { FileAccess } from "@landform/lang";
+import { nodeFiles } from "@landform/lang/node";
+import type { Evaluation, ReaderOptions } from "./evaluation.js";
+
+/** A template counts as read even while its variables are unknown, when the function would not be called. */
+export function readingFirst(template: CtyFunction, directory: string, files: FileAccess): CtyFunction {
+  return {
+    ...template,
+    parameters: template.parameters.map((each, index) =>
+      index === 0 ? each : { ...each, allowUnknown: true, allowDynamic: true },
+    ),
+    returnType(args) {
+      const [file, variables] = args;
+      if (file?.kind === "known") files.kindOf(path.resolve(directory, asString(withoutMarks(file).value)));
+      return variables?.kind === "unknown" ? dynamic : template.returnType(args);
+    },
+    call: (args, type) => (args[1]?.kind === "unknown" ? dynamicUnknown : template.call(args, type)),
+  };
+}
+
+/** The disk as an evaluation sees it. Each access counts as a read. */
+export function notingFiles(
+  { noteRead, locate }: Pick<Evaluation, "noteRead" | "locate">,
+  readFile: ReaderOptions["readFile"],
+): FileAccess {
+  const noted = (file: string): string => {
+    noteRead(file);
+    return locate(file);
+  };
+  return {
+    ...nodeFiles,
+    read(file, limit) {
+      const stored = nodeFiles.read(noted(file), limit);
+      try {
+        return readFile?.(locate(file)) ?? stored;
+      } catch {
+        return stored;
+      }
+    },
+    kindOf: (file) => nodeFiles.kindOf(noted(file)),
+    list: (file) => nodeFiles.list(noted(file)),
+  };
+}
