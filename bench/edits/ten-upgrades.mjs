@@ -2,7 +2,7 @@
 // The renamed arguments are repaired beforehand, as on a branch. Terraform's plans judge the report and the edits.
 // Needs Linux, git, python3, moto_server, terraform, and a CLI configuration whose mirror has aws 5 and 6 and the utility providers.
 // Usage: node bench/edits/ten-upgrades.mjs CLONES WORK
-//   CLONES is a path to a clone of each repository of ten-upgrades.json and of cloudposse/terraform-null-label, with {} for
+//   CLONES is a path to a clone of each repository of ten-upgrades.json and of those in `sourceOf`, with {} for
 //   OWNER+NAME. WORK is a new directory. LANDFORM names another executable.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -34,14 +34,16 @@ function write(name, text) {
   writeFileSync(path.join(work, name), text);
 }
 
-/** A copy of two releases, in which Cloud Posse's label module comes from a clone, since there is no registry. */
+/** A copy of two releases, in which the modules that they call come from clones, since there is no registry. */
 function sourceOf({ name, repository, releases, directories = [".", "."] }) {
   const copy = path.join(work, ".releases", name);
   const label = `${cloneOf("cloudposse/terraform-null-label")}?ref=0.25.0`;
+  const keys = `${cloneOf("terraform-aws-modules/terraform-aws-kms")}?ref=v4.0.0`;
   const steps = releases.map(
     (tag, index) =>
       `rm -rf ./*; git -C "${cloneOf(repository).slice("git::file://".length)}" archive ${tag} ${directories[index]} | tar x; rm -rf examples test tests wrappers
       [ ! -f context.tf ] || sed -i 's|"cloudposse/label/null"|"${label}"|; /^  version = /d' context.tf
+      sed -i '\\|"terraform-aws-modules/kms/aws"|{s||"${keys}"|;n;d}' ./*.tf 2>/dev/null || true
       git add -A; git -c user.name=a -c user.email=a@example.com commit -qm ${tag}; git tag ${tag}`,
   );
   mkdirSync(copy, { recursive: true });

@@ -26,7 +26,7 @@ export const upgradesOfAllRoots = rootsCommand({
     if (roots === undefined) return 1;
     const { json, since, write } = flags;
     if (names.length === 0 && since === undefined) return showUpgrades(context, roots, { json, namesRoots: true }, run);
-    const { tryUpgradeInRoots } = await import("../operations/try-upgrade.js");
+    const { tryUpgradeInRoots } = await import("./try-upgrade.js");
     return tryUpgradeInRoots(job, roots, { names, since, write }, flags);
   },
 });

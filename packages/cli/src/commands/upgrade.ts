@@ -44,7 +44,7 @@ export const upgrade: Command = {
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const context = { ...given, variables };
     if (names.length === 0 && since === undefined) return listUpgradesHere(context, json);
-    const { tryUpgradeHere } = await import("../operations/try-upgrade.js");
+    const { tryUpgradeHere } = await import("../all-roots/try-upgrade.js");
     return tryUpgradeHere(
       context,
       { names, since, write, parallelism },

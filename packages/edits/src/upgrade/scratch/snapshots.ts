@@ -39,7 +39,8 @@ export class Snapshots {
 
   report(
     diagnostics: readonly Diagnostic[],
-    snapshot: Pick<UpgradeSnapshot, "shownName"> & { readonly sources: SourceLookup | undefined },
+    snapshot: Pick<UpgradeSnapshot, "shownName"> &
+      Partial<Pick<UpgradeSnapshot, "withShownPaths">> & { readonly sources: SourceLookup | undefined },
   ): void {
     const shown = ({ filename: file, start, end }: SourceRange): SourceRange => {
       const filename = snapshot.shownName(file);
@@ -47,11 +48,13 @@ export class Snapshots {
       return { filename, start, end };
     };
     for (const { subject, context, related, ...rest } of diagnostics) {
-      const key = JSON.stringify([rest.summary, rest.detail, subject && shown(subject)]);
+      const detail = snapshot.withShownPaths?.(rest.detail) ?? rest.detail;
+      const key = JSON.stringify([rest.summary, detail, subject && shown(subject)]);
       if (this.#reported.has(key)) continue;
       this.#reported.add(key);
       this.diags.add({
         ...rest,
+        detail,
         ...(subject && { subject: shown(subject) }),
         ...(context && { context: shown(context) }),
         ...(related && { related: related.map(shown) }),

@@ -11,14 +11,14 @@ import {
 } from "@landform/edits/upgrade";
 import { formatDocument } from "@landform/json-output";
 import type { Root } from "@landform/stacks";
-import type { RootsJob } from "../all-roots/roots-command.js";
-import { rootsHere } from "../all-roots/roots-here.js";
 import type { CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
 import { upgradeMarkdown, upgradeText } from "../views/show-upgrade.js";
 import { upgradeDocument } from "../views/upgrade-document.js";
+import type { RootsJob } from "./roots-command.js";
+import { rootsHere } from "./roots-here.js";
 
 /** 1 is for errors, and 2 means what it does for `plan -detailed-exitcode`. */
 const exitCodes: Readonly<Record<UpgradeVerdict, number>> = {
