@@ -191,7 +191,8 @@ function judge(top, setup, first, second) {
     git("clean", "-qf");
     return JSON.parse(check(first.landform("drift", "-write", "-json", ...first.flags, ...flags)));
   };
-  const isEmpty = (plan, address) => plan[address] === undefined;
+  // moto returns a queue's policy with spaces, so the provider never stops planning to remove them.
+  const isEmpty = (plan, address) => !/^ {6,}[~+-] (?!.*# whitespace changes)/m.test(plan[address] ?? "");
   const differing = (old, plan) => Object.keys({ ...old, ...plan }).filter((address) => old[address] !== plan[address]);
   const report = drift();
   git("add", "-N", ".");

@@ -64,7 +64,7 @@ function stopDetail({ reason, name }: Pick<DeadEnd, "reason" | "name">): string 
     secret: "The value is sensitive, or comes from a sensitive value.",
     given: `The value comes from var.${name}, which is not set in a file.`,
     reference: `The value comes from ${name}.`,
-    condition: `The value follows from ${name ?? "a test"}, which decides a condition. Change that yourself if it is meant.`,
+    condition: `Keeping it would change the result of a condition${name ? ` on ${name}` : ""}, which is left to a person.`,
     operand: `The value is computed from ${name}, which other code reads too.`,
     program: "The value is written in a TypeScript program.",
     generated: "The value is written in a generated file.",

@@ -31,6 +31,7 @@ it.each([
   ["Zq7madeupK8s2Lw0Xv5Nn1Tt6Yy3Uu9I", "client_id", false],
   ["9f3c1e7a5b8d2046c9e1f7a3b5d8024e", "upstream", true],
   ["shop@sha256:9f3c1e7a5b8d2046c9e1f7a3b5d8024e", "upstream", false],
+  ["AGENT_HASH_AMD64=9f3c1e7a5b8d2046c9e1f7a3b5d8024e\n", "user_data", false],
   ["subnet-0a1b2c3d4e5f6a7b8", "upstream", false],
   ["AmazonEC2ContainerRegistryReadOnly", "upstream", false],
   [btoa("#!/bin/sh\nsystemctl restart shop\n"), "user_data", false],

@@ -8,6 +8,7 @@ const publicForms = Object.values({
   azureResourceId: /\/subscriptions\/[^\s"']+/gi,
   uuid: /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi,
   digest: /\bsha\d{1,3}[:-][\w+/]+/g,
+  namedChecksum: /(?:hash|sha\d{1,3}|checksum|digest)\w{0,20}["']? ?[=:] ?["']?[\w+/]+/gi,
   hostName: /(?<![\w.-])(?:[a-z\d_-]+\.)+[a-z]{2,8}(?![\w-])/g,
 });
 

@@ -4,13 +4,15 @@ import { dynamicNull, emptyObjectValue, tupleValue, type Value } from "@landform
 import type { SourceRange } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
 import { type Edit, type NewItem, patchedValue, type Slot } from "../text/edit.js";
-import { isAbsent, listOf, membersOf, partAt } from "../values/parts.js";
+import { isAbsent, listOf, membersOf, partAt, primitiveText } from "../values/parts.js";
 import { applyPatch, type ValuePatch } from "../values/patch.js";
 import { type NarrowValue, narrowValues, type Override } from "./narrow-values.js";
 import { candidatesIn, editAt, evaluated, type Site, spanOf, syntaxOfFile, type TraceResults } from "./site.js";
 
 /** In place of a constant. */
 export function narrowConstant({ range }: Expression, old: Value, patch: ValuePatch, site: Site): TraceResults {
+  // A variable for a whole document or script would copy it into the environment's file.
+  if (primitiveText(old)?.includes("\n")) return [];
   const wanted = applyPatch(old, patch);
   const keepsType = listOf(old) ? listOf(wanted) !== undefined : old.type.kind === wanted.type.kind;
   if (!keepsType && !isAbsent(old) && !isAbsent(wanted)) return [];
