@@ -17,6 +17,8 @@ const [clones, work] = process.argv.slice(2);
 const environments = ["dev", "prod"];
 Object.assign(process.env, {
   AWS_ENDPOINT_URL: "http://127.0.0.1:5077",
+  // Version 6 of the provider puts the account before the host for some calls to S3.
+  HTTP_PROXY: "http://127.0.0.1:5077",
   AWS_ACCESS_KEY_ID: "test",
   AWS_SECRET_ACCESS_KEY: "test",
   AWS_EC2_METADATA_DISABLED: "true",
