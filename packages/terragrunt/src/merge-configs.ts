@@ -11,7 +11,8 @@ import {
   withMarks,
   withoutMarks,
 } from "@landform/cty";
-import type { Config } from "./config-file.js";
+import type { Expression } from "@landform/hcl";
+import type { Config, ConfigFile } from "./config-file.js";
 import type { BlockType } from "./language.js";
 import { membersOf, type Section } from "./section.js";
 
@@ -86,3 +87,17 @@ export const deepMergeFunction: CtyFunction = {
     return objects.reduce((base, over) => mergeDeep(base, over, true), emptyObjectValue);
   },
 };
+
+/** The file without these members of its `inputs`, as far as they are written out in objects. */
+export function withoutInputs(file: ConfigFile, names: ReadonlyMap<string, unknown>): ConfigFile {
+  const without = (expression: Expression): Expression => {
+    if (expression.kind === "call" && expression.name === "merge")
+      return { ...expression, args: expression.args.map(without) };
+    if (expression.kind !== "object") return expression;
+    return { ...expression, items: expression.items.filter(({ key }) => !names.has(key.literalName ?? "")) };
+  };
+  const inputs = file.top.attributes.get("inputs");
+  if (inputs === undefined) return file;
+  const attributes = new Map(file.top.attributes).set("inputs", { ...inputs, expression: without(inputs.expression) });
+  return { ...file, top: { ...file.top, attributes } };
+}

@@ -27,7 +27,7 @@ import { dependenciesAt, dependencyOutputs } from "./dependency-outputs.js";
 import type { Evaluation } from "./evaluation.js";
 import { unitFunctions } from "./functions.js";
 import { autoincludeNames, type BlockType, stackFileName, valuesFileName } from "./language.js";
-import { mergeConfigs, mergeSections } from "./merge-configs.js";
+import { mergeConfigs, mergeSections, withoutInputs } from "./merge-configs.js";
 import { flagIn, isSettled, membersOf, reportNotKnown, type Section, textIn, textsIn, unitError } from "./section.js";
 import { maySkipReads } from "./skipped-reads.js";
 import { stackValue } from "./stack-file.js";
@@ -419,20 +419,6 @@ export class UnitScope {
 function dependencyInputsError(file: ConfigFile): Diagnostic {
   const detail = `${file.path} reads the inputs of a dependency, which Terragrunt 1.0 has removed. Use its outputs.`;
   return unitError("Unsupported attribute", detail);
-}
-
-/** The file without these members of its `inputs`, as far as they are written out in objects. */
-function withoutInputs(file: ConfigFile, names: ReadonlyMap<string, unknown>): ConfigFile {
-  const without = (expression: Expression): Expression => {
-    if (expression.kind === "call" && expression.name === "merge")
-      return { ...expression, args: expression.args.map(without) };
-    if (expression.kind !== "object") return expression;
-    return { ...expression, items: expression.items.filter(({ key }) => !names.has(key.literalName ?? "")) };
-  };
-  const inputs = file.top.attributes.get("inputs");
-  if (inputs === undefined) return file;
-  const attributes = new Map(file.top.attributes).set("inputs", { ...inputs, expression: without(inputs.expression) });
-  return { ...file, top: { ...file.top, attributes } };
 }
 
 function member(members: Members, name: string | undefined, stepsBefore: number): ResolvedReference {

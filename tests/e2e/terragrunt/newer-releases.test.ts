@@ -1,0 +1,43 @@
+import path from "node:path";
+import { expect, it } from "vitest";
+import { gitRepository, moduleRegistry } from "../../support/module-releases.js";
+import { sandbox } from "../../support/sandbox.js";
+
+it("takes the newest release for a registry source without a version, and names a later pin once", async () => {
+  const repository = gitRepository();
+  const releases = ["1.0.0", "1.2.0", "2.0.0-rc1"].map((version) => {
+    repository.release(version, { "main.tf": `output "release" { value = "${version}" }` });
+    return [version, `${repository.source}?ref=${version}`];
+  });
+  const registry = await moduleRegistry({ net: Object.fromEntries(releases) });
+  const unit = 'terraform { source = "tfr:///acme/net/cloud" }';
+  const box = sandbox({
+    "cli.tfrc": registry.hostBlocks,
+    ".terragrunt-version": "1.7.0",
+    "a/terragrunt.hcl": unit,
+    "b/terragrunt.hcl": unit,
+  });
+  const env = { TF_CLI_CONFIG_FILE: path.join(box.directory, "cli.tfrc") };
+  const { code, stdout, stderr } = await box.run(["plan", "-all", "-no-color"], { env });
+  expect([code, stdout]).toEqual([0, expect.stringContaining('"1.2.0"')]);
+  expect((stdout + stderr).match(/asks for Terragrunt \S+/g)).toEqual(["asks for Terragrunt 1.7."]);
+});
+
+it("gives a unit the outputs of a stack by the names of its units", async () => {
+  const block = (kind, name, source, more = "") =>
+    `${kind} "${name}" {\nsource = "\${get_repo_root()}/catalog/${source}"\npath = "${name}"\n${more}\n}\n`;
+  const wiring = `autoinclude {
+    dependency "base" { config_path = stack.base.path }
+    inputs = { name = "after-\${dependency.base.outputs.db.name}" }
+  }`;
+  const box = sandbox({
+    ".git/HEAD": "",
+    "catalog/unit/terragrunt.hcl": "inputs = { name = values.name }",
+    "catalog/unit/main.tf": 'variable "name" {}\noutput "name" { value = var.name }',
+    "catalog/base/terragrunt.stack.hcl": block("unit", "db", "unit", 'values = { name = "db" }'),
+    "live/terragrunt.stack.hcl": block("stack", "base", "base") + block("unit", "app", "unit", wiring),
+  });
+  expect(await box.run(["apply", "-all", "-auto-approve"])).toMatchObject({ code: 0 });
+  for (const place of ["-chdir", "-root"])
+    expect((await box.run([`${place}=live/.terragrunt-stack/app`, "output", "-raw", "name"])).stdout).toBe("after-db");
+});
