@@ -198,6 +198,30 @@ Add -write to edit 1 file and keep 1 change. 1 change is left.
     expect([box.read("kind.tfvars"), box.read("landform.roots.hcl")]).toEqual(['kind = "b"\n', roots(5)]);
   });
 
+  it("edits the file of read_tfvars_file, which get_env selects, and sets a new variable there", async () => {
+    const unit = `locals {
+  stage = get_env("STAGE")
+}
+terraform {
+  source = "./module"
+}
+remote_state {
+  backend  = "local"
+  generate = { path = "backend.tf", if_exists = "overwrite" }
+  config   = { path = "\${get_terragrunt_dir()}/\${local.stage}.tfstate" }
+}
+inputs = merge(jsondecode(read_tfvars_file("\${local.stage}.tfvars")), { env = local.stage })
+`;
+    const main = `${module.replace("disk-${var.kind}", "a")}variable "env" {}\n`;
+    const files = { "terragrunt.hcl": unit, "module/main.tf": main, "prod.tfvars": 'name = "prod"\nsize = 2\n' };
+    const box = repository(files, ["module"]);
+    for (const line of ["init", "apply -auto-approve"]) await box.run(line, { STAGE: "prod" });
+    box.change("prod", { size: 5, kind: "b" });
+    expect(await box.run("drift -write", { STAGE: "prod" })).toMatchObject({ code: 0 });
+    expect(box.read("prod.tfvars")).toBe('name = "prod"\nsize = 5\n\napp_kind = "b"\n');
+    expect(box.read("module/main.tf")).toContain("kind = var.app_kind");
+  });
+
   it("edits a unit's inputs and the files that they come from, and runs its hooks once", async () => {
     const unit = (name, inputs) => `include "root" {
   path = find_in_parent_folders("root.hcl")

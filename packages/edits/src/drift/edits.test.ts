@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import { toValue } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
+import { outsideSecrets } from "../secrets/outside-secrets.js";
 import { cloud } from "./testdata/cloud.js";
 
 /** In a text, `«old¦new»` marks what the edit replaces. */
@@ -574,6 +575,13 @@ describe("drift and its limits", () => {
       ["secret", true],
     ]);
     expect(world.read("main.tf").match(/bus|tram|s3cr3t/g)).toEqual(["bus"]);
+  });
+
+  it("finds the secrets among the values from outside, for other views of the plan", async () => {
+    const world = cloud({ "main.tf": item('  tags = { Token = "own" }') });
+    await world.apply();
+    world.change({ a: { kind: "x", tags: { Token: "own", PGPASSWORD: "s3cr3t-new" } } });
+    expect(outsideSecrets(await world.plan())).toEqual(["s3cr3t-new"]);
   });
 
   it("points to the comment on an edited line", async () => {

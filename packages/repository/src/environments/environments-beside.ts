@@ -101,11 +101,17 @@ async function otherVariableValues(
 ): Promise<readonly EnvironmentVariant[]> {
   if (unitFile === undefined) return [];
   const { stateVariables } = await import("./state-variables.js");
+  // A unit whose path names the value, as env/prod/app does, is that value's own.
+  const isOwn = (name: string): boolean =>
+    path
+      .dirname(unitFile)
+      .split(/[\\/]/)
+      .includes(env[name] || "/");
   return (await stateVariables(unitFile, env)).map(({ name, selectedFiles }) => ({
     name: `other values of ${name}`,
     base: unit.name,
     workspace: unit.workspace,
-    unreadFiles: selectedFiles,
+    unreadFiles: isOwn(name) ? [...selectedFiles, unitFile] : selectedFiles,
     variable: name,
   }));
 }

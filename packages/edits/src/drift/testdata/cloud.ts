@@ -118,6 +118,7 @@ export function cloud(files: Files) {
     provider: acme,
     reads,
     write,
+    plan: async () => (await run("plan", {})).plan,
     apply: (how: Run = {}) => run("apply", how),
     /** The names of the objects that the next plan changes. */
     async pending(how: Run = {}): Promise<readonly string[]> {
