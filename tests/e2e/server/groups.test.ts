@@ -1,8 +1,11 @@
 // @module-tag long
 
+import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
@@ -14,6 +17,15 @@ describe.skipIf(!havePostgres || !haveGitea)("groups of runs (skipped without Po
   const server = useRunServer();
   let gitea: Gitea;
   let repository: GiteaRepository;
+  const notifications: string[] = [];
+  const receiver = createServer(async (request, response) => {
+    const {
+      workspace_name: name,
+      notifications: [{ message }],
+    } = await json(request);
+    notifications.push(`${name}: ${message}`);
+    response.end();
+  });
   const workspaces: Record<string, { id: string; name: string }> = {};
 
   const reads = (name: string) => `data "terraform_remote_state" "${name}" {
@@ -129,8 +141,19 @@ output "id" { value = terraform_data.db.id }\n`;
       );
     const trigger = resource({}, { sourceable: workspaces.network.id });
     await server.api("POST", `/workspaces/${workspaces.firewall.id}/run-triggers`, trigger);
+    await once(receiver.listen(0, "127.0.0.1"), "listening");
+    const webhook = {
+      name: "behind",
+      url: `http://127.0.0.1:${receiver.address().port}`,
+      enabled: true,
+      triggers: ["workspace:behind"],
+    };
+    await server.api("POST", "/organizations/default/notification-configurations", resource(webhook));
   }, 600_000);
-  afterAll(() => gitea?.close());
+  afterAll(() => {
+    receiver.close();
+    gitea?.close();
+  });
 
   it("plans the readers of a pull request without its secrets, names the others, and applies what it has shown", async () => {
     const before = runCounts();
@@ -174,6 +197,11 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
       "foreign: The output cidr of network has changed.",
     ]);
     expect((await server.send("GET", "/metrics")).text).toContain("landform_behind_workspaces 2");
+    await until(() => notifications.length >= 2);
+    expect(notifications.sort()).toEqual([
+      "closed: Behind. The output cidr of network has changed.",
+      "foreign: Behind. The output cidr of network has changed.",
+    ]);
     const status = async () => (await forge("/commits/main/status")).statuses[0];
     expect(await status()).toMatchObject({
       status: "failure",
