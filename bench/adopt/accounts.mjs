@@ -55,7 +55,10 @@ function covers({ type, change: { before } }, made) {
     const isPort = (before.from_port ?? 0) === port || before.ip_protocol === "-1";
     return type === `aws_vpc_security_group_${direction}_rule` && before.security_group_id === group && isPort;
   }
-  const names = [before.id, before.arn, before.name, before.public_ip];
+  if (made.type === "aws_route53_record")
+    return type === made.type && before.name === made.values.name && before.type === made.values.type;
+  const route = `${before.route_table_id}~${before.destination_cidr_block}`;
+  const names = [route, before.id, before.arn, before.name, before.public_ip];
   if (made.values === undefined) return names.includes(made.id);
   // Some types make up their ID.
   const keys = [

@@ -7,7 +7,7 @@ import type { AdoptSession, DraftPlan } from "./session.js";
 export interface BlocksProof<Block, Reason extends Objection<Block>> {
   readonly blocks: readonly Block[];
   readonly draftWith: (blocks: readonly Block[]) => Draft;
-  readonly plan: (draft: Draft) => Promise<DraftPlan>;
+  readonly plan: (draft: Draft, blocks: readonly Block[]) => Promise<DraftPlan>;
   /** Undefined if the plan keeps the objects of the `batch`, and of the blocks that are `kept` so far. */
   readonly judge: (planned: DraftPlan, batch: readonly Block[], kept: readonly Block[]) => Reason | undefined;
 }
@@ -32,7 +32,7 @@ export async function proveBlocks<Block, Reason extends Objection<Block>>(
     candidates: blocks,
     draftWith,
     runsOf: () => [run],
-    plan: (_, draft) => plan(draft),
+    plan: (_, draft, candidates) => plan(draft, candidates),
     judge: ({ plans: tried, batch, kept }) => {
       const planned = tried.get(run);
       return planned && judge(planned, batch, kept);

@@ -16,8 +16,8 @@ export interface TypeFacts {
   readonly inline?: readonly string[];
   /** For a type that cannot be listed: where other objects have its import IDs, as `TYPE.PATH`. */
   readonly namedIn?: readonly string[];
-  /** For a type that cannot be listed: the data source that has all its import IDs, as `TYPE.PATH`. */
-  readonly listedIn?: string;
+  /** For a type that cannot be listed: where all its import IDs are. */
+  readonly listedIn?: DataList;
   /** For a type that cannot be listed: the arguments that its import ID consists of, with `_` between their values. */
   readonly idParts?: readonly string[];
   /** Patterns of its IDs and ARNs, by which a `data` block is found for them. */
@@ -32,15 +32,24 @@ export interface Condition {
   /** For each path, a pattern that all its values match. The empty pattern asks for no value other than `false` or 0. */
   readonly where?: Readonly<Record<string, string>>;
   readonly owner?: Owner;
+  /** The object's ID is in this list. */
+  readonly among?: DataList;
 }
 
 /** Another object that must exist. */
 export interface Owner extends Condition {
   readonly type: string;
-  /** The path of the owner's import ID in the owned object. Without it, the owner's type is listed. */
-  readonly id?: string;
+  /** The path of the owner's import ID in the owned object. */
+  readonly id: string;
   /** A path in the owned object, and one in the owner that has the same value. */
   readonly same?: readonly [string, string];
+}
+
+/** The IDs that a data source gives. */
+export interface DataList {
+  readonly source: string;
+  readonly path: string;
+  readonly filter?: { readonly name: string; readonly values: readonly string[] };
 }
 
 export function factsOf(type: string): TypeFacts {
@@ -52,8 +61,14 @@ export function typesWithId(id: string): readonly string[] {
   return Object.keys(table).filter((type) => table[type]?.ids?.some((pattern) => matchesName(id, pattern)));
 }
 
-const inDefaultVpc: Owner = { type: "aws_vpc", id: "vpc_id", where: { cidr_block: "172.31.0.0/16", tags: "" } };
-const defaultGateway: Condition = { where: { tags: "" }, owner: inDefaultVpc };
+const defaultVpcs: DataList = { source: "aws_vpcs", path: "ids", filter: { name: "is-default", values: ["true"] } };
+const defaultGateway: Condition = { owner: { type: "aws_vpc", id: "vpc_id", among: defaultVpcs } };
+const volumes = { source: "aws_ebs_volumes", path: "ids" };
+const rootVolumes: DataList = { ...volumes, filter: { name: "attachment.device", values: ["/dev/sda1", "/dev/xvda"] } };
+const volumesOfServers: DataList = {
+  ...volumes,
+  filter: { name: "attachment.delete-on-termination", values: ["true"] },
+};
 const inDefaultGroup: Owner = { type: "aws_security_group", id: "security_group_id", where: { name: "default" } };
 const serviceRole = "arn:*:iam::*:role/aws-service-role/*";
 const ofBucket = ["aws_s3_bucket.id"];
@@ -69,6 +84,11 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   },
   aws_lambda_function: { content: ["filename", "image_uri"] },
   aws_lambda_layer_version: { content: ["filename"] },
+  aws_mwaa_environment: {
+    content: [],
+    contentVersion: ["plugins_s3_object_version", "requirements_s3_object_version", "startup_script_s3_object_version"],
+  },
+  aws_synthetics_canary: { content: ["zip_file"] },
   aws_ssm_parameter: { content: ["value", "insecure_value"], madeByService: [{ where: { name: "/aws/*" } }] },
 
   aws_vpc: { ids: ["vpc-*"], foundBy: ["default"] },
@@ -86,7 +106,7 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   },
   aws_security_group: { madeByService: [{ where: { name: "default" } }], ids: ["sg-*"], foundBy: ["name", "vpc_id"] },
   aws_vpc_security_group_egress_rule: {
-    madeByService: [{ where: { ip_protocol: "-1", cidr_ipv4: "0.0.0.0/0" }, owner: inDefaultGroup }],
+    madeByService: [{ where: { ip_protocol: "-1" }, owner: inDefaultGroup }],
   },
   aws_vpc_security_group_ingress_rule: {
     madeByService: [
@@ -94,14 +114,15 @@ const aws: Readonly<Record<string, TypeFacts>> = {
     ],
   },
   aws_network_acl: {
-    listedIn: "aws_network_acls.ids",
-    madeByService: [{ owner: { type: "aws_vpc", id: "vpc_id", same: ["id", "default_network_acl_id"] } }],
+    listedIn: { source: "aws_network_acls", path: "ids", filter: { name: "default", values: ["false"] } },
   },
+  aws_route_table_association: { madeByService: [{ where: { subnet_id: "", gateway_id: "" } }] },
   aws_instance: { inline: ["root_block_device.volume_id", "ebs_block_device.volume_id"] },
-  aws_ebs_volume: { madeByService: [{ owner: { type: "aws_instance", same: ["id", "root_block_device.volume_id"] } }] },
+  aws_ebs_volume: { madeByService: [{ among: rootVolumes }, { among: volumesOfServers }] },
   aws_volume_attachment: {
     madeByService: [
-      { owner: { type: "aws_instance", id: "instance_id", same: ["volume_id", "root_block_device.volume_id"] } },
+      { owner: { type: "aws_ebs_volume", id: "volume_id", among: rootVolumes } },
+      { owner: { type: "aws_ebs_volume", id: "volume_id", among: volumesOfServers } },
     ],
   },
   aws_route53_record: {
@@ -135,12 +156,16 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   aws_iam_role_policy_attachment: { madeByService: [{ where: { role: "AWSServiceRoleFor*" } }] },
   aws_iam_policy: { ids: ["arn:*:iam::*:policy/*"], fixedIds: ["arn:*:iam::aws:policy/*"] },
   aws_kms_alias: { madeByService: [{ where: { name: "alias/aws/*" } }] },
-  aws_kms_key: { ids: ["arn:*:kms:*:key/*"] },
+  aws_api_gateway_resource: { madeByService: [{ where: { path: "/" } }] },
+  aws_kms_key: {
+    madeByService: [{ where: { description: "Default *key that protects my *" } }],
+    ids: ["arn:*:kms:*:key/*"],
+  },
 
-  aws_autoscaling_group: { listedIn: "aws_autoscaling_groups.names" },
-  aws_db_instance: { listedIn: "aws_db_instances.instance_identifiers" },
-  aws_ecs_cluster: { listedIn: "aws_ecs_clusters.cluster_arns" },
-  aws_rds_cluster: { listedIn: "aws_rds_clusters.cluster_identifiers" },
+  aws_autoscaling_group: { listedIn: { source: "aws_autoscaling_groups", path: "names" } },
+  aws_db_instance: { listedIn: { source: "aws_db_instances", path: "instance_identifiers" } },
+  aws_ecs_cluster: { listedIn: { source: "aws_ecs_clusters", path: "cluster_arns" } },
+  aws_rds_cluster: { listedIn: { source: "aws_rds_clusters", path: "cluster_identifiers" } },
   aws_db_parameter_group: {
     namedIn: ["aws_db_instance.parameter_group_name"],
     madeByService: [{ where: { name: "default.*" } }],
@@ -162,6 +187,10 @@ const aws: Readonly<Record<string, TypeFacts>> = {
       "prefix_list_ids",
       "source_security_group_id",
     ],
+  },
+  aws_kinesis_stream: {
+    namedIn: ["aws_lambda_event_source_mapping.event_source_arn"],
+    ids: ["arn:*:kinesis:*:stream/*"],
   },
   aws_iam_instance_profile: {
     namedIn: [

@@ -76,6 +76,13 @@ function typedNames({ type, data, schema }: FoundObject): readonly string[] {
       .at(-1) ?? "";
   const isSettable = (name: string): boolean =>
     schema.attributes.get(name)?.required ?? schema.attributes.get(name)?.optional ?? false;
-  const names = [`${noun}_name`, noun, "identifier", "family", "title"].filter(isSettable);
+  const names = [
+    `${noun}_name`,
+    noun,
+    ...(noun === "version" ? [`${type.split("_").at(-2)}_name`] : []),
+    "identifier",
+    "family",
+    "title",
+  ].filter(isSettable);
   return names.flatMap((name) => textAt(data, name) ?? []).filter((text) => /^[\w ./-]+$/.test(text));
 }

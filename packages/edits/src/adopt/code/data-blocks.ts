@@ -20,6 +20,8 @@ export interface DataBlock {
   readonly needs: readonly DataBlock[];
 }
 
+const idCharacters = /^[\w@+=.,:/-]+$/;
+
 type Arguments = ReadonlyMap<string, Value>;
 
 /** The object that has an ID, and one of the object's own arguments in which it stands. */
@@ -33,6 +35,8 @@ export interface Mention {
 export class DataBlocks {
   readonly #blocks = new Map<string, DataBlock>();
   readonly #searched = new Set<string>();
+  /** By the user's type and argument. */
+  readonly #fittingTypes = new Map<string, readonly string[]>();
   readonly #names: UniqueNames;
   readonly #secrets: Secrets;
   readonly #hasBlock: (id: string) => boolean;
@@ -51,8 +55,10 @@ export class DataBlocks {
   /** Look for the block of a mention, unless its ID has one. */
   async add(mention: Mention): Promise<DataBlock | undefined> {
     const { user, id } = mention;
-    if (!looksAssigned(id) || this.#hasBlock(id) || this.#secrets.isSecret(id)) return undefined;
-    for (const type of this.get(user, id) ? [] : likelyTypes(mention)) {
+    if (!looksAssigned(id) || !idCharacters.test(id) || this.#hasBlock(id)) return undefined;
+    const types = this.get(user, id) ? [] : this.#likelyTypes(mention);
+    if (types.length > 0 && this.#secrets.isSecret(id)) return undefined;
+    for (const type of types) {
       const search = `${type} ${keyOf(user, id)}`;
       if (this.#searched.has(search)) continue;
       this.#searched.add(search);
@@ -60,6 +66,15 @@ export class DataBlocks {
       if (block !== undefined) return this.#blocks.set(keyOf(user, id), block).get(keyOf(user, id));
     }
     return this.get(user, id);
+  }
+
+  #likelyTypes({ user, argument, id }: Mention): readonly string[] {
+    const known = typesWithId(id).filter((type) => standsForObject(type, user));
+    const key = `${user.type}.${argument}`;
+    const fitting = this.#fittingTypes.get(key) ?? typesNamedBy(argument, user);
+    this.#fittingTypes.set(key, fitting);
+    const isFixed = (type: string) => factsOf(type).fixedIds?.some((pattern) => matchesName(id, pattern));
+    return (known.length > 0 ? known : fitting).filter((type) => !isFixed(type));
   }
 
   /** The object is first read by its ID. The block then asks for it in the way that depends least on this account. */
@@ -70,14 +85,14 @@ export class DataBlocks {
       const attribute = identifierNames.find((name) => textAt(dataOf(result), name) === id);
       return result && attribute !== undefined ? { result, attribute } : undefined;
     };
-    for (const byId of queriesById(type, id)) {
-      const object = await read(byId);
-      if (object === undefined) continue;
-      for (const query of [...portableQueries(type, object.result), byId]) {
-        const proved = await read(query);
-        const inner = proved && (await this.#innerBlocks(mention, query));
-        if (proved && inner) return this.#block(user, type, query, proved, inner);
-      }
+    const byId = queryById(user, type, id);
+    const object = byId && (await read(byId));
+    // A name is as good in the code as a block that asks for it.
+    if (byId === undefined || object === undefined || dataOf(object.result).name === id) return undefined;
+    for (const query of [...portableQueries(type, object.result), byId]) {
+      const proved = await read(query);
+      const inner = proved && (await this.#innerBlocks(mention, query));
+      if (proved && inner) return this.#block(user, type, query, proved, inner);
     }
     return undefined;
   }
@@ -138,24 +153,27 @@ function keyOf({ search }: FoundObject, id: string): string {
  * Only the data source of a resource type stands for an object: others run programs or echo their arguments. One with a
  * sensitive attribute would put a secret into the state.
  */
-function likelyTypes({ user, argument, id }: Mention): readonly string[] {
-  const { dataSources, resourceTypes } = user.provider.schemas;
-  const known = typesWithId(id).filter((type) => dataSources.has(type));
-  const fit = (type: string): number => fitOf(stemOf(argument), user.type, type);
-  const types =
-    known.length > 0 ? known : [...dataSources.keys()].filter((type) => fit(type) > 0).sort((a, b) => fit(b) - fit(a));
-  return types.filter((type) => {
-    const schema = resourceTypes.has(type) ? dataSources.get(type)?.block : undefined;
-    const isFixed = factsOf(type).fixedIds?.some((pattern) => matchesName(id, pattern));
-    return schema !== undefined && !hasSensitive(schema) && !isFixed;
-  });
+function standsForObject(type: string, { provider: { schemas } }: FoundObject): boolean {
+  const schema = schemas.resourceTypes.has(type) ? schemas.dataSources.get(type)?.block : undefined;
+  return schema !== undefined && !hasSensitive(schema);
 }
 
-function queriesById(type: string, id: string): readonly Arguments[] {
-  const noun = type.split("_").at(-1);
-  const names = id.startsWith("arn:") ? ["arn", `${noun}_id`] : ["id", `${noun}_id`];
-  const queries = names.map((name) => new Map([[name, stringValue(id)]]));
-  return [...queries, new Map([["name", stringValue(nameIn(id))]])];
+/** The data sources that an argument is named after, the best fit first. */
+function typesNamedBy(argument: string, user: FoundObject): readonly string[] {
+  const stem = stemOf(argument);
+  const fit = (type: string): number => fitOf(stem, user.type, type);
+  const types = [...user.provider.schemas.dataSources.keys()].filter((type) => fit(type) > 0);
+  return types.filter((type) => standsForObject(type, user)).sort((a, b) => fit(b) - fit(a));
+}
+
+/** Only one query is tried, because a provider may wait for minutes before it says that a name has no object. */
+function queryById({ provider }: FoundObject, type: string, id: string): Arguments | undefined {
+  const attributes = provider.schemas.dataSources.get(type)?.block.attributes;
+  const typedId = `${type.split("_").at(-1)}_id`;
+  const names = id.startsWith("arn:") ? ["arn", typedId, "name"] : ["id", typedId];
+  const isRequired = (name: string) => attributes?.get(name)?.required;
+  const name = names.find(isRequired) ?? names.find((each) => attributes?.get(each)?.optional);
+  return name === undefined ? undefined : new Map([[name, stringValue(name === "name" ? nameIn(id) : id)]]);
 }
 
 function portableQueries(type: string, object: Value): readonly Arguments[] {

@@ -1,6 +1,7 @@
 import { groupBy } from "@landform/diagnostics";
 import { identifierNames, stringsIn } from "../../plain/data.js";
 import type { FoundObject } from "../objects/found-object.js";
+import { tagsOf } from "../objects/object-names.js";
 import { nameIn } from "../objects/value-paths.js";
 import type { Secrets } from "../secrets.js";
 import { looksAssigned } from "./argument-names.js";
@@ -11,7 +12,7 @@ import type { Parents } from "./overlaps.js";
 const mostAdditions = 3;
 const longestAddition = 40;
 
-/** What people tell objects apart by, the most usual first. Parents come before these, and other arguments after them. */
+/** What people tell objects apart by, the most usual first. Parents come before these, and other arguments and tags after them. */
 const tellingArguments = [/zone$|^region$|^location$/, /^type$/, /port$/, /protocol$/, /cidr/];
 
 /** A name for each object's block. Objects of one type with the same name get additions that tell them apart, if there are any. */
@@ -29,11 +30,19 @@ export function blockNames(
       for (const [index, object] of group.entries()) {
         const name = names.get(object) ?? "";
         const addition = best === undefined ? undefined : traits[index]?.get(best);
-        if (addition && !`_${name}_`.includes(`_${addition}_`)) names.set(object, `${name}_${addition}`);
+        if (addition !== undefined) names.set(object, withAddition(name, addition));
       }
     }
   }
   return names;
+}
+
+/** Names of one system often start alike, so the words that both start with are not repeated. */
+function withAddition(name: string, addition: string): string {
+  if (`_${name}_`.includes(`_${addition}_`)) return name;
+  const own = name.split("_");
+  const added = addition.split("_");
+  return [...own, ...added.slice(added.findIndex((word, index) => word !== own[index]))].join("_");
 }
 
 /** The argument that divides the group into the most parts. Of several, the first. */
@@ -60,6 +69,10 @@ function traitsOf(object: FoundObject, parents: Parents<FoundObject>, secrets: S
   for (const argument of new Set([...telling, ...settable])) {
     const words = traits.has(argument) ? undefined : wordsFor(argument, object.data[argument], secrets);
     if (words && words.length <= longestAddition) traits.set(argument, words);
+  }
+  for (const [key, text] of tagsOf(object.data)) {
+    const words = wordsFor(key, text, secrets);
+    if (words && words.length <= longestAddition) traits.set(`tags.${key}`, words);
   }
   return traits;
 }

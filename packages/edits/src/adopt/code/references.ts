@@ -55,9 +55,9 @@ export class References {
     }
   }
 
-  /** Whether `text` names one of the objects, or something that it has made. */
+  /** Whether `text` is the ID or name of one of the objects, or derived from that. */
   has(text: string): boolean {
-    return this.#holders.has(text);
+    return this.#holders.get(text)?.some(({ kind }) => kind !== "assigned") ?? false;
   }
 
   /** For a whole string. */
@@ -138,7 +138,9 @@ function* heldBy(target: Target): Iterable<readonly [string, Holder]> {
 
 /** `main_route_table_id` is a variant of `route_table_id`. An attribute of the same name is only another reference. */
 function isVariantOf(attribute: string, argument: string): boolean {
-  const [own, wanted] = [stemOf(attribute), stemOf(argument)];
+  const own = stemOf(attribute);
+  const wanted = stemOf(argument);
+  if (own.startsWith("default_") && wanted.endsWith(own.slice("default".length))) return true;
   return own.endsWith(`_${wanted}`) || (wanted.endsWith(`_${own}`) && own === attribute);
 }
 

@@ -98,19 +98,19 @@ function proveCode(
   renderer: CodeRenderer,
   files: NewFiles,
 ): Promise<ProvedBlocks<Adoptee, Failure>> {
-  let code = renderer.render(blocks);
   return proveBlocks(session, {
     blocks,
     draftWith(adoptees) {
-      code = renderer.render(adoptees);
+      const code = renderer.render(adoptees);
       const resources = Draft.empty().replace(files.resources, code.resources);
       return code.imports === "" ? resources : resources.replace(files.imports, code.imports);
     },
-    plan(draft) {
+    plan(draft, adoptees) {
       session.root.onProgress?.({ step: "plan", done: 0, total: blocks.length });
-      return session.plan(draft, { variables: code.values });
+      return session.plan(draft, { variables: renderer.render(adoptees).values });
     },
     judge(planned, batch, kept) {
+      const code = renderer.render([...kept, ...batch]);
       const reasons = objections([...batch, ...kept], planned, code, files.resources);
       const [reason] = reasons.values();
       const errors = planned.diagnostics.filter(({ severity }) => severity === "error");

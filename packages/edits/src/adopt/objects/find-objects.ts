@@ -1,5 +1,6 @@
 import { type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
+import { hasSensitive } from "@landform/schema";
 import type { AdoptRequest, PassedOver, SkippedObject, UnlistedType } from "../adoption.js";
 import type { AdoptSession } from "../session.js";
 import type { Exclusions } from "./exclusions.js";
@@ -18,7 +19,7 @@ export interface FoundObjects {
   readonly objects: readonly FoundObject[];
   /** The unmanaged objects that a pattern does not take, or that are excluded by their IDs. */
   readonly unwanted: readonly FoundObject[];
-  /** All that the providers have returned. */
+  /** The objects in which secrets and public IDs are looked for. */
   readonly seen: readonly FoundObject[];
   readonly managed: number;
   readonly skipped: readonly SkippedObject[];
@@ -44,7 +45,7 @@ type Fate = "managed" | "excluded" | PassedOver["reason"];
 export async function findObjects(input: FindInput, diags: DiagnosticSink): Promise<FoundObjects> {
   const { session, request, searches, providerOf, exclusions } = input;
   const runner = new SearchRunner(session, providerOf, diags);
-  const finder = new Finder(input, runner);
+  const finder = new Finder(input);
   const listed = await finder.add(await runner.run(searches));
   const named = await finder.add(await runner.namedIn(listed));
   const wanted = [...listed, ...named];
@@ -58,7 +59,10 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
     : chosen;
   for (const each of [...runner.problems(), ...exclusions.unusedWarnings()]) diags.add(each);
   for (const [sighting, reason] of runner.unread) finder.skip(sighting, reason);
-  const seen = [...finder.seen.values()];
+  // The parameters that a service publishes, such as the IDs of images, are marked like all others but are no secrets.
+  const seen = [...finder.seen.values()].filter(
+    (each) => !(fates.get(each) === "service" && hasSensitive(each.schema)),
+  );
   const counted = (reason: PassedOver["reason"]): readonly PassedOver[] =>
     Array.from(
       groupBy(having(reason).toSorted(byTypeAndName), ({ type }) => type),
@@ -93,10 +97,10 @@ class Finder {
     return Promise.all(exclusions.idsOf(search.type).map(async (id) => ({ id, read: await read(id) })));
   });
 
-  constructor(input: FindInput, runner: SearchRunner) {
+  constructor(input: FindInput) {
     const { dialect } = input.session.project;
     this.#input = input;
-    this.#servicesOf = memoize((provider) => new ServiceObjects(provider, runner.listsOf(provider), dialect));
+    this.#servicesOf = memoize((provider) => new ServiceObjects(provider, dialect));
   }
 
   /** Returns the new objects that the filters keep. */

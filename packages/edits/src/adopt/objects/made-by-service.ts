@@ -1,29 +1,21 @@
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
 import { matchesName } from "@landform/system";
 import { type Data, dataOf } from "../../plain/data.js";
-import { type Condition, factsOf, type Owner } from "../type-facts.js";
-import type { TypeLists } from "./list-all.js";
+import { type Condition, type DataList, factsOf, type Owner } from "../type-facts.js";
 import { readObject } from "./read-object.js";
+import { idsIn } from "./unlistable.js";
 import { textsAt } from "./value-paths.js";
 
 /** Recognizes what a service makes for itself, by the conditions in the table of facts. */
 export class ServiceObjects {
   readonly #provider: ConfiguredProvider;
-  readonly #lists: TypeLists;
   readonly #dialect: Dialect;
-  /** The listed objects of an owner's type, by the value that they share with what they own. */
-  readonly #listedOwners = memoize(async ({ type, same }: Owner) => {
-    const { value: listed } = await this.#lists.list(type);
-    const owners = listed.map(({ value }) => dataOf(value));
-    const entries = owners.flatMap((data) => textsAt(data, same?.[1] ?? "id").map((text) => ({ text, data })));
-    return groupBy(entries, ({ text }) => text);
-  });
+  readonly #idsIn = memoize(async (list: DataList) => new Set(await idsIn(this.#provider, list)));
 
-  constructor(provider: ConfiguredProvider, lists: TypeLists, dialect: Dialect) {
+  constructor(provider: ConfiguredProvider, dialect: Dialect) {
     this.#provider = provider;
-    this.#lists = lists;
     this.#dialect = dialect;
   }
 
@@ -32,20 +24,14 @@ export class ServiceObjects {
     return false;
   }
 
-  async #meets(data: Data, { where = {}, owner }: Condition): Promise<boolean> {
+  async #meets(data: Data, { where = {}, owner, among }: Condition): Promise<boolean> {
     if (!Object.entries(where).every(([path, pattern]) => allMatch(textsAt(data, path), pattern))) return false;
+    if (among !== undefined && !(await this.#idsIn(among)).has(String(data.id))) return false;
     if (owner === undefined) return true;
-    for (const each of await this.#ownersOf(data, owner))
-      if (hasSameValue(data, each, owner) && (await this.#meets(each, owner))) return true;
-    return false;
-  }
-
-  async #ownersOf(data: Data, owner: Owner): Promise<readonly Data[]> {
-    const [text] = textsAt(data, owner.id ?? owner.same?.[0] ?? "id");
-    if (text === undefined) return [];
-    if (owner.id === undefined) return (await this.#listedOwners(owner)).get(text)?.map((each) => each.data) ?? [];
-    const read = await readObject(this.#provider, owner.type, { id: text }, this.#dialect);
-    return read.kind === "read" ? [dataOf(read.value)] : [];
+    const [id] = textsAt(data, owner.id);
+    const read = id === undefined ? undefined : await readObject(this.#provider, owner.type, { id }, this.#dialect);
+    const ownerData = read?.kind === "read" ? dataOf(read.value) : undefined;
+    return ownerData !== undefined && hasSameValue(data, ownerData, owner) && this.#meets(ownerData, owner);
   }
 }
 

@@ -14,7 +14,8 @@ export async function readDataSource(
   const isAccepted = [...block.attributes].every(([name, { required, optional }]) =>
     given.has(name) ? required || optional : !required,
   );
-  if (!isAccepted || [...given.keys()].some((name) => !block.attributes.has(name))) return undefined;
+  if (!isAccepted || [...given.keys()].some((name) => !block.attributes.has(name) && !block.blockTypes.has(name)))
+    return undefined;
   const config = convert(objectValue(new Map([...asMap(emptyValue(block)), ...given])), impliedType(block));
   if (isConversionError(config)) return undefined;
   if (hasErrors((await provider.validateDataSourceConfig({ typeName, config })).diagnostics)) return undefined;

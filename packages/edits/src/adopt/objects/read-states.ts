@@ -27,7 +27,7 @@ export async function managedObjects(session: AdoptSession): Promise<WithDiagnos
     await readWorkspaces(project, ".", project.workspace),
     ...(await session.each("states", others, readRoot)),
   ];
-  const problem = firstError(opened?.diagnostics.filter(({ summary }) => summary !== "No root modules found") ?? []);
+  const problem = firstError(opened?.diagnostics.filter(({ extra }) => extra?.kind !== "noRoots") ?? []);
   const unread = [...(problem ? [["The other roots", problem] as const] : []), ...read.flatMap((each) => each.unread)];
   const own = [...objectsInState(state, project.root, undefined), ...pending.value];
   return {

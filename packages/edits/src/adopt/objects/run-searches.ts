@@ -9,14 +9,14 @@ import { TypeLists } from "./list-all.js";
 import { requiredListArguments } from "./list-objects.js";
 import { firstError, readObject } from "./read-object.js";
 import type { Search } from "./searches.js";
-import { idsFromDataSource, idsNamedIn, type NamingObject } from "./unlistable.js";
+import { idsIn, idsNamedIn, type NamingObject } from "./unlistable.js";
 
 /** A bucket may have millions of files, so the count of a type's content ends here. */
 export const mostCounted = 1000;
 
 /** Asks the providers for the objects of some searches, and records which searches did not work. */
 export class SearchRunner {
-  readonly listsOf = memoize((provider: ConfiguredProvider) => new TypeLists(provider, this.#session.root.signal));
+  readonly #listsOf = memoize((provider: ConfiguredProvider) => new TypeLists(provider, this.#session.root.signal));
   /** The objects that exist but cannot be read, with the reasons. */
   readonly unread = new Map<Sighting, string>();
   readonly #session: AdoptSession;
@@ -39,7 +39,8 @@ export class SearchRunner {
     // A few types would pass for the whole account if the provider lists no others.
     const canSearch = (search: Search): boolean => this.#providerOf(search).schemas.listResourceTypes.size > 0;
     for (const search of [...this.#unlistable].filter(canSearch)) {
-      const ids = await idsFromDataSource(this.#providerOf(search), search.type);
+      const { listedIn } = factsOf(search.type);
+      const ids = listedIn && (await idsIn(this.#providerOf(search), listedIn));
       if (ids === undefined) continue;
       this.#unlistable.delete(search);
       this.#hasWorked = true;
@@ -73,17 +74,17 @@ export class SearchRunner {
 
   /** A pattern may match services that the credentials do not reach, which is no reason to stop unless it reaches none. */
   problems(): readonly Diagnostic[] {
-    const lines = Array.from(this.#failures, ([{ type }, problem]) => `${type}: ${problem}`).sort();
+    const lines = Array.from(this.#failures, ([{ type }, problem]) => `  ${type}: ${problem}`).sort();
     if (lines.length === 0)
       return this.#hasWorked || this.#unlistable.size === 0 ? [] : [nothingListed(this.#unlistable)];
     const isTolerable = this.#hasWorked && [...this.#failures.keys()].every(({ isMatched }) => isMatched);
     const advice = "Check the credentials and their permissions, or exclude these types.";
-    const detail = `These lists are missing or incomplete. ${advice}\n\n${abridge(lines, 10).join("\n")}`;
+    const detail = `These lists are missing or incomplete. ${advice}\n\n${abridge(lines, 5).join("\n")}`;
     return [{ severity: isTolerable ? "warning" : "error", summary: "Failed to list objects", detail }];
   }
 
   #canList(search: Search): boolean {
-    return this.listsOf(this.#providerOf(search)).canList(search.type);
+    return this.#listsOf(this.#providerOf(search)).canList(search.type);
   }
 
   /** What the objects of a search have in common. Undefined if the provider lacks the type. */
@@ -119,7 +120,7 @@ export class SearchRunner {
     const { type, search, provider, schema } = origin;
     // Stored secrets are read although they are left out, so that their copies in other objects are recognized.
     const onlyCounts = isLeftOutAsContent(search) && !hasSensitive(schema);
-    const lists = this.listsOf(provider);
+    const lists = this.#listsOf(provider);
     const { value: listed, diagnostics } = await (onlyCounts ? lists.identities(type, mostCounted) : lists.list(type));
     const problem = firstError(diagnostics);
     if (problem !== undefined) this.#failures.set(search, problem);

@@ -1,8 +1,10 @@
 // The import IDs of objects that the provider cannot list.
 
+import { objectValue, stringValue, tupleValue, type Value } from "@landform/cty";
 import type { ConfiguredProvider } from "@landform/engine";
+import { matchesName } from "@landform/system";
 import { type Data, dataOf } from "../../plain/data.js";
-import { factsOf } from "../type-facts.js";
+import { type DataList, factsOf } from "../type-facts.js";
 import { readDataSource } from "./read-data-source.js";
 import { nameIn, textsAt } from "./value-paths.js";
 
@@ -13,26 +15,26 @@ export interface NamingObject {
 
 /** The IDs of this type in `objects`, at the places that the table of facts has. */
 export function idsNamedIn(objects: readonly NamingObject[], type: string): readonly string[] {
-  const ids = (factsOf(type).namedIn ?? []).flatMap((place) => {
-    const [owner, path] = splitPlace(place);
-    return objects.flatMap((each) => (each.type === owner ? textsAt(each.data, path) : []));
+  const { namedIn = [], ids: forms = ["*"] } = factsOf(type);
+  const ids = namedIn.flatMap((place) => {
+    const [owner, ...path] = place.split(".");
+    return objects.flatMap((each) => (each.type === owner ? textsAt(each.data, path.join(".")) : []));
   });
-  return [...new Set(ids.map(nameIn))];
+  return [...new Set(ids.filter((id) => forms.some((form) => matchesName(id, form))).map(nameIn))];
 }
 
-/** The IDs of all objects of this type. Undefined unless the table of facts has a data source for it that can be read. */
-export async function idsFromDataSource(
-  provider: ConfiguredProvider,
-  type: string,
-): Promise<readonly string[] | undefined> {
-  const { listedIn } = factsOf(type);
-  if (listedIn === undefined) return undefined;
-  const [source, path] = splitPlace(listedIn);
-  const result = await readDataSource(provider, source, new Map());
+/** Undefined if the data source cannot be read. */
+export async function idsIn(provider: ConfiguredProvider, list: DataList): Promise<readonly string[] | undefined> {
+  const { source, path, filter } = list;
+  const given = new Map<string, Value>();
+  if (filter !== undefined) {
+    const values = tupleValue(filter.values.map((each) => stringValue(each)));
+    const block = new Map([
+      ["name", stringValue(filter.name)],
+      ["values", values],
+    ]);
+    given.set("filter", tupleValue([objectValue(block)]));
+  }
+  const result = await readDataSource(provider, source, given);
   return result && textsAt(dataOf(result), path).map(nameIn);
-}
-
-function splitPlace(place: string): readonly [string, string] {
-  const dot = place.indexOf(".");
-  return [place.slice(0, dot), place.slice(dot + 1)];
 }
