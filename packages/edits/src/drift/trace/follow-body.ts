@@ -46,7 +46,8 @@ export function followBody(body: Body, schema: BlockSchema, patch: ValuePatch, s
   const own = inner && patch.kind === "add" ? { ...patch, value: argumentsOf(patch.value, inner) } : patch;
   const asIs = followArgument(body, name, within(own), site);
   if (own.kind !== "set" || own.path.length > 1 || !isZero(own.value) || !expression || attribute.required) return asIs;
-  if (asIs.some((result) => result.kind === "stop" && result.reason === "condition")) return asIs;
+  // Unsetting a computed argument empties the plan only because the code then no longer manages the value.
+  if (attribute.computed || asIs.some((result) => result.kind === "stop" && result.reason === "condition")) return asIs;
   // The legacy SDK reads an argument that is not set as its zero value.
   const unset = followArgument(body, name, { kind: "remove", path: [] }, site);
   return own.value.type.kind === "string" ? [...unset, ...asIs] : [...asIs, ...unset];
