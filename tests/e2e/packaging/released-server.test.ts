@@ -118,7 +118,7 @@ async function startMailbox() {
     },
   });
   await once(smtp.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void smtp.close());
+  onTestFinished(() => smtp.close());
   const flags = [`-smtp-url=smtp://127.0.0.1:${smtp.server.address().port}`, "-smtp-from=landform@example.test"];
   return { messages, flags };
 }
