@@ -179,7 +179,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     expect(await admin.shown(".notice > span")).toBe("Locked by dana: Freeze");
     await admin.submit("Force unlock");
     await admin.open("default");
-    expect(await admin.shown(".tiles b")).toBe("0 0 0 0");
+    expect(await admin.shown(".tiles b")).toBe("0 0 0 0 0");
   });
 
   it("shows who reads a workspace, to those who may see the reader", async () => {

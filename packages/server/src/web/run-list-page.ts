@@ -14,6 +14,7 @@ import type { Run } from "../store/runs.js";
 import { findWorkspaces, type Workspace } from "../store/workspaces.js";
 import { type Choice, select } from "./api-forms.js";
 import { authorOf, changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { groupTags } from "./group/group-links.js";
 import { groupBadge, totalCounts } from "./group/group-page.js";
 import { ago, type Html, olderLink, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
@@ -68,6 +69,7 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
     database,
     items.map(({ configurationId }) => configurationId),
   );
+  const tags = await groupTags(request, organization, items);
   const rows: (readonly unknown[])[] = [];
   for (const run of items) {
     const workspace = workspaces.find(({ id }) => id === run.workspaceId);
@@ -76,7 +78,9 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
     const view =
       run.groupId === null || !filter.collapsesGroups ? undefined : await describeGroup(database, run.groupId, token);
     const affected = view?.members.filter(({ state }) => state !== "unchanged") ?? [];
-    rows.push(view && affected.length > 1 ? groupRow(view, affected, author) : runRow(run, workspace, author));
+    rows.push(
+      view && affected.length > 1 ? groupRow(view, affected, author) : runRow(run, workspace, author, tags.get(run.id)),
+    );
   }
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
   const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
@@ -115,9 +119,9 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
   </form>`;
 }
 
-function runRow(run: Run, workspace: Workspace, author: string): readonly unknown[] {
+function runRow(run: Run, workspace: Workspace, author: string, groupTag: Html | undefined): readonly unknown[] {
   return [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${groupTag}`,
     html`<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
     statusBadge(run),
     changeCounts(run),
