@@ -59,7 +59,7 @@ export const folderLayers = {
     ],
   },
   repository: {
-    order: [["*"], ["find"], ["units"], ["reads"], ["environments"], ["index.ts"]],
+    order: [["*"], ["find"], ["units"], ["reads"], ["environments"], ["index.ts", "roots.ts"]],
   },
   stacks: {
     order: [

@@ -3,7 +3,7 @@
 export { isSameLocation, type StateLocation, stateLocation } from "@landform/backends";
 // Part of what the released `loadStacks` returns.
 export { planSchemas, writePlanBytes } from "@landform/project";
-export { parseRootsFile } from "@landform/repository";
+export { parseRootsFile } from "@landform/repository/roots";
 export { type EnvironmentInputs, environmentInputs } from "./environment/environment-inputs.js";
 export {
   backendProblems,

@@ -3,7 +3,7 @@ import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { shellWord } from "@landform/engine";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
-import { type ConnectedRoot, type ModuleScanner, placeOf } from "@landform/repository";
+import { type ConnectedRoot, type ModuleScanner, placeOf } from "@landform/repository/roots";
 import { chooseDialects } from "./find/choose-dialects.js";
 import type { Root } from "./root.js";
 import type { RootsOptions } from "./roots-options.js";

@@ -3,16 +3,15 @@ import path from "node:path";
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
+import { findRootsFile, rootsFileName } from "@landform/repository";
 import {
   coversRoot,
-  findRootsFile,
   isOutside,
   RootConnections,
   RootNaming,
   RootsDirectory,
-  rootsFileName,
   type SearchResult,
-} from "@landform/repository";
+} from "@landform/repository/roots";
 import { withSlashes } from "@landform/system";
 import { rootsOfApp } from "./cdktf/stack-roots.js";
 import { synthesize } from "./cdktf/synthesize.js";

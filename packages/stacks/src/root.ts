@@ -3,14 +3,14 @@ import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagno
 import type { EngineEvent } from "@landform/engine";
 import type { ServiceHostsOptions } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
-import { isOutside, noSettings, type RootBlocks, type RootNaming, type RootSettings } from "@landform/repository";
+import { isOutside, noSettings, type RootBlocks, type RootNaming, type RootSettings } from "@landform/repository/roots";
 import type { Environment } from "@landform/system";
 import type { Filter, UnitSource } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
 import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootUnit } from "./root-unit.js";
 
-export { type RootSettings, rootError, someNames, type WiredInput } from "@landform/repository";
+export { type RootSettings, rootError, someNames, type WiredInput } from "@landform/repository/roots";
 
 /** A root module with its own state. */
 export interface Root {

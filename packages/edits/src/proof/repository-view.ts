@@ -13,15 +13,8 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { analyzeDirectory, functionAccess } from "@landform/project";
 import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
-import {
-  type EnvironmentVariant,
-  isAtOrBelow,
-  listDirectories,
-  namedVariableFiles,
-  openRepository,
-  type Repository,
-  readRootsFile,
-} from "@landform/repository";
+import { type EnvironmentVariant, namedVariableFiles, openRepository, type Repository } from "@landform/repository";
+import { isAtOrBelow, listDirectories, readRootsFile } from "@landform/repository/roots";
 import type { Environment as ProcessEnvironment } from "@landform/system";
 import type { Draft } from "../files/draft.js";
 import { digest, fingerprint, valueText } from "./fingerprint.js";

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { isAtOrBelow, matchesPattern, type RootsDirectory } from "@landform/repository";
+import { isAtOrBelow, matchesPattern, type RootsDirectory } from "@landform/repository/roots";
 import type { CdktfApp } from "./synthesize.js";
 
 /**

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type DiagnosticSink, fileProblem, isRecord } from "@landform/diagnostics";
-import { rootName } from "@landform/repository";
+import { rootName } from "@landform/repository/roots";
 import { type Environment, findProgram, mergeEnvironments, programEnvironment, runProgram } from "@landform/system";
 import { rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";

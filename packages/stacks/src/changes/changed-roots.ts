@@ -1,20 +1,10 @@
 import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
-import type { Reads } from "@landform/repository";
-import {
-  ChangeIndex,
-  coversRoot,
-  FileTree,
-  isOutside,
-  pathOf,
-  RootNaming,
-  readsOf,
-  rootsFileName,
-  rootsWithOtherParts,
-  settingsFiles,
-  textOfFile,
-} from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import type { Reads } from "@landform/repository/reads";
+import { ChangeIndex, FileTree, readsOf, settingsFiles, textOfFile } from "@landform/repository/reads";
+import { coversRoot, isOutside, pathOf, RootNaming, rootsWithOtherParts } from "@landform/repository/roots";
 import { isWithin } from "@landform/system";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";

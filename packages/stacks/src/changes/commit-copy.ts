@@ -2,7 +2,8 @@ import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, renameSync,
 import { copyFile, link, symlink } from "node:fs/promises";
 import path from "node:path";
 import { codeOf, fileProblem } from "@landform/diagnostics";
-import { pathOf, rootsFileName } from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import { pathOf } from "@landform/repository/roots";
 import { comparablePath, isWithin, linkDirectory, writeInPlace } from "@landform/system";
 import { argumentsRecordBeside } from "../link/backend-arguments.js";
 import type { Root } from "../root.js";

@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import { stringsIn } from "@landform/analysis";
 import type { Value } from "@landform/cty";
-import { ChangeIndex, FileTree, readsOf } from "@landform/repository";
+import { ChangeIndex, FileTree, readsOf } from "@landform/repository/reads";
 import type { Root } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
 

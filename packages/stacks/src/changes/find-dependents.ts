@@ -1,5 +1,5 @@
 import { Limiter, reachable } from "@landform/dag";
-import type { Reads } from "@landform/repository";
+import type { Reads } from "@landform/repository/reads";
 import { declaredDependencies, graphOf, linkLoaded } from "../link/link-roots.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";
 import { RemoteModules } from "../link/remote-modules.js";

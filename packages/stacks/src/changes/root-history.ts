@@ -1,7 +1,8 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
-import { parseRootsFile, type RootRemoval, type RootsFile, rootsFileName, splitCommit } from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import { parseRootsFile, type RootRemoval, type RootsFile, splitCommit } from "@landform/repository/roots";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import { type CommitCopy, copyOfCommit, linkOutsideState, linkOwnStates } from "./commit-copy.js";

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
-import type { Reads } from "@landform/repository";
+import type { Reads } from "@landform/repository/reads";
 import type { RemoteModules } from "../link/remote-modules.js";
 import type { Root } from "../root.js";
 import { stateReaders } from "../state-readers.js";

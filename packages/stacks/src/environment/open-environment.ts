@@ -1,14 +1,8 @@
 import path from "node:path";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { currentWorkspace, type VariableOption } from "@landform/project";
-import {
-  environmentsIn,
-  findEnvironment,
-  type NamedEnvironment,
-  placeOf,
-  type RootPlace,
-  splitDataDirectory,
-} from "@landform/repository";
+import { environmentsIn, findEnvironment, type NamedEnvironment } from "@landform/repository";
+import { placeOf, type RootPlace, splitDataDirectory } from "@landform/repository/roots";
 import { type Environment, mergeEnvironments } from "@landform/system";
 
 /** One environment, as a command without `-all` runs in it. `env` selects its data directory and its workspace. */

@@ -3,7 +3,7 @@ import path from "node:path";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { writeFileAtomically } from "@landform/installer";
 import { type Project, selectWorkspace } from "@landform/project";
-import { declaredWorkspaceMark } from "@landform/repository";
+import { declaredWorkspaceMark } from "@landform/repository/roots";
 import { type RootSettings, rootError } from "../root.js";
 
 /** After `init`, make an instance's data directory select the workspace that the roots file gives it, for any tool. */

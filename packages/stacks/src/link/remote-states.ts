@@ -7,7 +7,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import type { Project } from "@landform/project";
-import { rootValues } from "@landform/repository";
+import { rootValues } from "@landform/repository/reads";
 import { mergeEnvironments } from "@landform/system";
 import { stateReaders } from "../state-readers.js";
 

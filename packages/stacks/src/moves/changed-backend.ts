@@ -2,7 +2,7 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { shellWord } from "@landform/engine";
 import type { Project } from "@landform/project";
-import { pathOf } from "@landform/repository";
+import { pathOf } from "@landform/repository/roots";
 import { RootHistory } from "../changes/root-history.js";
 import { backendOfRoot } from "../link/backend-arguments.js";
 import type { Root, RootSet } from "../root.js";

@@ -2,7 +2,7 @@ import path from "node:path";
 import { isSameLocation, type StateLocation } from "@landform/backends";
 import { Limiter } from "@landform/dag";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import { pathOf } from "@landform/repository";
+import { pathOf } from "@landform/repository/roots";
 import { isEmptyState } from "@landform/state";
 import { linkLoaded } from "../link/link-roots.js";
 import { loadRoot } from "../link/load-root.js";

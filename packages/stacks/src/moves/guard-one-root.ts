@@ -3,7 +3,7 @@ import path from "node:path";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { Project } from "@landform/project";
-import { RootsDirectory, rootName, splitDataDirectory } from "@landform/repository";
+import { RootsDirectory, rootName, splitDataDirectory } from "@landform/repository/roots";
 import { isEmptyState } from "@landform/state";
 import { mergeEnvironments } from "@landform/system";
 import { openRoots } from "../open-roots.js";

@@ -1,5 +1,5 @@
 import { groupBy } from "@landform/diagnostics";
-import { coversRoot, pathOf } from "@landform/repository";
+import { coversRoot, pathOf } from "@landform/repository/roots";
 import { isEmptyState } from "@landform/state";
 import { GitFailure } from "../changes/git-changes.js";
 import { changesOf, removedRoots } from "../changes/removed-roots.js";

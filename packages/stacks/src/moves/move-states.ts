@@ -1,5 +1,5 @@
 import { invariant, type WithDiagnostics } from "@landform/diagnostics";
-import { coversRoot } from "@landform/repository";
+import { coversRoot } from "@landform/repository/roots";
 import type { State } from "@landform/state";
 import { RootHistory } from "../changes/root-history.js";
 import { loadRoot } from "../link/load-root.js";

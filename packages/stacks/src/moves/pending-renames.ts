@@ -1,6 +1,6 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
-import { type FormerName, someNames } from "@landform/repository";
+import { type FormerName, someNames } from "@landform/repository/roots";
 import { isEmptyState, type State } from "@landform/state";
 import type { RootHistory } from "../changes/root-history.js";
 import type { LoadedRoot } from "../loaded-root.js";

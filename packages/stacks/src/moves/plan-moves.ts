@@ -1,7 +1,7 @@
 import { Limiter } from "@landform/dag";
 import { addToGroup, type Diagnostic, DiagnosticList, groupBy, invariant } from "@landform/diagnostics";
 import { hideKeys, type PlanRequest, type Project } from "@landform/project";
-import { splitCommit } from "@landform/repository";
+import { splitCommit } from "@landform/repository/roots";
 import type { State } from "@landform/state";
 import type { LinkedRoots } from "../link/link-roots.js";
 import { type RootsRun, rootError } from "../root.js";

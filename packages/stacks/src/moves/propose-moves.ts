@@ -9,7 +9,7 @@ import {
 import { shellWord } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import { hideKeys } from "@landform/project";
-import type { MoveEnd, RootNaming } from "@landform/repository";
+import type { MoveEnd, RootNaming } from "@landform/repository/roots";
 import type { ObjectMove, RootMove } from "../root-move.js";
 import type { LikelyRename, MovedBlock, RootPlan } from "../roots-plan.js";
 import { addressesIn, formatEnd, formatPlace, movedAddress } from "./follow-moves.js";

@@ -1,6 +1,8 @@
 import path from "node:path";
 import { groupBy } from "@landform/diagnostics";
-import { nameAtCommit, pathOf, rootsFileName, rootsWithOtherParts, textOfFile } from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import { textOfFile } from "@landform/repository/reads";
+import { nameAtCommit, pathOf, rootsWithOtherParts } from "@landform/repository/roots";
 import { type Change, RootHistory, renamed } from "../changes/root-history.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import type { LikelyRename, RootPlan } from "../roots-plan.js";

@@ -1,7 +1,8 @@
 import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { PlanToReview } from "@landform/project";
-import { findRootsFile, RootNaming, rootsFileName, splitDataDirectory } from "@landform/repository";
+import { findRootsFile, rootsFileName } from "@landform/repository";
+import { RootNaming, splitDataDirectory } from "@landform/repository/roots";
 import { mergeEnvironments } from "@landform/system";
 import { GitFailure, gitChanges, gitIn } from "../changes/git-changes.js";
 import { definesRoot } from "../changes/removed-roots.js";

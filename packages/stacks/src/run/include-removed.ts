@@ -9,8 +9,8 @@ import {
   latestName,
   matchesFrom,
   type RootRemoval,
-  unitFileNames,
-} from "@landform/repository";
+} from "@landform/repository/roots";
+import { unitFileNames } from "@landform/repository/units";
 import { GitFailure } from "../changes/git-changes.js";
 import { changesOf, removedRoots } from "../changes/removed-roots.js";
 import { type FormerRoots, RootHistory } from "../changes/root-history.js";

@@ -4,7 +4,7 @@ import { type Diagnostic, type DiagnosticList, limits, type SourceLookup } from 
 import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { initBackend, openProject, type Project, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
-import { unitOptions } from "@landform/repository";
+import { unitOptions } from "@landform/repository/units";
 import { mergeEnvironments, readBounded } from "@landform/system";
 import type { Unit, UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";

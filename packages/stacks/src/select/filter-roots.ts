@@ -1,5 +1,5 @@
 import path from "node:path";
-import { pathOf } from "@landform/repository";
+import { pathOf } from "@landform/repository/roots";
 import { applyFilters, type Filter, type Filterable } from "@landform/terragrunt";
 import type { ChangedRoots } from "../changes/changed-roots.js";
 import { declaredDependencies } from "../link/link-roots.js";

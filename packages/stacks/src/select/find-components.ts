@@ -2,7 +2,8 @@ import path from "node:path";
 import { compareStrings, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
-import { findRootsFile, RootsDirectory } from "@landform/repository";
+import { findRootsFile } from "@landform/repository";
+import { RootsDirectory } from "@landform/repository/roots";
 import {
   applyFilters,
   type Filterable,

@@ -1,7 +1,7 @@
 import { matchesPattern, parsePattern } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { addressProblems, type PlanningOptions, type Project, type ProjectPlan } from "@landform/project";
-import { isOutside, matchesRoot, type NamedRoot } from "@landform/repository";
+import { isOutside, matchesRoot, type NamedRoot } from "@landform/repository/roots";
 import { namesHere, type Root, type RootSet, rootError } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
 

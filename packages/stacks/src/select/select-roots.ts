@@ -1,7 +1,7 @@
 import path from "node:path";
 import { reachable } from "@landform/dag";
 import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
-import { isAtOrBelow, isOutside, matchesFrom } from "@landform/repository";
+import { isAtOrBelow, isOutside, matchesFrom } from "@landform/repository/roots";
 import type { Filter } from "@landform/terragrunt";
 import type { ChangedRoots } from "../changes/changed-roots.js";
 import type { Dependents } from "../changes/find-dependents.js";

@@ -1,6 +1,7 @@
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, groupBy } from "@landform/diagnostics";
-import { pathOf, rootsFileName } from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import { pathOf } from "@landform/repository/roots";
 import type { LoadedRoot } from "../loaded-root.js";
 import { rootError } from "../root.js";
 

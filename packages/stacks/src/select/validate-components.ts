@@ -1,7 +1,7 @@
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { collectInputs, openProject } from "@landform/project";
-import { unitOptions } from "@landform/repository";
+import { unitOptions } from "@landform/repository/units";
 import type { Unit } from "@landform/terragrunt";
 import { defaultRootParallelism, rootError, someNames } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";

@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { addToGroup, DiagnosticList } from "@landform/diagnostics";
-import { type Directory, listDirectories, localModuleOf, repositoryTop, unitFileNames } from "@landform/repository";
+import { repositoryTop } from "@landform/repository";
+import { type Directory, listDirectories } from "@landform/repository/roots";
+import { localModuleOf, unitFileNames } from "@landform/repository/units";
 import { isWithin } from "@landform/system";
 import { addsByEdges, type Filter, pinsReleaseBefore, type UnitOutline, type UnitReader } from "@landform/terragrunt";
 import { filesBelow } from "./unit-files.js";

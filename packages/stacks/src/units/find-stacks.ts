@@ -1,6 +1,7 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Directory, type RootsDirectory, rootsFileName } from "@landform/repository";
+import { rootsFileName } from "@landform/repository";
+import type { Directory, RootsDirectory } from "@landform/repository/roots";
 import { someNames } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { GenerateOptions } from "./generate-stacks.js";

@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
-import { extraArguments } from "@landform/repository";
+import { extraArguments } from "@landform/repository/units";
 import type { Environment } from "@landform/system";
 import type { Unit, UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";

@@ -3,7 +3,7 @@ import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import { currentWorkspace } from "@landform/project";
-import { unitEnvironment, unitOptions } from "@landform/repository";
+import { unitEnvironment, unitOptions } from "@landform/repository/units";
 import type { Unit, UnitSettings, UnitSource } from "@landform/terragrunt";
 import { sharedVariableNames } from "../link/load-root.js";
 import { sketchRoot } from "../link/sketch-root.js";

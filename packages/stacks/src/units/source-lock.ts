@@ -1,6 +1,6 @@
 import { DiagnosticList } from "@landform/diagnostics";
 import { ModuleLocker } from "@landform/installer";
-import { unitOptions } from "@landform/repository";
+import { unitOptions } from "@landform/repository/units";
 import type { Environment } from "@landform/system";
 import type { Unit, UnitSettings } from "@landform/terragrunt";
 import type { UnitCommand } from "../root-unit.js";

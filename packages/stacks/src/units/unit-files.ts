@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { copyFilter } from "@landform/repository";
+import { copyFilter } from "@landform/repository/units";
 import { type GeneratedFile, generationOf, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { type FoundStates, isStateFile } from "./local-states.js";

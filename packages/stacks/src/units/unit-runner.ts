@@ -27,7 +27,7 @@ import {
   type ProjectOptions,
   settingsInUse,
 } from "@landform/project";
-import { inputPlaces, unitEnvironment, unitOptions } from "@landform/repository";
+import { inputPlaces, unitEnvironment, unitOptions } from "@landform/repository/units";
 import { type Environment, mergeEnvironments } from "@landform/system";
 import {
   type AssumedCredentials,

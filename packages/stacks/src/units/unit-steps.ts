@@ -5,7 +5,7 @@ import { dynamicNull, dynamicUnknown, isWhollyKnown, type Value } from "@landfor
 import { DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { collectInputs, type Project, type ProjectPlan, type VariableOption } from "@landform/project";
-import { ambiguousFiles, unitOptions } from "@landform/repository";
+import { ambiguousFiles, unitOptions } from "@landform/repository/units";
 import { inputText, partlyKnownInput, type Unit } from "@landform/terragrunt";
 import { withDeferringProviders } from "../deferring-providers.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";

@@ -6,6 +6,7 @@ import { sourceLookup } from "@landform/hcl";
 import { loadCliConfig } from "@landform/installer";
 import { chooseDialect, unitFileIn, type VariableOption } from "@landform/project";
 import { type OpenRound, PlanWatch, type WatchedDisk, type WatchedProject } from "@landform/project/watch";
+import { rootsFileName } from "@landform/repository";
 import {
   noSettings,
   placeOf,
@@ -13,9 +14,8 @@ import {
   type RootPlace,
   RootsDirectory,
   rootError,
-  rootsFileName,
   unsavedReader,
-} from "@landform/repository";
+} from "@landform/repository/roots";
 import { mergeEnvironments, type Environment as ProcessEnvironment } from "@landform/system";
 import type { SelectedEnvironment } from "../environment/open-environment.js";
 import { withOtherStates } from "../secrets/other-states.js";

@@ -2,7 +2,7 @@ import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { RequestOptions } from "@landform/project";
 import { type OpenRound, PlanWatch, type WatchedDisk, type WatchOptions } from "@landform/project/watch";
-import { placeOf, RootsDirectory, unsavedReader } from "@landform/repository";
+import { placeOf, RootsDirectory, unsavedReader } from "@landform/repository/roots";
 import { mergeEnvironments } from "@landform/system";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { sharedVariableNames } from "../link/load-root.js";

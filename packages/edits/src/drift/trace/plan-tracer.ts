@@ -4,7 +4,7 @@ import { dialects } from "@landform/dialect";
 import { isSameValue, type OutsideChange, type ResourceInstanceChange } from "@landform/plan";
 import type { SchemaCatalog } from "@landform/project";
 import { UnsavedContents } from "@landform/project/watch";
-import { unsavedReader } from "@landform/repository";
+import { unsavedReader } from "@landform/repository/roots";
 import type { Draft } from "../../files/draft.js";
 import type { Planned } from "../../proof/planned.js";
 import type { DocumentCache } from "../text/documents.js";

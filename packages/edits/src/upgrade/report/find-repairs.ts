@@ -3,7 +3,7 @@ import path from "node:path";
 import { formatModule } from "@landform/addrs";
 import { contentOf, isCallSetting, occurrencesInConfiguration, sourceFile } from "@landform/analysis";
 import { type Diagnostic, quoted, type SourceRange, shownDetail } from "@landform/diagnostics";
-import { membersWritten } from "@landform/repository";
+import { membersWritten } from "@landform/repository/units";
 import { nodesOf } from "../module-tree.js";
 import type { MissingDirectory } from "../scratch/install-modules.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";

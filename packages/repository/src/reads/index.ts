@@ -1,0 +1,7 @@
+// Which files the plan of a root can read. Start with root-reads.ts.
+
+export { ChangeIndex } from "./change-index.js";
+export { FileTree, textOfFile } from "./file-tree.js";
+export type { Reads } from "./reads.js";
+export { readsOf, settingsFiles } from "./root-reads.js";
+export { rootValues } from "./root-values.js";
