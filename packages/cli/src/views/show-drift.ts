@@ -141,12 +141,13 @@ function offerLines(change: DriftChange): readonly string[] {
   const isChangedLine = (line: string, index: number): boolean => index >= 2 && /^[+-]/.test(line);
   return [
     ...(others.length > 3 ? [`In all it changes ${others.join(", ")}.`] : []),
-    ...files.flatMap((file) =>
-      offeredDiff(file)
+    ...files.flatMap((file) => [
+      ...(files.length > 1 ? [`  ${relative(file.path)}:`] : []),
+      ...offeredDiff(file)
         .split(/\r?\n/)
         .filter(isChangedLine)
         .map((line) => `  ${line.replaceAll("\t", "  ")}`),
-    ),
+    ]),
     `To make this edit anyway, add -write ${option("-allow-wider", change)}`,
   ];
 }

@@ -55,8 +55,8 @@ export async function describeChanges(
       ...(!isSecret && found && { found: asJson(found) }),
     };
   };
-  const widerOf = ({ objects, environments, changes }: NonNullable<Progress["wider"]>): WiderEdit => ({
-    objects: objects.map(hide),
+  const widerOf = ({ objects, hidden, environments, changes }: NonNullable<Progress["wider"]>): WiderEdit => ({
+    objects: [...objects, ...hidden.map((address) => `${address} (known after apply)`)].map(hide),
     environments,
     files: changes.map(mask).map(({ path, before, after, masked }) => ({ path, before, after, ...masked })),
   });

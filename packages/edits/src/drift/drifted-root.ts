@@ -27,6 +27,8 @@ export interface Refusal {
   readonly reason: LeftReason;
   readonly detail: string;
   readonly place?: DriftPlace | undefined;
+  /** What the candidate was seen to change besides the value. */
+  readonly reach?: Reach;
   /** The name and the rank of the candidate that was dropped. */
   readonly candidate?: string;
   readonly rank?: number;
@@ -38,7 +40,7 @@ export interface Progress {
   leaf: DriftedValue;
   /** The names of the candidates that have been tried. */
   readonly tried: Set<string>;
-  /** Why candidates were dropped, the best candidate first. */
+  /** Why candidates were dropped: first those that change least, and among them the best. */
   refusals: readonly Refusal[];
   editedAt?: DriftPlace | undefined;
   /** The comments on the lines that were edited for it. */

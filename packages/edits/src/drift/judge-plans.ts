@@ -9,6 +9,7 @@ import { isPlanned, type Planned } from "../proof/planned.js";
 import type { Objection, Trial } from "../proof/prove.js";
 import type { SharedCandidate } from "./candidates.js";
 import type { DriftedRoot } from "./drifted-root.js";
+import { hiddenChanges } from "./hidden-changes.js";
 import { changedOutputs, otherChanges } from "./other-changes.js";
 import { isAlike, pathsWhere } from "./values/parts.js";
 
@@ -22,6 +23,8 @@ export type PlanObjection = Objection<SharedCandidate> &
 /** What an edit changes besides the value that it is for. */
 export interface Reach {
   readonly objects: readonly string[];
+  /** The objects that it may change, since it reaches an argument which the plan leaves unknown. */
+  readonly hidden: readonly string[];
   /** Also the files of other roots that read a changed output. */
   readonly environments: readonly string[];
 }
@@ -41,6 +44,7 @@ export async function judgePlans(
 ): Promise<PlanObjection | undefined> {
   const open = new Map<DriftedRoot, ReadonlySet<string>>();
   const objects: string[] = [];
+  const hidden: string[] = [];
   const environments: string[] = [];
   const suspects: SharedCandidate[] = [];
   let changesOwnObject = false;
@@ -53,9 +57,12 @@ export async function judgePlans(
     );
     const foreign = changes.filter(({ address }) => !ids.some((id) => id.startsWith(`${address} `)));
     changesOwnObject ||= foreign.length < changes.length;
-    if (ids.length > 0) objects.push(...foreign.map(({ address, loss }) => (loss ? `${address} (${loss})` : address)));
-    else if (changes.length > 0) environments.push(root.name ?? "");
-    const outputs = changedOutputs(root.current.plan, planned.plan);
+    const unseen = hiddenChanges(root.current, planned, root.schemas);
+    if (ids.length > 0) {
+      objects.push(...foreign.map(({ address, loss }) => (loss ? `${address} (${loss})` : address)));
+      hidden.push(...unseen.objects.filter((address) => !changes.some((change) => change.address === address)));
+    } else if (changes.length + unseen.objects.length > 0) environments.push(root.name ?? "");
+    const outputs = [...new Set([...changedOutputs(root.current.plan, planned.plan), ...unseen.outputs])];
     if (outputs.length > 0) environments.push(...(await others.readersOfOutputs(root, outputs)));
     const values = changes.flatMap((change) => change.values);
     suspects.push(...batch.filter((candidate) => values.some((value) => writesPartOf(candidate, value))));
@@ -71,11 +78,20 @@ export async function judgePlans(
     };
   if (failed.length > 0)
     return { ...unproved("With the edit, the plan still changes the value."), suspects: [...suspects, ...failed] };
-  return objects.length + environments.length > 0 ? { kind: "wider", objects, environments, suspects } : undefined;
+  const isWider = objects.length + hidden.length + environments.length > 0;
+  return isWider ? { kind: "wider", objects, hidden, environments, suspects } : undefined;
 }
 
-export function reachDetail({ objects, environments }: Reach): string {
-  return `An edit here would also change ${abridge([...objects, ...environments], 3).join(", ")}.`;
+export function reachDetail({ objects, hidden, environments }: Reach): string {
+  const listed = (names: readonly string[]): string => abridge(names, 3).join(", ");
+  const changed = [...objects, ...environments];
+  const sentences = changed.length > 0 ? [`An edit here would also change ${listed(changed)}.`] : [];
+  if (hidden.length > 0)
+    sentences.push(
+      `The edit is not proved, because it reaches an argument of ${listed(hidden)} that is known only after apply.`,
+      "Keep, ignore or apply the plan's other changes first, and run drift again.",
+    );
+  return sentences.join(" ");
 }
 
 function unproved(detail: string): PlanObjection {

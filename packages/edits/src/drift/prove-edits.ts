@@ -28,6 +28,7 @@ export async function proveEdits(
     const proved = await prove({ ...proofOf(candidates, draft, environments), mayChangeOthers: isGuarded });
     for (const rejection of proved.rejected) recordRejected(rejection);
     draft = accept(roots, draft, proved);
+    if (proved.kept.length > 0) reopenHidden(roots);
   }
 }
 
@@ -69,7 +70,7 @@ async function worthPlanning(claims: readonly Claim[], base: Draft, environments
     for (const candidate of unchecked) {
       checked.add(candidate.edits);
       const reached = areHarmless ? [] : ((await reachedBy([candidate], base, environments)) ?? []);
-      if (reached.length > 0) drop(candidate, widerRefusal({ objects: [], environments: reached }));
+      if (reached.length > 0) drop(candidate, widerRefusal({ objects: [], hidden: [], environments: reached }));
     }
   }
 }
@@ -136,27 +137,52 @@ function recordRejected(rejection: Rejection<SharedCandidate, PlanObjection>): v
   drop(rejection.candidate, rejection.kind === "tried" ? refusalFor(rejection) : undefined);
 }
 
-function refusalFor(
-  rejection: Extract<Rejection<SharedCandidate, PlanObjection>, { kind: "tried" }>,
-): Pick<Refusal, "reason" | "detail"> {
+function refusalFor(rejection: Extract<Rejection<SharedCandidate, PlanObjection>, { kind: "tried" }>): Refusal {
   const { objection, otherEnvironments } = rejection;
   if (objection?.kind === "unproved") return { reason: "unproved", detail: objection.detail };
   const environments = [...otherEnvironments, ...(objection?.environments ?? [])];
-  return widerRefusal({ objects: objection?.objects ?? [], environments });
+  return widerRefusal({ objects: objection?.objects ?? [], hidden: objection?.hidden ?? [], environments });
 }
 
-export function widerRefusal(reach: Reach): Pick<Refusal, "reason" | "detail"> {
-  return { reason: reach.objects.length > 0 ? "object" : "environment", detail: reachDetail(reach) };
+export function widerRefusal(reach: Reach): Refusal {
+  return { reason: objectCount(reach) > 0 ? "object" : "environment", detail: reachDetail(reach), reach };
 }
 
-/** Why a narrowing edit has failed says nothing about the code as it is written, so that is not recorded. */
-function drop({ edits, claims }: SharedCandidate, refusal: Pick<Refusal, "reason" | "detail"> | undefined): void {
-  const [first] = edits;
-  const isRecorded = refusal && first && !edits.some(({ isNarrowing }) => isNarrowing);
+function objectCount(reach: Reach | undefined): number {
+  return reach ? reach.objects.length + reach.hidden.length : 0;
+}
+
+/**
+ * A narrowing edit is recorded only if objects of this environment stand in its way, since it can then be offered. Its other
+ * failures say nothing about the code as it is written.
+ */
+function drop({ edits, claims }: SharedCandidate, refusal: Refusal | undefined): void {
+  const isNarrowing = edits.some((edit) => edit.isNarrowing);
+  // The last edit of a narrowing one is where the value is written now.
+  const shown = isNarrowing ? edits.at(-1) : edits[0];
+  const isRecorded = refusal && shown && (!isNarrowing || refusal.reason === "object");
   for (const { progress, name, rank } of claims) {
     progress.tried.add(name);
     if (!isRecorded) continue;
-    const own = { ...refusal, candidate: name, rank, place: { file: first.file, line: first.line } };
-    progress.refusals = [...progress.refusals, own].sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+    const own = { ...refusal, candidate: name, rank, place: { file: shown.file, line: shown.line } };
+    progress.refusals = [...progress.refusals, own].sort(narrowestFirst);
+  }
+}
+
+function narrowestFirst(a: Refusal, b: Refusal): number {
+  const environmentCount = ({ reach }: Refusal): number => reach?.environments.length ?? 0;
+  return (
+    environmentCount(a) - environmentCount(b) ||
+    objectCount(a.reach) - objectCount(b.reach) ||
+    (a.rank ?? 0) - (b.rank ?? 0)
+  );
+}
+
+/** What was unknown when a candidate was dropped may be known now that other values are kept. */
+function reopenHidden(roots: readonly DriftedRoot[]): void {
+  for (const progress of roots.flatMap((root) => [...root.progress.values()])) {
+    const reopened = progress.refusals.filter(({ reach }) => reach?.objects.length === 0 && reach.hidden.length > 0);
+    for (const { candidate = "" } of reopened) progress.tried.delete(candidate);
+    progress.refusals = progress.refusals.filter((refusal) => !reopened.includes(refusal));
   }
 }

@@ -40,7 +40,7 @@ export interface DriftChange {
 }
 
 export interface WiderEdit {
-  /** The addresses of the other objects that it changes. */
+  /** The addresses of the other objects that it changes. "(known after apply)" follows one that it may change. */
   readonly objects: readonly string[];
   /** The other environments that it changes, and the files of other roots that read an output which it changes. */
   readonly environments: readonly string[];
@@ -79,7 +79,7 @@ export interface IgnoreRule {
  * - `deleted`: the object is gone.
  * - `secret`: the value is a secret, or looks like one.
  * - `pending`: the code has a change of this value that is not applied yet.
- * - `object`, `environment`: the edit would change another of these.
+ * - `object`, `environment`: the edit would change another of these, or reaches an argument that the plan leaves unknown.
  * - `downloaded`, `program`, `generated`: the value is written in code that is not edited.
  * - `given`: it comes from `-var` or the environment.
  * - `reference`: it comes from another object.

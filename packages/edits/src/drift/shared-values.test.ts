@@ -53,6 +53,25 @@ const narrowed = [
       'a_kind = "other"\n',
     ),
   ],
+  ...["!local.is_test", "local.is_live", 'var.env != "dev"'].map((test) => [
+    `the result of ${test}`,
+    { a: { public: false } },
+    prod,
+    twoFiles(
+      `locals {\n  is_test = !contains(["prod"], var.env)\n  is_live = var.env == "prod"\n}\n${item(`  public = «¦coalesce(var.a_public, »${test}«¦)»`)}${item("  kind = var.env", "b")}`,
+      added("a_public", "Sets public of acme_item.a, unless it is null", "bool", null),
+      "a_public = false\n",
+    ),
+  ]),
+  [
+    "two variables in a file without a last line end",
+    { a: { kind: "y", size: 5 } },
+    prod,
+    {
+      ...twoFiles(item('  kind = «"x"¦var.a_kind»\n  size = «2¦var.a_size»'), "", 'a_kind = "y"\n\na_size = 5\n'),
+      "variables.tf": `variable "env" {}«¦\n»${added("a_kind", "Sets kind of acme_item.a", "string", '"x"')}${added("a_size", "Sets size of acme_item.a", "number", 2)}`,
+    },
+  ],
   [
     "two tags",
     { a: { tags: { Env: "prod", A: "1", B: "2" } } },
@@ -173,6 +192,20 @@ describe("a value in shared code", () => {
     expect(await world.pending(run)).toEqual([]);
   });
 
+  it("is left at the argument, and not at the test behind it, if no variable fits", async () => {
+    const locals = 'locals {\n  is_test = !contains(["default"], terraform.workspace)\n}\n';
+    const world = cloud({
+      "main.tf": 'module "m" {\n  source = "./node_modules/m"\n}\n',
+      "node_modules/m/locals.tf": locals,
+      "node_modules/m/main.tf": item("  public = !local.is_test\n  kind = terraform.workspace"),
+    });
+    await world.apply();
+    world.change({ a: { public: false } });
+    const { changes } = await world.drift();
+    const place = { file: expect.stringMatching(/main\.tf$/), line: 4 };
+    expect(changes).toMatchObject([{ left: { reason: "operand" }, place }]);
+  });
+
   it("is kept a second time in the variable that it has got", async () => {
     const world = cloud(sides(twoFiles(item("  size = 2"), "", ""), 0));
     for (const size of [5, 8]) {
@@ -185,28 +218,29 @@ describe("a value in shared code", () => {
 });
 
 describe("a wider edit", () => {
-  const main = `locals {\n  n = 2\n}\n${item("  size = local.n")}${item("  zone = local.n", "b")}`;
-  const reach = { objects: ["acme_item.b (replaced)"], environments: ["dev.tfvars"] };
+  const main = `locals {\n  n = «2¦var.a_size»\n}\n${item("  size = local.n")}${item("  zone = local.n", "b")}`;
+  const files = twoFiles(main, added("a_size", "Sets size of acme_item.a", "number", 2), "a_size = 5\n");
+  const reach = { objects: ["acme_item.b (replaced)"], environments: [] };
 
   async function drifted() {
-    const world = cloud(sides(twoFiles(main, "", ""), 0));
+    const world = cloud(sides(files, 0));
     await world.apply(prod);
     world.change({ a: { size: 5 } });
     return world;
   }
 
   it("is offered with all that it changes, and not made", async () => {
-    const { changes, files } = await (await drifted()).drift(prod, { allowWider: ["acme_item.b"] });
-    const offer = { ...reach, files: [{ before: main, after: main.replace("2", "5") }] };
-    expect(changes).toMatchObject([{ left: { reason: "object" }, wider: offer }]);
-    expect(files).toEqual([]);
+    const result = await (await drifted()).drift(prod, { allowWider: ["acme_item.b"] });
+    expect(result.changes).toMatchObject([{ left: { reason: "object" }, wider: reach, place: { line: 2 } }]);
+    expect(result.changes[0].wider.files.map(({ after }) => after)).toContain(sides(files, 1)["main.tf"]);
+    expect(result.files).toEqual([]);
   });
 
-  it("is made for an address that allows it", async () => {
+  it("is made for an address that allows it, and spares the other environments", async () => {
     const world = await drifted();
     const { changes } = await world.drift(prod, { allowWider: ["acme_item.a"] });
     expect(changes.map(({ left, wider }) => [left, wider])).toEqual([[undefined, { ...reach, files: [] }]]);
-    expect(world.read("main.tf")).toBe(main.replace("2", "5"));
+    expect(Object.fromEntries(Object.keys(files).map((name) => [name, world.read(name)]))).toEqual(sides(files, 1));
     expect(await world.pending(prod)).toEqual(["b"]);
   });
 });

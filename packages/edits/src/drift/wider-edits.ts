@@ -39,7 +39,7 @@ function changesBetween(from: Draft, to: Draft): readonly FileChange[] {
   return to.filesChangedSince(from).map((path) => ({ path, before: textIn(from, path), after: textIn(to, path) }));
 }
 
-/** The first of the rejected candidates that does keep the value. Its refusal becomes the first, and names all that it changes. */
+/** The narrowest of the rejected candidates that does keep the value. Its refusal becomes the first, and names all that it changes. */
 async function findWiderEdit(
   root: DriftedRoot,
   progress: Progress,
@@ -81,6 +81,7 @@ async function tryWider(claim: Claim, base: Draft, environments: OtherEnvironmen
     return rejection.kind === "tried" && rejection.objection?.kind === "unproved" ? rejection.objection : undefined;
   const reach: Reach = {
     objects: reaches.flatMap(({ objects }) => objects),
+    hidden: reaches.flatMap(({ hidden }) => hidden),
     environments: [...(await proved.otherEnvironments()), ...reaches.flatMap((each) => each.environments)],
   };
   return { proved, reach };

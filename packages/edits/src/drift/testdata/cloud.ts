@@ -4,7 +4,7 @@ import path from "node:path";
 import { dialects } from "@landform/dialect";
 import { initProject, noPolicies, readVariables, runPlan, type VariableOption } from "@landform/project";
 import { PlanWatch } from "@landform/project/watch";
-import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
+import { attr, block, defineDataSource, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { onTestFinished } from "vitest";
 import { type DriftSelection, keepDrift, writeDraft } from "../index.js";
 
@@ -88,7 +88,13 @@ export function cloud(files: Files) {
     delete: ({ prior }) => void items.delete(prior.name),
     read: ({ prior }) => ({ ...prior, ...items.get(prior.name) }),
   });
-  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item, manifest, release] });
+  // As `aws_iam_policy_document` does, it only combines its arguments.
+  const document = defineDataSource({
+    type: "acme_document",
+    schema: { parts: attr.list(types.string, { required: true }), text: attr.string({ computed: true }) },
+    read: ({ config }) => ({ ...config, text: config.parts.join() }),
+  });
+  const acme = defineProvider({ name: "acme", version: "1.0.0", resources: [item, manifest, release], dataSources: [document] });
   const optionsOf = ({ directory = ".", workspace = "default", given = [] }: Run) => ({
     directory: path.join(top, directory),
     dialect: dialects.terraform,

@@ -24,6 +24,7 @@ import { isAlike, isZero, primitiveText } from "../values/parts.js";
 import { applyPatch, setTo, type ValuePatch } from "../values/patch.js";
 import { sharedReference } from "./conditions.js";
 import { guardedBy } from "./environment-name.js";
+import { narrowComputed } from "./narrow-edits.js";
 import { evaluated, type Site, stop, type TraceResults, withoutTarget } from "./site.js";
 
 /** Only the branch that is taken can change. The condition stays as it is. */
@@ -46,6 +47,26 @@ export function followConditional(conditional: ConditionalExpression, patch: Val
 function sharesReference(a: Expression, b: Expression): boolean {
   const others = traversalsIn(b).map(formatTraversal);
   return traversalsIn(a).some((each) => others.includes(formatTraversal(each)));
+}
+
+/**
+ * An argument such as `!local.is_sandbox` rests on a test that is never edited, so it is overridden where it is written.
+ * `results` are those of following it.
+ */
+export function overridingTest(
+  argument: Expression,
+  patch: ValuePatch,
+  site: Site,
+  results: TraceResults,
+): TraceResults {
+  const isSwitch = patch.kind === "set" && patch.path.length === 0 && patch.value.type.kind === "bool";
+  const ends = results.filter((result) => result.kind === "stop");
+  const isBlocked =
+    ends.length === results.length && ends.some(({ reason }) => ["condition", "operand"].includes(reason));
+  if (!isSwitch || !isBlocked || site.isInLocal || site.target === undefined) return results;
+  // An interpolation in JSON syntax has no place of its own.
+  if (argument.range.filename === "") return results;
+  return [...narrowComputed(argument, patch, site), ...ends.map((end) => ({ ...end, range: argument.range }))];
 }
 
 export function followUnary(

@@ -10,7 +10,7 @@ import { patchesBetween, setTo, under, type ValuePatch } from "../values/patch.j
 import { followCall, followOccurrences } from "./follow-call.js";
 import { followObject, followTuple } from "./follow-collection.js";
 import { followFor } from "./follow-loop.js";
-import { followBinary, followConditional, followUnary } from "./follow-operator.js";
+import { followBinary, followConditional, followUnary, overridingTest } from "./follow-operator.js";
 import { followHeredocJson, followTemplate } from "./follow-text.js";
 import { narrowConstant, narrowTemplate } from "./narrow-edits.js";
 import { editAt, evaluated, nothingToDo, type Site, stop, syntaxOfFile, type TraceResults, together } from "./site.js";
@@ -60,7 +60,8 @@ function followNode(expression: Expression, patch: ValuePatch, current: Value | 
     case "traversal": {
       const { root, steps } = expression.traversal;
       const outer = under(steps.map(stepOf), patch);
-      return site.bound.get(root)?.(outer) ?? site.frame.reference(root, outer, site, range);
+      const results = site.bound.get(root)?.(outer) ?? site.frame.reference(root, outer, site, range);
+      return root === "local" ? overridingTest(expression, patch, site, results) : results;
     }
     case "relativeTraversal":
       return follow(expression.source, under(expression.steps.map(stepOf), patch), site);
@@ -86,12 +87,13 @@ function followNode(expression: Expression, patch: ValuePatch, current: Value | 
       ];
     }
     case "unary":
-      return isConstant(expression) ? replaced(expression, patch, current, site) : followUnary(expression, patch, site);
-    case "binary":
-      return [
-        ...followBinary(expression, patch, site),
-        ...(isConstant(expression) ? replaced(expression, patch, current, site) : []),
-      ];
+      if (isConstant(expression)) return replaced(expression, patch, current, site);
+      return overridingTest(expression, patch, site, followUnary(expression, patch, site));
+    case "binary": {
+      const results = followBinary(expression, patch, site);
+      if (isConstant(expression)) return [...results, ...replaced(expression, patch, current, site)];
+      return overridingTest(expression, patch, site, results);
+    }
     default:
       return stop("computed", range);
   }

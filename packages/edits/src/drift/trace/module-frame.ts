@@ -119,7 +119,8 @@ export class ModuleFrame implements Frame {
     if (isNamed && decidesCondition(this.values, root, name, within(patch)))
       return stop("condition", range, `${root}.${name}`);
     if (root === "var" && variable) return this.#followVariable(variable, within(patch), from);
-    if (root === "local" && local) return from.follow(local.expression, within(patch), siteIn(this, from));
+    if (root === "local" && local)
+      return from.follow(local.expression, within(patch), { ...siteIn(this, from), isInLocal: true });
     if (root === "module") return this.#followOutput(name, within(patch), from, range);
     const data =
       root === "data" && typeof second === "string" ? dataResources.get(`data.${name}.${second}`) : undefined;
@@ -201,7 +202,7 @@ export class ModuleFrame implements Frame {
 
 type Repeatable = Pick<ResourceConfig, "count" | "forEach"> | undefined;
 
-function keyOf(block: Repeatable, key: string | undefined): InstanceKey {
+export function keyOf(block: Repeatable, key: string | undefined): InstanceKey {
   return block?.count && key !== undefined ? Number(key) : key;
 }
 

@@ -23,10 +23,15 @@ export function narrowConstant({ range }: Expression, old: Value, patch: ValuePa
   return candidates(range, override, { ...site, syntax: undefined }, (code) => codeSlot(range, wrap(code)));
 }
 
-/** For a quoted template that the new text does not fit. The template stays as the fallback. */
-export function narrowTemplate({ range }: Expression, patch: ValuePatch, site: Site): TraceResults {
+/** For a quoted template that the new text does not fit. */
+export function narrowTemplate(template: Expression, patch: ValuePatch, site: Site): TraceResults {
+  return site.code.textAt(template.range).startsWith('"') ? narrowComputed(template, patch, site) : [];
+}
+
+/** For an expression that cannot give the new value. It stays as the fallback. */
+export function narrowComputed({ range }: Expression, patch: ValuePatch, site: Site): TraceResults {
+  if (patch.kind !== "set" || patch.path.length > 0) return [];
   const oldCode = site.code.textAt(range);
-  if (patch.kind !== "set" || patch.path.length > 0 || !oldCode.startsWith('"')) return [];
   const override = { old: dynamicNull, oldCode, patch, words: site.target?.words ?? [], filename: range.filename };
   return candidates(range, override, site, (code) => codeSlot(range, code));
 }

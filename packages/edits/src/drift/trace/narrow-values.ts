@@ -86,14 +86,15 @@ function byInstanceKey(single: NewVariable, override: Override, site: Site): rea
 function byVariable(code: string, variable: NewVariable, override: Override, site: Site): readonly NarrowValue[] {
   const { frame } = site;
   const module = frame.values?.node.module;
-  const declared = module && declaration(variable, module, override.filename, site.code);
-  if (declared === undefined) return [];
+  const declared = module ? declaration(variable, module, override.filename, site.code) : [];
+  const file = declared[0]?.file;
+  if (file === undefined) return [];
   const settings = frame.setNewVariable?.(variable.name, override.patch, variable.default, site) ?? [];
   return candidatesIn(settings).map(({ edits }) => ({
     code,
-    edits: [...edits.map(setApart), declared],
+    edits: [...edits.map(setApart), ...declared],
     onlyIn: edits[0]?.onlyIn,
-    variable: `${declared.file} ${variable.name}`,
+    variable: `${file} ${variable.name}`,
   }));
 }
 

@@ -59,13 +59,12 @@ export function typeText(value: Value | undefined, isElement = false): string {
 }
 
 /** Append the variable's block to the file that has the module's other variables, or else to `fallback`. */
-export function declaration(variable: NewVariable, module: Module, fallback: string, code: OwnCode): Edit | undefined {
+export function declaration(variable: NewVariable, module: Module, fallback: string, code: OwnCode): readonly Edit[] {
   const filename = variablesFile(module, code) ?? fallback;
   const ownership = code.ownership(filename);
   const source = code.source(filename);
-  if (!("file" in ownership) || source === undefined) return undefined;
+  if (!("file" in ownership) || source === undefined) return [];
   const lines = [
-    ...(source.at(-1) === 0x0a ? [] : [""]),
     "",
     `variable "${variable.name}" {`,
     `  description = "${quoteText(variable.description)}"`,
@@ -73,8 +72,12 @@ export function declaration(variable: NewVariable, module: Module, fallback: str
     `  default     = ${inlineLiteral(variable.default, "hcl")}`,
     "}\n",
   ];
-  const slot = { kind: "code", start: source.length, end: source.length, code: lines.join("\n") } as const;
-  return { file: ownership.file, line: 1, syntax: "hcl", slot, patch: setTo(variable.default) };
+  // A missing line end is an edit of its own, so that several new variables add it only once.
+  const texts = [...(source.at(-1) === 0x0a ? [] : ["\n"]), lines.join("\n")];
+  return texts.map((text) => {
+    const slot = { kind: "code", start: source.length, end: source.length, code: text } as const;
+    return { file: ownership.file, line: 1, syntax: "hcl", slot, patch: setTo(variable.default) };
+  });
 }
 
 /** A file that is a link to another directory also serves other modules. */

@@ -80,6 +80,8 @@ export interface Site {
   /** Absent where an expression is only an ingredient of the value, and so gets no variable. */
   readonly target?: Target | undefined;
   readonly instance?: InstanceSite | undefined;
+  /** The expression is that of a local value, and not an argument. */
+  readonly isInLocal?: boolean;
   /** By default that of the file's name. */
   readonly syntax?: Syntax | undefined;
   readonly code: OwnCode;
@@ -90,7 +92,7 @@ export interface Site {
 }
 
 export function siteIn(frame: Frame, from: Site, names: Names = new Map()): Site {
-  return { ...from, frame, names, bound: new Map(), syntax: undefined, instance: undefined };
+  return { ...from, frame, names, bound: new Map(), syntax: undefined, instance: undefined, isInLocal: false };
 }
 
 export function withoutTarget(site: Site): Site {

@@ -1,0 +1,188 @@
+// A plan shows "known after apply" whatever else such a value is made of. This finds those other inputs in the code.
+
+import {
+  argumentOf,
+  childrenOf,
+  contentOf,
+  elementsOf,
+  iteratorOf,
+  type ModuleValues,
+  type Names,
+  nestedType,
+  noNames,
+} from "@landform/analysis";
+import type { ModuleCall, ResourceConfig } from "@landform/config";
+import { dynamicUnknown, isWhollyKnown, objectValue, type Value } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import type { Block, Body, Expression, ForExpression, Traversal } from "@landform/hcl";
+import { fromJson } from "../../plain/json-expression.js";
+import { digest, valueText } from "../../proof/fingerprint.js";
+import { listOf, membersOf, primitiveText } from "../values/parts.js";
+
+/** Texts of the known values that go into something unknown. They serve only to be compared. */
+type Inputs = readonly string[];
+
+/** Where an expression stands. `forEach` is that of the block which gives `each` its value. */
+interface Scope {
+  readonly names: Names;
+  readonly forEach?: Expression | undefined;
+}
+
+/** The calls that a new variable is added with, and its default, which leaves their result as it is. */
+const neutralArguments: ReadonlyMap<string, string> = new Map([
+  ["merge", "{}"],
+  ["concat", "[]"],
+  ["coalesce", "null"],
+]);
+
+/** The hidden inputs in one instance of a module, whose `values` are those of a plan. */
+export class HiddenInputs {
+  readonly values: ModuleValues;
+  readonly #ofVariable: (name: string) => Inputs;
+  readonly #found = new Map<string, Inputs>();
+
+  constructor(values: ModuleValues, ofVariable: (name: string) => Inputs = () => []) {
+    this.values = values;
+    this.#ofVariable = ofVariable;
+  }
+
+  /** The instances of a module that this one calls. */
+  readonly childrenAt = memoize((call: ModuleCall) => {
+    const node = this.values.node.children.get(call.name);
+    return (node ? this.values.childrenAt(node) : []).map(({ key, names, values }) => {
+      const ofVariable = (name: string): Inputs =>
+        this.of(argumentOf(call.body, name), { names, forEach: call.forEach });
+      return { key, inputs: new HiddenInputs(values, ofVariable) };
+    });
+  });
+
+  /** For one instance of a block. `planned` are the objects that the plan has for the block. */
+  ofInstance({ body, count, forEach }: ResourceConfig, names: Names, planned: readonly Value[]): Inputs {
+    return [...this.of(count ?? forEach), ...this.#ofBody(body, { names, forEach }, planned)];
+  }
+
+  of(expression: Expression | undefined, scope: Scope = { names: noNames }): Inputs {
+    if (expression === undefined) return [];
+    const value = this.values.evaluate(expression, scope.names);
+    if (isWhollyKnown(value)) return [];
+    switch (expression.kind) {
+      case "json":
+        return this.of(fromJson(expression.json, true), scope);
+      case "traversal":
+        return this.#ofReference(expression.traversal, scope);
+      case "index":
+        return [...this.of(expression.collection, scope), ...this.#withValues([expression.key], scope)];
+      case "for":
+        return this.#ofLoop(expression, scope, value.kind === "unknown");
+      case "conditional": {
+        const truth = this.values.evaluate(expression.condition, scope.names);
+        if (truth.kind !== "known") return this.#withValues(childrenOf(expression), scope);
+        return this.of(primitiveText(truth) === "true" ? expression.whenTrue : expression.whenFalse, scope);
+      }
+      default: {
+        const operands = this.#operandsOf(expression, scope);
+        // A collection with unknown parts still shows its other parts.
+        if (value.kind !== "unknown") return operands.flatMap((each) => this.of(each, scope));
+        return this.#withValues(operands, scope);
+      }
+    }
+  }
+
+  #withValues(expressions: readonly Expression[], scope: Scope): Inputs {
+    return expressions.flatMap((each) => {
+      const value = this.values.evaluate(each, scope.names);
+      return [...(value.kind === "unknown" ? [] : [valueText(value)]), ...this.of(each, scope)];
+    });
+  }
+
+  #operandsOf(expression: Expression, { names }: Scope): readonly Expression[] {
+    if (expression.kind !== "call") return childrenOf(expression);
+    const { name, args } = expression;
+    if (name === "templatefile") return [...args, { ...expression, name: "file", args: args.slice(0, 1) }];
+    const neutral = neutralArguments.get(name);
+    return neutral ? args.filter((each) => valueText(this.values.evaluate(each, names)) !== neutral) : args;
+  }
+
+  #ofLoop(loop: ForExpression, scope: Scope, isUnknown: boolean): Inputs {
+    const parts = [loop.key, loop.value, loop.condition].filter((each) => each !== undefined);
+    const inElements = this.#elements(loop.collection, scope).flatMap(([key, element]) => {
+      const inner = { ...scope, names: new Map(scope.names).set(loop.keyName ?? "", key).set(loop.valueName, element) };
+      return isUnknown ? this.#withValues(parts, inner) : parts.flatMap((each) => this.of(each, inner));
+    });
+    return [...this.of(loop.collection, scope), ...inElements];
+  }
+
+  /** One unknown element stands for those of an unknown collection. */
+  #elements(collection: Expression | undefined, { names }: Scope) {
+    const known = collection && elementsOf(this.values.evaluate(collection, names));
+    return known ?? [[dynamicUnknown, dynamicUnknown] as const];
+  }
+
+  /** A managed object is not followed, because its own arguments are compared. */
+  #ofReference({ root, steps }: Traversal, { names, forEach }: Scope): Inputs {
+    if (root === "each") return this.of(forEach);
+    if (names.has(root)) return [];
+    const { locals, moduleCalls, dataResources } = this.values.node.module;
+    const [name = "", second, third] = steps.map((step) => (step.kind === "attribute" ? step.name : undefined));
+    if (root === "var") return this.#once(`var.${name}`, () => this.#ofVariable(name));
+    if (root === "local") return this.#once(`local.${name}`, () => this.of(locals.get(name)?.expression));
+    const call = root === "module" ? moduleCalls.get(name) : undefined;
+    if (call) return this.#ofOutputs(call, (call.count ?? call.forEach) ? third : second);
+    const data = root === "data" ? dataResources.get(`data.${name}.${second}`) : undefined;
+    if (data === undefined) return [];
+    return this.#once(`data.${name}.${second}`, () =>
+      this.values.instancesOf(data).flatMap((each) => this.ofInstance(data, each.names, [dynamicUnknown])),
+    );
+  }
+
+  /** Without a name, those of all outputs. */
+  #ofOutputs(call: ModuleCall, name: string | undefined): Inputs {
+    return this.#once(`module.${call.name}.${name}`, () =>
+      this.childrenAt(call).flatMap(({ inputs }) =>
+        [...inputs.values.node.module.outputs].flatMap(([own, { expression }]) =>
+          name === undefined || name === own ? inputs.of(expression) : [],
+        ),
+      ),
+    );
+  }
+
+  #ofBody(body: Body, scope: Scope, planned: readonly Value[]): Inputs {
+    const { attributes, blocks } = contentOf(body);
+    const isBodyHidden = planned.some(({ kind }) => kind === "unknown");
+    const inArguments = attributes.flatMap(({ name, expression }) => {
+      const parts = partsNamed(planned, name);
+      const value = this.values.evaluate(expression, scope.names);
+      if (value.kind === "null" || parts.every(isWhollyKnown)) return [];
+      // Some providers plan a whole map as unknown if one of its entries is.
+      const isHidden = isBodyHidden || (!isWhollyKnown(value) && parts.some(({ kind }) => kind === "unknown"));
+      return isHidden ? this.#withValues([expression], scope) : this.of(expression, scope);
+    });
+    return [...inArguments, ...blocks.flatMap((block) => this.#ofBlock(block, scope, planned))];
+  }
+
+  #ofBlock(block: Block, scope: Scope, planned: readonly Value[]): Inputs {
+    const parts = partsNamed(planned, nestedType(block)).flatMap((part) => listOf(part) ?? part);
+    if (parts.every(isWhollyKnown)) return [];
+    if (block.type !== "dynamic") return this.#ofBody(block.body, scope, parts);
+    const collection = argumentOf(block.body, "for_each");
+    const inElements = this.#elements(collection, scope).flatMap(([key, value]) => {
+      const names = new Map(scope.names).set(iteratorOf(block), objectValue({ key, value }));
+      return contentOf(block.body).blocks.flatMap(({ body }) => this.#ofBody(body, { ...scope, names }, parts));
+    });
+    return [...this.of(collection, scope), ...inElements];
+  }
+
+  #once(reference: string, find: () => Inputs): Inputs {
+    if (!this.#found.has(reference)) {
+      // A value that refers to itself finds this.
+      this.#found.set(reference, []);
+      const inputs = find();
+      this.#found.set(reference, inputs.length > 1 ? [digest(inputs)] : inputs);
+    }
+    return this.#found.get(reference) ?? [];
+  }
+}
+
+function partsNamed(objects: readonly Value[], name: string): readonly Value[] {
+  return objects.flatMap((object) => (object.kind === "unknown" ? object : (membersOf(object)?.get(name) ?? [])));
+}
