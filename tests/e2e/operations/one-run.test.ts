@@ -71,6 +71,7 @@ const callers = {
     const stored = {
       readConfiguration: await packDirectory(box.app, (name) => name.includes("tfstate")),
       readState: Buffer.from(box.read("app/terraform.tfstate")),
+      readOutputs: Buffer.from(JSON.stringify({ kind: "ready", above: [] })),
     };
     const written = new Map();
     const channel = {
