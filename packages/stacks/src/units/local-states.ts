@@ -89,7 +89,8 @@ export function hasObjects(state: string): boolean {
 }
 
 function workingDirectoriesIn(directory: string): readonly string[] {
-  const entries = readdirSync(directory, { withFileTypes: true });
+  // A unit that has only run in a temporary working copy has no cache.
+  const entries = existsSync(directory) ? readdirSync(directory, { withFileTypes: true }) : [];
   const below = entries
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith("."))
     .flatMap(({ name }) => workingDirectoriesIn(path.join(directory, name)));
