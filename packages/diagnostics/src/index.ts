@@ -1,4 +1,4 @@
-export { abridge } from "./abridge.js";
+export { abridge, abridgeLine } from "./abridge.js";
 export {
   type ConsolidatedDiagnostic,
   consolidate,

@@ -1,4 +1,4 @@
-import { abridge, escapeLine, groupBy, type TextStyle } from "@landform/diagnostics";
+import { abridge, abridgeLine, escapeLine, groupBy, type TextStyle } from "@landform/diagnostics";
 import type { KeptArgument, SuggestedArgument, Upgrade, UpgradeChange, UpgradedRelease } from "@landform/edits/upgrade";
 import {
   counted,
@@ -13,6 +13,8 @@ import {
 
 const mostNames = 5;
 const longestLine = 160;
+/** A list item wraps, so it has room for an error's text. */
+const longestItem = 500;
 /** GitHub's limit for a comment, less a margin. */
 const longestComment = 65_000;
 
@@ -43,7 +45,8 @@ export function upgradeText({ upgrade, reviews, init }: UpgradeReport, style: Te
 
 /** The report for a pull request. The verdict comes first, and the whole fits into one comment. */
 export function upgradeMarkdown({ upgrade, reviews }: UpgradeReport): string {
-  const item = (line: string): string => `${line.startsWith(" ") ? "  " : ""}- ${markdownCode(oneLine(line.trim()))}`;
+  const item = (line: string): string =>
+    `${line.startsWith(" ") ? "  " : ""}- ${markdownCode(abridgeLine(line.trim(), longestItem))}`;
   const list = (lines: readonly string[]): string => abridge(lines, 40).map(item).join("\n");
   const sections = [...editSections(upgrade), ...closingSections(upgrade)];
   const start = [
@@ -128,8 +131,11 @@ function closingSections(upgrade: Upgrade): readonly Section[] {
 }
 
 /** The calls of one source that change alike share a line. */
-function releaseLines({ releases }: Upgrade): readonly string[] {
-  if (releases.length === 0) return ["No module or provider has another release."];
+function releaseLines({ releases, environments }: Upgrade): readonly string[] {
+  if (releases.length === 0) {
+    const isUnknown = environments.some(({ verdict }) => verdict === "unchecked");
+    return [`No module or provider has another release${isUnknown ? ", as far as that could be checked" : ""}.`];
+  }
   const groups = groupBy(releases, (release) => `${release.source} ${versionsText(release)}`);
   return [...groups.values()].flatMap((alike) =>
     alike
@@ -204,8 +210,7 @@ function repairLines({ file, line, text }: Upgrade["repairs"][number]): readonly
 }
 
 function oneLine(text: string): string {
-  const line = text.replace(/\s+/g, " ");
-  return line.length > longestLine ? `${line.slice(0, longestLine)}...` : line;
+  return abridgeLine(text, longestLine);
 }
 
 const lossWords = { replace: "is replaced", destroy: "is destroyed", forget: "is no longer managed" };
@@ -260,6 +265,6 @@ function verdictText({ verdict, environments, repairs, changes, pendingChanges }
     case "needs_edits":
       return repairs.length > 0
         ? "needs edits. There is no plan before these repairs."
-        : "needs edits. The files have the new versions, but not the edits above. Run the command with -write.";
+        : "needs edits. The files have the new versions, but not the listed edits. Run the command with -write.";
   }
 }
