@@ -5,7 +5,9 @@ export {
   type EnvironmentsBeside,
   type EnvironmentVariant,
   environmentsBeside,
+  filesOfWorkspace,
   type Invocation,
+  isForOtherWorkspace,
   namedVariableFiles,
 } from "./environments/environments-beside.js";
 export {

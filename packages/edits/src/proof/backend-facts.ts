@@ -5,10 +5,17 @@ import type { BackendFacts } from "@landform/repository";
 import { stateLocation } from "@landform/stacks";
 
 /** Stands for all workspaces of a backend that refuses to list them. */
-export const unlistedWorkspaces = "(cannot be listed)";
+const unlistedWorkspaces = "(cannot be listed)";
 
 export async function backendFacts(project: Project): Promise<BackendFacts> {
   return { otherWorkspaces: await otherWorkspaces(project), isChosenAtInit: await isChosenAtInit(project) };
+}
+
+/** The workspaces of a backend, whichever is selected. An empty `default` is left out if there are others. */
+export async function workspacesInUse(project: Project): Promise<readonly string[]> {
+  const others = (await otherWorkspaces(project)).filter((name) => name !== unlistedWorkspaces);
+  const isUnused = project.workspace === "default" && others.length > 0 && (await isDefaultEmpty(project));
+  return isUnused ? others : [project.workspace, ...others].sort();
 }
 
 async function isChosenAtInit(project: Project): Promise<boolean> {
@@ -27,9 +34,13 @@ async function otherWorkspaces(project: Project): Promise<readonly string[]> {
   const listed = await backend.workspaces();
   if (hasErrors(listed.diagnostics)) return [unlistedWorkspaces];
   const others = listed.value.filter((name) => name !== project.workspace);
-  if (!others.includes("default")) return others;
-  const { value: session } = await StateSession.open({ ...project, workspace: "default" }, {});
-  const isUsed = session === undefined || session.manager.state.resources.size > 0;
-  await session?.close();
+  const isUsed = others.includes("default") && !(await isDefaultEmpty(project));
   return others.filter((name) => isUsed || name !== "default");
+}
+
+async function isDefaultEmpty(project: Project): Promise<boolean> {
+  const { value: session } = await StateSession.open({ ...project, workspace: "default" }, {});
+  const isEmpty = session?.manager.state.resources.size === 0;
+  await session?.close();
+  return isEmpty;
 }

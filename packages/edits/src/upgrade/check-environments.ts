@@ -4,7 +4,8 @@ import type { PlannedEnvironment } from "./planned-environment.js";
 import type { RaisedEnvironment, RaisedVersions } from "./raise/raise-versions.js";
 import type { ReleaseFinder } from "./releases/index.js";
 import { errorRepairs, interfaceRepairs } from "./report/find-repairs.js";
-import { listReleases } from "./report/list-releases.js";
+import { goneSource } from "./report/gone-directories.js";
+import { listReleases, releaseOfMissing } from "./report/list-releases.js";
 import { UpgradeSnapshot } from "./scratch/snapshot.js";
 import type { Snapshots } from "./scratch/snapshots.js";
 import type { Repair, UpgradedEnvironment, UpgradedRelease } from "./upgrade.js";
@@ -34,7 +35,13 @@ export interface CheckOptions {
 export async function checkEnvironments(raised: RaisedVersions, options: CheckOptions): Promise<CheckedEnvironments> {
   const { snapshots, finder, mostRunning } = options;
   const checked: CheckedEnvironments = { planned: [], unplanned: [], releases: [], repairs: [], modules: [] };
-  for (const environment of raised.environments) {
+  for (const { target, missing } of [...raised.misplaced, ...raised.environments]) {
+    if (missing === undefined) continue;
+    checked.unplanned.push({ name: target.name, verdict: "needs_edits" });
+    checked.repairs.push(goneSource(missing, snapshots.options.directory));
+    checked.releases.push(...releaseOfMissing(missing));
+  }
+  for (const environment of raised.environments.filter(({ missing }) => missing === undefined)) {
     if (snapshots.options.signal?.aborted) break;
     const { target, current, after: snapshot, wanted } = environment;
     const { name } = target;
@@ -86,7 +93,7 @@ async function snapshotBefore(
   { isRaised }: RaisedVersions,
   { earlier, snapshots }: CheckOptions,
 ): Promise<UpgradeSnapshot | undefined> {
-  if (earlier === undefined) return isRaised && after !== current ? current : undefined;
+  if (earlier === undefined) return isRaised && after !== current && current.files.size === 0 ? current : undefined;
   const opened = await snapshots.open(target.root, earlier);
   return opened instanceof UpgradeSnapshot ? opened : undefined;
 }

@@ -17,6 +17,7 @@ import { type RaisedVersions, raiseVersions } from "./raise/raise-versions.js";
 import { ReleaseFinder, readDependencies } from "./releases/index.js";
 import { changedDefaults, describeChanges } from "./report/describe-changes.js";
 import { describeEdits } from "./report/describe-edits.js";
+import { withRaised } from "./report/list-releases.js";
 import type { SnapshotOptions } from "./scratch/snapshot.js";
 import { Snapshots } from "./scratch/snapshots.js";
 import type { UpgradeRoot } from "./scratch/upgrade-root.js";
@@ -149,7 +150,7 @@ async function findUpgrade(
   const upgrade: Upgrade = {
     verdict: lacksEdits ? "needs_edits" : worstOf(environments.map(({ verdict }) => verdict)),
     environments,
-    releases: distinct(checked.releases),
+    releases: distinct(withRaised(checked.releases, raised.releases)),
     versionEdits: raised.listed.map((edit) => ({ ...edit, file: shownFile(edit.file) })),
     ...edits,
     suggestedArguments: distinct(edits.suggestedArguments),
@@ -173,7 +174,10 @@ async function unplannedUsers(
   scope: UpgradeScope,
   known: readonly UpgradedEnvironment[],
 ): Promise<readonly UpgradedEnvironment[]> {
-  const runs = raised.environments.map(({ target, after }) => ({ name: target.name, first: runSettingOf(after) }));
+  const runs = raised.environments.map(({ target, after }) => ({
+    name: target.rootName ?? target.name,
+    first: runSettingOf(after),
+  }));
   if (files.length === 0 || runs.length === 0) return [];
   const names = await new OtherEnvironments(runs, raised.draft, scope).using([...new Set(files)], runs);
   const isKnown = (name: string): boolean => known.some((each) => each.name === name);

@@ -3,13 +3,19 @@
 import path from "node:path";
 import { abridge, type DiagnosticList, type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
-import { StateSession, unitFileIn, type VariableOption } from "@landform/project";
-import { environmentsBeside, openRepository, type Repository, repositoryTop } from "@landform/repository";
+import { unitFileIn, type VariableOption } from "@landform/project";
+import {
+  filesOfWorkspace,
+  isForOtherWorkspace,
+  openRepository,
+  type Repository,
+  repositoryTop,
+} from "@landform/repository";
 import type { Root, RootSet } from "@landform/stacks";
 import { openScratchRoot, optionalVariables, type RunnerOptions } from "@landform/stacks/scratch";
 import { mergeEnvironments } from "@landform/system";
-import { backendFacts, unlistedWorkspaces } from "../proof/backend-facts.js";
-import { invocationOf, type RunSetting } from "../proof/planned.js";
+import { workspacesInUse } from "../proof/backend-facts.js";
+import { directoryOf, namedFiles, type RunSetting } from "../proof/planned.js";
 import type { Wanted } from "./raise/named-dependencies.js";
 import { type Dependency, hasSource, packageName, type RootDependencies, readDependencies } from "./releases/index.js";
 import type { Snapshots } from "./scratch/snapshots.js";
@@ -45,12 +51,6 @@ export function tryRootsUpgrade(
 interface NamedSource {
   readonly source: string;
   readonly version: string | undefined;
-}
-
-/** One workspace of a root, with the variable files that are named after it. */
-interface Workspace {
-  readonly name: string;
-  readonly variables: readonly VariableOption[];
 }
 
 class RootTargets {
@@ -137,50 +137,65 @@ class RootTargets {
     );
   }
 
-  #targetOf(root: Root, isSelected: boolean, workspace?: Workspace): UpgradeTarget {
+  #targetOf(root: Root, isSelected: boolean): UpgradeTarget {
     const target = {
-      name: workspace ? `${root.name} (workspace ${workspace.name})` : root.name,
-      root: this.#upgradeRoot(root, workspace),
+      name: root.name,
+      root: this.#upgradeRoot(root, this.#variablesOf(root)),
       ...(isSelected && { wanted: (dependencies: readonly Dependency[]) => this.#wanted(dependencies) }),
     };
+    return { ...target, workspaces: (setting) => this.#inWorkspaces(root, target, setting) };
+  }
+
+  /** Each workspace gets the variable files that are named after it, and none that is named after another. */
+  async #inWorkspaces(root: Root, target: UpgradeTarget, setting: RunSetting): Promise<readonly UpgradeTarget[]> {
+    const { workspace: selected } = setting.project;
+    const directory = directoryOf(setting);
+    const inUse = await workspacesInUse(setting.project);
+    const given = this.#variablesOf(root);
     // Nothing says which of a roots file's instances has the variables for a further workspace.
-    if (workspace !== undefined || root.settings.instance !== undefined) return target;
-    const workspaces = async (setting: RunSetting) =>
-      (await this.#otherWorkspaces(setting)).map((each) => this.#targetOf(root, isSelected, each));
-    return {
-      ...target,
-      workspaces,
-      isUnused: async (setting) => (await workspaces(setting)).length > 0 && isEmptyDefault(setting),
-    };
-  }
-
-  async #otherWorkspaces(setting: RunSetting): Promise<readonly Workspace[]> {
-    const backend = await backendFacts(setting.project);
-    if (backend.otherWorkspaces.length === 0) return [];
-    const invocation = invocationOf(setting, this.#options.runner.env);
-    const { others } = await environmentsBeside(invocation, backend, this.#repository);
-    return backend.otherWorkspaces
-      .filter((name) => name !== unlistedWorkspaces)
-      .map((name) => {
-        const files = others.filter(({ workspace }) => workspace === name).flatMap((each) => each.files ?? []);
-        const own = new Set(files.filter((file) => !invocation.variableFiles.includes(file)));
-        return { name, variables: Array.from(own, (file) => ({ kind: "file", path: file })) };
+    const isInstance = root.settings.instance !== undefined;
+    const workspaces = isInstance ? [selected] : inUse;
+    const targets: UpgradeTarget[] = [];
+    for (const workspace of workspaces) {
+      const isDescribed = isInstance || root.settings.workspace === workspace;
+      const described = isDescribed ? root.settings.variableFiles.map((file) => path.resolve(directory, file)) : [];
+      const fits = (file: string): boolean =>
+        described.includes(file) || !isForOtherWorkspace(directory, file, workspace, inUse);
+      const kept = given.filter((each) => each.kind !== "file" || each.content || fits(path.resolve(each.path)));
+      const hasWorkspaces = workspace !== "default" || inUse.length > 1;
+      const added = (hasWorkspaces ? await filesOfWorkspace(directory, workspace, this.#repository) : [])
+        .filter((file) => !namedFiles(setting).includes(file))
+        .map((file) => ({ kind: "file", path: file }) as const);
+      const other = workspace === selected ? undefined : workspace;
+      const isAsOpened = other === undefined && added.length === 0 && kept.length === given.length;
+      targets.push({
+        ...target,
+        name: workspaces.length > 1 ? `${root.name} (workspace ${workspace})` : root.name,
+        rootName: root.name,
+        root: isAsOpened ? target.root : this.#upgradeRoot(root, [...added, ...kept], other),
       });
+    }
+    return targets;
   }
 
-  #upgradeRoot(root: Root, workspace: Workspace | undefined): UpgradeRoot {
+  /** A unit adds its own when it is opened. */
+  #variablesOf({ unit, options }: Root): readonly VariableOption[] {
+    return unit === undefined ? (options.variables ?? []) : this.#set.variables;
+  }
+
+  /** Without `workspace`, it runs in the selected one. */
+  #upgradeRoot(root: Root, variables: readonly VariableOption[], workspace?: string): UpgradeRoot {
     const { runner, secrets } = this.#options;
     const set = this.#set;
     const { unit, options } = root;
     if (unit !== undefined) {
       const file = unit.described?.file ?? unitFileIn(unit.directory, runner.env) ?? "";
-      const env = workspace ? mergeEnvironments(runner.env, { TF_WORKSPACE: workspace.name }) : runner.env;
-      return completed(unitRoot(file, { ...runner, env }, set.variables), async () => ({
+      const env = workspace ? mergeEnvironments(runner.env, { TF_WORKSPACE: workspace }) : runner.env;
+      return completed(unitRoot(file, { ...runner, env }, variables), async () => ({
         optionalVariables: await optionalVariables(root, set),
       }));
     }
-    const variables = [...(workspace?.variables ?? []), ...(options.variables ?? [])];
-    const plain = moduleRoot({ ...options, variables, workspace: workspace?.name ?? options.workspace }, secrets);
+    const plain = moduleRoot({ ...options, variables, workspace: workspace ?? options.workspace }, secrets);
     return completed(plain, (diags) => openScratchRoot(root, set, diags));
   }
 }
@@ -192,17 +207,10 @@ function completed(root: UpgradeRoot, further: (diags: DiagnosticList) => Promis
   const open: UpgradeRoot["open"] = async (files, scratch, diags) => {
     const added = await further(diags);
     const opened = diags.hasErrors ? { value: undefined } : await root.open(files, scratch, diags);
-    return { ...opened, value: opened.value && { ...opened.value, ...added } };
+    const optional = [...(opened.value?.optionalVariables ?? []), ...(added.optionalVariables ?? [])];
+    return { ...opened, value: opened.value && { ...opened.value, ...added, optionalVariables: optional } };
   };
   return { ...root, open };
-}
-
-/** A new checkout selects `default`, also where all objects are in other workspaces. */
-async function isEmptyDefault({ project }: RunSetting): Promise<boolean> {
-  if (project.workspace !== "default") return false;
-  const { value: session } = await StateSession.open(project, {});
-  await session?.close();
-  return session?.manager.state.resources.size === 0;
 }
 
 function isNamedBy(dependency: Dependency, source: string): boolean {

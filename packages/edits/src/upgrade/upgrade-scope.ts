@@ -1,5 +1,11 @@
 import type { ModuleNode } from "@landform/config";
-import { type Diagnostic, type DiagnosticSink, type SourceLookup, shownDetail } from "@landform/diagnostics";
+import {
+  abridgeLine,
+  type Diagnostic,
+  type DiagnosticSink,
+  type SourceLookup,
+  shownDetail,
+} from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
 import type { RunSetting } from "../proof/planned.js";
 import type { Wanted } from "./raise/named-dependencies.js";
@@ -23,15 +29,15 @@ export interface UpgradeScope extends Pick<UpgradeRoot, "directory" | "env"> {
 /** One environment. */
 export interface UpgradeTarget {
   readonly name: string;
+  /** Its name without a workspace. */
+  readonly rootName?: string;
   readonly root: UpgradeRoot;
   /** Chooses what to raise among its modules and providers. Absent if it only follows the edits of others. */
   readonly wanted?: (dependencies: readonly Dependency[], root: ModuleNode, diags: DiagnosticSink) => readonly Wanted[];
   /** Reads its dependencies without credentials, so that its versions can be raised although it cannot be opened. */
   readonly outline?: () => Promise<RootDependencies | undefined>;
-  /** The same root in the other workspaces of its backend. */
+  /** The same root in each workspace of its backend. Those environments take the place of this one. */
   readonly workspaces?: (setting: RunSetting) => Promise<readonly UpgradeTarget[]>;
-  /** Whether to leave it out, because it stands for a workspace that is not in use. */
-  readonly isUnused?: (setting: RunSetting) => Promise<boolean>;
 }
 
 export function runSettingOf({ root, project }: UpgradeSnapshot): RunSetting {
@@ -53,6 +59,5 @@ export function failedEnvironment(
   if (first === undefined) return { name, verdict: "unchecked" };
   const detail = sources ? shownDetail(first, sources) : first.detail;
   const whole = createSecretMasker(secrets).maskMessage(detail ? `${first.summary}: ${detail}` : first.summary);
-  const line = whole.replace(/\s+/g, " ").trim();
-  return { name, verdict: "unchecked", error: line.length > longestError ? `${line.slice(0, longestError)}...` : line };
+  return { name, verdict: "unchecked", error: abridgeLine(whole.trim(), longestError) };
 }

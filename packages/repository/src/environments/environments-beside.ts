@@ -63,7 +63,7 @@ export async function environmentsBeside(
   const { directory } = invocation;
   const all = await repository.environments();
   const here = all.filter((each) => path.resolve(each.directory) === directory);
-  const described = here.filter((each) => each.origin === "unit" || (each.origin === "rootsFile" && isExplicit(each)));
+  const described = here.filter(isDescribed);
   const base = here[0]?.name ?? "";
   if (described.length === 0) {
     // A file that the run reads through a link is no environment of its own.
@@ -116,7 +116,9 @@ async function otherVariableValues(
   }));
 }
 
-function isExplicit(environment: Environment): boolean {
+/** A unit, or a root for which the roots file names an instance or variable files. */
+function isDescribed(environment: Environment): boolean {
+  if (environment.origin !== "rootsFile") return environment.origin === "unit";
   return environment.root?.name.includes("@") === true || namedVariableFiles(environment).length > 0;
 }
 
@@ -140,13 +142,43 @@ function isRunOf(invocation: Invocation, environment: Environment): boolean {
   return hasSameFiles && (environment.workspace ?? workspace) === workspace;
 }
 
+/** The variable files of the root in `directory` that are named after a workspace, unless its environments are described. */
+export async function filesOfWorkspace(
+  directory: string,
+  workspace: string,
+  repository: Repository,
+): Promise<readonly string[]> {
+  const here = (await repository.environments()).filter((each) => path.resolve(each.directory) === directory);
+  if (here.some(isDescribed)) return [];
+  const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
+  return [...new Set(tied)].filter((file) => isNamedAfter(directory, file, workspace));
+}
+
+/** Whether a variable file of the root in `directory` is named after one of `workspaces`, but not after `workspace`. */
+export function isForOtherWorkspace(
+  directory: string,
+  file: string,
+  workspace: string,
+  workspaces: readonly string[],
+): boolean {
+  return !isNamedAfter(directory, file, workspace) && workspaces.some((each) => isNamedAfter(directory, file, each));
+}
+
+function isNamedAfter(directory: string, file: string, workspace: string): boolean {
+  return path
+    .relative(directory, file)
+    .split(/[\\/.]/)
+    .includes(workspace);
+}
+
 function workspaceName(workspace: string): string {
   return `workspace ${workspace}`;
 }
 
 /**
  * Each other variable file of the root is an environment, and so is each other workspace. A file belongs to the workspace
- * that its path names. It takes the place of the run's last file if that is the only one, or sets one of its variables.
+ * that its path names. It takes the place of the files that are named after the run's workspace. Without any, it takes that
+ * of the run's last file if that is the only one, or sets one of its variables.
  */
 async function inferred(
   invocation: Invocation,
@@ -162,26 +194,28 @@ async function inferred(
   const parsed = await readSourceFiles([...files, ...own], repository.files);
   const namesIn = (file: string | undefined): readonly string[] =>
     parsed.flatMap((each) => (each.path === file ? [...variablesIn(each).keys()] : []));
-  const isNamedAfter = (file: string, workspace: string): boolean =>
-    path
-      .relative(directory, file)
-      .split(/[\\/.]/)
-      .includes(workspace);
+  /** The run's files that another environment gets too. `isLastOwn` decides if no file is named after the run's workspace. */
+  const sharedWith = (workspace: string | undefined, isLastOwn: boolean): readonly string[] => {
+    const shared = own.filter(
+      (file) => workspace === undefined || !isForOtherWorkspace(directory, file, workspace, [current]),
+    );
+    return isLastOwn && shared.length === own.length ? own.slice(0, -1) : shared;
+  };
   const common = { base, unknown: invocation.variablesWithoutFile };
   const byFile = files.map((file): EnvironmentVariant => {
     const replacesLast = own.length === 1 || namesIn(file).some((name) => namesIn(last).includes(name));
-    const workspace = workspaces.length === 0 ? current : workspaces.find((each) => isNamedAfter(file, each));
+    const workspace =
+      workspaces.length === 0 ? current : workspaces.find((each) => isNamedAfter(directory, file, each));
     const name = withSlashes(path.relative(directory, file));
-    return { ...common, name, workspace, files: [...(replacesLast ? own.slice(0, -1) : own), file] };
+    return { ...common, name, workspace, files: [...sharedWith(workspace, replacesLast), file] };
   });
-  const isLastOwn = last !== undefined && (files.length > 0 || isNamedAfter(last, current));
   const byWorkspace = workspaces
     .filter((workspace) => !byFile.some((run) => run.workspace === workspace))
     .map((workspace) => ({
       ...common,
       name: workspaceName(workspace),
       workspace,
-      files: isLastOwn ? own.slice(0, -1) : own,
+      files: sharedWith(workspace, files.length > 0),
     }));
   return [...byFile, ...byWorkspace];
 }

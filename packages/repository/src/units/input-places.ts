@@ -20,12 +20,23 @@ export function inputPlaces(
   const written = new Map(inputExpressions.flatMap(membersWritten));
   const places = new Map<string, Line>();
   for (const [name, value] of inputs ?? []) {
-    const range = written.get(name)?.range ?? inputExpressions.at(-1)?.range;
+    const range = written.get(name)?.range ?? computedInputs(inputExpressions)?.range;
     const isPassed = isWhollyKnown(value) && env[`TF_VAR_${name}`] === inputText(value);
     if (range === undefined || !isPassed) continue;
     places.set(name, { filename: withSlashes(path.relative(directory, range.filename)), line: range.start.line });
   }
   return places;
+}
+
+/** The `inputs` that supply a member which none of them writes out: the last that has computed members. */
+export function computedInputs(expressions: readonly Expression[]): Expression | undefined {
+  return expressions.findLast(hasComputedMembers) ?? expressions.at(-1);
+}
+
+function hasComputedMembers(expression: Expression): boolean {
+  if (expression.kind === "parentheses") return hasComputedMembers(expression.inner);
+  if (expression.kind === "call" && expression.name === "merge") return expression.args.some(hasComputedMembers);
+  return expression.kind !== "object" || expression.items.some(({ key }) => keyName(key) === undefined);
 }
 
 /** The members that are written out in an object, or in the objects that `merge` joins. */

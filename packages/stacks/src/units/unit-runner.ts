@@ -66,6 +66,8 @@ export interface RunnerOptions extends UnitCommand {
   readonly downloads?: SharedDownloads;
   /** Receives the source's entry of the module lock file, which is then not written. */
   readonly onSourceLock?: (lock: ModuleLock | undefined) => void;
+  /** Hears of a package that was fetched into `packageDirectory`, but lacks the directory that the unit's source names. */
+  readonly onMissingDirectory?: (unit: Unit, packageDirectory: string) => void;
   readonly project: (dialect: Dialect) => Pick<ProjectOptions, "providers" | "log" | "pluginLog" | "onNotice">;
 }
 
@@ -346,8 +348,10 @@ export class UnitRunner {
     if (origin === undefined) return undefined;
     if ("problem" in origin) return fail(`${origin.problem}. Check the address and your access to it.`);
     const module = path.join(origin.packageDirectory, source.subdirectory);
-    if (!existsSync(module))
+    if (!existsSync(module)) {
+      if (origin.address) this.options.onMissingDirectory?.(unit, origin.packageDirectory);
       return fail(`There is no directory ${origin.address ? source.subdirectory : module}. Correct the source.`);
+    }
     const { onSourceLock } = this.options;
     if (onSourceLock) onSourceLock(locker?.locks.get(unitSourceKey));
     else diags.addAll((await locker?.save((key) => key !== unitSourceKey)) ?? []);

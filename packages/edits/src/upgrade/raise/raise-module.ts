@@ -29,8 +29,8 @@ export function raiseModule(
   draft: Draft,
   diags: DiagnosticSink,
 ): Raised {
-  const { dependency, version } = wanted;
-  const target = version === undefined ? standingOf(dependency, releases).newest : releaseNamed(version, releases);
+  const { dependency } = wanted;
+  const target = wantedRelease(wanted, releases);
   const withComments = (raised: Raised): Raised => {
     const [edit] = raised.edits;
     if (edit === undefined || releases.present === undefined || target === undefined) return raised;
@@ -55,6 +55,10 @@ export function raiseModule(
   return replacement.from === replacement.to
     ? nothingRaised
     : withComments(replaceIn(dependency, replacement, calls, draft));
+}
+
+export function wantedRelease({ dependency, version }: Wanted, releases: Releases): Release | undefined {
+  return version === undefined ? standingOf(dependency, releases).newest : releaseNamed(version, releases);
 }
 
 /** `init` takes the newest release that a constraint allows, so one that allows a later release becomes exact. */

@@ -2,15 +2,16 @@ import { formatProvider } from "@landform/addrs";
 import { DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
 import type { LockFile } from "@landform/installer";
 import { Draft } from "../../files/draft.js";
-import type { ReleaseFinder, RootDependencies } from "../releases/index.js";
+import { packageName, type ReleaseFinder, type RootDependencies } from "../releases/index.js";
 import type { Selection } from "../scratch/install-providers.js";
 import { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { Snapshots } from "../scratch/snapshots.js";
-import type { Repair, UpgradedEnvironment, VersionEdit } from "../upgrade.js";
+import type { MissingSource } from "../scratch/upgrade-root.js";
+import type { Repair, UpgradedEnvironment, UpgradedRelease, VersionEdit } from "../upgrade.js";
 import { failedEnvironment, runSettingOf, type UpgradeScope, type UpgradeTarget } from "../upgrade-scope.js";
 import { withLockFiles } from "./lock-files.js";
 import { dependenciesOfSnapshot, listedOrReport, type Wanted } from "./named-dependencies.js";
-import { type CallPlaces, raiseModule } from "./raise-module.js";
+import { type CallPlaces, raiseModule, wantedRelease } from "./raise-module.js";
 import { raiseProviders } from "./raise-providers.js";
 import { joinRaised, nothingRaised, type Raised } from "./raised.js";
 
@@ -23,6 +24,10 @@ export interface RaisedVersions {
   /** Those that could not be opened, with what they could not raise. */
   readonly unchecked: readonly UpgradedEnvironment[];
   readonly repairs: readonly Repair[];
+  /** The releases that the edits of modules ask for, also where they cannot be loaded. */
+  readonly releases: readonly UpgradedRelease[];
+  /** The units that cannot be opened, with or without the edits, because their sources name no directory. */
+  readonly misplaced: readonly { readonly target: UpgradeTarget; readonly missing: MissingSource }[];
   /** The files that have the versions: those that are edited, those of what is named, and those that a branch has changed. */
   readonly versionFiles: readonly string[];
   /** The files had an older version of something that was named. */
@@ -32,13 +37,15 @@ export interface RaisedVersions {
 export interface RaisedEnvironment {
   readonly target: UpgradeTarget;
   readonly wanted: readonly Wanted[];
-  /** The root as its files are now. */
+  /** The root as its files are now. A unit that only opens with the new versions has those. */
   readonly current: UpgradeSnapshot;
   /** The root with the new versions. It is `current` if that needs no edit. With `locks`, it is ready to plan. */
   after: UpgradeSnapshot;
   /** The files that `after` has read. */
   draft: Draft;
-  modules: Raised;
+  readonly modules: Raised;
+  /** Set if the new release lacks the unit's directory. `after` then has the old one. */
+  missing?: MissingSource;
   /** Undefined until they have been chosen for `after`. */
   providers?: Raised | undefined;
   /** The providers that get another release than the lock file has. */
@@ -70,6 +77,8 @@ class Raising {
   /** The edits of modules in the environments that could not be opened. */
   readonly #blind: Raised[] = [];
   readonly #listed: VersionEdit[] = [];
+  readonly #releases: UpgradedRelease[] = [];
+  readonly #misplaced = new Map<UpgradeTarget, MissingSource>();
   #draft = Draft.empty();
 
   constructor(options: RaiseOptions) {
@@ -86,6 +95,9 @@ class Raising {
     await this.#add(scope.targets);
     const modules = joinRaised([...this.#environments.map((each) => each.modules), ...this.#blind]);
     this.#edit(modules);
+    // The user may have corrected a unit's directory for the new release before raising its version.
+    for (const target of modules.edits.length > 0 ? [...this.#misplaced.keys()] : [])
+      await this.#open(target, this.#draft);
     // A provider's constraint may be in a file that further roots use, and those may need other providers in turn.
     while (!this.#hasStopped) {
       await this.#add((await scope.usersOf?.(this.#versionFiles())) ?? []);
@@ -101,6 +113,8 @@ class Raising {
       environments: this.#environments,
       unchecked: this.#unchecked,
       repairs: this.#blind.flatMap(({ repairs }) => repairs),
+      releases: this.#releases,
+      misplaced: Array.from(this.#misplaced, ([target, missing]) => ({ target, missing })),
       versionFiles: this.#versionFiles(),
       isRaised: modules.edits.length > 0 || this.#environments.some(selectsNamedProvider),
     };
@@ -108,22 +122,36 @@ class Raising {
 
   /** Open the targets that are new, and find the edits of their modules. */
   async #add(targets: readonly UpgradeTarget[]): Promise<void> {
-    const { snapshots } = this.#options;
     for (const target of targets) {
-      if (this.#names.has(target.name) || this.#hasStopped) continue;
+      if (this.#names.has(target.name)) continue;
       this.#names.add(target.name);
-      const current = await snapshots.open(target.root, new Map());
-      if (!(current instanceof UpgradeSnapshot)) {
-        const outline = await target.outline?.();
-        if (outline?.project === undefined && target.wanted && this.#isAlone()) snapshots.reportPlain(current);
-        this.#unchecked.push(failedEnvironment(target.name, current.diagnostics, current));
-        if (outline !== undefined) this.#blind.push(await this.#raiseInOutline(target, outline));
-      } else if (hasErrors(current.project.rootErrors)) {
-        if (this.#isAlone()) snapshots.report(current.project.rootErrors, current);
-        this.#unchecked.push(failedEnvironment(target.name, current.project.rootErrors, current));
-      } else {
-        if (!(await target.isUnused?.(runSettingOf(current)))) await this.#addOpened(target, current);
-        await this.#add((await target.workspaces?.(runSettingOf(current))) ?? []);
+      await this.#open(target, Draft.empty());
+      const hasEdits = this.#draft.files.size > 0;
+      if (hasEdits && this.#misplaced.has(target)) await this.#open(target, this.#draft);
+    }
+  }
+
+  async #open(target: UpgradeTarget, draft: Draft): Promise<void> {
+    if (this.#hasStopped) return;
+    const { snapshots } = this.#options;
+    const isRetry = this.#misplaced.delete(target);
+    const current = await snapshots.open(target.root, draft.files);
+    if (!(current instanceof UpgradeSnapshot)) {
+      const outline = isRetry ? undefined : await target.outline?.();
+      if (outline !== undefined) this.#blind.push(await this.#raiseInOutline(target, outline));
+      if (current.missing !== undefined) {
+        this.#misplaced.set(target, current.missing);
+        return;
+      }
+      if (outline?.project === undefined && target.wanted && this.#isAlone()) snapshots.reportPlain(current);
+      this.#unchecked.push(failedEnvironment(target.name, current.diagnostics, current));
+    } else if (hasErrors(current.project.rootErrors)) {
+      if (this.#isAlone()) snapshots.report(current.project.rootErrors, current);
+      this.#unchecked.push(failedEnvironment(target.name, current.project.rootErrors, current));
+    } else {
+      for (const each of (await target.workspaces?.(runSettingOf(current))) ?? [target]) {
+        if (each.root === target.root) await this.#addOpened(each, current, draft);
+        else await this.#open(each, draft);
       }
     }
   }
@@ -132,11 +160,11 @@ class Raising {
     return this.#options.scope.usersOf === undefined;
   }
 
-  async #addOpened(target: UpgradeTarget, current: UpgradeSnapshot): Promise<void> {
+  async #addOpened(target: UpgradeTarget, current: UpgradeSnapshot, draft: Draft): Promise<void> {
     const { project, root } = current;
     const wanted = target.wanted?.(dependenciesOfSnapshot(current), project.root, this.#diags) ?? [];
     const modules = await this.#raiseModules(wanted, project, { root: project.root, originOf: root.originOf });
-    this.#environments.push({ target, wanted, current, after: current, draft: Draft.empty(), modules, selections: [] });
+    this.#environments.push({ target, wanted, current, after: current, draft, modules, selections: [] });
   }
 
   #raiseInOutline({ wanted }: UpgradeTarget, { project, dependencies }: RootDependencies): Promise<Raised> | Raised {
@@ -165,7 +193,13 @@ class Raising {
       const answer = answers[index];
       // One registry that is down is one error.
       const releases = answer && !diags.hasErrors ? listedOrReport(each.dependency, answer, diags) : undefined;
-      return releases ? raiseModule(each, releases, calls, this.#draft, diags) : [];
+      if (releases === undefined) return [];
+      const raised = raiseModule(each, releases, calls, this.#draft, diags);
+      const { kind, name, origin, present: from } = each.dependency;
+      const written = raised.listed[0]?.to;
+      const to = origin.kind === "git" ? written : written && wantedRelease(each, releases)?.name;
+      if (to !== undefined) this.#releases.push({ kind, name, from, to, source: packageName(each.dependency) });
+      return raised;
     });
     snapshots.reportPlain({ diagnostics: diags.items, sources: undefined });
     return joinRaised(parts);
@@ -207,6 +241,7 @@ class Raising {
     const snapshot = await snapshots.open(environment.target.root, this.#draft.files);
     environment.draft = this.#draft;
     if (snapshot instanceof UpgradeSnapshot) environment.after = snapshot;
+    else if (snapshot.missing !== undefined) environment.missing = snapshot.missing;
     else snapshots.reportPlain(snapshot);
   }
 
@@ -216,7 +251,7 @@ class Raising {
     const { after, current, modules, wanted } = environment;
     environment.providers = nothingRaised;
     snapshots.report(after.modules.fetchProblems, after);
-    if (this.#hasStopped || modules.repairs.length > 0) return;
+    if (this.#hasStopped || modules.repairs.length > 0 || environment.missing) return;
     checkRaised(modules, current, after, this.#diags);
     if (after.project.loadErrors.length > 0) return;
     const diags = new DiagnosticList();
@@ -233,7 +268,8 @@ class Raising {
   async #installProviders(environment: RaisedEnvironment): Promise<void> {
     const { modules, providers, selections, current } = environment;
     const needsRepairs = modules.repairs.length > 0 || providers?.repairs.length !== 0;
-    if (this.#hasStopped || needsRepairs || environment.after.project.loadErrors.length > 0) return;
+    if (this.#hasStopped || needsRepairs || environment.missing || environment.after.project.loadErrors.length > 0)
+      return;
     // The current snapshot keeps its providers, for the plan from before.
     if (environment.after === current && selections.length > 0) await this.#reopen(environment);
     const diags = new DiagnosticList();

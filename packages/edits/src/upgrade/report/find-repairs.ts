@@ -1,14 +1,12 @@
-import { readdirSync } from "node:fs";
 import path from "node:path";
-import { formatModule } from "@landform/addrs";
 import { contentOf, isCallSetting, occurrencesInConfiguration, sourceFile } from "@landform/analysis";
 import { type Diagnostic, quoted, type SourceRange, shownDetail } from "@landform/diagnostics";
-import { membersWritten } from "@landform/repository/units";
+import { computedInputs, membersWritten } from "@landform/repository/units";
 import { nodesOf } from "../module-tree.js";
-import type { MissingDirectory } from "../scratch/install-modules.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
 import type { Repair } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
+import { goneDirectory } from "./gone-directories.js";
 import { likelyName, type Named } from "./likely-name.js";
 
 // The file names of these repairs are those of ranges.
@@ -86,11 +84,16 @@ function goneInputs(module: UpgradedModule, { root: { unit } }: UpgradeSnapshot)
   if (unit?.inputs === undefined) return [];
   const places = new Map(unit.inputExpressions.flatMap(membersWritten));
   const written = [...unit.inputs].flatMap(([name, value]) => {
-    const nameRange = places.get(name)?.nameRange ?? unit.inputExpressions.at(-1)?.range;
+    const nameRange = places.get(name)?.nameRange ?? computedInputs(unit.inputExpressions)?.range;
     // A unit can unset an input that an included file gives to many modules.
     return nameRange && value.kind !== "null" && module.old?.variables.has(name) ? { name, nameRange } : [];
   });
-  return goneVariables(module, written);
+  return goneVariables(module, written).map((repair) => {
+    const isWrittenOut = places.has(repair.name ?? "");
+    if (isWrittenOut && repair.file === unit.file) return repair;
+    const remedy = `If other units need it, add ${repair.name} = null to the inputs of those with this source.`;
+    return { ...repair, text: `${repair.text}\n${isWrittenOut ? "" : "These inputs supply it. "}${remedy}` };
+  });
 }
 
 function goneOutputs(modules: readonly UpgradedModule[], { project }: UpgradeSnapshot): readonly Repair[] {
@@ -119,20 +122,4 @@ function goneOutputs(modules: readonly UpgradedModule[], { project }: UpgradeSna
         }),
       ),
   );
-}
-
-function goneDirectory({ path: callPath, call, directory }: MissingDirectory): Repair {
-  const siblings = foldersIn(path.dirname(directory)).map((name) => ({ name }));
-  return {
-    ...gone("directory", formatModule(callPath), { name: path.basename(directory) }, siblings),
-    ...placeOf(call.sourceRange),
-  };
-}
-
-function foldersIn(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
-  } catch {
-    return [];
-  }
 }

@@ -1,8 +1,9 @@
 import { formatProvider } from "@landform/addrs";
 import { dependenciesOfSnapshot } from "../raise/named-dependencies.js";
 import type { RaisedEnvironment } from "../raise/raise-versions.js";
-import { commitId, type Dependency, packageName, type ReleaseFinder } from "../releases/index.js";
+import { commitId, type Dependency, packageName, type ReleaseFinder, sourceDependency } from "../releases/index.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
+import type { MissingSource } from "../scratch/upgrade-root.js";
 import type { UpgradedRelease } from "../upgrade.js";
 import type { UpgradedModule } from "../upgraded-modules.js";
 
@@ -43,6 +44,28 @@ export async function listReleases(
     });
   }
   return releases;
+}
+
+export function releaseOfMissing({ unit, dialect }: MissingSource): readonly UpgradedRelease[] {
+  const dependency = sourceDependency(unit.source, dialect);
+  if (dependency?.present === undefined) return [];
+  const { kind, name, present: to } = dependency;
+  return [{ kind, name, from: undefined, to, source: packageName(dependency) }];
+}
+
+/** Adds the releases that edits ask for to those that were `found`, where the latter lack them or their earlier versions. */
+export function withRaised(
+  found: readonly UpgradedRelease[],
+  raised: readonly UpgradedRelease[],
+): readonly UpgradedRelease[] {
+  const isAlike = (a: UpgradedRelease, b: UpgradedRelease): boolean =>
+    a.name === b.name && a.source === b.source && a.to === b.to;
+  const isKnown = (release: UpgradedRelease): boolean =>
+    found.some((each) => isAlike(each, release) && (release.from === undefined || each.from === release.from));
+  const added = raised.filter((release) => !isKnown(release));
+  const isReplaced = (release: UpgradedRelease): boolean =>
+    (release.from ?? release.to) === release.to && added.some((each) => isAlike(each, release));
+  return [...found.filter((release) => !isReplaced(release)), ...added];
 }
 
 /** A module whose directory is missing is fetched, but not loaded. */

@@ -24,7 +24,7 @@ import { nodesOf } from "../module-tree.js";
 import { type InstalledModules, installModules } from "./install-modules.js";
 import { installProviders, type Selection } from "./install-providers.js";
 import { ScratchDirectory } from "./scratch-directory.js";
-import type { Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+import type { MissingSource, Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 export interface SnapshotOptions {
   readonly root: UpgradeRoot;
@@ -44,6 +44,7 @@ export interface SnapshotOptions {
 export interface Unopened {
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: SourceLookup | undefined;
+  readonly missing?: MissingSource | undefined;
 }
 
 type Parts = Pick<UpgradeSnapshot, "root" | "scratch" | "modules" | "files"> & Pick<Unopened, "sources">;
@@ -87,8 +88,8 @@ export class UpgradeSnapshot {
   static async open(files: UnsavedFiles, options: SnapshotOptions): Promise<UpgradeSnapshot | Unopened> {
     const scratch = new ScratchDirectory(await realpath(await mkdtemp(path.join(options.temporary, "snapshot-"))));
     const diags = new DiagnosticList();
-    const { value: root, sources } = await options.root.open(files, scratch, diags);
-    if (root === undefined) return { diagnostics: diags.items, sources };
+    const { value: root, sources, missing } = await options.root.open(files, scratch, diags);
+    if (root === undefined) return { diagnostics: diags.items, sources, missing };
     const { directory, env = {} } = root.options;
     const lockText = files.get(path.join(options.root.directory, lockFileName));
     const locks = lockText && parseLockFile(decodeText(lockText), lockFileName).value;

@@ -6,7 +6,7 @@ import type { VariableOption } from "@landform/project";
 import { openScratchUnit, type RunnerOptions, type ScratchUnit } from "@landform/stacks/scratch";
 import { isWithin } from "@landform/system";
 import type { ScratchDirectory } from "./scratch-directory.js";
-import type { Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+import type { MissingSource, Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 /** A file of the unit replaces the source's file of that name, and sources often have a `moved.tf`. */
 const movedFileName = "unit-moved.tf";
@@ -14,8 +14,13 @@ const movedFileName = "unit-moved.tf";
 /** The Terragrunt unit with the configuration `file`. `variables` override its own. */
 export function unitRoot(file: string, options: RunnerOptions, variables: readonly VariableOption[]): UpgradeRoot {
   const open: UpgradeRoot["open"] = async (unsaved, scratch, diags) => {
-    const { value, sources } = await openScratchUnit(file, { ...options, unsaved, scratchPath: scratch.pathOf }, diags);
-    if (value === undefined) return { value, sources };
+    let fetched: Pick<MissingSource, "unit" | "packageDirectory"> | undefined;
+    const onMissingDirectory: RunnerOptions["onMissingDirectory"] = (unit, packageDirectory) => {
+      fetched = { unit, packageDirectory };
+    };
+    const own = { ...options, unsaved, scratchPath: scratch.pathOf, onMissingDirectory };
+    const { value, sources } = await openScratchUnit(file, own, diags);
+    if (value === undefined) return { value, sources, missing: fetched && { ...fetched, dialect: options.dialect } };
     const { workingDirectory, copyDirectory } = value.unit.source;
     const modules = path.dirname(dataDirectoryOf(workingDirectory, value.options.env ?? {}).modulesManifest);
     await scratch.link([modules]);
@@ -34,6 +39,8 @@ function readyUnit(ready: ScratchUnit, scratch: ScratchDirectory, variables: rea
     options: { ...options, variables: [...(options.variables ?? []), ...variables] },
     // The verdict is about all objects, as they are now.
     request: { ...(request.parallelism !== undefined && { parallelism: request.parallelism }) },
+    // A null is how a unit declines an input that its source does not have.
+    optionalVariables: [...(unit.inputs ?? [])].flatMap(([name, { kind }]) => (kind === "null" ? name : [])),
     usualDirectory: workingDirectory,
     hasOtherSource: ready.hasOtherRelease,
     lockFile: settings.copiesLockFile || existsSync(lockFile) ? lockFile : undefined,

@@ -1,6 +1,7 @@
 import { realpathSync } from "node:fs";
 import path from "node:path";
 import type { Diagnostic, DiagnosticList, SourceLookup, SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { currentWorkspace, type Project, type ProjectOptions, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
@@ -25,6 +26,14 @@ export interface OpenedRoot {
   readonly value: ReadyRoot | undefined;
   /** The files that are no part of the project. */
   readonly sources?: SourceLookup;
+  readonly missing?: MissingSource | undefined;
+}
+
+/** The package of a unit, or of one of its dependencies, was fetched but lacks the directory after `//`. */
+export interface MissingSource {
+  readonly unit: Unit;
+  readonly packageDirectory: string;
+  readonly dialect: Dialect;
 }
 
 export interface ReadyRoot {
