@@ -12,7 +12,7 @@ import { type Content, contentOf, ignoredMembers, lackingMembers } from "./conte
 import { blockNames } from "./distinct-names.js";
 import { type Body, bodyOf } from "./items.js";
 import { Parents } from "./overlaps.js";
-import { type Pruned, prune } from "./prune.js";
+import { type AvoidedMembers, type Pruned, prune } from "./prune.js";
 import { Relations } from "./relations.js";
 import type { Adoptee } from "./render-files.js";
 import { Trials } from "./trials.js";
@@ -86,7 +86,7 @@ export async function chooseBlocks({ session, objects, unwanted, managed, secret
 async function pruneObject(
   object: FoundObject,
   read: ReadObject,
-  avoided: ReadonlySet<string>,
+  members: AvoidedMembers,
   { project: { dialect } }: AdoptSession,
 ): Promise<PrunedObject> {
   const body = bodyOf(object.schema, read.value);
@@ -95,7 +95,7 @@ async function pruneObject(
   const trials = new Trials(object, read, body, content.unwritten, dialect);
   const unwritten = new Set(content.unwritten);
   const pruned = await prune({ ...body, items: body.items.filter((item) => !unwritten.has(item)) }, trials, {
-    avoided,
+    ...members,
     identifying,
   });
   const choices = { ...pruned.choices, omitted: new Set([...pruned.choices.omitted, ...unwritten]) };

@@ -19,11 +19,18 @@ export interface Pruned {
   readonly verdict: Verdict;
   /** The members whose values the provider accepts in no form. The existing object keeps them, but a new one would not. */
   readonly lost?: readonly string[];
+  /** The provider also plans a new object from the block. */
+  readonly canCreate?: boolean;
 }
 
-export interface PruneHints {
+export interface AvoidedMembers {
   /** The members to leave out if the plan allows it. */
   readonly avoided: ReadonlySet<string>;
+  /** Those of `avoided` that describe objects which are not being adopted. */
+  readonly foreign: ReadonlySet<string>;
+}
+
+export interface PruneHints extends AvoidedMembers {
   /** The object's ID and the parts of its identity. A block without such a value would describe another object. */
   readonly identifying: ReadonlySet<unknown>;
 }
@@ -34,10 +41,17 @@ export interface PruneHints {
  */
 export async function prune(body: Body, trials: Trials, hints: PruneHints): Promise<Pruned> {
   const first = await pruneOnce(body, trials, hints);
-  const { errors, replacing } = first.verdict;
-  if (hints.avoided.size === 0 || errors.length + replacing.length === 0) return first;
+  if (hints.avoided.size === 0) return first;
   // Other arguments may need several avoided members at once, as a table's attributes need all its indexes.
-  return pruneOnce(body, trials, { ...hints, avoided: new Set() });
+  if (!keepsObject(first)) return pruneOnce(body, trials, { ...hints, avoided: new Set() });
+  if (first.canCreate || hints.foreign.size === hints.avoided.size) return first;
+  // The plan of the existing object may fill in members that a new one cannot do without.
+  const inline = await pruneOnce(body, trials, { ...hints, avoided: hints.foreign });
+  return inline.canCreate && keepsObject(inline) ? inline : first;
+}
+
+function keepsObject({ verdict }: Pruned): boolean {
+  return verdict.errors.length === 0 && verdict.replacing.length === 0;
 }
 
 async function pruneOnce(body: Body, trials: Trials, { avoided, identifying }: PruneHints): Promise<Pruned> {
@@ -56,9 +70,9 @@ async function pruneOnce(body: Body, trials: Trials, { avoided, identifying }: P
   );
   if (search.best.verdict.errors.length > 0) return search.best;
   await search.removeChanges();
-  await search.removeDefaults();
+  const canCreate = await search.removeDefaults();
   await search.encodeDocuments();
-  return { ...search.best, lost: search.lostMembers() };
+  return { ...search.best, lost: search.lostMembers(), canCreate };
 }
 
 /** If the provider chooses a value where none is given, `false` and 0 are settings too. */
@@ -74,6 +88,9 @@ function startsOmitted(item: Item): boolean {
 function isZero(data: unknown): boolean {
   return typeof data === "object" && data !== null ? Object.values(data).every(isZero) : !data;
 }
+
+/** Arguments that providers fill in from their own configuration. */
+const fromProviderBlock: ReadonlySet<string> = new Set(["region", "tags_all"]);
 
 class Search {
   best: Pruned;
@@ -145,16 +162,16 @@ class Search {
 
   /**
    * A value is a default if a new object is planned alike without it. The plan of the existing object cannot tell: it keeps
-   * whatever the provider computes, such as a CIDR.
+   * whatever the provider computes, such as a CIDR. Returns whether the provider plans a new object at all.
    */
-  async removeDefaults(): Promise<void> {
+  async removeDefaults(): Promise<boolean> {
     const written = this.#written().filter((item) => item.kind === "argument" && !item.required);
     const created = await this.#trials.created(this.best.choices);
     const defaults: Item[] = [];
     // Of two arguments that fill in one another, one must stay.
     const unneeded: Item[] = [];
     const isDefault = async (item: Item): Promise<boolean> => {
-      if (created === undefined) return item.computed !== true;
+      if (created === undefined) return item.computed !== true || fromProviderBlock.has(item.names.join("."));
       // Providers of the old SDK take 0 for a missing number.
       if (created.legacyTypeSystem && item.computed && plain(item.value) === 0) return true;
       const without = await this.#trials.created(omitting(this.best.choices, [...unneeded, item]));
@@ -171,6 +188,7 @@ class Search {
         items.every((each) => !placeholders.has(each) && (omitted.has(each) || isHollow(each))),
       );
     await this.#omitWherePossible(this.#written().filter((item) => !item.required && isHollow(item)));
+    return created !== undefined;
   }
 
   /** `jsonencode` sorts keys and drops blanks, which not every provider overlooks. */

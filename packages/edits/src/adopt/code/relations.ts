@@ -6,6 +6,7 @@ import { formatManaged, type ManagedObject } from "../objects/managed-objects.js
 import { textsAt } from "../objects/value-paths.js";
 import { factsOf } from "../type-facts.js";
 import { declares, mirroredMembers, type Overlap, overlapsOf, Parents, type Party } from "./overlaps.js";
+import type { AvoidedMembers } from "./prune.js";
 
 type Side = Party &
   (
@@ -15,11 +16,12 @@ type Side = Party &
 
 /**
  * Keeps one thing from being managed twice. Of a resource and a member of its parent that describe the same, the resource is
- * preferred, unless the parent is managed with that member or its plan cannot do without it.
+ * preferred, unless the parent is managed with that member or cannot be planned or created without it.
  */
 export class Relations {
   readonly #overlaps: Overlap<Side>[] = [];
   readonly #avoided = new Map<FoundObject, string[]>();
+  readonly #foreign = new Map<FoundObject, string[]>();
 
   /** `unwanted` objects are to stay unmanaged, so no new block should describe them. */
   constructor(
@@ -37,20 +39,20 @@ export class Relations {
     for (const child of sides) {
       for (const overlap of overlapsOf(child, child.found ? all : adopted)) {
         this.#overlaps.push(overlap);
-        this.#avoid(overlap.parent, overlap.member);
+        this.#avoid(overlap.parent, overlap.member, child.found === undefined);
       }
       for (const link of adopted.of(child))
-        for (const member of mirroredMembers(child, link)) this.#avoid(link.parent, member);
+        for (const member of mirroredMembers(child, link)) this.#avoid(link.parent, member, child.found === undefined);
     }
     for (const child of unwanted)
       for (const { parent, member } of overlapsOf<Side>({ ...child, found: child }, adopted))
-        this.#avoid(parent, member);
+        this.#avoid(parent, member, true);
     this.#findInline(own, sides);
   }
 
   /** The members that an object's block should leave out if its plan allows that. */
-  avoidedBy(object: FoundObject): ReadonlySet<string> {
-    return new Set(this.#avoided.get(object));
+  avoidedBy(object: FoundObject): AvoidedMembers {
+    return { avoided: new Set(this.#avoided.get(object)), foreign: new Set(this.#foreign.get(object)) };
   }
 
   /** The objects that get no block whatever the other new blocks say, with the reasons. */
@@ -67,14 +69,17 @@ export class Relations {
     const reasons = new Map<FoundObject, string>();
     for (const { parent, member, child, isSure } of this.#overlaps) {
       if (!isSure || parent.found === undefined || !isWritten(parent.found, member)) continue;
+      if (child.found && reasons.has(child.found)) continue;
       if (child.found) reasons.set(child.found, `${nameOf(parent)} manages it through its ${member}`);
       else reasons.set(parent.found, `its ${member} is managed by ${nameOf(child)}`);
     }
     return reasons;
   }
 
-  #avoid({ found }: Side, member: string): void {
-    if (found) addToGroup(this.#avoided, found, member);
+  #avoid({ found }: Side, member: string, isForeign: boolean): void {
+    if (found === undefined) return;
+    addToGroup(this.#avoided, found, member);
+    if (isForeign) addToGroup(this.#foreign, found, member);
   }
 
   /** An object that the user has named by its ID is never left to its parent. */
