@@ -18,11 +18,20 @@ export interface Interrupts {
   dispose(): void;
 }
 
-const twoInterrupts = "Two interrupts received. Stopping now: changes in progress may be missing from the state.";
+const messages = {
+  changing: {
+    first:
+      "Interrupt received.\nWaiting for running operations, so that their results are saved.\nGracefully shutting down...",
+    second: "Two interrupts received. Stopping now: changes in progress may be missing from the state.",
+  },
+  reading: { first: "Interrupt received. Stopping...", second: "Two interrupts received. Stopping now." },
+};
 
 const signals = ["SIGINT", "SIGTERM"] as const;
 
-export function watchInterrupts(context: ViewContext): Interrupts {
+/** A command that is only `reading` objects and states has nothing to save, so its messages do not speak of that. */
+export function watchInterrupts(context: ViewContext, activity: keyof typeof messages = "changing"): Interrupts {
+  const { first, second } = messages[activity];
   const { terminal, jsonLog } = context;
   const say = (text: string, write = terminal.out): void => {
     jsonLog?.message(text);
@@ -34,14 +43,12 @@ export function watchInterrupts(context: ViewContext): Interrupts {
   const forced = new AbortController();
   const onSignal = (): void => {
     if (!graceful.signal.aborted) {
-      say(
-        "Interrupt received.\nWaiting for running operations, so that their results are saved.\nGracefully shutting down...",
-      );
+      say(first, activity === "reading" ? terminal.err : terminal.out);
       graceful.abort();
       return;
     }
     if (forced.signal.aborted) return;
-    say(twoInterrupts, terminal.err);
+    say(second, terminal.err);
     forced.abort();
   };
   for (const signal of signals) process.on(signal, onSignal);

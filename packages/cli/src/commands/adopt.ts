@@ -66,7 +66,7 @@ export const adopt: Command = {
     const { exclude, "not-secret": notSecret } = parsed.flags;
     const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
-    const interrupts = watchInterrupts(given);
+    const interrupts = watchInterrupts(given, "reading");
     try {
       const context = { ...withVariablePrompts(given, input && !json, interrupts.graceful), variables };
       const request = { types: parsed.args, names, tags, exclude, notSecret, providers, write };

@@ -8,7 +8,7 @@ import {
   withoutRepeats,
 } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
-import { selectionProblems } from "@landform/project";
+import { operationCanceled, selectionProblems } from "@landform/project";
 import { textAt } from "../plain/data.js";
 import type { AdoptedObject, Adoption, AdoptRequest, SkippedObject } from "./adoption.js";
 import { Relations } from "./code/relations.js";
@@ -36,6 +36,9 @@ export async function adoptTypes(
   const diags = new DiagnosticList();
   try {
     const value = await adoptIn(session, request, diags);
+    // The errors of the calls that an interrupt has cut off say nothing about the objects.
+    if (session.isAborted && value?.written === undefined)
+      return { value: undefined, diagnostics: [operationCanceled] };
     return { value, diagnostics: withoutRepeats(diags.items) };
   } finally {
     await session.close();

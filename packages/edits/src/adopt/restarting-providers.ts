@@ -1,6 +1,8 @@
+import { setMaxListeners } from "node:events";
 import { formatProvider } from "@landform/addrs";
 import { hasErrors, invariant } from "@landform/diagnostics";
 import type { ProviderSource } from "@landform/engine";
+import { unlessAborted } from "@landform/project";
 import {
   type ConfigureRequest,
   type DiagnosticsResponse,
@@ -39,12 +41,17 @@ const repeatedCalls: ReadonlySet<PropertyKey> = new Set<keyof Provider>([
 /**
  * The providers of `source`, started and configured again after a crash. A crash ends all running calls, so each of those is
  * repeated alone. Only the one that crashes the provider again fails.
+ *
+ * Once `signal` is aborted, those calls fail at once. A provider that was told to stop may go on retrying for minutes.
  */
 export function restartingProviders(source: ProviderSource, signal: AbortSignal | undefined): ProviderSource {
+  // Every running call listens, and Node warns of a leak above ten listeners.
+  const shared = signal && AbortSignal.any([signal]);
+  if (shared) setMaxListeners(0, shared);
   return {
     get(address) {
       const start = source.get(address);
-      return start && (async () => new Restarter(formatProvider(address), await start(), start, signal).provider());
+      return start && (async () => new Restarter(formatProvider(address), await start(), start, shared).provider());
     },
   };
 }
@@ -73,7 +80,7 @@ class Restarter {
     const replaced: Partial<Provider> = {
       configure: (request) => {
         this.#configuration = request;
-        return this.#instance.configure(request);
+        return this.#askUntilAborted((each) => each.configure(request));
       },
       listResources: (request) => this.#list(request),
       close: async () => {
@@ -117,10 +124,16 @@ class Restarter {
   async #attempt<Response extends DiagnosticsResponse>(
     ask: (provider: Provider) => Promise<Response>,
   ): Promise<Response> {
-    const response = await ask(this.#instance);
+    const response = await this.#askUntilAborted(ask);
+    if (this.#signal?.aborted) return response;
     if (!response.diagnostics.some(isLostAnswer) || (await isAlive(this.#instance))) return response;
     this.#isDead = true;
     return { ...response, diagnostics: [crash] };
+  }
+
+  async #askUntilAborted<Response>(ask: (provider: Provider) => Promise<Response>): Promise<Response> {
+    const response = this.#signal?.aborted ? undefined : await unlessAborted(ask(this.#instance), this.#signal);
+    return response ?? ask(await unavailableProvider(this.#name, "the command was interrupted"));
   }
 
   #repeatAlone<Response extends DiagnosticsResponse>(

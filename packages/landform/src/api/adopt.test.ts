@@ -51,6 +51,15 @@ const schemas = {
     id,
     route: attr.list(types.object({ to: types.string, first: types.number, last: types.number }), chosenByCloud),
   },
+  /** A new table needs an index on its `sort_key`. */
+  table: {
+    id,
+    name: attr.string({ required: true }),
+    sort_key: attr.string({ optional: true }),
+    region: attr.string(chosenByCloud),
+    index: attr.list(types.object({ key: types.string }), chosenByCloud),
+  },
+  table_index: { id, table_id: attr.string({ required: true }), key: attr.string({ required: true }) },
   /** Its list has no tags. */
   user: { id, tags },
   /** Only its identity imports it. */
@@ -64,13 +73,14 @@ const schemas = {
   lease: { id, kind: attr.string({ optional: true, computed: true, default: "short", onChange: "replace" }) },
 };
 
-/** A provider for `objects`, which has a list of partial states for each type. It cannot change them. */
+/** A provider for `objects`, which has a list of partial states for each type. It cannot change them. `onList` replaces every list. */
 function cloud(objects) {
   const resources = Object.entries(schemas).map(([kind, schema]) => {
     const all = () => (objects[kind] ?? []).map((each) => ({ ...("disk" in schema && { disk: [] }), ...each }));
     const isGrant = kind === "grant";
     const hasId = (each, text) => kind !== "token" && text === (isGrant ? `${each.role}/${each.right}` : each.id);
     const find = ({ config }) =>
+      objects.onList?.() ??
       all()
         .filter((each) => kind !== "firewall_rule" || each.firewall_id === config.firewall_id)
         .map((state) => ({ displayName: state.name ?? state.id, state: kind === "user" ? { id: state.id } : state }));
@@ -86,6 +96,9 @@ function cloud(objects) {
             error("Missing value", `route.0.${name} is required.`);
           if (route.to === "broken" || !route.to) error("Invalid value", "route.0.to is not valid.");
         }
+      },
+      plan({ prior, config, error }) {
+        if (!prior && config.sort_key && !config.index) error("Unused key", "Every key must be indexed.");
       },
       create: () => expect.unreachable(),
       update: "stateOnly",
@@ -171,6 +184,14 @@ describe("finding objects", () => {
     const summaries = [];
     const onEvent = ({ diagnostic }) => summaries.push(diagnostic?.summary);
     expect([namesOf(await project.adopt(["cloud_*"], { exclude, onEvent })), summaries]).toEqual([want, warnings]);
+  });
+
+  it("ends at an interrupt although the provider never answers", async () => {
+    const controller = new AbortController();
+    const project = await rootWith({ onList: () => new Promise(() => controller.abort()) });
+    const adopting = project.adopt(["cloud_*"], { write: true, signal: controller.signal });
+    await expect(adopting).rejects.toMatchObject({ diagnostics: [{ summary: "operation canceled" }] });
+    expect(readdirSync(".").filter((name) => name.endsWith(".tf"))).toEqual(["main.tf"]);
   });
 
   it("reads the tags that a list leaves out", async () => {
@@ -562,6 +583,25 @@ describe("one thing is managed once", () => {
     const listing = await project.adopt(["cloud_firewall*"]);
     expect([reasonsOf(listing), listing.objects.length]).toEqual([want, 1 - want.length]);
     expect(reasonsOf(await project.adopt(["cloud_firewall*"], { write: true }))).toEqual(want);
+  });
+
+  describe("an index that a new table needs", () => {
+    const objects = {
+      table: [{ id: "tab-1", name: "orders", sort_key: "day", region: "north", index: [{ key: "day" }] }],
+      table_index: [{ id: "idx-1", table_id: "tab-1", key: "day" }],
+    };
+
+    it("is written inside the table", async () => {
+      const adoption = await (await rootWith(objects)).adopt(["cloud_table*"], { write: true });
+      expect(reasonsOf(adoption)).toEqual(["idx-1: cloud_table orders manages it through its index"]);
+      expect(read("adopted.tf")).toMatch(/index\b[\s\S]*key += "day"/);
+    });
+
+    it("stays out if it is excluded, and the table still gets no region", async () => {
+      const options = { write: true, exclude: ["cloud_table_index=idx-1"] };
+      expect(namesOf(await (await rootWith(objects)).adopt(["cloud_table*"], options))).toEqual(["orders"]);
+      expect(read("adopted.tf")).not.toMatch(/index|region/);
+    });
   });
 
   it("does not manage an excluded rule through its firewall", async () => {

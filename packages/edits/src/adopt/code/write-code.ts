@@ -50,6 +50,7 @@ export async function writeCode(input: CodeInput, diags: DiagnosticList): Promis
   if (proved === undefined || plan === undefined || session.isAborted) return { adopted: [], skipped };
 
   const others = await proved.otherEnvironments();
+  if (session.isAborted) return { adopted: [], skipped };
   const code = renderer.render(proved.kept);
   const hasImportBlocks = hasFeature(session.project.dialect, "importBlocks");
   const saved = hasImportBlocks ? proved.draft : Draft.empty().replace(files.resources, code.resources);
