@@ -71,6 +71,12 @@ export class Deployment {
     return worker;
   }
 
+  /** Resolves when no process works in a job's directory. Jobs and their provisioners outlive a killed worker for a moment. */
+  async jobsEnded() {
+    const runs = path.join(fs.realpathSync(this.directory), "runs/");
+    await until(() => !workingDirectories().some((directory) => directory.startsWith(runs)));
+  }
+
   /** `mode` is `fast` or `immediate`, as for `pg_ctl`. */
   async restartPostgres(mode, pauseMs) {
     await stop(this.postgres, { fast: "SIGINT", immediate: "SIGQUIT" }[mode]);
@@ -285,6 +291,18 @@ function lineOf(child, pattern) {
     child.lines
       .on("line", read)
       .once("close", () => reject(new Error(`${child.spawnfile} ended:\n${seen.join("\n")}`)));
+  });
+}
+
+/** Those of all processes, except the ones that have ended or that this user may not inspect. */
+function workingDirectories() {
+  const processIds = fs.readdirSync("/proc").filter((name) => /^\d+$/.test(name));
+  return processIds.flatMap((id) => {
+    try {
+      return fs.readlinkSync(`/proc/${id}/cwd`);
+    } catch {
+      return [];
+    }
   });
 }
 

@@ -75,8 +75,8 @@ async function injectFault(fault) {
   }
   await stop(worker, "SIGKILL");
   if (fault === "restore") {
-    // The jobs end when they notice that their worker has.
-    await sleep(2000);
+    // The ledger must be complete before the restore forgets the runs that wrote it.
+    await deployment.jobsEnded();
     for (const judge of judges) await judge.judgeLedger();
     await deployment.restore(backup);
   }
