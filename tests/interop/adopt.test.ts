@@ -89,6 +89,9 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
         Set these variables before you plan:
           shop_database_data_json  The data_json of vault_kv_secret.shop_database
 
+        The code lacks this content. An apply leaves it as it is, but to create these objects again you must supply it:
+          vault_kv_secret.shop_database  data_json
+
         Plan: 6 to import, 0 to add, 0 to change, 0 to destroy.
         Every adopted object is imported unchanged.
         "
@@ -124,6 +127,10 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
         resource "vault_kv_secret" "shop_database" {
           data_json = var.shop_database_data_json
           path      = "shop/database"
+
+          lifecycle {
+            ignore_changes = [data_json]
+          }
         }
 
         resource "vault_mount" "shop" {
@@ -167,9 +174,11 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
       );
       expect(again).toMatchInlineSnapshot(`
         {
+          "failed_types": [],
           "format_version": "1.0",
           "managed": 1,
           "objects": [],
+          "passed_over": [],
           "skipped": [
             {
               "name": "readers",
