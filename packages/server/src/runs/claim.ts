@@ -58,7 +58,10 @@ async function start(change: RunChange): Promise<Claim["action"] | undefined> {
     return "plan";
   }
   // A restore has withdrawn the approval.
-  if (change.run.holdReason !== null) return void (await hold(change, change.run.holdReason));
+  if (change.run.holdReason !== null) {
+    await hold(change, change.run.holdReason);
+    return undefined;
+  }
   await change.moveTo("applying", {}, { hasStartedApply: true });
   await cancelDriftChecks(change);
   if (plannedStateId === change.workspace.stateVersionId) return "apply";
