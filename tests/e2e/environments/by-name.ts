@@ -79,7 +79,9 @@ export function randomNaming(checkout: Checkout, random: Random, { root, instanc
   const elsewhere = hasRootsFile ? random.pick(roots).path : ".";
   const directory = random.pick([".", root.path, random.pick(withParents(root.path)), elsewhere]);
   const isInside = directory === root.path && instance !== undefined;
-  const relative = path.relative(directory, root.path) || ".";
+  const plain = path.relative(directory, root.path) || ".";
+  const alsoFitsFromTop = plain !== "." && plain !== root.path && roots.some((other) => other.path === plain);
+  const relative = alsoFitsFromTop ? `./${plain}` : plain;
   return { directory, option: `-root=${isInside ? `@${instance}` : nameOf(relative, instance)}` };
 }
 

@@ -99,6 +99,12 @@ describe("-root", () => {
     expect([code, text]).toEqual([1, expect.stringContaining(want)]);
   });
 
+  it("offers names that work if a path fits from here and from the top", async () => {
+    const { run, succeed } = setUp({ "db/main.tf": "", "envs/db/main.tf": "" });
+    expect((await run("-chdir=envs -root=db workspace show")).text).toContain("Name one: ./db, ../db.");
+    await succeed("-chdir=envs -root=./db workspace show");
+  });
+
   it("is completed by the shell", async () => {
     const { succeed } = setUp();
     const complete = async (COMP_LINE) => (await succeed("landform", { env: { COMP_LINE } })).stdout;

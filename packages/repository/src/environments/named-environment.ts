@@ -48,14 +48,17 @@ export function findEnvironment(name: string, directory: string): EnvironmentSea
     ? environmentsFrom(directory).filter((each) => matchesFrom(directory, shownRoot(each, directory), name))
     : candidates.filter(({ root }) => isDirectory || root.settings.instance === instance);
   if (fitting.length === 1) return finish(fitting[0]);
-  const namesOf = (list: readonly NamedEnvironment[]): string =>
-    someNames(list.map((each) => shownRoot(each, directory).name.replace(/^\.@/, "@")));
+  const namesOf = (list: readonly NamedEnvironment[]): readonly string[] =>
+    list.map((each) => shownRoot(each, directory).name.replace(/^\.@/, "@"));
   if (fitting.length > 1) {
-    diags.add(rootError("Ambiguous root", `"${name}" fits several environments. Name one: ${namesOf(fitting)}.`));
+    // A path that fits from two starts needs a leading dot.
+    const names = namesOf(fitting).map((each) => (each === name ? `./${name}` : each));
+    diags.add(rootError("Ambiguous root", `"${name}" fits several environments. Name one: ${someNames(names)}.`));
     return finish(undefined);
   }
   const choices = candidates.length > 0 ? candidates : nearEnvironments(name, directory);
-  const advice = choices.length > 0 ? `Name one of these: ${namesOf(choices)}.` : "There is no root here or below.";
+  const advice =
+    choices.length > 0 ? `Name one of these: ${someNames(namesOf(choices))}.` : "There is no root here or below.";
   diags.add(rootError("Root not found", `"${name}" is not the name of an environment. ${advice}`));
   return finish(undefined);
 }
