@@ -71,8 +71,9 @@ describe("drift", () => {
     const roots = await openAll({ directory: world.top, ...optionsOf(world) });
     await roots.apply();
     world.change({ x: { size: 2 } });
-    const { changes } = await roots.drift({ write: true });
-    expect(changes.map(({ root, left }) => [root, left.detail])).toEqual([["x", "An edit here would also change y."]]);
+    // Alone, x would get a variable.
+    const { edits } = await roots.drift();
+    expect(edits.map(({ after }) => after)).toContainEqual(expect.stringContaining("a_size = 2"));
     world.change({ y: { size: 2 } });
     await roots.drift({ write: true });
     expect(world.read("m/main.tf")).toBe(module(2));
