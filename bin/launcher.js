@@ -45,7 +45,7 @@ function runCommandLine(bundles, openCodeCache) {
   const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]{0,19}$/.test(word)) ?? "help";
   const codeCache = openCodeCache(process.argv.includes("-all") ? `${command}-all` : command);
   const { load, scripts } = createBundleLoader(bundles, codeCache);
-  if (gainsFromTuning(command, process.argv)) tuneV8For(command);
+  if (gainsFromTuning(command, process.argv)) tuneV8For(command, process.argv);
   load("main.cjs")
     .main(process.argv, process.env)
     .then((code) => {

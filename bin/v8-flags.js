@@ -24,12 +24,12 @@ function gainsFromTuning(command, argv) {
   return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
 }
 
-/** These commands can do all of their work before a timer gets a turn. */
+/** These commands can do all of their work before a timer gets a turn. So can the search for the roots of `-all`. */
 const tunedAtOnce = new Set(["lint", "show", "validate"]);
 
 /** Tuning loads modules, which takes milliseconds, so it waits until a command has proved not to be a short one. */
-function tuneV8For(command) {
-  if (tunedAtOnce.has(command)) tuneV8();
+function tuneV8For(command, argv) {
+  if (tunedAtOnce.has(command) || argv.includes("-all")) tuneV8();
   else setTimeout(tuneV8, 150).unref();
 }
 

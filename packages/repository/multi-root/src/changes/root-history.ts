@@ -7,7 +7,7 @@ import { withSlashes } from "@landform/system";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import { type CommitCopy, copyOfCommit, linkCachedDataIntoCopy, linkOutsideState } from "./commit-copy.js";
-import { type Git, GitFailure, gitRunnerFor, rangeStartRevision } from "./git-changes.js";
+import { type Git, type GitChanges, GitFailure, gitChanges, gitRunnerFor, rangeStartRevision } from "./git-changes.js";
 import { definesRoot } from "./removed-roots.js";
 
 /** A root, or the instances of a directory, as the last commit that had it describes them. */
@@ -51,6 +51,7 @@ export class RootHistory {
   readonly #opened = new Map<string, Promise<Search>>();
   readonly #found = new Map<string, Search>();
   readonly #rootDirectories = new Map<string, Promise<ReadonlySet<string>>>();
+  readonly #changes = new Map<string, Promise<GitChanges>>();
   readonly #copies = new Map<string, Promise<CommitCopy>>();
 
   constructor(past: RootsPast) {
@@ -127,21 +128,26 @@ export class RootHistory {
     return listed === undefined ? [] : ["HEAD", ...parents.slice(0, 5)];
   }
 
+  /** What differs between a revision and the working tree. Rejects with a `GitFailure`. */
+  changesSince(revision: string): Promise<GitChanges> {
+    const changes = this.#changes.get(revision) ?? gitChanges(this.#directory, revision, this.#past.env);
+    this.#changes.set(revision, changes);
+    return changes;
+  }
+
   /** The changes since the revision `since`. Without one: the uncommitted changes and those of the latest commits, newest first. */
   async recentChanges(): Promise<readonly Change[]> {
-    const top = (await this.#tryGit(["rev-parse", "--show-cdup"]))?.trim();
-    if (top === undefined) return [];
+    const { since } = this.#past;
+    const start = since === undefined ? await this.#commitOf("HEAD") : await this.#startCommit();
+    const changes = start && (await this.changesSince(since ?? "HEAD").catch(ignoreFailure));
+    if (!start || !changes) return [];
+    // Git's paths are real, whereas those of the roots may lead through a link.
+    const asRootsSpellIt = (file: string): string => path.resolve(this.#directory, path.relative(changes.base, file));
+    const top = asRootsSpellIt(changes.top);
     const filesIn = (list = ""): ReadonlySet<string> =>
-      new Set(list.split(/[\0\n]/).flatMap((name) => (name ? path.resolve(this.#directory, top, name) : [])));
-    const names = ["--name-only", "--no-renames", "--no-relative", "-z"];
-    const start = this.#past.since === undefined ? await this.#commitOf("HEAD") : await this.#startCommit();
-    if (start === undefined) return [];
-    const added = await this.#tryGit(["ls-files", "--others", "--exclude-standard", "--full-name", "-z"]);
-    const latest = {
-      before: start,
-      files: filesIn(`${await this.#tryGit(["diff", ...names, start, "--"])}\0${added}`),
-    };
-    if (this.#past.since !== undefined) return [latest];
+      new Set(list.split(/[\0\n]/).flatMap((name) => (name ? path.resolve(top, name) : [])));
+    const latest = { before: start, files: new Set(changes.files.map(asRootsSpellIt)) };
+    if (since !== undefined) return [latest];
     const log = [
       "log",
       "--first-parent",
@@ -150,7 +156,10 @@ export class RootHistory {
       "-100",
       "--no-show-signature",
       "--format=%x00/%P%x00",
-      ...names,
+      "--name-only",
+      "--no-renames",
+      "--no-relative",
+      "-z",
     ];
     const commits = ((await this.#tryGit([...log, "HEAD", "--"])) ?? "").split("\0/").flatMap((entry) => {
       const [, before, list] = /^([\da-f]+)[^\0]*\0(.*)$/s.exec(entry) ?? [];

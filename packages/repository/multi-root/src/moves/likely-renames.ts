@@ -2,7 +2,7 @@ import { groupBy } from "@landform/diagnostics";
 import { pathOf, pathRefersToRoot } from "@landform/repository/roots";
 import { isEmptyState } from "@landform/state";
 import { GitFailure } from "../changes/git-changes.js";
-import { gitChangesSince, removedRoots } from "../changes/removed-roots.js";
+import { removedRoots } from "../changes/removed-roots.js";
 import { RootHistory } from "../changes/root-history.js";
 import type { Root, RootSet } from "../root.js";
 import type { LikelyRename, RootPlan } from "../roots-plan.js";
@@ -81,7 +81,7 @@ export async function findRecentlyRemovedRoots(
   const names = new Set<string>();
   for (const revision of since === undefined ? await history.commitsBeforeRemovals() : [since]) {
     try {
-      for (const name of await removedRoots(set, await gitChangesSince(set, revision))) names.add(name);
+      for (const name of await removedRoots(set, await history.changesSince(revision))) names.add(name);
     } catch (error) {
       if (!(error instanceof GitFailure)) throw error;
     }

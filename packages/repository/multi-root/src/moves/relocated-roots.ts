@@ -92,7 +92,6 @@ async function changesBackend(
   const block = root.unit ? undefined : (backend ?? cloud);
   const file = block && path.resolve(block.range.filename);
   if (file === undefined || !files.has(file)) return false;
-  if (!(await history.hadRoot(before, pathOf(root)))) return true;
   return !haveSameBackend((await history.fileAt(before, file)) ?? "", textOfFile(file), file);
 }
 

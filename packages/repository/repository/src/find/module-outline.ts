@@ -27,7 +27,7 @@ export interface OutlinedCall {
 
 export const unknownOutline: ModuleOutline = { calls: [], backends: [], stateReaders: [], isComplete: false };
 
-const connectingBlock = new RegExp(`(?:module|terraform|check|data[ \\t"]+(?:${stateReaderTypes.join("|")}))\\b`, "y");
+const connectingBlock = new RegExp(`(?:module|terraform|check|data[ \\t"]+(?:${stateReaderTypes.join("|")}))\\b`, "g");
 
 /** A `module` block that starts with a local source, as nearly all local calls do. */
 const localCall = /^module[^{]*\{\s*source[ \t]*=[ \t]*"(\.\.?\/[\w./-]*)"[ \t]*[\r\n}]/;

@@ -1,6 +1,9 @@
 import { matchesGlob } from "@landform/system";
 import { rootName } from "./roots-file.js";
 
+/** A path that has no wildcard and needs no normalizing, so that comparing text is enough. */
+const plainPath = /^[\w-]+(?:\/[\w-]+)*$/;
+
 /** Match a root's name exactly. `*` stands for part of one directory name, and `**` for any number of directories. */
 export function matchesPattern(name: string, pattern: string): boolean {
   return matchesGlob(name, rootName(pattern));
@@ -8,6 +11,7 @@ export function matchesPattern(name: string, pattern: string): boolean {
 
 /** Like `matchesPattern`, but also true for everything below a matching directory. */
 export function isAtOrBelow(name: string, pattern: string): boolean {
+  if (plainPath.test(pattern)) return name === pattern || name.startsWith(`${pattern}/`);
   return matchesPattern(name, `${pattern}/**`);
 }
 

@@ -4,7 +4,7 @@ import { topLevelBlocks } from "./top-level-blocks.js";
 const wanted = 'module "m" { source = "./m" }';
 
 function modulesIn(text) {
-  return topLevelBlocks(text, /module\b/y)?.map(([start, end]) => text.slice(start, end));
+  return topLevelBlocks(text, /module\b/g)?.map(([start, end]) => text.slice(start, end));
 }
 
 describe("topLevelBlocks", () => {
@@ -33,5 +33,14 @@ describe("topLevelBlocks", () => {
     `a { b = ${'"${'.repeat(99)}`,
   ])("leaves a file that starts with %j to the parser", (before) => {
     expect(modulesIn(`${before}${wanted}\n`)).toBeUndefined();
+  });
+
+  it("leaves UTF-16 to the parser", () => {
+    expect(modulesIn(Buffer.from(wanted, "utf16le").toString("latin1"))).toBeUndefined();
+  });
+
+  it("only counts the braces after the last block that may be wanted", () => {
+    expect(modulesIn(`${wanted}\nlocals { " }`)).toEqual([wanted]);
+    expect(modulesIn(`${wanted}\nlocals {`)).toBeUndefined();
   });
 });

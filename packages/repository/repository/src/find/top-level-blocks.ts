@@ -15,22 +15,33 @@ const plainText = /[^"\\$%\n]*/y;
 const heredocStart = /<<-?([\w-]+)\r?\n/y;
 
 /**
- * The top-level blocks of a file in native syntax that start with a match of the sticky expression `wanted`. Undefined if the file
- * is anything but a series of blocks, so that only the parser can tell what it has.
+ * The top-level blocks of a file in native syntax that start with a match of the global expression `wanted`. Undefined if
+ * the file is anything but a series of blocks, so that only the parser can tell what it has. After the last match, it is
+ * enough that the file has as many closing braces as opening ones.
  */
 export function topLevelBlocks(text: string, wanted: RegExp): readonly BlockRange[] | undefined {
-  const hasLoneCarriageReturn = /\r(?!\n)/.test(text);
-  if (hasLoneCarriageReturn) return undefined;
+  const isUtf16OrHasLoneCarriageReturn = /\0|\r(?!\n)/.test(text);
+  if (isUtf16OrHasLoneCarriageReturn) return undefined;
+  const matches = Array.from(text.matchAll(wanted), ({ index }) => index);
+  const isBalanced = countOf("{", text) === countOf("}", text);
+  const lastStart = isBalanced ? (matches.at(-1) ?? -1) : text.length - 1;
+  const wantedStarts = new Set(matches);
   const blocks: BlockRange[] = [];
   let start = endOfMatch(spacesAndComments, text, 0);
-  while (start < text.length) {
+  while (start <= lastStart) {
     const body = endOfMatch(blockHeader, text, start);
     const end = body === failed ? failed : endOfBraces(text, body, 0);
     if (end === failed) return undefined;
-    if (endOfMatch(wanted, text, start) !== failed) blocks.push([start, end]);
+    if (wantedStarts.has(start)) blocks.push([start, end]);
     start = endOfMatch(spacesAndComments, text, end);
   }
   return blocks;
+}
+
+function countOf(character: string, text: string): number {
+  let count = 0;
+  for (let at = text.indexOf(character); at >= 0; at = text.indexOf(character, at + 1)) count++;
+  return count;
 }
 
 function endOfMatch(sticky: RegExp, text: string, start: number): number {
