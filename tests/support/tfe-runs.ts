@@ -25,6 +25,7 @@ export interface RunScript {
   failsIn?: "plan" | "apply";
   /** The document of `json-output-redacted`. */
   redactedPlan?: string;
+  waitingFor?: Attributes;
   costEstimate?: Attributes;
   policyCheck?: "passed" | "soft_failed" | "hard_failed";
   taskStage?: { readonly stage: "pre_plan" | "post_plan" | "pre_apply"; readonly status: string };
@@ -281,6 +282,7 @@ function runResource(run: Run) {
       actions: actionsOf(run),
       permissions: { "can-apply": true },
       "has-changes": run.hasPlanned && script.hasChanges,
+      "waiting-for": script.waitingFor ?? null,
       "is-destroy": attributes["is-destroy"] === true,
       "position-in-queue": status === "plan_queued" ? 3 : 0,
     },

@@ -326,6 +326,14 @@ describe("while a remote run waits", () => {
     expect((await ended).code).toBe(0);
   });
 
+  it.each(["planning", "applying"] as const)("a worker that is lost while %s is named", async (stopsAt) => {
+    const { start } = await initialized({
+      stopsAt,
+      waitingFor: { kind: "workers", reason: "Waiting for its worker." },
+    });
+    await start("apply -auto-approve").printed("Waiting for its worker...");
+  });
+
   it.each([
     { action: "apply", code: 0, shown: /approved in a browser.*Apply complete/s },
     { action: "discard", code: 1, shown: /Remote run discarded/ },

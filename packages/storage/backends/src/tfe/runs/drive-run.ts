@@ -11,7 +11,7 @@ import { type FollowedRun, type PlanControl, type RunControl, waitNotices } from
 import { checkApiVersion, checkPermissions, createRun, type RunRequest, uploadConfiguration } from "./run-request.js";
 import { checkSavedRun, readJsonPlan } from "./saved-run.js";
 import { followTaskStage, readTaskStages } from "./task-stages.js";
-import { lockTimeoutExceeded, waitForWorker, waitForWorkspace } from "./wait-for-run.js";
+import { lockTimeoutExceeded, lostWorkerNotices, waitForWorker, waitForWorkspace } from "./wait-for-run.js";
 
 /** A run that succeeded. */
 export interface RunResult {
@@ -106,6 +106,7 @@ async function followPlan(
   await followTaskStage(followed, stages, "pre_plan");
   const { planId } = await waitForWorker(followed, "plan");
   const banner: string[] = [];
+  const noticeLostWorker = lostWorkerNotices(followed);
   let isStructured = false;
   const plan = await readLog(api, "plan", planId, {
     onLine(text) {
@@ -113,7 +114,11 @@ async function followPlan(
       isStructured ||= text.startsWith('{"@level":');
       control.onEvent({ kind: "logLine", phase: "plan", text });
     },
-    isOver: async () => hasEnded(await readRun(api, id)),
+    async isOver(elapsedMs) {
+      const run = await readRun(api, id);
+      await noticeLostWorker(run, elapsedMs);
+      return hasEnded(run);
+    },
   });
   const planned = await readRun(api, id, isCloud ? "workspace,plan" : "");
   const isFinished = textOf(plan, "status") === "finished";
@@ -177,6 +182,7 @@ async function followApply(followed: FollowedRun, banner: readonly string[]): Pr
   await followTaskStage(followed, stages, "pre_apply");
   const started = await waitForWorker(followed, "apply");
   const notify = waitNotices(followed);
+  const noticeLostWorker = lostWorkerNotices(followed);
   let wasConfirmed = isConfirmed(started);
   let lineCount = 0;
   const apply = await readLog(api, "apply", started.applyId, {
@@ -185,6 +191,7 @@ async function followApply(followed: FollowedRun, banner: readonly string[]): Pr
     },
     async isOver(elapsedMs, hasOutput) {
       const run = await readRun(api, id);
+      await noticeLostWorker(run, elapsedMs);
       wasConfirmed ||= hasOutput || isConfirmed(run);
       if (run.isConfirmable && !wasConfirmed) await notify(elapsedMs, () => ({ kind: "confirmation" }));
       return hasEnded(run) || (run.isConfirmable && wasConfirmed);

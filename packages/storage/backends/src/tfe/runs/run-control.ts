@@ -44,7 +44,7 @@ export type Phase = "plan" | "apply";
 export type Wait =
   | { readonly kind: "start"; readonly phase: Phase }
   | { readonly kind: "lock" | "confirmation" | "checks" }
-  /** landform's server says why no worker takes the run, in a sentence that starts with "Waiting for". */
+  /** landform's server says why no worker executes the run, in a sentence that starts with "Waiting for". */
   | { readonly kind: "workers"; readonly reason: string }
   /** `count` runs are ahead, in the workspace or in the organization's queue. */
   | { readonly kind: "workspace" | "organization"; readonly count: number };

@@ -45,10 +45,24 @@ function waitWhile(
   });
 }
 
+/** A function for each round in which a log stays silent. It reports if the server says that the run's worker is gone. */
+export function lostWorkerNotices(followed: FollowedRun): (run: Run, elapsedMs: number) => Promise<void> {
+  const notify = waitNotices(followed);
+  return async (run, elapsedMs) => {
+    const wait = waitForWorkersOf(run);
+    if (wait !== undefined) await notify(elapsedMs, () => wait);
+  };
+}
+
+function waitForWorkersOf({ attributes }: Run): Wait | undefined {
+  const stated = attributes["waiting-for"];
+  if (!isRecord(stated) || stated.kind !== "workers" || typeof stated.reason !== "string") return undefined;
+  return { kind: "workers", reason: stated.reason };
+}
+
 async function findObstacle(api: RunApi, run: Run): Promise<Wait | undefined> {
-  const stated = run.attributes["waiting-for"];
-  if (isRecord(stated) && stated.kind === "workers" && typeof stated.reason === "string")
-    return { kind: "workers", reason: stated.reason };
+  const stated = waitForWorkersOf(run);
+  if (stated !== undefined) return stated;
   return (run.status === "pending" ? await obstacleInWorkspace(api, run) : undefined) ?? obstacleInQueue(api, run);
 }
 
