@@ -214,6 +214,55 @@ describe("Terragrunt units", () => {
     expect(existsSync(path.join(box.directory, "app/.terragrunt-cache"))).toBe(false);
   });
 
+  it("warns once about the sources that it has not fetched", async () => {
+    const unit = (name) => [`${name}/terragrunt.hcl`, `terraform { source = "git::file:///${name}" }`];
+    const text = await units(Object.fromEntries(["a", "b", "c"].map(unit))).run("graph -all");
+    expect(text.match(/^.*Warning: .*/gm)).toEqual(["[a] Warning: Modules are not searched"]);
+    expect(text.replace(/\s*\[a\]\s*/g, " ")).toContain("The same holds for b, c.");
+  });
+
+  describe("with links through blocks and data sources", () => {
+    const unit = (key, rest = "", module = "m") => `terraform { source = "../modules/${module}" }
+      remote_state {
+        backend = "local"
+        config = { path = "\${get_terragrunt_dir()}/../${key}.tfstate" }
+        generate = { path = "backend.tf", if_exists = "overwrite" }
+      }
+      ${rest}\n`;
+    const files = {
+      "modules/m/main.tf": 'output "name" { value = "a" }',
+      "modules/reader/main.tf": `variable "from" {}
+        data "terraform_remote_state" "s" {\nbackend = "local"\nconfig = { path = var.from }\n}`,
+      "base/terragrunt.hcl": unit("base"),
+      "db/terragrunt.hcl": unit("db", 'dependencies { paths = ["../base"] }'),
+      "app/terragrunt.hcl": unit("app", 'inputs = { from = "${get_terragrunt_dir()}/../db.tfstate" }', "reader"),
+      "other/terragrunt.hcl": unit("other"),
+    };
+
+    it.each(["-root=base -with-dependents", "-root=app -with-dependencies"])(
+      "%s initializes no unrelated unit",
+      async (selection) => {
+        const box = units(files);
+        await box.run(`plan -all ${selection}`);
+        const isInitialized = (name) => existsSync(path.join(box.directory, name, ".terragrunt-cache"));
+        expect(["app", "base", "db", "other"].filter(isInitialized)).toEqual(["app", "base", "db"]);
+      },
+    );
+
+    it("-with-dependents finds the unit that shares a state", async () => {
+      const box = units({ ...files, "copy/terragrunt.hcl": unit("other") });
+      expect(await box.run("plan -all -root=other -with-dependents", 1)).toContain("Two roots share one state");
+    });
+
+    it("-changed-since selects the unit whose dependency has been renamed", async () => {
+      const box = units(files);
+      const identity = "-c user.name=a -c user.email=a@example.test";
+      for (const args of ["init -q", "add -A", `${identity} commit -qm start`, "mv base network"])
+        execFileSync("git", args.split(" "), { cwd: box.directory });
+      expect(await box.run("plan -all -changed-since=HEAD", 1)).toContain("[db] Error: Dependency not found");
+    });
+  });
+
   it.each([
     ["prevent_destroy = true", "-chdir=u apply -destroy -auto-approve", "Unit cannot be destroyed"],
     [`terraform {\n${hook("before", "init-from-module", "x; false #")}}`, "-chdir=u plan", "Hook failed"],

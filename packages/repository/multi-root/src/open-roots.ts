@@ -204,9 +204,9 @@ async function searchDirectories(
   };
 }
 
-function commonSetMembers({ directory, launchDirectory, variables, downloads }: RootsOptions) {
+function commonSetMembers({ directory, launchDirectory, variables, downloads, offline }: RootsOptions) {
   const chdir = withSlashes(path.relative(launchDirectory ?? directory, directory)) || undefined;
-  return { directory, chdir, variables, downloads };
+  return { directory, chdir, variables, downloads, isOffline: offline };
 }
 
 /** Opens the roots in the copy of an earlier commit with the options of this command. */

@@ -57,7 +57,7 @@ export interface RootUnit extends UnitCommands {
   readonly generatedBy?: readonly StackComponent[];
   /** The unit's source, which is often known even if the configuration has errors. */
   readonly source: UnitSource | undefined;
-  /** The absolute paths of the files and directories that the unit is made from. */
+  /** The absolute paths of the files and directories that the unit is made from, and of its missing dependencies. */
   readonly paths: readonly string[];
   /** Returns the function that prepares the unit before each watched plan, with its dependencies' stored outputs. */
   readonly rounds: () => OpenRound;

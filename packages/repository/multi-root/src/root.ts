@@ -115,6 +115,8 @@ export interface RootSet {
   readonly stacks?: GeneratedStacks | undefined;
   /** The filters from `.terragrunt-filters` and `.terragrunt-excludes`, which apply to every selection. */
   readonly storedFilters?: readonly Filter[] | undefined;
+  /** Whether the command must not use the network, like `graph`. */
+  readonly isOffline?: boolean | undefined;
   /** By default each step of a command has downloads of its own. */
   readonly downloads?: SharedDownloads | undefined;
   /** A quick scan of the roots' source text, used to skip loading unrelated roots. Without it all roots are loaded. */

@@ -3,7 +3,14 @@ import type { StateLocation } from "@landform/backends";
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { LoadedRoot } from "../loaded-root.js";
-import { declaredDependencies, type Root, type RootSet, type RootsRun, rootError } from "../root.js";
+import {
+  declaredDependencies,
+  type ModuleFetcher,
+  type Root,
+  type RootSet,
+  type RootsRun,
+  rootError,
+} from "../root.js";
 import { graphOf, type LinkedRoots, linkLoadedRoots, statesReadBy } from "./link-roots.js";
 import { loadRoot, type Purpose, sharedVariableNames } from "./load-root.js";
 import { type RootOutline, scanRootOutline } from "./root-outline.js";
@@ -23,6 +30,7 @@ const noStates: RootOutline = { states: [], reads: [], missingModules: [] };
 export class RootLoader {
   readonly #set: RootSet;
   readonly #purpose: Purpose;
+  readonly #remote: ModuleFetcher | undefined;
   readonly #limiter: Limiter;
   readonly #sharedVariables: Promise<ReadonlySet<string>>;
   readonly #loading = new Map<string, Promise<LoadedRoot>>();
@@ -30,7 +38,14 @@ export class RootLoader {
   #knownOutlines: RootOutlines | undefined;
   #linked: LinkedRoots | undefined;
 
-  constructor(set: RootSet, { rootParallelism }: Pick<RootsRun, "rootParallelism">, purpose: Purpose) {
+  /** With `remote`, the sources and modules of Terragrunt units are downloaded. */
+  constructor(
+    set: RootSet,
+    { rootParallelism }: Pick<RootsRun, "rootParallelism">,
+    purpose: Purpose,
+    remote?: ModuleFetcher,
+  ) {
+    this.#remote = remote;
     this.#set = set;
     this.#purpose = purpose;
     this.#limiter = new Limiter(rootParallelism);
@@ -151,7 +166,7 @@ export class RootLoader {
   }
 
   async #loadOne(root: Root): Promise<LoadedRoot> {
-    const loaded = await loadRoot(root, await this.#sharedVariables, this.#purpose);
+    const loaded = await loadRoot(root, await this.#sharedVariables, this.#purpose, root.unit && this.#remote);
     this.#loaded.set(root.name, loaded);
     return loaded;
   }

@@ -1,6 +1,6 @@
 import { missingArguments, type StateLocation, stateLocation } from "@landform/backends";
 import { type ResolveModule, resolveInstalledModules } from "@landform/config";
-import { abridge, type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import { declaredBackend, openProject, type Project, withBackend, withLocalModules } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
@@ -24,7 +24,7 @@ export interface RootSketch {
 
 /** Load a root without `init`. With `remote`, the modules that are not installed are downloaded. */
 export async function loadUninitializedRoot(root: Root, remote?: ModuleFetcher): Promise<RootSketch> {
-  const { project, diagnostics, uninstalled } = await openUninitialized(root, remote);
+  const { project, diagnostics, lacksModules } = await openUninitialized(root, remote);
   const { backendConfig = [], problems = [] } = root;
   const recorded = (await backendOfRoot(project, backendConfig)).value;
   const declared = recorded ? undefined : await declaredBackend(project, backendConfig);
@@ -43,11 +43,11 @@ export async function loadUninitializedRoot(root: Root, remote?: ModuleFetcher):
     project: backend && hasBackend ? withBackend(project, { ...backend, kind: "resolved" }) : project,
     location,
     hasBackend,
-    isPartial: uninstalled.length > 0 || project.rootErrors.length > 0,
+    isPartial: lacksModules || project.rootErrors.length > 0,
     gaps: [
       ...(error ? [incompleteWarning(error)] : []),
       ...(missing.length > 0 && root.unit === undefined ? [locationWarning(missing)] : []),
-      ...(uninstalled.length > 0 ? [modulesWarning(uninstalled)] : []),
+      ...(lacksModules ? [modulesWarning] : []),
     ],
   };
 }
@@ -58,14 +58,14 @@ export async function openUninitialized({ options, chooseDialect }: Root, remote
   const { directory, dialect, env = {} } = options;
   const manifest = await readModuleManifest(dataDirectoryOf(directory, env).modulesManifest, directory);
   const resolveInstalled = resolveInstalledModules(manifest.value.values(), { dialect });
-  const uninstalled: string[] = [];
+  let lacksModules = false;
   const resolveModule: ResolveModule = withLocalModules(async (request: Parameters<ResolveModule>[0]) => {
     const found = resolveInstalled(request, new DiagnosticList()) ?? (await remote?.resolve(request, options));
-    if (found === undefined) uninstalled.push(`module.${request.path.join(".module.")}`);
+    lacksModules ||= found === undefined;
     return found === "unrelated" ? undefined : found;
   });
   const { value: project, diagnostics } = await openProject({ ...options, resolveModule, forOperation: true });
-  return { project, diagnostics, uninstalled: uninstalled.sort() };
+  return { project, diagnostics, lacksModules };
 }
 
 function incompleteWarning({ summary, detail: reason, subject }: Diagnostic): Diagnostic {
@@ -79,7 +79,9 @@ function locationWarning(missing: readonly string[]): Diagnostic {
   return { severity: "warning", summary: "State location is not known", detail };
 }
 
-function modulesWarning(modules: readonly string[]): Diagnostic {
-  const detail = `These modules are not installed, so any state that they read is not known: ${abridge(modules, 5).join(", ")}. Run init to include them.`;
-  return { severity: "warning", summary: "Modules are not searched", detail };
-}
+const modulesWarning: Diagnostic = {
+  severity: "warning",
+  summary: "Modules are not searched",
+  detail:
+    "Some of the root's modules are not installed, so any state that they read is not known. Run init to include them.",
+};

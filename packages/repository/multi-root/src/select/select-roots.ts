@@ -82,7 +82,9 @@ export async function selectRoots(
     leftOut = [],
   } = (await matchRoots(set, selection, run)) ?? {};
   if (matched === undefined) return undefined;
-  const needed = includesDependenciesOrDependents(selection) ? set.roots.keys() : matched;
+  const needed = includesDependenciesOrDependents(selection)
+    ? new Set(await (await import("./linked-units.js")).rootsToInitialize(set, matched, selection, run))
+    : matched;
   const loader = new RootLoader(await withPreparedUnits(set, needed, run), run, purpose);
   const chosen = await loadSelection(loader, matched, selection);
   const undeclared = await loader.undeclaredVariables([...chosen]);
@@ -137,14 +139,18 @@ async function loadSelection(
   return new Set([...matched, ...dependencies, ...dependents]);
 }
 
-/** The problems of each root. A mistake in a file that several roots share is listed for the first, and names the others. */
+/**
+ * The problems of each root. A mistake in a shared file, or a warning that several roots have word for word, is listed for the
+ * first, and names the others.
+ */
 function problemsOf(roots: readonly LinkedRoot[], run: RootsRun): ReadonlyMap<LinkedRoot, readonly Diagnostic[]> {
   const all = roots.flatMap((root) =>
     [...root.diagnostics, ...addressErrorsInRoot(root, run.options)].map((problem) => ({ root, problem })),
   );
-  const same = groupBy(all, ({ root, problem: { summary, detail, subject } }) =>
-    JSON.stringify([summary, detail, subject ? [path.resolve(subject.filename), subject.start.byte] : root.name]),
-  );
+  const same = groupBy(all, ({ root, problem: { severity, summary, detail, subject } }) => {
+    if (subject) return JSON.stringify([summary, detail, path.resolve(subject.filename), subject.start.byte]);
+    return JSON.stringify([summary, detail, severity === "error" && root.name]);
+  });
   const problems = new Map(roots.map((root): [LinkedRoot, Diagnostic[]] => [root, []]));
   for (const [first, ...rest] of same.values()) {
     if (first === undefined) continue;

@@ -4,7 +4,7 @@ import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import { currentWorkspace } from "@landform/project";
 import { unitEnvironment, unitOptions } from "@landform/repository/units";
-import type { Unit, UnitSettings, UnitSource } from "@landform/terragrunt";
+import type { Unit, UnitSettings } from "@landform/terragrunt";
 import { sharedVariableNames } from "../link/load-root.js";
 import { loadUninitializedRoot } from "../link/sketch-root.js";
 import type { ModuleFetcher, Root } from "../root.js";
@@ -72,21 +72,20 @@ function virtualWorkingCopy(known: KnownParts, settings: UnitSettings | undefine
       { packageDirectory: directory, keepsNullInputs: false },
       new DiagnosticList(),
     );
-    const gaps =
-      directory === undefined
-        ? [sourceNotSearchedWarning(source, "has not been fetched", "Run init to include it.")]
-        : [];
-    return { files: virtualFiles(all), gaps };
+    return { files: virtualFiles(all), gaps: directory === undefined ? [unfetchedSourceWarning] : [] };
   } catch (error) {
-    const gaps = [sourceNotSearchedWarning(source, `cannot be read (${fileProblem(error)})`, "Correct the source.")];
-    return { files: virtualFiles(new Map()), gaps };
+    const detail = `The unit's source cannot be read (${fileProblem(error)}), so any terraform_remote_state in it is not known. Correct the source.`;
+    const warning = { ...unfetchedSourceWarning, detail, ...(source.range && { subject: source.range }) };
+    return { files: virtualFiles(new Map()), gaps: [warning] };
   }
 }
 
-function sourceNotSearchedWarning({ range }: UnitSource, reason: string, advice: string): Diagnostic {
-  const detail = `The unit's source ${reason}, so any terraform_remote_state in it is not known. ${advice}`;
-  return { severity: "warning", summary: "Modules are not searched", detail, ...(range && { subject: range }) };
-}
+const unfetchedSourceWarning: Diagnostic = {
+  severity: "warning",
+  summary: "Modules are not searched",
+  detail:
+    "The unit's source has not been fetched, so any terraform_remote_state in it is not known. Run init to include it.",
+};
 
 /** A view of the working copy's files in memory. Other directories, such as installed modules, are read from disk. */
 function virtualFiles(all: ReadonlyMap<string, FileContent>): ConfigFiles {

@@ -156,7 +156,9 @@ function createRootUnit(
   isExcluded: boolean,
   tree: UnitTree,
 ): RootUnit {
-  const { source, filesRead: paths } = outline;
+  const { source, filesRead, dependencies } = outline;
+  // A change that deletes or renames a dependency breaks this unit, and so has to select it.
+  const paths = [...filesRead, ...dependencies.map((each) => each.file).filter((each) => !existsSync(each))];
   const common = {
     ...unitCommands(file, tree.runner, tree.outputs),
     described: unit,
