@@ -39,6 +39,8 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
     systemDatabaseUrl: url,
     systemDatabasePool: new IdlePool(url),
     runMigrations: false,
+    // By default a timer looks for new events and streams a hundred times a second. These workflows have neither.
+    notificationCoalesceMs: 60_000,
     // A pool's network may not reach the addresses of notifications.
     listenQueues: [queueOf.run, queueOf.group, jobQueue(poolId), ...(poolId === null ? [queueOf.webhook] : [])],
     logger: dbosLogger(log),
