@@ -83,5 +83,5 @@ const modulesWarning: Diagnostic = {
   severity: "warning",
   summary: "Modules are not searched",
   detail:
-    "Some of the root's modules are not installed, so any state that they read is not known. Run init to include them.",
+    "Some of the root's modules are not installed, so any state that they read is not known. Run init -all to include them.",
 };

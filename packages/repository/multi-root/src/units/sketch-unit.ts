@@ -84,7 +84,7 @@ const unfetchedSourceWarning: Diagnostic = {
   severity: "warning",
   summary: "Modules are not searched",
   detail:
-    "The unit's source has not been fetched, so any terraform_remote_state in it is not known. Run init to include it.",
+    "The unit's source has not been fetched, so any terraform_remote_state in it is not known. Run init -all to include it.",
 };
 
 /** A view of the working copy's files in memory. Other directories, such as installed modules, are read from disk. */
