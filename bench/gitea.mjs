@@ -77,6 +77,9 @@ JWT_SIGNING_ALGORITHM = HS256
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
+; A channel can hand out an item before noting it as queued. That pull request is then never checked again, nor merged.
+[queue.pr_patch_checker]
+TYPE = level
 [webhook]
 ALLOWED_HOST_LIST = loopback
 SKIP_TLS_VERIFY = true

@@ -129,10 +129,11 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
       const attempt = () =>
         as
           .api("POST", `${route}/pulls/${pull}/merge`, { Do: style, delete_branch_after_merge: deleteBranch })
-          .catch((error) => {
-            // Gitea tests in the background whether a pull request can be merged.
-            if (/try again later/i.test(error.message)) throw error;
-            return error;
+          .catch(async (error) => {
+            if (!/try again later/i.test(error.message)) return error;
+            // Gitea tests in the background whether a pull request can be merged. Reading it renews a lost test.
+            const { state, mergeable } = await as.api("GET", `${route}/pulls/${pull}`);
+            throw new Error(`${error.message} (state: ${state}, mergeable: ${mergeable})`);
           });
       const outcome = await vi.waitFor(attempt, { timeout: 120_000, interval: 250 });
       if (outcome instanceof Error) throw outcome;
@@ -197,6 +198,9 @@ DEFAULT_GIT_TREES_PER_PAGE = ${pageSize < 50 ? 5 : 1000}
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
+; A channel can hand out an item before noting it as queued. That pull request is then never checked again, nor merged.
+[queue.pr_patch_checker]
+TYPE = level
 [webhook]
 ALLOWED_HOST_LIST = loopback
 [cron.update_checker]

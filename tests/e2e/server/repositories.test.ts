@@ -260,6 +260,12 @@ describe.skipIf(!havePostgres || !haveGitea)(
       const first = await propose("first", { "envs/test/first.tf": note("first") });
       const second = await propose("second", { "envs/test/second.tf": note("second") });
       for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
+      const killBusyWorker = () => server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
+      // If this test fails, the later ones still get their repository checked.
+      onTestFinished(async () => {
+        killBusyWorker();
+        await switchWebhook(true);
+      });
       await switchWebhook(false);
       await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
       // A live worker's name keeps the others away, as if it were in the middle of a check.
@@ -268,10 +274,9 @@ describe.skipIf(!havePostgres || !haveGitea)(
         () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
       );
       const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
-      server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
+      killBusyWorker();
       await commentOn(first.pull, "Applied", merges[0]);
       await commentOn(second.pull, "Applied", merges[1]);
-      await switchWebhook(true);
     });
 
     it("accepts only signed deliveries, and believes none", async () => {
