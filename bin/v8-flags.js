@@ -14,30 +14,39 @@ const flagsByVersion = {
   13.6: { "invocation-count-for-maglev": [400, 1500], "invocation-count-for-turbofan": [10_000, 30_000] },
 };
 
+/** `init` mostly passes downloads on to files. A young generation that grew with them would add 25 MB, and save no time. */
+const flagsOfInit = { 13.6: { "semi-space-growth-factor": [2, 1] } };
+
 /** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
 const tunedCommands = new Set(["apply", "destroy", "drift", "import", "lint", "plan", "refresh", "show", "validate"]);
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
+  // With `-all`, `init` also parses every root, so its young generation may grow.
+  if (command === "init") return !argv.includes("-all");
   // Converting a state to JSON is a few small loops, which end sooner if they are optimized early.
   if (command === "show" && argv.some((word) => /^--?json$/.test(word))) return false;
   return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
 }
 
-/** These commands can do all of their work before a timer gets a turn. So can the search for the roots of `-all`. */
-const tunedAtOnce = new Set(["lint", "show", "validate"]);
+/**
+ * These commands can do all of their work before a timer gets a turn. So can the search for the roots of `-all`.
+ * The young generation of `init` would have grown by then.
+ */
+const tunedAtOnce = new Set(["init", "lint", "show", "validate"]);
 
 /** Tuning loads modules, which takes milliseconds, so it waits until a command has proved not to be a short one. */
 function tuneV8For(command, argv) {
-  if (tunedAtOnce.has(command) || argv.includes("-all")) tuneV8();
-  else setTimeout(tuneV8, 150).unref();
+  const tune = () => tuneV8(command === "init" ? flagsOfInit : flagsByVersion);
+  if (tunedAtOnce.has(command) || argv.includes("-all")) tune();
+  else setTimeout(tune, 150).unref();
 }
 
 let setFlags;
 
 /** Does nothing on other versions of V8, or if Node was started with options, which may set the same flags. */
-function tuneV8() {
-  const flags = flagsByVersion[process.versions.v8.split(".", 2).join(".")];
+function tuneV8(byVersion = flagsByVersion) {
+  const flags = byVersion[process.versions.v8.split(".", 2).join(".")];
   if (flags === undefined || process.execArgv.length > 0) return;
   // Node loads these globals on their first use, and would then reject their code caches.
   void [AbortController, performance];

@@ -8,6 +8,8 @@ import { sandbox } from "../../support/sandbox.js";
 it.each([
   { line: "plan -out=p", want: true },
   { line: "validate", want: true },
+  { line: "init -upgrade", want: true },
+  { line: "init -all", want: false },
   { line: "show -summary p", want: true },
   { line: "show -json", want: false },
   { line: "plan -watch", want: false },
