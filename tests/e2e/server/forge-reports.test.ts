@@ -212,6 +212,9 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
     const second = await mergeAndFail("b");
     await retryFirstRun();
     expect([await runsIn(first), await runsIn(second)]).toEqual([[1], [2]]);
+    const runs = await site.runs();
+    const { message } = runs[0];
+    expect([runs[1].message, runs[3].message]).toEqual([message, `${message} (retried with the newest commit)`]);
   });
 
   /** Finish the unfinished plans with a change, as a job would. */

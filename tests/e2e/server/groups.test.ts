@@ -249,6 +249,7 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
     for (const name of ["network", "db", "service"]) await update(name, { "auto-apply": false });
     const { pull } = await propose("again", {
       "network/main.tf": network("10.2.0.0/16", zone),
+      "service/release.tf": 'output "release" { value = 2 }',
     });
     await merge(pull, "Waiting for a person");
     const id = groupOf((await runsOf("network"))[0]);
@@ -286,6 +287,9 @@ resource "terraform_data" "subnet" { for_each = toset([local.network.vpc]) }`,
       headers,
     });
     expect(afterButton.headers.location).toBe(`/app/default/run-groups/${retried}`);
+    const page = async (route: string) => (await server.send("GET", route, { headers })).text;
+    await expect.poll(() => page("/app/default")).toContain("Catching up");
+    expect(await page("/app/default/service")).toMatch(new RegExp(`Catching up\\..*run-groups/${retried}`));
     expect(await approve({}, server.token, retried)).toBe(202);
     expect(statesOf(await groupWith(retried, "finished"))).toEqual(["db applied", "service applied"]);
   });

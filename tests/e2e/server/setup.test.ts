@@ -65,6 +65,27 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
     expect((await server.send("GET", "/readyz")).status).toBe(200);
   });
 
+  it("deletes what has expired as soon as a server starts", async () => {
+    await server.workspace();
+    await server.workspace();
+    const countOf = (condition: string) => server.sql(`SELECT count(*) FROM audit_events WHERE ${condition}`);
+    const oldest = server.sql("SELECT id FROM audit_events ORDER BY created_at LIMIT 1");
+    server.sql(`UPDATE audit_events SET created_at = now() - interval '91 days' WHERE id = '${oldest}'`);
+    const others = countOf(`id <> '${oldest}'`);
+
+    let child: ChildProcess;
+    const serving = run(
+      `server -listen=127.0.0.1:${await freePort()} -url=${server.url} -keep-audit=90`,
+      server.readEnvironment("server.env"),
+      (started) => (child = started),
+    );
+    onTestFinished(() => void child.kill("SIGKILL"));
+    await until(() => countOf(`id = '${oldest}'`) === "0");
+    expect(countOf("true")).toBe(others);
+    child.kill("SIGKILL");
+    await serving;
+  });
+
   it("runs a second server behind a proxy, with a new key, a token from the command line and a rate limit", async () => {
     const workspace = await server.workspace();
     await server.api("POST", `/workspaces/${workspace.id}/vars`, resource({ key: "old", value: "from before" }));
