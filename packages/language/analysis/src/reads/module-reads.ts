@@ -39,8 +39,13 @@ export function readsOfModule(values: ModuleValues, readTemplate: ReadTemplate):
 function searchModule(search: Search, isDownloaded: boolean): void {
   const { values, found } = search;
   const { module, children } = values.node;
-  for (const { expression, block } of expressionsOf(module))
-    if (block === undefined) addInternal(expression, noNames, search);
+  // A known value hides no text. Asking for a local value, unlike evaluating its expression, computes it only once.
+  const knownLocals = [...module.locals.values()].filter((local) => isWhollyKnown(values.local(local)));
+  const known = new Set(knownLocals.map(({ expression }) => expression));
+  for (const { expression, block } of expressionsOf(module)) {
+    if (known.has(expression)) addCalls(expression, noNames, search);
+    else if (block === undefined) addInternal(expression, noNames, search);
+  }
   for (const block of allResources(module)) {
     const instances = values.instancesOf(block);
     for (const body of bodiesOf(block)) for (const { names } of instances) visitBody(body, names, search, addPassed);

@@ -1,5 +1,6 @@
 import {
   convertToConstraint,
+  type LocalConfig,
   type ModuleCall,
   ModuleEvaluator,
   type ModuleNode,
@@ -106,6 +107,10 @@ export class ModuleValues {
       const context = { address: `var.${name}`, dialect: this.#surroundings.dialect };
       return markInput(variable, prepareInputValue(variable, { value, source: "call" }, context, new DiagnosticList()));
     });
+  }
+
+  local(local: LocalConfig): Value {
+    return this.#evaluator.localValue(local, new DiagnosticList()) ?? dynamicUnknown;
   }
 
   output(name: string): Value {

@@ -69,6 +69,11 @@ export class ModuleEvaluator {
     return problems.hasErrors ? undefined : value;
   }
 
+  /** The value that a reference to `local` gets. */
+  localValue({ name, range }: LocalConfig, diags: DiagnosticSink): Value | undefined {
+    return this.#local(name, range, diags);
+  }
+
   /** `subject` as Terraform's messages have it. */
   inModule(subject: string): string {
     const { path } = this.#module;
