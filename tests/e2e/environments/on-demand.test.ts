@@ -108,10 +108,9 @@ describe("loading roots on demand selects the same as loading all of them", { ti
     const all = await openAll(directory, env, "graph");
     const results = [];
     for (const name of sample(random, rootNamesInWorkingDirectory(all.set), 8)) {
-      const edges = random.pick([{}, {}, { withDependencies: true }, { withDependents: true }]);
-      results.push(
-        await expectSameSelection({ directory, env, all }, { roots: [`=${name}`], ...edges }, "graph", "Public"),
-      );
+      const edges = random.pick([{ withDependencies: true }, { withDependents: true }]);
+      for (const selection of [{ roots: [`=${name}`] }, { roots: [`=${name}`], ...edges }])
+        results.push(await expectSameSelection({ directory, env, all }, selection, "graph", "Public"));
     }
     for (const file of sample(random, trackedFiles(directory), 3))
       results.push(await compareChange({ directory, env }, file, "graph", "Public"));

@@ -88,7 +88,7 @@ describe("loading roots on demand", () => {
     const { directory } = rootsDirectory({
       "landform.roots.hcl": "",
       "dev/app/terragrunt.hcl": unit('dependencies { paths = ["../../shared"] }'),
-      "shared/terragrunt.hcl": unit(""),
+      "shared/terragrunt.hcl": unit("# Used by dev/app/terragrunt.hcl\n"),
       "prod/app/terragrunt.hcl": unit('dependencies { paths = ["../../dev/app"] }'),
       ...Object.fromEntries(["dev/app", "shared", "prod/app"].map((name) => [`${name}/main.tf`, ""])),
     });

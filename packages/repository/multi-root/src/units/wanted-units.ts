@@ -12,8 +12,11 @@ import {
 import { unitFileNames } from "@landform/repository/units";
 import type { RootsOptions } from "../roots-options.js";
 
-/** With these, one unit decides whether another one is run: it excludes its dependencies, or includes another's file. */
-const affectsOtherUnits = /exclude_dependencies|\/terragrunt\.hcl/;
+/**
+ * With these, one unit decides whether another one is run: it excludes its dependencies, or includes another's file.
+ * A line that is a comment does not count.
+ */
+const affectsOtherUnits = /^(?![ \t]*(?:#|\/\/)).*(?:exclude_dependencies|\/terragrunt\.hcl)/m;
 
 /**
  * The directories among `names` that a command can select, if it needs only these units and their dependencies. Undefined if every
