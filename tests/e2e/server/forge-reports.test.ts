@@ -1,6 +1,6 @@
 // @module-tag long
 // Checks of a repository without a worker: each test ends the runs itself.
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { restoreReason } from "../../../packages/apps/server/src/database/notice-restore.js";
 import { openDatabase } from "../../../packages/apps/server/src/database/open-database.js";
 import { cautionsOf } from "../../../packages/apps/server/src/runs/behind/cautions.js";
@@ -215,6 +215,20 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
     const runs = await site.runs();
     const { message } = runs[0];
     expect([runs[1].message, runs[3].message]).toEqual([message, `${message} (retried with the newest commit)`]);
+  });
+
+  it("asks the forge once for the changes of a merge, however many workspaces it reaches", async () => {
+    const site = await createSite();
+    const { model } = site;
+    const head = await model.commit("both", { "a/main.tf": "# new", "b/main.tf": "# new" }, { from: "main" });
+    const pull = await model.openPull("both");
+    await site.check();
+    await site.endRuns("planned_and_finished");
+    await model.merge(pull);
+    const diff = vi.spyOn(model, "diff");
+    await site.check();
+    expect(await site.runs()).toHaveLength(2);
+    expect(diff.mock.calls.filter(([, to]) => to === head)).toHaveLength(1);
   });
 
   /** Finish the unfinished plans with a change, as a job would. */

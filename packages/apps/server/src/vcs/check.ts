@@ -1,6 +1,6 @@
 import { outsideReadPattern } from "@landform/ci";
 import { parseShape, shape } from "@landform/diagnostics";
-import type { Forge, Tag } from "@landform/forge";
+import { type Forge, ForgeError, type Tag } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { type ForgeConnection, findConnection } from "../store/forge-connections.js";
@@ -52,6 +52,7 @@ export class Check {
   readonly tagFollowers: readonly LinkedWorkspace[];
   readonly #parts: CheckParts;
   readonly #heads = new Map<string, Promise<string>>();
+  readonly #changes = new Map<string, Promise<readonly string[] | undefined>>();
   /** The variables whose values could name a file outside of a working directory. */
   #pathVariables: Promise<readonly Variable[]> | undefined;
   /**
@@ -91,6 +92,14 @@ export class Check {
     const head = this.#heads.get(branch) ?? this.forge.branchHead(branch);
     this.#heads.set(branch, head);
     return head;
+  }
+
+  /** What the commit `to` has changed since its merge base with `from`. Undefined if the forge cannot list it. */
+  changedFiles(from: string, to: string): Promise<readonly string[] | undefined> {
+    const range = `${from}...${to}`;
+    const files = this.#changes.get(range) ?? this.forge.changedFiles(from, to).catch(ignoreUnknownCommit);
+    this.#changes.set(range, files);
+    return files;
   }
 
   tags(): Promise<readonly Tag[]> {
@@ -165,6 +174,11 @@ export class Check {
       return work(transaction);
     });
   }
+}
+
+function ignoreUnknownCommit(error: unknown): undefined {
+  if (error instanceof ForgeError && ["not-found", "invalid"].includes(error.reason)) return undefined;
+  throw error;
 }
 
 /**
