@@ -77,7 +77,7 @@ JWT_SIGNING_ALGORITHM = HS256
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
-; A channel can hand out an item before noting it as queued. That pull request is then never checked again, nor merged.
+; A race in the queue type "channel" can lose the test for merge conflicts. The pull request can then never be merged.
 [queue.pr_patch_checker]
 TYPE = level
 [webhook]

@@ -14,7 +14,10 @@ const flagsByVersion = {
   13.6: { "invocation-count-for-maglev": [400, 1500], "invocation-count-for-turbofan": [10_000, 30_000] },
 };
 
-/** `init` mostly passes downloads on to files. A young generation that grew with them would add 25 MB, and save no time. */
+/**
+ * `init` gets these in place of the flags above. They keep V8's young generation, the part of the heap for new objects, from
+ * growing during a download. That would add 25 MB, and save no time.
+ */
 const flagsOfInit = { 13.6: { "semi-space-growth-factor": [2, 1] } };
 
 /** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
@@ -22,7 +25,7 @@ const tunedCommands = new Set(["apply", "destroy", "drift", "import", "lint", "p
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
-  // With `-all`, `init` also parses every root, so its young generation may grow.
+  // `init -all` also parses every root, so it keeps V8's default heap.
   if (command === "init") return !argv.includes("-all");
   // Converting a state to JSON is a few small loops, which end sooner if they are optimized early.
   if (command === "show" && argv.some((word) => /^--?json$/.test(word))) return false;
@@ -31,7 +34,7 @@ function gainsFromTuning(command, argv) {
 
 /**
  * These commands can do all of their work before a timer gets a turn. So can the search for the roots of `-all`.
- * The young generation of `init` would have grown by then.
+ * `init` is here because its heap would have grown before the timer.
  */
 const tunedAtOnce = new Set(["init", "lint", "show", "validate"]);
 

@@ -131,7 +131,7 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
           .api("POST", `${route}/pulls/${pull}/merge`, { Do: style, delete_branch_after_merge: deleteBranch })
           .catch(async (error) => {
             if (!/try again later/i.test(error.message)) return error;
-            // Gitea tests in the background whether a pull request can be merged. Reading it renews a lost test.
+            // Gitea tests in the background whether a pull request can be merged. If that never ends, the error shows its state.
             const { state, mergeable } = await as.api("GET", `${route}/pulls/${pull}`);
             throw new Error(`${error.message} (state: ${state}, mergeable: ${mergeable})`);
           });
@@ -198,7 +198,7 @@ DEFAULT_GIT_TREES_PER_PAGE = ${pageSize < 50 ? 5 : 1000}
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
-; A channel can hand out an item before noting it as queued. That pull request is then never checked again, nor merged.
+; A race in the queue type "channel" can lose the test for merge conflicts. The pull request can then never be merged.
 [queue.pr_patch_checker]
 TYPE = level
 [webhook]

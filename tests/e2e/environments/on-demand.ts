@@ -15,7 +15,7 @@ export async function openAll(directory, env, command = "plan") {
 /** `selection` is what the command will select. */
 export async function openOnDemand(directory, env, command, selection) {
   const { roots = [], ...others } = selection;
-  // `graph` evaluates every unit. Here it evaluates only the selected ones, as `plan` does, so that this is compared without a cloud.
+  // The command `graph` passes no patterns, unlike `plan`. The test passes them for both, because a graph needs no cloud.
   const selectsByPath = Object.keys(others).length === 0;
   const onDemand = { report() {}, patterns: selectsByPath ? roots : undefined };
   const { value, diagnostics } = await openRoots({ ...optionsFor(directory, env, command), onDemand });

@@ -1,6 +1,6 @@
 import { outsideReadPattern } from "@landform/ci";
 import { parseShape, shape } from "@landform/diagnostics";
-import { type Forge, ForgeError, type Tag } from "@landform/forge";
+import type { Forge, Tag } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { type ForgeConnection, findConnection } from "../store/forge-connections.js";
@@ -94,10 +94,10 @@ export class Check {
     return head;
   }
 
-  /** What the commit `to` has changed since its merge base with `from`. Undefined if the forge cannot list it. */
-  changedFiles(from: string, to: string): Promise<readonly string[] | undefined> {
+  /** The forge's `changedFiles` for two commits. */
+  changesBetween(from: string, to: string): Promise<readonly string[] | undefined> {
     const range = `${from}...${to}`;
-    const files = this.#changes.get(range) ?? this.forge.changedFiles(from, to).catch(ignoreUnknownCommit);
+    const files = this.#changes.get(range) ?? this.forge.changedFiles(from, to);
     this.#changes.set(range, files);
     return files;
   }
@@ -174,11 +174,6 @@ export class Check {
       return work(transaction);
     });
   }
-}
-
-function ignoreUnknownCommit(error: unknown): undefined {
-  if (error instanceof ForgeError && ["not-found", "invalid"].includes(error.reason)) return undefined;
-  throw error;
 }
 
 /**

@@ -24,7 +24,6 @@ export async function followBranch(check: Check, branch: string): Promise<void> 
   // A pull request may have been opened and merged between two checks.
   for (const pull of await pullsMergedAs(check, head, branch)) await trackPull(check, pull);
   const merges = (await unsettledPulls(database, repository.id)).map(({ mergeCommit }) => mergeCommit);
-  const changes = new Map<string, readonly string[] | undefined>();
   for (const commit of history.filter((each) => each === head || merges.includes(each))) {
     const position = history.indexOf(commit);
     const currents = await currentCommits(
@@ -36,11 +35,9 @@ export async function followBranch(check: Check, branch: string): Promise<void> 
       // A run that was started by hand may already have a newer commit.
       if (position <= history.indexOf(from) || position < history.indexOf(currents.get(follower.workspace.id) ?? ""))
         continue;
-      const range = `${from} ${commit}`;
-      if (!changes.has(range))
-        changes.set(range, await changedFilesBetween(forge, from, commit, history.includes(from)));
+      const files = await changedFilesBetween(check, from, commit, history.includes(from));
       const snapshot = await check.filesFor(follower.link, await check.snapshotOf(commit));
-      newCommits.push({ ...follower, from, snapshot, files: changes.get(range) });
+      newCommits.push({ ...follower, from, snapshot, files });
       seen.set(follower, commit);
     }
     if (newCommits.length > 0)
@@ -77,14 +74,14 @@ export async function firstParentHistory(forge: Forge, head: string, wanted: Set
 
 /** The files changed between two commits. After a force push, those of the dropped commits count too. */
 async function changedFilesBetween(
-  forge: Forge,
+  check: Check,
   from: string,
   to: string,
   isAncestor: boolean,
 ): Promise<string[] | undefined> {
   try {
-    const added = await forge.changedFiles(from, to);
-    const dropped = isAncestor ? [] : await forge.changedFiles(to, from);
+    const added = await check.changesBetween(from, to);
+    const dropped = isAncestor ? [] : await check.changesBetween(to, from);
     return added && dropped && [...added, ...dropped];
   } catch (error) {
     if (error instanceof ForgeError && (!isAncestor || error.reason === "not-found")) return undefined;

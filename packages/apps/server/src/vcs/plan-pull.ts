@@ -19,7 +19,7 @@ import { lockWorkspaces, type Workspace } from "../store/workspaces.js";
 import type { Check, Follower } from "./check.js";
 import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
 import { saveCommit } from "./commit-runs.js";
-import { pullSnapshot } from "./pull-files.js";
+import { changedFiles, pullSnapshot } from "./pull-files.js";
 import { refuseIfIncomplete, type Snapshot } from "./snapshot.js";
 import { triggersOf } from "./triggers.js";
 
@@ -46,7 +46,7 @@ export async function planPull(check: Check, pull: PullRequest): Promise<void> {
   const isDecided = ({ workspace }: Follower): boolean => isCurrent(plans.get(workspace.id), pull, workspace);
   if (followers.every(isDecided)) return;
   const base = await check.headOf(pull.baseBranch);
-  const files = await check.changedFiles(base, pull.headCommit);
+  const files = await changedFiles(check, base, pull.headCommit);
   const merged = await pullSnapshot(check, pull, base, files);
   const subjects: PullWorkspace[] = [];
   for (const follower of followers) {

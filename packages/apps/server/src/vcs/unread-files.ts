@@ -3,7 +3,7 @@ import { isConfigurationFile, notPlannedNote } from "@landform/ci";
 import type { Pull } from "../store/pull-requests.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
-import { pullSnapshot } from "./pull-files.js";
+import { changedFiles, pullSnapshot } from "./pull-files.js";
 import type { Snapshot } from "./snapshot.js";
 import { triggersOf } from "./triggers.js";
 import { areAllFinal, type WorkspaceResult } from "./workspace-results.js";
@@ -19,7 +19,7 @@ export async function unreadParagraphs(
 ): Promise<readonly string[]> {
   if (mergeCommit !== null || !areAllFinal(results)) return [];
   const base = await check.headOf(baseBranch);
-  const files = await check.changedFiles(base, headCommit);
+  const files = await changedFiles(check, base, headCommit);
   if (files === undefined) return [];
   const workspaces = check.followersOf(baseBranch).map(({ workspace }) => workspace);
   const directories = workspaces.map((workspace) => triggersOf(workspace).directory);

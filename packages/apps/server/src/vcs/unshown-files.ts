@@ -3,6 +3,7 @@ import type { Transaction } from "../database/database.js";
 import { forgetPullPlan, forgetWaitingPlans, mergedPlans, unmergedPlanRuns } from "../store/pull-requests.js";
 import { readArtifact, saveArtifact, sealArtifact } from "../store/run-artifacts.js";
 import type { Check } from "./check.js";
+import { changedFiles } from "./pull-files.js";
 
 /** Filter the `files` that changed between `from` and `commit` to those that no reviewed plan of the workspace has covered. */
 export async function unshownFiles(
@@ -13,7 +14,7 @@ export async function unshownFiles(
 ): Promise<readonly string[] | undefined> {
   const shown = (await mergedPlans(check.database, workspaceId, commit)).find(({ isShown }) => isShown);
   if (shown === undefined) return files;
-  const own = await check.changedFiles(from, shown.headCommit);
+  const own = await changedFiles(check, from, shown.headCommit);
   // If the forge cannot list all files of a very large change, report none. The plan itself is still compared.
   return own === undefined || files === undefined ? [] : files.filter((file) => !own.includes(file));
 }

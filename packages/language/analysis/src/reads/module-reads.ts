@@ -39,7 +39,7 @@ export function readsOfModule(values: ModuleValues, readTemplate: ReadTemplate):
 function searchModule(search: Search, isDownloaded: boolean): void {
   const { values, found } = search;
   const { module, children } = values.node;
-  // A known value hides no text. Asking for a local value, unlike evaluating its expression, computes it only once.
+  // `addInternal` would evaluate a local value a second time. If the value is known, only its calls of file functions matter.
   const knownLocals = [...module.locals.values()].filter((local) => isWhollyKnown(values.local(local)));
   const known = new Set(knownLocals.map(({ expression }) => expression));
   for (const { expression, block } of expressionsOf(module)) {
