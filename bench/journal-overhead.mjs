@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { runLandform, servers } from "./backend-servers.mjs";
+import { runLandform, servers } from "../tests/kit/backends.mjs";
 
 const { values: options } = parseArgs({
   options: {

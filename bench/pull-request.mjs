@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { startGitea } from "./gitea.mjs";
+import { startGitea } from "../tests/kit/deployment/forge.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 200, runs = 3] = process.argv.slice(2).map(Number);

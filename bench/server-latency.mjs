@@ -12,7 +12,7 @@ import {
   smallConfiguration,
   stop,
   until,
-} from "./server-deployment.mjs";
+} from "../tests/kit/deployment/deployment.mjs";
 
 const defaults = { starts: 20, runs: 100, takeovers: 3, waiting: 1000, seconds: 20 };
 const { values } = parseArgs({

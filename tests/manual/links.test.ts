@@ -53,7 +53,7 @@ it("every page and heading that landform's messages and comments name exists", (
 });
 
 it("pages for users do not link to source or test files", () => {
-  const isCode = (link: string) => /\.\.\/(?:packages|providers|tests|scripts|bench)\b/.test(link);
+  const isCode = (link: string) => /\.\.\/(?:packages|providers|tests|scripts|bench|oracles)\b/.test(link);
   const forUsers = pages.filter((page) => !page.startsWith("docs/contributing/"));
   const links = forUsers.flatMap((page) => relativeLinksOf(page).map((link) => `${page}: ${link}`));
   expect(links.filter(isCode)).toEqual([]);

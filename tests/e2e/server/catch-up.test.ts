@@ -7,7 +7,7 @@ import { haveGitea } from "../../support/gitea.js";
 import { isOnPath } from "../../support/loopback-service.js";
 import { havePostgres } from "../../support/postgres-server.js";
 
-const simulation = fileURLToPath(new URL("../../../bench/catch-up/simulate.mjs", import.meta.url));
+const simulation = fileURLToPath(new URL("../../../oracles/catch-up/simulate.mjs", import.meta.url));
 
 it.skipIf(!havePostgres || !haveGitea || !isOnPath("terraform"))(
   "catches up after a kill and a restore (skipped without PostgreSQL, Gitea and terraform)",

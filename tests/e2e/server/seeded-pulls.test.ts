@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { haveGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
 
-const oracle = fileURLToPath(new URL("../../../bench/linked/oracle.mjs", import.meta.url));
+const oracle = fileURLToPath(new URL("../../../oracles/linked/oracle.mjs", import.meta.url));
 
 it.skipIf(!havePostgres || !haveGitea)(
   "shows and applies seeded pull requests as -all does (skipped without PostgreSQL and Gitea)",

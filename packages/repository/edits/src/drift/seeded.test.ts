@@ -1,4 +1,4 @@
-// The quick part of the oracle in bench/drift: apply other inputs, restore the files and the state, and keep the drift.
+// The quick part of the oracle in oracles/drift: apply other inputs, restore the files and the state, and keep the drift.
 
 import { expect, it } from "vitest";
 import { cloud } from "./testdata/cloud.js";

@@ -1,0 +1,368 @@
+// A deployment of the run server on loopback, for the server-*.mjs scripts: PostgreSQL with its default durability, and
+// `landform server` and `landform worker` as separate processes. Needs Linux, and Debian's PostgreSQL or one on the PATH.
+import { execFile, execFileSync, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import fs from "node:fs";
+import { connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import { pipeline } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import { createServer as createTlsServer } from "node:tls";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import pg from "pg";
+
+const landform = fileURLToPath(new URL("../../../bin/landform", import.meta.url));
+const run = promisify(execFile);
+const isRoot = process.getuid() === 0;
+const testFile = (name) => fs.readFileSync(new URL(`../../support/testdata/${name}`, import.meta.url));
+
+export const organization = "bench";
+
+export const smallConfiguration = {
+  "main.tf": `variable "generation" {}
+resource "terraform_data" "item" {
+  count = 3
+  input = "\${count.index} of \${var.generation}"
+}
+`,
+};
+
+export class Deployment {
+  directory = fs.mkdtempSync(path.join(tmpdir(), "landform-bench-"));
+  /** The output of all processes. */
+  logFile = path.join(this.directory, "log");
+  /** The host of the proxy, which need not exist. This script's requests go to the server's own port. */
+  host = "localhost";
+  #certificate;
+  #keys = randomBytes(32).toString("hex");
+  #children = new Set();
+  #postgresPort;
+  #pool;
+  #port;
+  #program;
+  #token;
+
+  /**
+   * Start PostgreSQL and a server. Everything is stopped and deleted when this process exits.
+   * `withProxy` lets runs and forges reach the server, through this process. `program` is the launcher of another build.
+   */
+  static async start({ withProxy = false, program = landform } = {}) {
+    const deployment = new Deployment();
+    deployment.#program = program;
+    process.once("exit", () => deployment.#remove());
+    for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
+    await deployment.#createDatabase();
+    await deployment.#createToken();
+    deployment.#port = await freePort();
+    if (withProxy) await deployment.#startProxy();
+    await deployment.#startServer();
+    return deployment;
+  }
+
+  /** Resolves to the child process, with the worker's `id`. */
+  async startWorker(...flags) {
+    const place = [`-work-dir=${this.directory}/runs`, ...(isRoot ? [] : ["-run-as=self"])];
+    const worker = this.#landform("worker", "-confine=off", ...place, ...flags);
+    [, worker.id] = await lineOf(worker, /^\S+ (\S+) is ready/);
+    return worker;
+  }
+
+  /** A worker that gets nothing but `token`. `enter` is a command that runs it in a network namespace. */
+  async startTokenWorker({ url, certificate, token, enter, directory }, ...flags) {
+    const env = { PATH: process.env.PATH, SSL_CERT_FILE: certificate, LANDFORM_WORKER_TOKEN: token };
+    const command = [this.#program, "worker", `-server=${url}`, "-confine=off", `-work-dir=${directory}`, ...flags];
+    const [program, ...args] = [...enter, process.execPath, ...command];
+    const worker = this.#spawn("token worker", program, args, { env });
+    [, worker.id] = await lineOf(worker, /^\S+ (\S+) is ready/);
+    return worker;
+  }
+
+  /** Resolves to the child process, with its `port`. */
+  async startServer(port) {
+    const place = [`-listen=127.0.0.1:${port}`, `-url=https://${this.host}`];
+    const server = Object.assign(this.#landform("server", ...place, "-rate-limit=1000000"), { port });
+    await lineOf(server, /Serving/);
+    return server;
+  }
+
+  /** Resolves when no process works in a job's directory. Jobs and their provisioners outlive a killed worker for a moment. */
+  async jobsEnded() {
+    const runs = path.join(fs.realpathSync(this.directory), "runs/");
+    await until(() => !workingDirectories().some((directory) => directory.startsWith(runs)));
+  }
+
+  /** `mode` is `fast` or `immediate`, as for `pg_ctl`. */
+  async restartPostgres(mode, pauseMs) {
+    await stop(this.postgres, { fast: "SIGINT", immediate: "SIGQUIT" }[mode]);
+    await sleep(pauseMs);
+    await this.#startPostgres();
+  }
+
+  async restartServer() {
+    await stop(this.server, "SIGKILL");
+    await this.#startServer();
+  }
+
+  /** Resolves to the file, as `pg_dump` writes it while everything runs. */
+  async backUp() {
+    const file = path.join(this.directory, "backup.dump");
+    await run(postgresProgram("pg_dump"), ["--format=custom", `--file=${file}`, this.#databaseUrl("bench")]);
+    return file;
+  }
+
+  /** Stop the server, restore `file` into the emptied database, and start the server. Stop the workers first. */
+  async restore(file) {
+    await stop(this.server, "SIGKILL");
+    await this.rows("DROP SCHEMA public, dbos CASCADE");
+    await this.rows("CREATE SCHEMA public");
+    await run(postgresProgram("pg_restore"), ["--no-owner", `--dbname=${this.#databaseUrl("bench")}`, file]);
+    await this.#startServer();
+  }
+
+  /** Waits for the database if it is restarting. */
+  async rows(text, ...values) {
+    for (; ; await sleep(250)) {
+      try {
+        return (await this.#pool.query(text, values)).rows;
+      } catch (error) {
+        if (!/^(ECONN|EPIPE|57P|Connection terminated)/.test(error.code ?? error.message)) throw error;
+      }
+    }
+  }
+
+  async count(source, ...values) {
+    return Number((await this.rows(`SELECT count(*) FROM ${source}`, ...values))[0].count);
+  }
+
+  /** Resolves to a function whose SQL adds `count` copies of a table's rows. `changes` has expressions of `n`, the copy's number. */
+  async copier() {
+    const columns = await this.rows(
+      "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = 'public' AND is_generated = 'NEVER'",
+    );
+    return (table, count, changes, where = "true") => {
+      const names = columns.filter(({ table_name }) => table_name === table).map(({ column_name }) => column_name);
+      return `INSERT INTO ${table} (${names}) OVERRIDING SYSTEM VALUE
+        SELECT ${names.map((name) => changes[name] ?? name)} FROM ${table}, generate_series(1, ${count}) n WHERE ${where};`;
+    };
+  }
+
+  /** `url` is a path, or a URL that the server has issued. Resolves to the response, with its body as `content`. */
+  async request(url, { headers, ...options } = {}) {
+    const publicUrl = `https://${this.host}`;
+    const response = await fetch(`http://127.0.0.1:${this.#port}${url.replace(publicUrl, "")}`, {
+      redirect: "manual",
+      headers: { Authorization: `Bearer ${this.#token}`, Origin: publicUrl, ...headers },
+      ...options,
+    });
+    const { status } = response;
+    const content = await response.text();
+    if (status >= 400) throw Object.assign(new Error(`${url}: ${status} ${content}`), { status });
+    return { headers: response.headers, content };
+  }
+
+  /** GET, or POST with `data`. Resolves to the `data` of the answer. */
+  async api(route, data) {
+    const { content } = await this.request(
+      `/api/v2${route}`,
+      data && { method: "POST", body: JSON.stringify({ data }) },
+    );
+    return content === "" ? undefined : JSON.parse(content).data;
+  }
+
+  /** The cookie for the web pages. */
+  async signIn(token = this.#token) {
+    const { headers } = await this.request("/sign-in", {
+      method: "POST",
+      body: new URLSearchParams({ token }),
+    });
+    return headers.get("set-cookie").split(";")[0];
+  }
+
+  /** An archive of `files`, which maps names to texts. */
+  pack(files) {
+    const directory = fs.mkdtempSync(path.join(this.directory, "upload-"));
+    for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), text);
+    return execFileSync("tar", ["-czf", "-", "-C", directory, ...Object.keys(files)]);
+  }
+
+  async createWorkspace(name, archive, settings = {}) {
+    const { id } = await this.api(`/organizations/${organization}/workspaces`, { attributes: { name, ...settings } });
+    const configuration = await this.api(`/workspaces/${id}/configuration-versions`, {
+      attributes: { "auto-queue-runs": false },
+    });
+    await this.request(configuration.attributes["upload-url"], { method: "PUT", body: archive });
+    return { id, name, configurationId: configuration.id };
+  }
+
+  /** Resolves to the run's ID. */
+  async queueRun({ id, configurationId }, values, autoApply = true) {
+    const variables = Object.entries(values).map(([key, value]) => ({ key, value: JSON.stringify(value) }));
+    const created = await this.api("/runs", {
+      attributes: { "auto-apply": autoApply, variables },
+      relationships: { workspace: { data: { id } }, "configuration-version": { data: { id: configurationId } } },
+    });
+    return created.id;
+  }
+
+  /** When the run got this status, in milliseconds. */
+  async eventTime(runId, action) {
+    const [event] = await this.rows(
+      "SELECT created_at FROM run_events WHERE run_id = $1 AND action = $2",
+      runId,
+      action,
+    );
+    return event?.created_at.getTime();
+  }
+
+  /** Resolves when every run has ended, and throws unless all were applied. */
+  async allApplied() {
+    await until(async () => (await this.count("runs WHERE ended_at IS NULL")) === 0);
+    const failed = await this.count("runs WHERE status <> 'applied'");
+    if (failed > 0) throw new Error(`${failed} runs were not applied`);
+  }
+
+  async #createDatabase() {
+    const data = path.join(this.directory, "postgres");
+    const { uid = -1, gid = -1 } = postgresUser();
+    fs.chmodSync(this.directory, 0o711);
+    fs.mkdirSync(data);
+    fs.chownSync(data, uid, gid);
+    const settings = ["-D", data, "-U", "landform", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"];
+    execFileSync(postgresProgram("initdb"), settings, { ...postgresUser(), cwd: "/" });
+    this.#postgresPort = await freePort();
+    await this.#startPostgres();
+    this.#pool = new pg.Pool({ connectionString: this.#databaseUrl("bench"), max: 2 }).on("error", () => {});
+  }
+
+  async #startPostgres() {
+    const settings = ["-D", `${this.directory}/postgres`, "-h", "127.0.0.1", "-p", this.#postgresPort, "-k", ""];
+    this.postgres = this.#spawn("postgres", postgresProgram("postgres"), settings, postgresUser());
+    await lineOf(this.postgres, /ready to accept connections/);
+  }
+
+  async #createToken() {
+    const creator = this.#landform("server", "-create-token=bench", `-organization=${organization}`);
+    this.#token = (await creator.stdout.toArray()).join("").trim();
+  }
+
+  async #startProxy() {
+    const cert = testFile("localhost.pem");
+    const proxy = createTlsServer({ cert, key: testFile("localhost.key") }, (client) =>
+      pipeline(client, connect(this.#port, "127.0.0.1"), client, () => {}),
+    );
+    await once(proxy.listen(0, "127.0.0.1"), "listening");
+    this.host = `localhost:${proxy.address().port}`;
+    // The users of the jobs must be able to read it.
+    this.#certificate = path.join(this.directory, "localhost.pem");
+    fs.writeFileSync(this.#certificate, cert);
+  }
+
+  async #startServer() {
+    this.server = await this.startServer(this.#port);
+  }
+
+  #databaseUrl(client) {
+    return `postgres://landform@127.0.0.1:${this.#postgresPort}/postgres?application_name=${client}`;
+  }
+
+  #landform(command, ...flags) {
+    const secrets = { LANDFORM_DATABASE_URL: this.#databaseUrl(command), LANDFORM_SERVER_KEYS: this.#keys };
+    const env = { PATH: process.env.PATH, SSL_CERT_FILE: this.#certificate, ...secrets };
+    return this.#spawn(command, process.execPath, [this.#program, command, ...flags], { env });
+  }
+
+  #spawn(name, program, args, options) {
+    const child = spawn(program, args, { cwd: "/", stdio: ["ignore", "pipe", "pipe"], ...options });
+    child.lines = createInterface(child.stderr);
+    child.lines.on("line", (line) => fs.appendFileSync(this.logFile, `${name} ${child.pid}: ${line}\n`));
+    this.#children.add(child);
+    return child.once("exit", () => this.#children.delete(child));
+  }
+
+  #remove() {
+    for (const child of this.#children) child.kill(child === this.postgres ? "SIGQUIT" : "SIGKILL");
+    fs.rmSync(this.directory, { recursive: true, force: true, maxRetries: 10 });
+  }
+}
+
+export async function stop(child, signal) {
+  const exited = once(child, "exit");
+  if (child.kill(signal)) await exited;
+}
+
+/** Resolves to the first truthy result of `check`. */
+export async function until(check, intervalMs = 250) {
+  for (; ; await sleep(intervalMs)) {
+    const result = await check();
+    if (result) return result;
+  }
+}
+
+export const range = (length) => Array.from({ length }, (_, index) => index);
+export const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+
+export function cpuSeconds(pid) {
+  const [user = 0, system = 0, childUser = 0, childSystem = 0] = processFile(pid, "stat")
+    .split(" ")
+    .slice(13)
+    .map(Number);
+  return { own: (user + system) / 100, reaped: (childUser + childSystem) / 100 };
+}
+
+/** Empty if the process has just ended. */
+export function processFile(pid, name) {
+  try {
+    return fs.readFileSync(`/proc/${pid}/${name}`, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+function lineOf(child, pattern) {
+  const seen = [];
+  return new Promise((resolve, reject) => {
+    const read = (line) => {
+      seen.push(line);
+      if (!pattern.test(line)) return;
+      child.lines.off("line", read);
+      resolve(pattern.exec(line));
+    };
+    child.lines
+      .on("line", read)
+      .once("close", () => reject(new Error(`${child.spawnfile} ended:\n${seen.join("\n")}`)));
+  });
+}
+
+/** Those of all processes, except the ones that have ended or that this user may not inspect. */
+function workingDirectories() {
+  const processIds = fs.readdirSync("/proc").filter((name) => /^\d+$/.test(name));
+  return processIds.flatMap((id) => {
+    try {
+      return fs.readlinkSync(`/proc/${id}/cwd`);
+    } catch {
+      return [];
+    }
+  });
+}
+
+function postgresProgram(name) {
+  const versions = fs.existsSync("/usr/lib/postgresql") ? fs.readdirSync("/usr/lib/postgresql") : [];
+  return versions.length === 0 ? name : `/usr/lib/postgresql/${Math.max(...versions)}/bin/${name}`;
+}
+
+/** PostgreSQL refuses to run as root. */
+function postgresUser() {
+  return isRoot ? { uid: 65534, gid: 65534 } : {};
+}
+
+export async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return String(port);
+}
