@@ -33,13 +33,11 @@ export const keywords: Readonly<Record<string, string>> = {
     "slow speed up takes minutes hours long time hang huge big state skip refresh parallelism concurrency throttling 429 rate limit retry transient timeout",
   "guides/remote-state":
     "remote state backend store share team collaborate move migrate copy another bucket storage local s3 reconfigure",
-  "guides/state-locks": "state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent",
   "guides/recovery":
-    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state",
+    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent",
   "guides/encryption": "encrypt state at rest secrets plaintext secure protect sensitive data kms",
-  "guides/several-environments":
-    "multiple environments dev test stage prod same code reuse structure layout best practice workspaces directories tfvars accounts",
-  "guides/environments": "backend config variables interpolation dynamic partial per environment backend-config chdir",
+  "guides/environments":
+    "multiple environments dev test stage prod same code reuse structure layout best practice workspaces directories tfvars accounts backend config variables interpolation dynamic partial per environment backend-config chdir",
   "guides/many-states":
     "share pass reference outputs values between separate projects configurations states stacks layers terraform_remote_state monorepo all directories order dependencies",
   "guides/upgrading-modules-and-providers":
@@ -71,6 +69,6 @@ export const keywords: Readonly<Record<string, string>> = {
   "guides/typescript": "typescript javascript programming language instead of hcl pulumi",
   "guides/writing-a-provider": "create build develop own custom provider plugin rest api",
   "guides/troubleshooting": "error debug verbose trace logs logging tf_log bug",
-  "reference/secrets": "sensitive output value secret show print view reveal unmask hide mask redact logs nonsensitive",
+  "guides/secrets": "sensitive output value secret show print view reveal unmask hide mask redact logs nonsensitive",
   "reference/dialects": "version pin required_version tfenv manager multiple versions newer older opentofu",
 };

@@ -35,8 +35,8 @@ describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_s
     expect(await shell(destroy)).toContain(destroyed);
   });
 
-  it("several-environments.md reaches the same two states in both ways", async () => {
-    const page = "docs/guides/several-environments.md";
+  it("environments.md reaches the same two states in both ways", async () => {
+    const page = "docs/guides/environments.md";
     const { "landform.roots.hcl": roots = "", ...files } = filesOf(page);
     const box = sandbox(files);
     const shell = shellIn(box, signedIn());

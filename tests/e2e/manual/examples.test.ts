@@ -56,9 +56,9 @@ it("encryption.md encrypts an existing state", async () => {
 });
 
 it("secrets.md hides a copy, says why, and shows it on request", async () => {
-  const shell = shellIn(sandbox({ "main.tf": codeBlocks("docs/reference/secrets.md", "hcl").join("") }));
-  const [apply, show] = codeBlocks("docs/reference/secrets.md", "sh");
-  expect(await shell(apply)).toContain(codeBlocks("docs/reference/secrets.md", "text").join("").trim());
+  const shell = shellIn(sandbox({ "main.tf": codeBlocks("docs/guides/secrets.md", "hcl").join("") }));
+  const [apply, show] = codeBlocks("docs/guides/secrets.md", "sh");
+  expect(await shell(apply)).toContain(codeBlocks("docs/guides/secrets.md", "text").join("").trim());
   expect(await shell(show)).toContain('url = "postgresql://app:s3cret-42@db"');
 });
 

@@ -17,7 +17,8 @@ export function shellIn(box: Sandbox, extraEnv = {}): (script: string | undefine
   };
 }
 
-/** The HCL examples of a page, by the file name in the comment on their first line. */
+/** The HCL examples of a page that name their file in a comment on their first line, by that name. */
 export function filesOf(page: string): Record<string, string> {
-  return Object.fromEntries(codeBlocks(page, "hcl").map((text) => [text.slice(2, text.indexOf("\n")), text]));
+  const files = codeBlocks(page, "hcl").filter((text) => text.startsWith("# "));
+  return Object.fromEntries(files.map((text) => [text.slice(2, text.indexOf("\n")), text]));
 }

@@ -15,10 +15,10 @@ const questions = {
   "import existing resources into terraform": "guides/importing",
   "rename a resource without destroying it": "guides/refactoring",
   "moving resources from one state file to another": "guides/splitting-states",
-  "state lock is stuck after a cancelled pipeline": "guides/state-locks",
-  "separate state file per environment dev staging prod": "guides/several-environments",
+  "state lock is stuck after a cancelled pipeline": "guides/recovery",
+  "separate state file per environment dev staging prod": "guides/environments",
   "migrate state from local to S3": "guides/remote-state",
-  "show sensitive output value": "reference/secrets",
+  "show sensitive output value": "guides/secrets",
   "pin module version in the lock file": "guides/locking-modules",
   "prevent_destroy for a module": "guides/protecting-resources",
   "destroy everything except one resource": "guides/targeting",
@@ -50,7 +50,7 @@ describe.skipIf(!haveBrowser || !isBuilt)(
     it.each([
       { word: "import", want: "/docs/guides/importing.html#import-a-resource-with-an-import-block" },
       { word: "rename", want: "/docs/guides/refactoring.html#rename-a-resource-or-move-it-into-a-module" },
-      { word: "lock", want: "/docs/guides/state-locks.html#wait-for-the-lock" },
+      { word: "lock", want: "/docs/guides/recovery.html#release-a-stuck-state-lock" },
     ])("has the right section among the first results for $word", async ({ word, want }) => {
       const { page, errors, requests } = await openSite();
       await page.getByRole("button", { name: "Search" }).click();

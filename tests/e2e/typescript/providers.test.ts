@@ -54,7 +54,7 @@ async function scaffolded() {
 
 it("writes the project that the guide shows, which type-checks and passes its tests", async () => {
   const box = await scaffolded();
-  const guide = ["guides/writing-a-provider", "guides/publishing-a-provider", "reference/provider-sdk"]
+  const guide = ["guides/writing-a-provider", "reference/provider-sdk"]
     .map((page) => read(`docs/${page}.md`))
     .join("");
   const shown = Array.from(guide.matchAll(/```ts\n\/\/ (\S+\.ts)\n(.*?)```/gs));
