@@ -54,9 +54,7 @@ async function scaffolded() {
 
 it("writes the project that the guide shows, which type-checks and passes its tests", async () => {
   const box = await scaffolded();
-  const guide = ["guides/writing-a-provider", "reference/provider-sdk"]
-    .map((page) => read(`docs/${page}.md`))
-    .join("");
+  const guide = ["guides/writing-a-provider", "reference/provider-sdk"].map((page) => read(`docs/${page}.md`)).join("");
   const shown = Array.from(guide.matchAll(/```ts\n\/\/ (\S+\.ts)\n(.*?)```/gs));
   const isGenerated = ([, name]) => existsSync(path.join(box.directory, "acme", name));
   expect(shown.filter(isGenerated)).toHaveLength(3);
