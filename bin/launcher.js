@@ -161,4 +161,4 @@ function lazy(load, ready = {}) {
   );
 }
 
-module.exports = { createBundleLoader, runCommandLine, wrap, wrapper };
+module.exports = { createBundleLoader, reportFailingExitListeners, runCommandLine, wrap, wrapper };

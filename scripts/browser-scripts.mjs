@@ -1,7 +1,6 @@
 // Code that runs in a browser is TypeScript in a folder named `browser`, which tsconfig.browser.json checks. Other code
 // gets it as text by calling `inlineBrowserScript("./browser/main.ts")`, and every kind of build replaces that call.
 import path from "node:path";
-import { build } from "rolldown";
 
 const call = /\binlineBrowserScript\("([^"]+)"\)/g;
 
@@ -26,6 +25,8 @@ export async function inlineBrowserScripts(code, directory) {
 }
 
 async function bundle(entry) {
+  // Most builds of `npm run dev` have no script, and need not wait for Rolldown to load.
+  const { build } = await import("rolldown");
   const { output } = await build({
     input: entry,
     platform: "browser",

@@ -7,7 +7,8 @@ import { onTestFinished } from "vitest";
 import { removeDirectory } from "./remove-directory.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..");
-export const landform = path.join(root, "bin", "landform");
+/** With `LANDFORM_DEV`, tests run the source as `npm run dev` does, in place of the release's build. */
+export const landform = path.join(root, process.env.LANDFORM_DEV ? "scripts/dev.mjs" : "bin/landform");
 
 export interface CommandResult {
   readonly code: number | null;

@@ -1,0 +1,53 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { build } from "esbuild";
+import { hasBrowserScript, inlineBrowserScripts } from "../browser-scripts.mjs";
+
+/** The name, without `.js`, of the file for a specifier such as `@landform/lang/node`. */
+export function bundleName(specifier) {
+  return specifier.replaceAll("/", "+");
+}
+
+/** Bundle the package's own files into `outdir`. Libraries stay imports, and other packages are expected in the same directory. */
+export function bundlePackage(root, { directory, manifest, sources }, outdir) {
+  const entries = Object.entries(manifest.exports).map(([subpath, targets]) => ({
+    in: targets["landform-source"],
+    out: bundleName(path.posix.join(manifest.name, subpath)),
+  }));
+  return build({
+    absWorkingDir: root,
+    entryPoints: entries.map((entry) => ({ ...entry, in: path.join(root, directory, entry.in) })),
+    outdir,
+    chunkNames: `${bundleName(manifest.name)}.[name]-[hash]`,
+    bundle: true,
+    splitting: true,
+    packages: "external",
+    format: "esm",
+    platform: "node",
+    target: "node20.19",
+    sourcemap: true,
+    sourcesContent: false,
+    logLevel: "error",
+    plugins: [otherPackages, browserScriptsIn(sources)],
+  });
+}
+
+const otherPackages = {
+  name: "other-packages",
+  setup({ onResolve }) {
+    const filter = /^(@landform\/|landform($|\/))/;
+    onResolve({ filter }, ({ path: specifier }) => ({ path: `./${bundleName(specifier)}.js`, external: true }));
+  },
+};
+
+/** Only the files with a script pass through the plugin, because each call is a message to another process. */
+function browserScriptsIn(sources) {
+  const read = (file) => readFileSync(file, "utf8");
+  const files = sources.filter((file) => file.endsWith(".ts") && hasBrowserScript(read(file)));
+  const filter = new RegExp(`^(${files.map((file) => file.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|")})$`);
+  const load = async ({ path: file }) => ({
+    contents: await inlineBrowserScripts(read(file), path.dirname(file)),
+    loader: "ts",
+  });
+  return { name: "browser-scripts", setup: ({ onLoad }) => onLoad({ filter }, load) };
+}
