@@ -7,7 +7,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseArgs, promisify } from "node:util";
-import { cleanEnvironment, landform, objectIn, startAws } from "../oracles/drift/servers.mjs";
+import { cleanEnvironment, landform, objectIn } from "../oracles/drift/servers.mjs";
+import { median } from "../tests/kit/median.mjs";
+import { startMoto } from "../tests/kit/servers/moto.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -15,11 +17,10 @@ const { values: options, positionals } = parseArgs({
 });
 const top = mkdtempSync(path.join(tmpdir(), "landform-bench-drift-"));
 const cwd = path.join(top, "examples", "complete");
-const aws = await startAws("eu-west-1");
+const aws = await startMoto({ region: "eu-west-1" });
 const env = { ...cleanEnvironment(), ...aws.env, LANDFORM_DIALECT: "tofu" };
 const run = (argv, more = {}) =>
   promisify(execFile)(argv[0], argv.slice(1), { cwd, env: { ...env, ...more }, maxBuffer: 2 ** 30 });
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 /** The processor time includes that of the provider. The memory is the peak of landform's own process. */
 async function measure(...argv) {

@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createProtocolConnection } from "vscode-languageserver/node";
+import { median } from "../tests/kit/median.mjs";
 
 const [other, runs = "3"] = process.argv.slice(2);
 if (!other || !process.env.LANDFORM_EKS) throw new Error("See the top of this file for the usage.");
@@ -16,8 +17,6 @@ const ours = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const folder = mkdtempSync(path.join(tmpdir(), "landform-lsp-"));
 const file = path.join(folder, "eks", "main.tf");
 const keystrokes = 20;
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 /** The user and system time of a process, which Linux counts in hundredths of a second. */
 function processorMs(pid) {

@@ -12,6 +12,7 @@ import path from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createProtocolConnection } from "vscode-languageserver/node";
+import { median } from "../tests/kit/median.mjs";
 
 const [runs = 3, roots = 200] = process.argv.slice(2).map(Number);
 const { LANDFORM_TERRAFORM_LS: terraformLs, LANDFORM_EKS: eks, LANDFORM_TEST_MIRROR: mirror } = process.env;
@@ -29,8 +30,6 @@ const env = {
   CHECKPOINT_DISABLE: "1",
 };
 delete env.NODE_EXTRA_CA_CERTS;
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 async function millisecondsOf(work) {
   const start = performance.now();

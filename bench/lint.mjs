@@ -2,6 +2,7 @@
 // Usage: node bench/lint.mjs DIRECTORY [RUNS=5], with a checkout of terraform-aws-modules/terraform-aws-eks, and tflint on the PATH.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [cwd, runs = "5"] = process.argv.slice(2);
@@ -15,8 +16,6 @@ function timeMs(program, args) {
   return performance.now() - started;
 }
 
-const median = (numbers) => Math.round(numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]);
-
 for (const [name, options] of Object.entries({ "one module": [], recursive: ["--recursive"] })) {
   const pair = () => [
     timeMs(landform, ["lint", ...options.map((option) => option.slice(1))]),
@@ -24,7 +23,7 @@ for (const [name, options] of Object.entries({ "one module": [], recursive: ["--
   ];
   // The first pair fills the caches.
   const [, ...pairs] = Array.from({ length: Number(runs) + 1 }, pair);
-  const [ours, theirs] = [0, 1].map((side) => median(pairs.map((times) => times[side])));
+  const [ours, theirs] = [0, 1].map((side) => Math.round(median(pairs.map((times) => times[side]))));
   console.log(`${name}: lint ${ours} ms, tflint ${theirs} ms, ratio ${(ours / theirs).toFixed(2)}`);
   if (ours > theirs) process.exitCode = 1;
 }

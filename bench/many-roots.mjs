@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const { values: options, positionals } = parseArgs({
@@ -56,7 +57,7 @@ function asUnits(directory, work) {
 /** Runs the two in turn, because the machine's speed varies, and returns the pair with the median ratio. */
 function medianPair(first, second) {
   const pairs = Array.from({ length: runs }, () => [first(), second()]);
-  return pairs.sort(([a, b], [c, d]) => a.seconds / b.seconds - c.seconds / d.seconds)[Math.floor(runs / 2)];
+  return median(pairs, ([own, other]) => own.seconds / other.seconds);
 }
 
 function writeRoots(name, length, filesOf) {

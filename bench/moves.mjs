@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 2000, runs = 5] = process.argv.slice(2).map(Number);
@@ -38,8 +39,6 @@ function run(cwd, ...args) {
   return { output, ms: performance.now() - started };
 }
 
-const median = (numbers) => Math.round(numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]);
-
 for (const [name, configuration] of Object.entries(renamings)) {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-bench-"));
   try {
@@ -48,7 +47,7 @@ for (const [name, configuration] of Object.entries(renamings)) {
     writeFileSync(path.join(directory, "main.tf"), configuration("new"));
     const pairs = Array.from({ length: runs }, () => [run(directory, "plan"), run(directory, "moves")]);
     if (!pairs[0][1].output.includes(`keep ${count} objects`)) throw new Error(`${name}: not every object is kept`);
-    const [plan, moves] = [0, 1].map((at) => median(pairs.map((pair) => pair[at].ms)));
+    const [plan, moves] = [0, 1].map((at) => Math.round(median(pairs.map((pair) => pair[at].ms))));
     console.log(`${name}: plan ${plan} ms, moves ${moves} ms, ratio ${(moves / plan).toFixed(2)} (aim 3)`);
   } finally {
     rmSync(directory, { recursive: true });

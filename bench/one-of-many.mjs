@@ -5,6 +5,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 import { measure } from "./fresh-job/measure.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
@@ -51,7 +52,6 @@ async function plan(cwd, selection) {
   return result;
 }
 
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 const repositories = [createRepository(few), createRepository(many)];
 console.log(`| Selection | ${few} roots, CPU s (MiB) | ${many} roots, CPU s (MiB) | Ratio |\n|---|--:|--:|--:|`);
 for (const selection of ["-root=envs/e0", "-changed-since=HEAD"]) {

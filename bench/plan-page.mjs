@@ -10,6 +10,7 @@ import path from "node:path";
 import process from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
+import { median } from "../tests/kit/median.mjs";
 
 const changes = Number(process.argv[2] ?? 10_000);
 const runs = Number(process.argv[3] ?? 5);
@@ -66,9 +67,11 @@ try {
     results.push(await page.evaluate("measured"));
     await browser.close();
   }
-  const median = (name) => Math.round(results.map((result) => result[name]).sort((a, b) => a - b)[runs >> 1]);
-  console.log(`${results[0].listed} changes: opens in ${median("openMs")} ms, first search ${median("searchMs")} ms`);
-  process.exitCode = median("openMs") < allowedMs ? 0 : 1;
+  const medianOf = (name) => Math.round(median(results.map((result) => result[name])));
+  console.log(
+    `${results[0].listed} changes: opens in ${medianOf("openMs")} ms, first search ${medianOf("searchMs")} ms`,
+  );
+  process.exitCode = medianOf("openMs") < allowedMs ? 0 : 1;
 } finally {
   rmSync(directory, { recursive: true, force: true });
 }

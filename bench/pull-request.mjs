@@ -2,21 +2,21 @@
 // Usage: node bench/pull-request.mjs [ROOTS=200] [RUNS=3]. Needs `gitea` and `git` on the PATH.
 // Each `ci plan` starts in a new shallow clone, so it also initializes. The other plan runs in a clone that is initialized.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { startGitea } from "../tests/kit/deployment/forge.mjs";
+import { startForge } from "../tests/kit/deployment/forge.mjs";
+import { temporaryDirectory } from "../tests/kit/directories.mjs";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 200, runs = 3] = process.argv.slice(2).map(Number);
-const base = mkdtempSync(path.join(tmpdir(), "landform-pull-"));
+const base = temporaryDirectory();
 const env = { ...process.env, HOME: base, NODE_EXTRA_CA_CERTS: undefined };
 const run = (cwd, program, ...args) => execFileSync(program, args, { cwd, env, encoding: "utf8", stdio: "pipe" });
 const git = (cwd, ...args) => run(cwd, "git", "-c", "user.name=Bench", "-c", "user.email=bench@example.test", ...args);
 
-process.once("exit", () => rmSync(base, { recursive: true, force: true, maxRetries: 5 }));
-const { url, token, api, createRepository } = await startGitea(path.join(base, "gitea"));
+const { url, token, api, createRepository, close } = await startForge();
 env.LANDFORM_FORGE_TOKEN = token;
 
 /** Roots in groups of four: three read the first. Each has twenty resources. */
@@ -78,7 +78,7 @@ async function measure(name, asUnit) {
   });
   for (const kind of ["elapsed", "CPU"]) {
     const times = pairs.map(({ ci, byName }) => [ci[kind], byName[kind]]);
-    const [ci, byName] = times.sort((a, b) => a[0] / a[1] - b[0] / b[1])[Math.floor(runs / 2)];
+    const [ci, byName] = median(times, ([own, other]) => own / other);
     console.log(
       `${count} ${name}, ${kind}: ci plan ${ci.toFixed(2)} s, by name ${byName.toFixed(2)} s (target ${(2 * byName + 2).toFixed(2)} s)`,
     );
@@ -87,3 +87,4 @@ async function measure(name, asUnit) {
 
 await measure("roots", false);
 await measure("units", true);
+close();

@@ -7,6 +7,7 @@ import { cpus, tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { median } from "../tests/kit/median.mjs";
 import { buildLastRelease, buildOwnExecutable } from "./builds.mjs";
 import { mainWorkloads, workloads, writeWorkload } from "./workloads.mjs";
 
@@ -151,8 +152,6 @@ async function runWorkload(workload) {
     await rm(base, { recursive: true, force: true });
   }
 }
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** The median of the ratios of runs that followed each other, which a machine's changing speed affects least. */
 function ratioOf(own, other) {

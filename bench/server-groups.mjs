@@ -4,8 +4,9 @@
 // which shows what a repository's size costs. The rows of each further workspace are copies of a real workspace's.
 import { readdirSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { median, range } from "../tests/kit/deployment/deployment.mjs";
+import { range } from "../tests/kit/deployment/deployment.mjs";
 import { applyStatus, planStatus, Site } from "../tests/kit/deployment/site.mjs";
+import { median } from "../tests/kit/median.mjs";
 
 const { values } = parseArgs({
   options: { workspaces: { type: "string", default: "1000" }, rounds: { type: "string", default: "3" } },

@@ -6,13 +6,13 @@ import { parseArgs } from "node:util";
 import {
   cpuSeconds,
   Deployment,
-  median,
   processFile,
   range,
   smallConfiguration,
   stop,
   until,
 } from "../tests/kit/deployment/deployment.mjs";
+import { median } from "../tests/kit/median.mjs";
 
 const defaults = { starts: 20, runs: 100, takeovers: 3, waiting: 1000, seconds: 20 };
 const { values } = parseArgs({

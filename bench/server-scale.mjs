@@ -2,14 +2,8 @@
 // Both hold one real run, and copies of its rows. Encrypted values do not open in a copy, so the log is the real run's.
 // With --against=LAUNCHER, both are large, and the first is served by that other build.
 import { parseArgs } from "node:util";
-import {
-  Deployment,
-  median,
-  organization,
-  range,
-  smallConfiguration,
-  stop,
-} from "../tests/kit/deployment/deployment.mjs";
+import { Deployment, organization, range, smallConfiguration, stop } from "../tests/kit/deployment/deployment.mjs";
+import { median } from "../tests/kit/median.mjs";
 
 const { values } = parseArgs({
   options: {

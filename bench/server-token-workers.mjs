@@ -5,16 +5,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { startCloud } from "../tests/kit/deployment/cloud.mjs";
-import {
-  cpuSeconds,
-  Deployment,
-  median,
-  range,
-  smallConfiguration,
-  stop,
-} from "../tests/kit/deployment/deployment.mjs";
+import { cpuSeconds, Deployment, range, smallConfiguration, stop } from "../tests/kit/deployment/deployment.mjs";
 import { leaveMachineNetwork, startBalancer } from "../tests/kit/deployment/network.mjs";
 import { createPools } from "../tests/kit/deployment/pools.mjs";
+import { median } from "../tests/kit/median.mjs";
 
 const defaults = { starts: 20, seconds: 90, waiting: 500, changes: 200, parallelism: 10, "round-trip-ms": 30 };
 const { values } = parseArgs({

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [count = 100, awsCount = 20, runs = 3] = process.argv.slice(2).map(Number);
@@ -96,7 +97,7 @@ try {
     const pairs = Array.from({ length: runs }, () => [fromCheckout(units, ...ours), fromCheckout(units, ...theirs)]);
     for (const clock of ["wall", "cpu"]) {
       const times = pairs.map((pair) => pair.map((each) => each[clock]));
-      const [own, other] = times.sort(([a, b], [c, d]) => a / b - c / d)[Math.floor(runs / 2)];
+      const [own, other] = median(times, ([a, b]) => a / b);
       const figures = `${own.toFixed(2)} s against ${other.toFixed(2)} s, ratio ${(own / other).toFixed(3)}`;
       console.log(`${length} units, ${module}, ${clock}: ${figures}`);
     }

@@ -5,6 +5,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 import { writeWorkload } from "./workloads.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
@@ -44,8 +45,6 @@ function timePlan(cwd) {
   if (!output.includes(`${count} to add`)) throw new Error(`unexpected plan in ${cwd}`);
   return elapsed;
 }
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 const base = await mkdtemp(path.join(tmpdir(), "landform-bench-"));
 try {

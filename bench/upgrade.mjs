@@ -8,6 +8,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { median } from "../tests/kit/median.mjs";
 
 const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
 const [subject = "1000", runs = "3", ...names] = process.argv.slice(2);
@@ -79,10 +80,9 @@ async function compare(root, upgraded) {
     results.tofu.push(await measure(after, "tofu init -upgrade && tofu plan"));
     results.plan.push(await measure(before, `"${landform}" plan`));
   }
-  const median = (name, key) => results[name].map((each) => each[key]).sort((a, b) => a - b)[Math.floor(runs / 2)];
   console.log(upgraded);
   for (const key of ["seconds", "cpu", "memory"]) {
-    const [own, tofu, plan] = Object.keys(results).map((name) => median(name, key));
+    const [own, tofu, plan] = Object.keys(results).map((name) => median(results[name].map((each) => each[key])));
     const beside = (other) => `${other.toFixed(1)} (${(own / other).toFixed(2)}x)`;
     console.log(
       `  ${key.padEnd(8)} upgrade ${own.toFixed(1)}, tofu init and plan ${beside(tofu)}, landform plan ${beside(plan)}`,

@@ -1,17 +1,17 @@
 // Measures `plan -watch` on the complete example of terraform-aws-modules/vpc, applied on moto: the time from saving one
 // changed tag to the new plan, against `tofu plan`, and the memory over many edits.
 // Needs `tofu` and `moto_server` on the PATH, and a source of the AWS provider that the module's version accepts.
-// Usage: node bench/watch.mjs MODULE_DIRECTORY [--landform EXECUTABLE]... [--runs 3] [--edits 20] [--keep]
-//        node bench/watch.mjs --reuse DIRECTORY …    with what --keep has left, while its moto runs
+// Usage: node bench/watch.mjs MODULE_DIRECTORY [--landform EXECUTABLE]... [--runs 3] [--edits 20]
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { temporaryDirectory } from "../tests/kit/directories.mjs";
+import { median } from "../tests/kit/median.mjs";
+import { startMoto } from "../tests/kit/servers/moto.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -19,19 +19,16 @@ const { values: options, positionals } = parseArgs({
     landform: { type: "string", multiple: true, default: [fileURLToPath(new URL("../bin/landform", import.meta.url))] },
     runs: { type: "string", default: "3" },
     edits: { type: "string", default: "20" },
-    keep: { type: "boolean", default: false },
-    reuse: { type: "string" },
   },
 });
-if (positionals.length === 0 && options.reuse === undefined) throw new Error("Name a copy of the VPC module.");
+if (positionals.length === 0) throw new Error("Name a copy of the VPC module.");
 
-const folder = options.reuse ?? mkdtempSync(path.join(tmpdir(), "landform-bench-watch-"));
+const folder = temporaryDirectory();
 const cwd = path.join(folder, "examples", "complete");
-const portFile = path.join(folder, "moto.port");
-const port = options.reuse === undefined ? await freePort() : Number(readFileSync(portFile, "utf8"));
+const moto = await startMoto();
 const env = {
   ...process.env,
-  AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`,
+  AWS_ENDPOINT_URL: moto.url,
   AWS_ACCESS_KEY_ID: "test",
   AWS_SECRET_ACCESS_KEY: "test",
   AWS_EC2_METADATA_DISABLED: "true",
@@ -39,40 +36,19 @@ const env = {
 };
 for (const name of ["NODE_EXTRA_CA_CERTS", "AWS_PROFILE", "AWS_SESSION_TOKEN"]) delete env[name];
 const tofu = (...argv) => execFileSync("tofu", argv, { cwd, env, stdio: ["ignore", "ignore", "inherit"] });
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
-const moto =
-  options.reuse === undefined
-    ? spawn("moto_server", ["-H", "127.0.0.1", "-p", String(port)], { stdio: "ignore", detached: options.keep })
-    : undefined;
 try {
-  if (moto !== undefined) await setUp();
+  setUp();
   const fresh = median(Array.from({ length: Number(options.runs) }, timeTofuPlan));
   console.log(`tofu plan: ${fresh.toFixed(0)} ms`);
   for (const executable of options.landform) await measure(path.resolve(executable), fresh);
 } finally {
-  if (options.keep && moto !== undefined) {
-    moto.unref();
-    console.log(`Run again with --reuse ${folder}. Then stop moto with: kill ${moto.pid}`);
-  } else if (moto !== undefined) {
-    moto.kill();
-    rmSync(folder, { recursive: true, force: true });
-  }
+  moto.close();
 }
 
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  server.close();
-  return port;
-}
-
-async function setUp() {
+function setUp() {
   cpSync(positionals[0], folder, { recursive: true, filter: (file) => path.basename(file) !== ".git" });
-  writeFileSync(portFile, String(port));
   tofu("init");
-  while (!(await fetch(`${env.AWS_ENDPOINT_URL}/moto-api/`).catch(() => undefined))) await setTimeout(200);
   // Most of an apply is the provider's waiting.
   tofu("apply", "-auto-approve", "-parallelism=100");
 }

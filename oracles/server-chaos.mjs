@@ -9,9 +9,10 @@ import { copyFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { startCloud } from "../tests/kit/deployment/cloud.mjs";
-import { Deployment, freePort, range, stop, until } from "../tests/kit/deployment/deployment.mjs";
+import { Deployment, range, stop, until } from "../tests/kit/deployment/deployment.mjs";
 import { createNamespace, leaveMachineNetwork, startBalancer } from "../tests/kit/deployment/network.mjs";
 import { createPools } from "../tests/kit/deployment/pools.mjs";
+import { freePort } from "../tests/kit/servers/ports.mjs";
 
 const defaults = { runs: 1000, workspaces: 100, workers: 3, kills: 30, freezes: 3, restarts: 2, "change-ms": 400 };
 /** `workers` is then the number in each pool. Half of the cuts last longer than the lease. */

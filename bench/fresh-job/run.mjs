@@ -6,8 +6,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { median } from "../../tests/kit/median.mjs";
 import { jobSteps, runJob, stepsNeededFor } from "./job.mjs";
-import { startMoto, startRegistry, writeMirror } from "./services.mjs";
+import { startRegistry, startWarmMoto, writeMirror } from "./services.mjs";
 
 const { values: options } = parseArgs({
   options: {
@@ -60,7 +61,7 @@ const programs = [options.cli ?? (await buildExecutable()), options.reference]
   .map((program) => (program.includes("/") ? path.resolve(program) : program));
 const steps = stepsNeededFor(asked);
 const mirror = writeMirror(options.provider, scratch);
-const moto = steps.includes("plan") ? await startMoto() : undefined;
+const moto = steps.includes("plan") ? await startWarmMoto() : undefined;
 const registry = asked.includes("download")
   ? await startRegistry(options.provider, Number(options.bandwidth) * 1e6)
   : undefined;
@@ -90,10 +91,8 @@ for (let round = 1; round <= Number(options.rounds); round++) {
     results.push(await measureProgram(program, `${side === 0 ? "cli" : "reference"}-${round}`));
   rounds.push(results);
 }
-moto?.stop();
+moto?.close();
 registry?.stop();
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** The median of each program, and the median of the rounds' ratios. */
 function cellsOf(step, key, digits) {

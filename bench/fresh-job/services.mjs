@@ -1,11 +1,11 @@
 // Where the job's provider comes from, and the cloud that it plans against. The servers listen on loopback.
-import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { createServer } from "node:http";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startMoto } from "../../tests/kit/servers/moto.mjs";
 
 const hosts = ["registry.terraform.io", "registry.opentofu.org"];
 const version = "5.100.0";
@@ -81,25 +81,11 @@ async function sendSlowly(bytes, response, bytesPerSecond) {
   response.end();
 }
 
-/** Start moto, which imitates AWS, and wait until it answers. */
-export async function startMoto() {
-  const placeholder = createServer();
-  const url = await listen(placeholder);
-  await once(placeholder.close(), "close");
-  const moto = spawn("moto_server", ["-H", "127.0.0.1", "-p", new URL(url).port], { stdio: "ignore" });
-  const stop = () => moto.kill();
-  process.on("exit", stop);
-  // Moto loads a service on its first request, which would otherwise count against the first program.
-  const warmUp = {
-    method: "POST",
-    headers: { Authorization: "AWS4-HMAC-SHA256 Credential=test/20250101/us-east-1/sts/aws4_request" },
-    body: new URLSearchParams({ Action: "GetCallerIdentity", Version: "2011-06-15" }),
-  };
-  for (let attempt = 0; attempt < 240; attempt++) {
-    if (await fetch(url, warmUp).catch(() => undefined)) return { url, stop };
-    await sleep(500);
-  }
-  throw new Error("moto_server does not answer.");
+/** moto loads a service on its first request, which would otherwise count against the first program. */
+export async function startWarmMoto() {
+  const moto = await startMoto();
+  await moto.form("sts", { Action: "GetCallerIdentity", Version: "2011-06-15" });
+  return moto;
 }
 
 async function listen(server) {

@@ -1,10 +1,11 @@
-// What the benchmarks of `adopt` share: a moto server, and root modules that use it.
-import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+// What the oracles of `adopt` share: a moto server, and root modules that use it.
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { temporaryDirectory } from "../../tests/kit/directories.mjs";
+import { startMoto } from "../../tests/kit/servers/moto.mjs";
+import { freePort } from "../../tests/kit/servers/ports.mjs";
 
 export const here = path.dirname(fileURLToPath(import.meta.url));
 export const {
@@ -13,7 +14,7 @@ export const {
   LANDFORM_PUBLIC_MODULES: sources,
 } = process.env;
 const { LANDFORM_MOTO_URL: runningMoto, LANDFORM_WORK: keptDirectory } = process.env;
-export const url = runningMoto ?? "http://127.0.0.1:5057";
+export const url = runningMoto ?? `http://127.0.0.1:${await freePort()}`;
 
 const env = {
   ...process.env,
@@ -97,16 +98,12 @@ export function objectsInState(directory) {
 
 /** Call `measure` with a directory, while moto runs. */
 export async function withMoto(measure) {
-  const serverArguments = [path.join(here, "..", "moto-server.py"), "-H", "127.0.0.1", "-p", new URL(url).port];
-  const moto = runningMoto ? undefined : spawn("python3", serverArguments, { env, stdio: "ignore" });
-  const top = keptDirectory ?? mkdtempSync(path.join(tmpdir(), "landform-bench-"));
-  const answers = () => fetch(`${url}/moto-api/`, { headers: { connection: "close" } }).catch(() => false);
+  const moto = runningMoto ? undefined : await startMoto({ port: Number(new URL(url).port), isCorrected: true, env });
+  const top = keptDirectory ?? temporaryDirectory();
   try {
     mkdirSync(top, { recursive: true });
-    for (let tries = 0; tries < 300 && !(await answers()); tries++) await setTimeout(200);
     await measure(top);
   } finally {
-    moto?.kill();
-    if (keptDirectory === undefined) rmSync(top, { recursive: true, force: true });
+    moto?.close();
   }
 }

@@ -4,7 +4,7 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { organization } from "../../tests/kit/deployment/deployment.mjs";
-import { writeFiles } from "../../tests/kit/deployment/site.mjs";
+import { writeFiles } from "../../tests/kit/directories.mjs";
 import { codeOf, readLedger, roles, sourceOf } from "./code.mjs";
 
 export class Judge {

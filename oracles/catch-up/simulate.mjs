@@ -8,14 +8,14 @@
 // Progress and problems go to standard error as they come. `--reuse-processes` saves the start of a process for each job.
 // Needs PostgreSQL, and `gitea`, `git` and `terraform` on the PATH.
 import { readFileSync, rmSync } from "node:fs";
-import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { Deployment, organization, range, stop } from "../../tests/kit/deployment/deployment.mjs";
-import { startGitea } from "../../tests/kit/deployment/forge.mjs";
+import { startForge } from "../../tests/kit/deployment/forge.mjs";
+import { createRandom } from "../../tests/kit/random.mjs";
 import { launcher, startJobPool } from "./job-pool.mjs";
 import { Judge } from "./judge.mjs";
-import { createRandom, Team } from "./team.mjs";
+import { Team } from "./team.mjs";
 
 const number = (initial) => ({ type: "string", default: String(initial) });
 const { values: flags } = parseArgs({
@@ -33,7 +33,7 @@ const faults = ["backup", "kill", "restore"];
 const reusesProcesses = flags["reuse-processes"] === true;
 const deployment = await Deployment.start({ withProxy: true, ...(reusesProcesses && { program: launcher }) });
 if (reusesProcesses) await startJobPool(deployment.directory);
-const gitea = await startGitea(path.join(deployment.directory, "gitea"));
+const gitea = await startForge();
 const startWorker = () => deployment.startWorker("-concurrency=3", ...(reusesProcesses ? ["-run-as=self"] : []));
 let worker = await startWorker();
 const forge = { "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": gitea.token };
@@ -70,7 +70,7 @@ report();
 
 /** Each fault meets the runs that the step has just started. */
 async function injectFault(fault) {
-  await sleep(random(4000));
+  await sleep(random.below(4000));
   count(fault);
   for (const team of teams) team.history.push(`${team.history.pop()}, then ${fault}`);
   if (fault === "backup") {

@@ -4,7 +4,8 @@ import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs
 import path from "node:path";
 import { promisify } from "node:util";
 import { organization, until } from "../../tests/kit/deployment/deployment.mjs";
-import { writeFiles } from "../../tests/kit/deployment/site.mjs";
+import { writeFiles } from "../../tests/kit/directories.mjs";
+import { createRandom } from "../../tests/kit/random.mjs";
 import { codeOf, firstSettings, roles } from "./code.mjs";
 
 const branchRoles = roles.filter((role) => role !== "release");
@@ -23,14 +24,6 @@ const weights = {
   catchUp: 2,
   lock: 2,
 };
-
-export function createRandom(seed) {
-  let state = Math.imul(seed + 1, 0x9e3779b1);
-  return (size) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * size);
-  };
-}
 
 export class Team {
   /** The workspaces' IDs, by role. */
@@ -74,7 +67,7 @@ export class Team {
         name: this.place.prefix + role,
         "working-directory": role,
         "global-remote-state": true,
-        "auto-apply": this.random(5) > 0,
+        "auto-apply": this.random.below(5) > 0,
         "vcs-repo": { ...repository, ...(role === "release" && { "tags-regex": "^v" }) },
       };
       this.ids[role] = (await this.deployment.api(`/organizations/${organization}/workspaces`, { attributes })).id;
@@ -85,7 +78,7 @@ export class Team {
   async step() {
     const names = Object.entries(weights).flatMap(([name, weight]) => Array(weight).fill(name));
     for (;;) {
-      const name = this.#pick(names);
+      const name = this.random.pick(names);
       const details = await this[name]();
       if (details === undefined) continue;
       this.history.push(`${name} ${details}`);
@@ -98,7 +91,7 @@ export class Team {
   }
 
   breakingMerge() {
-    const role = this.#pick(branchRoles);
+    const role = this.random.pick(branchRoles);
     const own = ++this.#count;
     return this.#mergePull({ ...this.#someChanges(), [role]: { ...this.settings[role], own, isBroken: true } });
   }
@@ -133,10 +126,10 @@ export class Team {
 
   /** The whole group if it is ready for that, and sometimes only the run. */
   async approve(run) {
-    const chosen = run ?? this.#pick(await this.runs("status = 'planned'"));
+    const chosen = run ?? this.random.pick(await this.runs("status = 'planned'"));
     if (chosen === undefined) return undefined;
     const group = chosen.group_id && (await this.deployment.api(`/run-groups/${chosen.group_id}`)).attributes;
-    if (group?.status === "needs_approval" && this.random(3) > 0) {
+    if (group?.status === "needs_approval" && this.random.below(3) > 0) {
       for (const member of group.members) {
         const id = member.status === "planned" ? member["run-id"] : member["preview-id"];
         if (id && member.summary) await this.#review(id, `${chosen.group_id} ${member["workspace-id"]}`);
@@ -148,13 +141,13 @@ export class Team {
   }
 
   async discard() {
-    const run = this.#pick(await this.runs("status = 'planned'"));
+    const run = this.random.pick(await this.runs("status = 'planned'"));
     return run && this.#post(`/runs/${run.id}/actions/discard`);
   }
 
   /** Any run that has not been applied, however old. */
   async retry() {
-    const run = this.#pick(await this.runs("kind = 'apply' AND status IN ('errored', 'canceled', 'discarded')"));
+    const run = this.random.pick(await this.runs("kind = 'apply' AND status IN ('errored', 'canceled', 'discarded')"));
     return run && this.#post(`/runs/${run.id}/actions/retry`);
   }
 
@@ -162,14 +155,14 @@ export class Team {
     const behind = (await this.workspaces()).filter(
       ({ attributes }) => attributes.behind?.["is-catching-up"] === false,
     );
-    const chosen = id ?? this.#pick(behind)?.id;
+    const chosen = id ?? this.random.pick(behind)?.id;
     return chosen && this.#post(`/workspaces/${chosen}/actions/catch-up`);
   }
 
   /** Unlock what is locked, or else lock one workspace. */
   async lock() {
     const unlocked = await this.unlock();
-    return unlocked || this.#post(`/workspaces/${this.ids[this.#pick(roles)]}/actions/lock`);
+    return unlocked || this.#post(`/workspaces/${this.ids[this.random.pick(roles)]}/actions/lock`);
   }
 
   async unlock() {
@@ -198,16 +191,12 @@ export class Team {
     return statuses?.find((each) => each.context === context)?.status;
   }
 
-  #pick(items) {
-    return items[this.random(items.length)];
-  }
-
   #someChanges() {
-    const changed = [this.#pick(branchRoles), this.#pick(branchRoles)].slice(this.random(2));
+    const changed = [this.random.pick(branchRoles), this.random.pick(branchRoles)].slice(this.random.below(2));
     return Object.fromEntries(
       changed.map((role) => [
         role,
-        { ...this.settings[role], [this.#pick(["own", "shared", "unused"])]: ++this.#count },
+        { ...this.settings[role], [this.random.pick(["own", "shared", "unused"])]: ++this.#count },
       ]),
     );
   }

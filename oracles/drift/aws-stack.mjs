@@ -4,7 +4,8 @@ import { execFileSync } from "node:child_process";
 import { cpSync } from "node:fs";
 import path from "node:path";
 import { stringify } from "yaml";
-import { objectIn, startAws } from "./servers.mjs";
+import { startMoto } from "../../tests/kit/servers/moto.mjs";
+import { objectIn } from "./servers.mjs";
 
 /** The first value is that at the start. Undefined leaves the argument out. */
 const tags = [{ Team: "a" }, { Team: "b" }, { Team: "a", Cost: "7" }, { Cost: "8", "k8s.io/role": "x" }];
@@ -163,7 +164,7 @@ resource "aws_cloudwatch_log_group" "common" {
 `;
 
 export async function start({ top, pick, modules }) {
-  const aws = await startAws("eu-west-1");
+  const aws = await startMoto({ region: "eu-west-1" });
   const sources = new Map();
   const sourceOf = (name) => {
     const [module, inner] = name.split("//");

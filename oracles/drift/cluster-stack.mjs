@@ -3,7 +3,9 @@
 import { cpSync } from "node:fs";
 import path from "node:path";
 import { stringify } from "yaml";
-import { repository, testSupport } from "./servers.mjs";
+import { startKubernetes } from "../../tests/kit/servers/kubernetes.mjs";
+import { startVault } from "../../tests/kit/servers/vault.mjs";
+import { repository } from "./servers.mjs";
 
 const labels = [{ team: "a" }, { team: "b" }, { team: "a", tier: "web" }];
 const environment = [{ MODE: "a" }, { MODE: "b" }, { MODE: "a", DEBUG: "1" }];
@@ -109,8 +111,8 @@ const shared = (isShared) => `resource "kubernetes_config_map_v1" "common" {
 `;
 
 export async function start({ top, pick }) {
-  const cluster = await (await testSupport("kubernetes-server")).startKubernetes();
-  const vault = await (await testSupport("vault-server")).startVault();
+  const cluster = await startKubernetes();
+  const vault = await startVault();
   cpSync(path.join(repository, "tests/interop/cluster-stack"), top, { recursive: true });
   const placesOf = (inputs) =>
     Object.fromEntries(Object.keys(inputs).map((name) => [name, pick(["variable", "yaml", "local"])]));

@@ -13,7 +13,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual, parseArgs } from "node:util";
-import { cleanEnvironment, landform, seededPicker } from "./servers.mjs";
+import { createRandom } from "../../tests/kit/random.mjs";
+import { cleanEnvironment, landform } from "./servers.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -25,7 +26,7 @@ const { values: options, positionals } = parseArgs({
   },
 });
 const top = mkdtempSync(path.join(tmpdir(), "landform-drift-oracle-"));
-const pick = seededPicker(Number(options.seed));
+const { pick } = createRandom(Number(options.seed));
 
 const stack = await (await import(`./${positionals[0]}-stack.mjs`)).start({ top, pick, modules: positionals[1] });
 const env = { ...cleanEnvironment(), ...stack.env };

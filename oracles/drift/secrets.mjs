@@ -4,14 +4,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { importSource } from "../../tests/kit/import-source.mjs";
+import { createRandom } from "../../tests/kit/random.mjs";
 import { madeUpCredentials } from "./credentials.mjs";
-import { importSource, seededPicker } from "./servers.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: { seed: { type: "string", default: "1" } },
 });
-const pick = seededPicker(Number(options.seed));
+const { pick } = createRandom(Number(options.seed));
 const { looksSecret, stringsWithKeyNames } = await importSource(
   "packages/repository/edits/src/secrets/looks-secret.ts",
 );

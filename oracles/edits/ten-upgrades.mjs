@@ -8,17 +8,18 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { startMoto } from "../../tests/kit/servers/moto.mjs";
 
 const cases = JSON.parse(readFileSync(new URL("ten-upgrades.json", import.meta.url), "utf8"));
 const landform = process.env.LANDFORM ?? fileURLToPath(new URL("../../bin/landform", import.meta.url));
 const [clones, work] = process.argv.slice(2);
 const environments = ["dev", "prod"];
+const moto = await startMoto();
 Object.assign(process.env, {
-  AWS_ENDPOINT_URL: "http://127.0.0.1:5077",
+  AWS_ENDPOINT_URL: moto.url,
   // Version 6 of the provider puts the account before the host for some calls to S3.
-  HTTP_PROXY: "http://127.0.0.1:5077",
+  HTTP_PROXY: moto.url,
   AWS_ACCESS_KEY_ID: "test",
   AWS_SECRET_ACCESS_KEY: "test",
   AWS_EC2_METADATA_DISABLED: "true",
@@ -150,12 +151,10 @@ async function referencePlans(name) {
 }
 
 mkdirSync(work);
-const moto = spawn("moto_server", ["-H", "127.0.0.1", "-p", "5077"], { stdio: "ignore" });
 try {
   const sources = cases.map(sourceOf);
   writeRepository(sources);
   await step("init", `"${landform}" init -all`);
-  while (!(await fetch(process.env.AWS_ENDPOINT_URL).catch(() => false))) await sleep(1000);
   // The bucket's lifecycle configuration has no rules and is refused, so it stays a creation that is pending in each plan.
   await step("apply", `"${landform}" apply -all -auto-approve || true`);
   for (const args of ["init -q -b main", "add -A", "commit -qm before"]) git(...args.split(" "));
@@ -190,5 +189,5 @@ try {
     console.log(`${environments[index]}: ${lost.length} are lost without the edits. Lost only with them: [${harmed}]`);
   }
 } finally {
-  moto.kill();
+  moto.close();
 }

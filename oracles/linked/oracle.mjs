@@ -124,7 +124,7 @@ function nextProposals() {
     return { all, changed: all.filter((root, index) => JSON.stringify(root) !== JSON.stringify(roots[index])) };
   };
   if (roots.some(({ failure }) => failure)) return { kind: "repair", proposals: [propose(repair)] };
-  if (kinds.length === 0) kinds = values.kinds?.split(",") ?? shuffled([...Object.keys(edits), overlap]);
+  if (kinds.length === 0) kinds = values.kinds?.split(",") ?? random.shuffled([...Object.keys(edits), overlap]);
   const kind = kinds.shift();
   if (kind !== overlap) return { kind, proposals: [propose(edits[kind])] };
   const succeeding = Object.keys(edits).filter((each) => each !== "failing apply");
@@ -133,11 +133,6 @@ function nextProposals() {
     const names = proposals.flatMap(({ changed }) => changed.map(({ name }) => name));
     if (new Set(names).size === names.length) return { kind, proposals };
   }
-}
-
-function shuffled(items) {
-  const left = [...items];
-  return items.map(() => left.splice(random.below(left.length), 1)[0]);
 }
 
 async function openPulls(round, proposals) {

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { LandformError, openAll } from "landform";
-import { writeFiles } from "../../tests/kit/deployment/site.mjs";
+import { writeFiles } from "../../tests/kit/directories.mjs";
 import { changesOf } from "./compare.mjs";
 import { filesOf } from "./seeded-roots.mjs";
 

@@ -1,16 +1,13 @@
 // Seeded roots that read each other, and seeded edits of them. A root reads only those before it, so there is no cycle.
+import { createRandom } from "../../tests/kit/random.mjs";
 
 /** Every secret starts with this, and no other value does. */
 export const secretPrefix = "hush-";
 
+/** The kit's choices, and `serial`, which gives a new number each time. */
 export function seeded(seed) {
-  let state = seed * 7919;
-  const below = (limit) => {
-    state = (Math.imul(state, 1103515245) + 12345) >>> 0;
-    return (state >>> 16) % limit;
-  };
   let serial = 0;
-  return { below, pick: (items) => items[below(items.length)], serial: () => ++serial };
+  return { ...createRandom(seed), serial: () => ++serial };
 }
 
 /** Each root but the first reads one or two others. */

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { impossibleComparison } from "../../packages/language/lint/src/rules/evaluated/impossible-comparison.js";
 import { unknownInstances } from "../../packages/language/lint/src/rules/evaluated/unknown-instances.js";
 import { findingsOf } from "../../packages/language/lint/src/testdata/lint-text.js";
-import { removeDirectory } from "../support/remove-directory.js";
+import { removeDirectory } from "../kit/directories.mjs";
 import { cleanEnvironment, haveTerraform } from "../support/sandbox.js";
 
 /** Plan each text as a module of one root. Returns the errors of each. */

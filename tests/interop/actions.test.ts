@@ -7,8 +7,8 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { beforeAll, describe, expect, it } from "vitest";
+import { removeDirectory } from "../kit/directories.mjs";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../newer-terraform.js";
-import { removeDirectory } from "../support/remove-directory.js";
 import { landform, normalized, sandbox } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 

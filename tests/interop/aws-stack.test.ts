@@ -7,9 +7,10 @@ import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
-import { removeDirectory } from "../support/remove-directory.js";
+import { removeDirectory } from "../kit/directories.mjs";
+import { type MotoServer, startMoto } from "../kit/servers/moto.mjs";
 import { haveTerraform } from "../support/sandbox.js";
-import { haveAws, providerMirror, type Service, startMoto } from "./real-services.js";
+import { haveAws, providerMirror } from "./real-services.js";
 import { type Tool, toolIn } from "./tools.js";
 
 const configuration = path.join(path.dirname(fileURLToPath(import.meta.url)), "aws-stack");
@@ -23,7 +24,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
   { timeout: 900_000 },
   () => {
     const directory = mkdtempSync(path.join(tmpdir(), "landform-aws-"));
-    let moto: Service;
+    let moto: MotoServer;
     let ours: Tool;
     let theirs: Tool;
 
@@ -36,7 +37,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
       ]);
     });
     afterAll(() => {
-      moto?.stop();
+      moto?.close();
       removeDirectory(directory);
     });
 
@@ -95,10 +96,10 @@ const imported = [
 
 const mirrorConfig = `provider_installation {\n  filesystem_mirror {\n    path = "${providerMirror}"\n  }\n}\n`;
 
-async function workplaceOf(name: string, program: Tool["program"], directory: string, moto: Service): Promise<Tool> {
+async function workplaceOf(name: string, program: Tool["program"], directory: string, moto: MotoServer): Promise<Tool> {
   const tool = toolIn(path.join(directory, name), program, {
     TF_CLI_CONFIG_FILE: path.join(directory, "cli.tfrc"),
-    TF_VAR_endpoint: moto.endpoint,
+    TF_VAR_endpoint: moto.url,
     XDG_CACHE_HOME: path.join(directory, "cache"),
   });
   cpSync(configuration, tool.directory, { recursive: true });

@@ -1,16 +1,17 @@
 import { stringValue } from "@landform/cty";
 import { createPluginProvider, type Provider } from "@landform/provider-protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type MotoServer, startMoto } from "../kit/servers/moto.mjs";
 import { objectOf, resourceOf, toJson } from "./provider-under-test.js";
-import { awsExecutable, haveAws, type Service, startMoto } from "./real-services.js";
+import { awsExecutable, haveAws } from "./real-services.js";
 
 describe.skipIf(!haveAws)("the AWS provider (protocol 5; skipped without it and moto_server)", () => {
-  let moto: Service;
+  let moto: MotoServer;
   let provider: Provider;
   beforeAll(async () => {
     const started = createPluginProvider({ executable: awsExecutable, name: "registry.terraform.io/hashicorp/aws" })();
     moto = await startMoto();
-    const { endpoint } = moto;
+    const { url: endpoint } = moto;
     provider = await started;
     const config = objectOf((await provider.schemas()).provider, {
       region: "us-east-1",
@@ -27,7 +28,7 @@ describe.skipIf(!haveAws)("the AWS provider (protocol 5; skipped without it and 
   }, 300_000);
   afterAll(async () => {
     await provider?.close();
-    moto?.stop();
+    moto?.close();
   });
 
   it("has many types, of which few are looked at", async () => {

@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { removeDirectory } from "../kit/directories.mjs";
+import { haveKubernetes, startKubernetes } from "../kit/servers/kubernetes.mjs";
+import { haveVault, startVault } from "../kit/servers/vault.mjs";
 import { haveNewerTerraform } from "../newer-terraform.js";
-import { haveKubernetes, startKubernetes } from "../support/kubernetes-server.js";
-import { removeDirectory } from "../support/remove-directory.js";
 import { landform } from "../support/sandbox.js";
-import { haveVault, startVault } from "../support/vault-server.js";
 import { providerMirror } from "./real-services.js";
 import { runExecutable, type Tool, toolIn } from "./tools.js";
 

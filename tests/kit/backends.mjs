@@ -1,57 +1,38 @@
 // Starts the test suite's servers on loopback, and runs the command line against them.
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { build } from "esbuild";
+import { fileURLToPath } from "node:url";
+import { importSource } from "./import-source.mjs";
+import { startAzurite } from "./servers/azurite.mjs";
+import { startConsul } from "./servers/consul.mjs";
+import { startGcs } from "./servers/gcs.mjs";
+import { startKubernetes } from "./servers/kubernetes.mjs";
+import { backendBlock } from "./servers/loopback.mjs";
+import { startMoto } from "./servers/moto.mjs";
+import { startPostgres } from "./servers/postgres.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-
-/** Import a TypeScript file of `tests/support`. */
-async function support(name) {
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-bench-"));
-  const outfile = path.join(directory, "support.mjs");
-  const entryPoints = [path.join(root, "tests", "support", `${name}.ts`)];
-  await build({ entryPoints, outfile, bundle: true, format: "esm", platform: "node" });
-  return import(pathToFileURL(outfile).href).finally(() => rmSync(directory, { recursive: true }));
-}
-
-const { backendBlock, startProgram } = await support("loopback-service");
-const { freePorts } = await support("free-ports");
 
 /** Each starts a server, and returns `block(name)` for a state of that name, `env` and `close()`. */
 export const servers = {
   async http() {
-    const server = await (await support("http-state-server")).startHttpStateServer();
+    const { startHttpStateServer } = await importSource("tests/support/http-state-server.ts");
+    const server = await startHttpStateServer();
     return { ...server, ...httpAt(server.url) };
   },
   async pg() {
-    const { url, close } = await (await support("postgres-server")).startPostgres();
+    const { url, close } = await startPostgres();
     return { block: (name) => backendBlock("pg", { conn_str: url, schema_name: name }), env: {}, close };
   },
   async consul() {
-    const [http, server, gossip] = await freePorts(3);
-    const ports = `ports { http=${http} server=${server} serf_lan=${gossip} serf_wan=-1 dns=-1 grpc=-1 }`;
-    const url = `http://127.0.0.1:${http}`;
-    const isReady = async () => (await (await fetch(`${url}/v1/health/state/passing`)).text()).includes("serfHealth");
-    const argv = [
-      process.env.LANDFORM_CONSUL ?? "consul",
-      "agent",
-      "-dev",
-      "-hcl",
-      ports,
-      "-hcl",
-      "disable_update_check=true",
-    ];
-    const close = await startProgram(argv, () => isReady().catch(() => false));
+    const { url, close } = await startConsul();
     const at = (address) => ({
       block: (name) => backendBlock("consul", { path: name, address: new URL(address).host }),
     });
     return { url, at, ...at(url), env: {}, close };
   },
   async s3() {
-    const { url, ask, close } = await (await support("moto-server")).startMoto();
+    const { url, ask, close } = await startMoto();
     await ask("/states", { method: "PUT" });
     const settings = { bucket: "states", region: "us-east-1", use_path_style: true, use_lockfile: true };
     const offline = {
@@ -62,9 +43,9 @@ export const servers = {
     const block = (key) => backendBlock("s3", { ...settings, ...offline, key, endpoints: { s3: url } });
     return { block, env: { AWS_ACCESS_KEY_ID: "test", AWS_SECRET_ACCESS_KEY: "test" }, close };
   },
-  gcs: async () => (await support("gcs-server")).startGcs(),
-  azurerm: async () => (await support("azurite-server")).startAzurite(),
-  kubernetes: async () => (await support("kubernetes-server")).startKubernetes(),
+  gcs: startGcs,
+  azurerm: startAzurite,
+  kubernetes: startKubernetes,
 };
 
 function httpAt(url) {

@@ -1,3 +1,5 @@
+/** @typedef {ReturnType<typeof createRandom>} Random */
+
 /** Choices that are the same for the same whole number `seed`. The generator is mulberry32. */
 export function createRandom(seed) {
   let state = seed >>> 0;

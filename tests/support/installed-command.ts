@@ -1,8 +1,8 @@
 import { cpSync, existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { haveMoto, startMoto } from "../kit/servers/moto.mjs";
 import { repository } from "./library-program.js";
-import { haveMoto, startMoto } from "./moto-server.js";
 import { sandbox } from "./sandbox.js";
 import { followTutorial } from "./tutorial.js";
 import { typeErrors } from "./typescript-manual.js";

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory } from "../kit/directories.mjs";
 
 export interface ModuleHost {
   readonly url: string;

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { onTestFinished } from "vitest";
+import { removeDirectory } from "../kit/directories.mjs";
 import { listen } from "./provider-registry.js";
-import { removeDirectory } from "./remove-directory.js";
 
 type Files = Readonly<Record<string, string>>;
 

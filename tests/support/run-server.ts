@@ -9,7 +9,7 @@ import { setTimeout } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import tar from "tar-stream";
 import { afterAll, beforeAll } from "vitest";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory } from "../kit/directories.mjs";
 import { cleanEnvironment, landform } from "./sandbox.js";
 
 export const withoutPostgres = "skipped without PostgreSQL";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory } from "../kit/directories.mjs";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..");
 /** With `LANDFORM_DEV`, tests run the source as `npm run dev` does, in place of the release's build. */

@@ -6,9 +6,9 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Locator, Page } from "playwright-core";
 import { buildExtension } from "../../scripts/build-extension.mjs";
+import { freePort } from "../kit/servers/ports.mjs";
 import { repository } from "../manual/repository.js";
 import { launchBrowser } from "./browser.js";
-import { freePort } from "./free-ports.js";
 
 export const codeServer = process.env.LANDFORM_CODE_SERVER;
 

@@ -8,12 +8,14 @@
 //   cds-snc/forms-terraform (d9e398e7), CMS-Enterprise/ztmf (9fb8247) and trade-tariff/trade-tariff-platform-aws-terraform
 //   (012bba3). WORK gets the copies and results. A stack that it already has is only judged again.
 //   After a complete run, --sample keeps 40 random changes one by one, and writes their diffs to WORK/sample.md for a review.
-//   Needs terragrunt, boto3, a source of the AWS provider 5.100, and oracles/moto-server.py at AWS_ENDPOINT_URL.
+//   Needs terragrunt, boto3, a source of the AWS provider 5.100, and tests/kit/servers/moto-like-aws.py at AWS_ENDPOINT_URL.
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { cleanEnvironment, importSource, landform, seededPicker } from "../servers.mjs";
+import { importSource } from "../../../tests/kit/import-source.mjs";
+import { createRandom } from "../../../tests/kit/random.mjs";
+import { cleanEnvironment, landform } from "../servers.mjs";
 import { literalMaker, patch, stacks } from "./stacks.mjs";
 
 const { values: options, positionals } = parseArgs({
@@ -209,7 +211,7 @@ function keepDrift(top, runner, ...args) {
 }
 
 function writeSample(seed) {
-  const pick = seededPicker(seed);
+  const { pick } = createRandom(seed);
   const kept = Object.keys(stacks).flatMap((name) => {
     const { cases } = JSON.parse(readFileSync(path.join(work, `${name}.result.json`), "utf8"));
     return cases.flatMap(({ address, outcome }) => (outcome === "kept" ? { name, address } : []));

@@ -1,12 +1,12 @@
 // @module-tag long
 import { type DiagnosticDocument, diagnosticDocument } from "@landform/json-output";
 import { describe, expect, it } from "vitest";
+import { createRandom } from "../../kit/random.mjs";
 import { dialects } from "../dialects.js";
 import { type ExpectedFailures, itMeets } from "../expected-failures.js";
 import { inFolder, validate } from "../project-steps.js";
 import { configurations } from "./configurations.js";
 import { mutate } from "./mutate.js";
-import { createRandom } from "./random.js";
 import { haveSameTerraform, installedModules, validateWithTerraform } from "./terraform.js";
 
 /** So many configurations with a mistake each; more by hand: `LANDFORM_CASES=1000`, others from another seed on. */

@@ -1,17 +1,17 @@
 // @module-tag long
-import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import process from "node:process";
 import { newLockInfo } from "@landform/backends";
 import { dialects, initProject, openBackend } from "landform";
-import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { freePorts } from "../../support/free-ports.js";
+import { assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { startConsul } from "../../kit/servers/consul.mjs";
+import { freePort } from "../../kit/servers/ports.mjs";
 import { lossyProxy } from "../../support/lossy-proxy.js";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
 
 const program = process.env.LANDFORM_CONSUL ?? "";
-const [port, serverPort, gossipPort] = await freePorts(3);
+const port = await freePort();
 const env = { CONSUL_HTTP_ADDR: `127.0.0.1:${port}` };
 const api = (path: string, method = "GET") => fetch(`http://${env.CONSUL_HTTP_ADDR}/v1/${path}`, { method });
 const read = async (path: string) => (await api(path)).text();
@@ -39,15 +39,7 @@ async function openStore({ directory }: Sandbox) {
 }
 
 describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { timeout: 120_000 }, () => {
-  let agent: ChildProcess | undefined;
-  afterAll(() => void agent?.kill("SIGKILL"));
-  beforeAll(async () => {
-    const ports = `ports { http=${port} server=${serverPort} serf_lan=${gossipPort} serf_wan=-1 dns=-1 grpc=-1 }`;
-    agent = spawn(program, ["agent", "-dev", "-hcl", ports, "-hcl", "disable_update_check=true"], {
-      stdio: "ignore",
-    });
-    await vi.waitFor(async () => expect(await read("health/state/passing")).toContain("serfHealth"), patiently);
-  }, 60_000);
+  beforeAll(async () => (await startConsul({ port })).close);
 
   describeStoreContract({
     configure: (name) => ({ files: { "main.tf": `terraform {\nbackend "consul" {\npath = "${name}"\n}\n}` }, env }),

@@ -1,8 +1,8 @@
 import { newLockInfo } from "@landform/backends";
 import { dialects } from "landform";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { haveFakeGcs, startGcs } from "../../support/gcs-server.js";
-import { backendBlock, startJsonService } from "../../support/loopback-service.js";
+import { haveFakeGcs, startGcs } from "../../kit/servers/gcs.mjs";
+import { backendBlock, startJsonService } from "../../kit/servers/loopback.mjs";
 import { sandbox } from "../../support/sandbox.js";
 import { testSharedState, toolIn } from "../../support/shared-state.js";
 import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";

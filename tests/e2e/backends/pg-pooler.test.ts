@@ -4,8 +4,8 @@ import path from "node:path";
 import { newLockInfo } from "@landform/backends";
 import { dialects } from "landform";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { freePort } from "../../support/free-ports.js";
-import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
+import { freePort } from "../../kit/servers/ports.mjs";
+import { havePostgres, type PostgresServer, startPostgres } from "../../kit/servers/postgres.mjs";
 import { sandbox } from "../../support/sandbox.js";
 import { openBackendIn } from "../../support/store-contract.js";
 

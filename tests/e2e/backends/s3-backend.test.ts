@@ -1,6 +1,6 @@
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
+import { haveMoto, type MotoServer, startMoto } from "../../kit/servers/moto.mjs";
 import { haveTerraform, type RunOptions, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { describeStoreContract } from "../../support/store-contract.js";
 

@@ -1,8 +1,8 @@
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { backendBlock } from "../../support/loopback-service.js";
+import { backendBlock } from "../../kit/servers/loopback.mjs";
+import { haveMoto, type MotoServer, startMoto } from "../../kit/servers/moto.mjs";
 import { lossyProxy } from "../../support/lossy-proxy.js";
-import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
 import { sandbox } from "../../support/sandbox.js";
 
 const env = {

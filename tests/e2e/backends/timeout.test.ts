@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { afterAll, expect, it } from "vitest";
-import { backendBlock } from "../../support/loopback-service.js";
+import { backendBlock } from "../../kit/servers/loopback.mjs";
 import { sandbox } from "../../support/sandbox.js";
 
 /** For these paths the server answers as a Consul without keys. Other requests get no answer. */

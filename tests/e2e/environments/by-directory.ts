@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import { excludedRoot } from "../../support/random-repository/files.js";
 import { isAtOrBelow, outputOf } from "../../support/random-repository/model.js";
 import type { CommandResult } from "../../support/sandbox.js";

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import { moduleText } from "../../support/random-repository/files.js";
 import { type Environment, nameOf, upstreamOf } from "../../support/random-repository/model.js";
 import { type CommandResult, cleanEnvironment } from "../../support/sandbox.js";

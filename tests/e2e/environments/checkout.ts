@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import { runInProcess } from "../../run-tofu.js";
 import { filesOf } from "../../support/random-repository/files.js";
 import { environmentsOf, type Places, type Repository } from "../../support/random-repository/model.js";

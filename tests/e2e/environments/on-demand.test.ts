@@ -5,7 +5,7 @@ import { appendFileSync, mkdirSync, readFileSync, realpathSync, symlinkSync, wri
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { initRoots, rootNamesInWorkingDirectory } from "../../../packages/repository/multi-root/src/index.js";
-import { createRandom } from "../../conformance/differential/random.js";
+import { createRandom } from "../../kit/random.mjs";
 import { filesOf } from "../../support/random-repository/files.js";
 import { randomRepository, sample } from "../../support/random-repository/generate.js";
 import { environmentsOf } from "../../support/random-repository/model.js";

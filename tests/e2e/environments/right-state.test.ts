@@ -1,8 +1,8 @@
 // @module-tag long
 import { appendFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { createRandom } from "../../conformance/differential/random.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
+import { createRandom } from "../../kit/random.mjs";
 import { allCases } from "../../support/all-cases.js";
 import { randomCommit, randomRepository, sample } from "../../support/random-repository/generate.js";
 import { type Environment, outputOf } from "../../support/random-repository/model.js";

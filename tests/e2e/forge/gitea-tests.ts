@@ -3,7 +3,7 @@ import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { connectForge, forgeFromEnvironment, readWebhook } from "@landform/forge";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { startJsonService } from "../../support/loopback-service.js";
+import { startJsonService } from "../../kit/servers/loopback.mjs";
 import { sandbox } from "../../support/sandbox.js";
 
 const workflow = "on: pull_request\njobs:\n  plan:\n    runs-on: any\n    steps:\n      - run: landform ci plan\n";

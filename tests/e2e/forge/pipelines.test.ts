@@ -4,10 +4,10 @@ import { appendFileSync, chmodSync, existsSync, mkdirSync, rmSync } from "node:f
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
+import { isOnPath } from "../../kit/servers/loopback.mjs";
 import { codeBlocks, read } from "../../manual/repository.js";
 import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
-import { isOnPath } from "../../support/loopback-service.js";
 import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 const root = path.dirname(path.dirname(landform));

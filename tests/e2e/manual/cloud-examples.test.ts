@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { haveAws, providerMirror } from "../../interop/real-services.js";
+import { haveMoto, type MotoServer, startMoto } from "../../kit/servers/moto.mjs";
 import { codeBlocks } from "../../manual/repository.js";
-import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { filesOf, shellIn } from "./shell.js";
 

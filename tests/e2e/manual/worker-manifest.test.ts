@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
+import { haveKubernetes, startKubernetes } from "../../kit/servers/kubernetes.mjs";
 import { codeBlocks } from "../../manual/repository.js";
-import { haveKubernetes, startKubernetes } from "../../support/kubernetes-server.js";
 import { until } from "../../support/run-server.js";
 
 /** The folder `config/crd/bases` of kedacore/keda. */

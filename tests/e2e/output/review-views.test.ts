@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { createServer } from "node:http";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { listen } from "../../support/loopback-service.js";
+import { listen } from "../../kit/servers/loopback.mjs";
 import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 const files = {

@@ -1,6 +1,6 @@
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
-import { startJsonService } from "../../support/loopback-service.js";
+import { startJsonService } from "../../kit/servers/loopback.mjs";
 import { sandbox } from "../../support/sandbox.js";
 import { encryptedWith } from "../../support/shared-state.js";
 

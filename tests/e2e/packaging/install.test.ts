@@ -17,6 +17,9 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createBundleLoader, wrap } from "../../../bin/launcher.js";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
+import { removeDirectory } from "../../kit/directories.mjs";
+import { isOnPath } from "../../kit/servers/loopback.mjs";
+import { haveMoto } from "../../kit/servers/moto.mjs";
 import { allCases } from "../../support/all-cases.js";
 import {
   itPacksAProvider,
@@ -24,10 +27,7 @@ import {
   s3Configuration,
   stateBucket,
 } from "../../support/installed-command.js";
-import { isOnPath } from "../../support/loopback-service.js";
-import { haveMoto } from "../../support/moto-server.js";
 import { npm } from "../../support/npm.js";
-import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));

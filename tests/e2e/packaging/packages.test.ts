@@ -17,9 +17,9 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { packageDirectory } from "../../../scripts/workspace.mjs";
+import { removeDirectory } from "../../kit/directories.mjs";
 import { allCases } from "../../support/all-cases.js";
 import { npm } from "../../support/npm.js";
-import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");

@@ -7,11 +7,11 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { executableNode } from "../../../scripts/executable-node.mjs";
 import { releaseVersion } from "../../../scripts/workspace.mjs";
+import { removeDirectory } from "../../kit/directories.mjs";
+import { isOnPath } from "../../kit/servers/loopback.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { itPacksAProvider, itUsesAnS3State, itWorksWhenInstalled, newUser } from "../../support/installed-command.js";
 import { repository } from "../../support/library-program.js";
-import { isOnPath } from "../../support/loopback-service.js";
-import { havePostgres } from "../../support/postgres-server.js";
-import { removeDirectory } from "../../support/remove-directory.js";
 import { RunServer } from "../../support/run-server.js";
 
 const version = releaseVersion(repository);

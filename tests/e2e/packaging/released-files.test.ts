@@ -3,9 +3,9 @@ import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { haveMoto, startMoto } from "../../kit/servers/moto.mjs";
 import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
-import { haveMoto, startMoto } from "../../support/moto-server.js";
 import { cleanEnvironment, landform } from "../../support/sandbox.js";
 import { copyOf, stored } from "./stored-copy.js";
 

@@ -9,7 +9,7 @@ import { gunzipSync } from "node:zlib";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished } from "vitest";
 import { startPostgres } from "../../../packages/apps/server/src/dev/private-postgres.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { RunServer, until } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { copyOf, stored } from "./stored-copy.js";

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Gitea, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
+import { type Gitea, type GiteaUser, haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
 import { type RunOptions, sandbox } from "../../support/sandbox.js";
 
 const service = ({ size = "small", image = "v1", more = "" } = {}) => `variable "name" {}

@@ -10,7 +10,7 @@ import { Keyring } from "../../../packages/apps/server/src/security/keyring.js";
 import { issueTicket } from "../../../packages/apps/server/src/security/tickets.js";
 import { sentenceFor } from "../../../packages/apps/server/src/web/audit/describe-event.js";
 import { pages } from "../../../packages/apps/server/src/web/index.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { rows } from "./access-table.js";
 

@@ -3,9 +3,9 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { haveGitea } from "../../support/gitea.js";
-import { isOnPath } from "../../support/loopback-service.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { haveGitea } from "../../kit/servers/gitea.mjs";
+import { isOnPath } from "../../kit/servers/loopback.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 
 const simulation = fileURLToPath(new URL("../../../oracles/catch-up/simulate.mjs", import.meta.url));
 

@@ -1,8 +1,8 @@
 // @module-tag long
 
 import { describe, expect, it } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
-import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
 

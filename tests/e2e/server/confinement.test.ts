@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { packageHash } from "../../../packages/storage/installer/src/providers/package-hash.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { removeDirectory } from "../../kit/directories.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { type Registry, startRegistry } from "../../support/provider-registry.js";
-import { removeDirectory } from "../../support/remove-directory.js";
 import { RunServer, until } from "../../support/run-server.js";
 
 const haveBubblewrap = spawnSync("bwrap", ["--unshare-user", "--ro-bind", "/", "/", "true"]).status === 0;

@@ -23,8 +23,8 @@ import { registerWorker } from "../../../packages/apps/server/src/store/workers.
 import { createWorkspace, findWorkspace, findWorkspaces } from "../../../packages/apps/server/src/store/workspaces.js";
 import { checkRepository } from "../../../packages/apps/server/src/vcs/check-repository.js";
 import { newestCommit, saveWithLink } from "../../../packages/apps/server/src/vcs/connect-workspace.js";
+import { havePostgres, type PostgresServer, startPostgres } from "../../kit/servers/postgres.mjs";
 import { startGitLabStandIn } from "../../support/forges/gitlab-stand-in.js";
-import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
 
 const planWithoutChanges = JSON.stringify({ plan_format_version: "1.2", provider_format_version: "1.0" });
 

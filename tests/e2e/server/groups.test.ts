@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { resource, useRunServer } from "../../support/run-server.js";
 
 const until = (check) => vi.waitUntil(check, { timeout: 240_000, interval: 400 });

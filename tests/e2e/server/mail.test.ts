@@ -8,8 +8,8 @@ import { SMTPServer } from "smtp-server";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { createCertificate } from "../../../packages/apps/server/src/dev/certificate.js";
 import { sendMail } from "../../../packages/apps/server/src/worker/send-mail.js";
-import { havePostgres } from "../../support/postgres-server.js";
-import { removeDirectory } from "../../support/remove-directory.js";
+import { removeDirectory } from "../../kit/directories.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { RunServer, resource, until, withoutPostgres } from "../../support/run-server.js";
 
 const password = "password-of-the-mailbox";

@@ -6,7 +6,7 @@ import { createServer as createTlsServer } from "node:https";
 import { json } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createCertificate } from "../../../packages/apps/server/src/dev/certificate.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 
 const idList = (...ids: string[]) => ({ data: ids.map((id) => ({ id })) });

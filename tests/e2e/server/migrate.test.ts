@@ -1,7 +1,7 @@
 // @module-tag long
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { havePostgres } from "../../support/postgres-server.js";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 

@@ -4,12 +4,12 @@ import { generateKeyPairSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { jwtVerify } from "jose";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
+import { sshd, startSshServer } from "../../kit/servers/ssh.mjs";
 import { serve } from "../../support/forges/stand-in.js";
-import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
-import { sshd, startSshServer } from "../../support/ssh-server.js";
 
 const release = (number: string) => ({
   "README.md": `# Network ${number}\n\n<script>alert(1)</script>`,

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { beforeAll, describe, expect, it } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { codeBlocks } from "../../manual/repository.js";
 import { haveBrowser, useBrowser } from "../../support/browser.js";
-import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer } from "../../support/run-server.js";
 import { Visitor } from "./visitor.js";
 

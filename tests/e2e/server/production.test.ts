@@ -4,10 +4,10 @@ import { once } from "node:events";
 import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { isOnPath } from "../../kit/servers/loopback.mjs";
+import { freePort } from "../../kit/servers/ports.mjs";
+import { havePostgres, startPostgres } from "../../kit/servers/postgres.mjs";
 import { codeBlocks } from "../../manual/repository.js";
-import { freePort } from "../../support/free-ports.js";
-import { isOnPath } from "../../support/loopback-service.js";
-import { havePostgres, startPostgres } from "../../support/postgres-server.js";
 import { RunServer, resource, until } from "../../support/run-server.js";
 import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
 

@@ -1,8 +1,8 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { type Gitea, type GiteaRepository, haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, until, useRunServer } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 

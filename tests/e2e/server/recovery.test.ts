@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { havePostgres } from "../../support/postgres-server.js";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 

@@ -8,8 +8,8 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Keyring } from "../../../packages/apps/server/src/security/keyring.js";
-import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, useRunServer } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 

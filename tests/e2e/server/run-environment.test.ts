@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { createLocalJWKSet, jwtVerify } from "jose";
 import { describe, expect, it } from "vitest";
-import { freePort } from "../../support/free-ports.js";
-import { isOnPath, startProgram } from "../../support/loopback-service.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { isOnPath, startProgram } from "../../kit/servers/loopback.mjs";
+import { freePort } from "../../kit/servers/ports.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
 

@@ -7,8 +7,8 @@ import path from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { isOnPath, listen } from "../../support/loopback-service.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { isOnPath, listen } from "../../kit/servers/loopback.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 

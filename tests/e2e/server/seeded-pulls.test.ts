@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { haveGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { haveGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 
 const oracle = fileURLToPath(new URL("../../../oracles/linked/oracle.mjs", import.meta.url));
 

@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { freePort } from "../../support/free-ports.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { freePort } from "../../kit/servers/ports.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { type RunOptions, sandbox } from "../../support/sandbox.js";
 

@@ -2,9 +2,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { haveBrowser, type Tab, useBrowser } from "../../support/browser.js";
 import { startIdentityProvider } from "../../support/identity-provider.js";
-import { havePostgres } from "../../support/postgres-server.js";
 import { RunServer, resource, until } from "../../support/run-server.js";
 import { cleanEnvironment, haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 

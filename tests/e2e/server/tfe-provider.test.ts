@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { haveGitea, startGitea } from "../../support/gitea.js";
-import { havePostgres } from "../../support/postgres-server.js";
+import { haveGitea, startGitea } from "../../kit/servers/gitea.mjs";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { useRunServer } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 

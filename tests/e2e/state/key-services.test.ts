@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { makeCertificate, startJsonService } from "../../support/loopback-service.js";
+import { makeCertificate, startJsonService } from "../../kit/servers/loopback.mjs";
 import { sandbox } from "../../support/sandbox.js";
 import { encryptedWith, toolIn } from "../../support/shared-state.js";
 

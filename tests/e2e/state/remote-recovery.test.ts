@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { backendBlock } from "../../kit/servers/loopback.mjs";
 import { type HttpStateServer, startHttpStateServer } from "../../support/http-state-server.js";
-import { backendBlock } from "../../support/loopback-service.js";
 import { haveTerraform, haveTofu, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 let server: HttpStateServer;

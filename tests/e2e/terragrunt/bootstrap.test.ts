@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { haveFakeGcs, startGcs } from "../../support/gcs-server.js";
-import { haveMoto, startMoto } from "../../support/moto-server.js";
+import { haveFakeGcs, startGcs } from "../../kit/servers/gcs.mjs";
+import { haveMoto, startMoto } from "../../kit/servers/moto.mjs";
 import { cleanEnvironment, sandbox } from "../../support/sandbox.js";
 
 const program = process.env.LANDFORM_TERRAGRUNT_1_0;

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { haveMoto, startMoto } from "../../support/moto-server.js";
+import { haveMoto, startMoto } from "../../kit/servers/moto.mjs";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
 
 const terragrunt = haveTerraform ? process.env.LANDFORM_TERRAGRUNT_1_0 : undefined;

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { removeDirectory } from "../../support/remove-directory.js";
+import { removeDirectory } from "../../kit/directories.mjs";
 
 export const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const isNative = process.platform === "win32";

@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
 import { type EditedFiles, editFiles } from "../../../packages/apps/language-server/src/testdata/edit-files.js";
-import { createRandom, type Random } from "../../conformance/differential/random.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
+import { createRandom, type Random } from "../../kit/random.mjs";
 import { cleanEnvironment, sandbox } from "../../support/sandbox.js";
 import { randomDeployment } from "./random-environments.js";
 

@@ -1,4 +1,4 @@
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import {
   type Ids,
   randomItem,

@@ -1,5 +1,5 @@
 import { formatSource } from "@landform/hcl";
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 
 export interface Deployment {
   readonly files: Readonly<Record<string, string>>;

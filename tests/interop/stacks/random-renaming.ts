@@ -1,4 +1,4 @@
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import { render } from "./render.js";
 import {
   type Item,

@@ -1,11 +1,10 @@
-// A deployment of the run server on loopback, for the server-*.mjs scripts: PostgreSQL with its default durability, and
+// A deployment of the run server on loopback, for benchmarks and oracles: PostgreSQL with its default durability, and
 // `landform server` and `landform worker` as separate processes. Needs Linux, and Debian's PostgreSQL or one on the PATH.
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
-import { connect, createServer } from "node:net";
-import { tmpdir } from "node:os";
+import { connect } from "node:net";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { pipeline } from "node:stream";
@@ -14,6 +13,9 @@ import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import pg from "pg";
+import { temporaryDirectory } from "../directories.mjs";
+import { freePort } from "../servers/ports.mjs";
+import { postgresProgram, startPostgres } from "../servers/postgres.mjs";
 
 const landform = fileURLToPath(new URL("../../../bin/landform", import.meta.url));
 const run = promisify(execFile);
@@ -32,7 +34,7 @@ resource "terraform_data" "item" {
 };
 
 export class Deployment {
-  directory = fs.mkdtempSync(path.join(tmpdir(), "landform-bench-"));
+  directory = temporaryDirectory();
   /** The output of all processes. */
   logFile = path.join(this.directory, "log");
   /** The host of the proxy, which need not exist. This script's requests go to the server's own port. */
@@ -40,7 +42,6 @@ export class Deployment {
   #certificate;
   #keys = randomBytes(32).toString("hex");
   #children = new Set();
-  #postgresPort;
   #pool;
   #port;
   #program;
@@ -53,7 +54,9 @@ export class Deployment {
   static async start({ withProxy = false, program = landform } = {}) {
     const deployment = new Deployment();
     deployment.#program = program;
-    process.once("exit", () => deployment.#remove());
+    // Each job has a user of its own, who must reach its directory.
+    fs.chmodSync(deployment.directory, 0o711);
+    process.prependOnceListener("exit", () => deployment.#killChildren());
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
     await deployment.#createDatabase();
     await deployment.#createToken();
@@ -97,9 +100,9 @@ export class Deployment {
 
   /** `mode` is `fast` or `immediate`, as for `pg_ctl`. */
   async restartPostgres(mode, pauseMs) {
-    await stop(this.postgres, { fast: "SIGINT", immediate: "SIGQUIT" }[mode]);
+    await this.postgres.stop(mode);
     await sleep(pauseMs);
-    await this.#startPostgres();
+    await this.postgres.start();
   }
 
   async restartServer() {
@@ -226,22 +229,9 @@ export class Deployment {
   }
 
   async #createDatabase() {
-    const data = path.join(this.directory, "postgres");
-    const { uid = -1, gid = -1 } = postgresUser();
-    fs.chmodSync(this.directory, 0o711);
-    fs.mkdirSync(data);
-    fs.chownSync(data, uid, gid);
-    const settings = ["-D", data, "-U", "landform", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"];
-    execFileSync(postgresProgram("initdb"), settings, { ...postgresUser(), cwd: "/" });
-    this.#postgresPort = await freePort();
-    await this.#startPostgres();
+    const creation = ["-E", "UTF8", "--locale=C"];
+    this.postgres = await startPostgres({ isDurable: true, creation, logFile: this.logFile });
     this.#pool = new pg.Pool({ connectionString: this.#databaseUrl("bench"), max: 2 }).on("error", () => {});
-  }
-
-  async #startPostgres() {
-    const settings = ["-D", `${this.directory}/postgres`, "-h", "127.0.0.1", "-p", this.#postgresPort, "-k", ""];
-    this.postgres = this.#spawn("postgres", postgresProgram("postgres"), settings, postgresUser());
-    await lineOf(this.postgres, /ready to accept connections/);
   }
 
   async #createToken() {
@@ -266,7 +256,7 @@ export class Deployment {
   }
 
   #databaseUrl(client) {
-    return `postgres://landform@127.0.0.1:${this.#postgresPort}/postgres?application_name=${client}`;
+    return `${this.postgres.url}&application_name=${client}`;
   }
 
   #landform(command, ...flags) {
@@ -283,9 +273,8 @@ export class Deployment {
     return child.once("exit", () => this.#children.delete(child));
   }
 
-  #remove() {
-    for (const child of this.#children) child.kill(child === this.postgres ? "SIGQUIT" : "SIGKILL");
-    fs.rmSync(this.directory, { recursive: true, force: true, maxRetries: 10 });
+  #killChildren() {
+    for (const child of this.#children) child.kill("SIGKILL");
   }
 }
 
@@ -303,7 +292,6 @@ export async function until(check, intervalMs = 250) {
 }
 
 export const range = (length) => Array.from({ length }, (_, index) => index);
-export const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 export function cpuSeconds(pid) {
   const [user = 0, system = 0, childUser = 0, childSystem = 0] = processFile(pid, "stat")
@@ -347,22 +335,4 @@ function workingDirectories() {
       return [];
     }
   });
-}
-
-function postgresProgram(name) {
-  const versions = fs.existsSync("/usr/lib/postgresql") ? fs.readdirSync("/usr/lib/postgresql") : [];
-  return versions.length === 0 ? name : `/usr/lib/postgresql/${Math.max(...versions)}/bin/${name}`;
-}
-
-/** PostgreSQL refuses to run as root. */
-function postgresUser() {
-  return isRoot ? { uid: 65534, gid: 65534 } : {};
-}
-
-export async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return String(port);
 }

@@ -1,4 +1,4 @@
-// The network of token workers, for the server-*.mjs scripts. Each worker gets a network namespace, from which it reaches
+// The network of token workers, for benchmarks and oracles. Each worker gets a network namespace, from which it reaches
 // one port: that of a load balancer in front of the servers. Needs root, `unshare`, `nsenter`, `ip` and `openssl`.
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,11 +1,12 @@
 // A server whose workspaces follow one repository on a real Gitea, and what a team does with the two.
 import { execFile } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
+import { writeFiles } from "../directories.mjs";
 import { Deployment, organization } from "./deployment.mjs";
-import { startGitea } from "./forge.mjs";
+import { startForge } from "./forge.mjs";
 
 const repository = "/repos/bench/infra";
 /** The server counts as stuck when no run has had an event for this long. */
@@ -23,7 +24,7 @@ export class Site {
   static async start() {
     const site = new Site();
     site.deployment = await Deployment.start({ withProxy: true });
-    site.gitea = await startGitea(path.join(site.deployment.directory, "gitea"));
+    site.gitea = await startForge();
     site.#clone = path.join(site.deployment.directory, "clone");
     mkdirSync(site.#clone);
     await site.#git("init", "--initial-branch=main");
@@ -125,13 +126,5 @@ export class Site {
     const author = ["-c", "user.name=Bench", "-c", "user.email=bench@example.test"];
     const env = { PATH: process.env.PATH, HOME: this.deployment.directory };
     return (await promisify(execFile)("git", [...author, ...args], { cwd: this.#clone, env })).stdout.trim();
-  }
-}
-
-/** `files` maps paths to texts. */
-export function writeFiles(directory, files) {
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
-    writeFileSync(path.join(directory, name), text);
   }
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Random } from "../../conformance/differential/random.js";
+import type { Random } from "../../kit/random.mjs";
 import { isAtOrBelow, type Link, labelSources, nameOf, type Repository, type Root } from "./model.js";
 
 /** Some roots are inside others, and one name is the start of another. */

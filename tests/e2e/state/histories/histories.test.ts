@@ -1,6 +1,6 @@
 // @module-tag long
 import { afterAll, beforeAll, describe, it } from "vitest";
-import { haveFakeGcs } from "../../../support/gcs-server.js";
+import { haveFakeGcs } from "../../../kit/servers/gcs.mjs";
 import { haveTerraform, haveTofu } from "../../../support/sandbox.js";
 import { backends, type SharedBackend } from "./backends.js";
 import { openGateway } from "./gateway.js";

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
+import { listen } from "../../../../../tests/kit/servers/loopback.mjs";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
-import { listen } from "../../../../../tests/support/loopback-service.js";
 import { memoryBackend, open } from "../index.js";
 
 useOwnFolders();

@@ -1,10 +1,10 @@
-import { freePort } from "./free-ports.js";
-import { type BackendServer, backendBlock, isOnPath, startProgram } from "./loopback-service.js";
+import { backendBlock, isOnPath, startProgram } from "./loopback.mjs";
+import { freePort } from "./ports.mjs";
 
 export const haveFakeGcs = isOnPath("fake-gcs-server");
 
 /** Google Cloud Storage, played by `fake-gcs-server`, with the bucket `states`. */
-export async function startGcs(): Promise<BackendServer & { readonly url: string }> {
+export async function startGcs() {
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const createBucket = async () => {
@@ -14,7 +14,7 @@ export async function startGcs(): Promise<BackendServer & { readonly url: string
   const address = ["-host=127.0.0.1", `-port=${port}`, `-public-host=127.0.0.1:${port}`, `-external-url=${url}`];
   const command = ["fake-gcs-server", "-scheme=http", "-backend=memory", "-log-level=error", ...address];
   const close = await startProgram(command, createBucket);
-  const settings = (prefix: string) => ({
+  const settings = (prefix) => ({
     bucket: "states",
     prefix,
     access_token: "token",

@@ -1,52 +1,43 @@
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir, userInfo } from "node:os";
+import { rmSync, writeFileSync } from "node:fs";
+import { userInfo } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { ForgeSettings } from "@landform/forge";
-import { vi } from "vitest";
-import { freePort } from "./free-ports.js";
-import { isOnPath, startProgram } from "./loopback-service.js";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory, temporaryDirectory } from "../directories.mjs";
+import { retry } from "../retry.mjs";
+import { isOnPath, startProgram } from "./loopback.mjs";
+import { freePort } from "./ports.mjs";
 
 const run = promisify(execFile);
 
 export const haveGitea = isOnPath("gitea");
 
-export interface GiteaUser {
-  readonly name: string;
-  /** For signing in to the web pages. */
-  readonly password: string;
-  readonly token: string;
-  /** Call `/api/v1` + `route` as this user, and return the parsed answer. Rejects unless it is a success. */
-  api(method: string, route: string, json?: unknown): Promise<ReturnType<typeof JSON.parse>>;
-}
-
-/** Contents by path. Null deletes a file. */
-export type FileChanges = Readonly<Record<string, string | null>>;
-export type MergeStyle = "merge" | "squash" | "rebase" | "rebase-merge" | "fast-forward-only";
-export type Gitea = Awaited<ReturnType<typeof startGitea>>;
-export type GiteaRepository = ReturnType<typeof repositoryAt>;
+/**
+ * @typedef {Awaited<ReturnType<typeof startGitea>>} Gitea
+ * @typedef {ReturnType<typeof repositoryAt>} GiteaRepository
+ * @typedef {Awaited<ReturnType<typeof signIn>>} GiteaUser
+ * @typedef {Record<string, string | null>} FileChanges Contents by path. Null deletes a file.
+ * @typedef {"merge" | "squash" | "rebase" | "rebase-merge" | "fast-forward-only"} MergeStyle
+ */
 
 const password = "test-password-1";
 
 /** A real Gitea on loopback. Starting it is costly, so share one within a test file. */
-export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-gitea-"));
+export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookHosts = true } = {}) {
+  const directory = temporaryDirectory();
   const port = await freePort();
   const url = `http://127.0.0.1:${port}${subPath}`;
   const configuration = path.join(directory, "app.ini");
-  writeFileSync(configuration, configurationText(url, pageSize));
+  writeFileSync(configuration, configurationText(url, pageSize, verifiesWebhookHosts));
   const env = { GITEA_WORK_DIR: directory, HOME: directory, GOGC: "400" };
-  const command = (...argv: string[]) =>
-    run("gitea", ["-c", configuration, ...argv], { env: { ...process.env, ...env } });
+  const command = (...argv) => run("gitea", ["-c", configuration, ...argv], { env: { ...process.env, ...env } });
   const isReady = async () => (await fetch(`${url}/api/healthz`)).ok;
   const stop = await startProgram(["gitea", "-c", configuration, "web"], isReady, env);
   const close = () => {
     stop();
     removeDirectory(directory);
   };
-  let admin: GiteaUser;
+  let admin;
   try {
     const account = ["--username=root", `--password=${password}`, "--email=root@example.test"];
     await command("admin", "user", "create", "--admin", ...account, "--must-change-password=false");
@@ -58,18 +49,24 @@ export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
 
   return {
     url,
+    pid: stop.pid,
     admin,
     close,
     /** The token has `scopes`, such as `read:repository`. */
-    async createUser(name: string, scopes: readonly string[] = ["all"]) {
+    async createUser(name, scopes = ["all"]) {
       const user = { username: name, email: `${name}@example.test`, password, must_change_password: false };
       await admin.api("POST", "/admin/users", user);
       return signIn(url, name, scopes);
     },
-    /** A private repository whose branch `main` has a README and `files`. */
-    async createRepository(owner: GiteaUser, name: string, files: FileChanges = {}, { organization = "" } = {}) {
+    /** A private repository whose branch `main` has a README and `files`, unless it `isEmpty`. */
+    async createRepository(owner, name, files = {}, { organization = "", isEmpty = false } = {}) {
       const route = organization === "" ? "/user/repos" : `/orgs/${organization}/repos`;
-      const created = await owner.api("POST", route, { name, private: true, auto_init: true, default_branch: "main" });
+      const created = await owner.api("POST", route, {
+        name,
+        private: true,
+        auto_init: !isEmpty,
+        default_branch: "main",
+      });
       // Each hook starts Gitea's program again. These two only refuse pushes, which `protect` allows.
       const hooks = path.join(directory, "data/gitea-repositories", `${created.full_name.toLowerCase()}.git/hooks`);
       for (const hook of ["pre-receive", "update"]) rmSync(path.join(hooks, hook));
@@ -81,9 +78,9 @@ export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
 }
 
 /** Everything is done as `owner`, unless `as` names another user. */
-function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
+function repositoryAt(url, owner, fullName) {
   const route = `/repos/${fullName}`;
-  const head = async (branch: string): Promise<string> =>
+  const head = async (branch) =>
     (await owner.api("GET", `${route}/git/refs/heads/${branch}`)).find(({ ref }) => ref === `refs/heads/${branch}`)
       .object.sha;
   return {
@@ -91,14 +88,14 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
     /** The prefix of its routes for `api`. */
     route,
     head,
-    settings: ({ token }: GiteaUser = owner): ForgeSettings => ({ kind: "gitea", url, repository: fullName, token }),
+    settings: ({ token } = owner) => ({ kind: "gitea", url, repository: fullName, token }),
     /** An address for `git`, with credentials. */
-    cloneUrl: ({ name, token }: GiteaUser = owner) => `${url.replace("//", `//${name}:${token}@`)}/${fullName}.git`,
-    tag: (name: string, target: string) => owner.api("POST", `${route}/tags`, { tag_name: name, target }),
-    addCollaborator: ({ name }: GiteaUser, permission: "read" | "write" | "admin" = "write") =>
+    cloneUrl: ({ name, token } = owner) => `${url.replace("//", `//${name}:${token}@`)}/${fullName}.git`,
+    tag: (name, target) => owner.api("POST", `${route}/tags`, { tag_name: name, target }),
+    addCollaborator: ({ name }, permission = "write") =>
       owner.api("PUT", `${route}/collaborators/${name}`, { permission }),
     /** Commit to `branch`, which `from` creates. Returns the commit. */
-    async commit(branch: string, files: FileChanges, { from = "", message = "Change files", as = owner } = {}) {
+    async commit(branch, files, { from = "", message = "Change files", as = owner } = {}) {
       const tree = [];
       const listing = `${route}/git/trees/${await head(from || branch)}?recursive=true`;
       for (let page = 1, total = 1; tree.length < total; page++) {
@@ -121,11 +118,11 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
       return String(commit.sha);
     },
     /** `branch` is `USER:BRANCH` for a fork. Returns the number. */
-    async openPull(branch: string, { base = "main", title = `Merge ${branch}`, body = "", as = owner } = {}) {
+    async openPull(branch, { base = "main", title = `Merge ${branch}`, body = "", as = owner } = {}) {
       return Number((await as.api("POST", `${route}/pulls`, { head: branch, base, title, body })).number);
     },
     /** Returns the new tip of the base branch. Rejects with Gitea's reason if branch protection refuses. */
-    async merge(pull: number, { style = "merge" as MergeStyle, deleteBranch = false, as = owner } = {}) {
+    async merge(pull, { style = "merge", deleteBranch = false, as = owner } = {}) {
       const attempt = () =>
         as
           .api("POST", `${route}/pulls/${pull}/merge`, { Do: style, delete_branch_after_merge: deleteBranch })
@@ -135,12 +132,12 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
             const { state, mergeable } = await as.api("GET", `${route}/pulls/${pull}`);
             throw new Error(`${error.message} (state: ${state}, mergeable: ${mergeable})`);
           });
-      const outcome = await vi.waitFor(attempt, { timeout: 120_000, interval: 250 });
+      const outcome = await retry(attempt);
       if (outcome instanceof Error) throw outcome;
       return String((await as.api("GET", `${route}/pulls/${pull}`)).merge_commit_sha);
     },
     /** Let nobody merge into `branch` until the statuses `contexts` have succeeded. Writers may still push. */
-    protect: (branch: string, contexts: readonly string[]) =>
+    protect: (branch, contexts) =>
       owner.api("POST", `${route}/branch_protections`, {
         rule_name: branch,
         enable_push: true,
@@ -149,17 +146,18 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
         block_admin_merge_override: true,
       }),
     /** `user` must be able to read the repository. */
-    fork: async (user: GiteaUser) => repositoryAt(url, user, (await user.api("POST", `${route}/forks`, {})).full_name),
+    fork: async (user) => repositoryAt(url, user, (await user.api("POST", `${route}/forks`, {})).full_name),
   };
 }
 
-async function signIn(url: string, name: string, scopes: readonly string[]): Promise<GiteaUser> {
+/** The user's `api` calls `/api/v1` + `route`, and returns the parsed answer. It rejects unless that is a success. */
+async function signIn(url, name, scopes) {
   const basic = apiWith(url, `Basic ${btoa(`${name}:${password}`)}`);
   const { sha1: token } = await basic("POST", `/users/${name}/tokens`, { name: "tests", scopes });
   return { name, password, token, api: apiWith(url, `token ${token}`) };
 }
 
-function apiWith(url: string, authorization: string): GiteaUser["api"] {
+function apiWith(url, authorization) {
   return async (method, route, json) => {
     const headers = { authorization, "content-type": "application/json" };
     const response = await fetch(`${url}/api/v1${route}`, { method, headers, body: JSON.stringify(json) });
@@ -169,7 +167,7 @@ function apiWith(url: string, authorization: string): GiteaUser["api"] {
   };
 }
 
-function configurationText(url: string, pageSize: number): string {
+function configurationText(url, pageSize, verifiesWebhookHosts) {
   const { port, pathname } = new URL(url);
   return `RUN_USER = ${userInfo().username}
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
@@ -185,6 +183,7 @@ OFFLINE_MODE = true
 DB_TYPE = sqlite3
 SQLITE_JOURNAL_MODE = WAL
 SQLITE_TIMEOUT = 60000
+MAX_IDLE_CONNS = 32
 [security]
 INSTALL_LOCK = true
 PASSWORD_HASH_ALGO = pbkdf2_v1
@@ -203,6 +202,7 @@ TYPE = channel
 TYPE = level
 [webhook]
 ALLOWED_HOST_LIST = loopback
+SKIP_TLS_VERIFY = ${!verifiesWebhookHosts}
 [cron.update_checker]
 ENABLED = false
 [log]

@@ -1,31 +1,24 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { spawn, spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
-import { tmpdir, userInfo } from "node:os";
+import { userInfo } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort } from "./free-ports.js";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory, temporaryDirectory } from "../directories.mjs";
+import { freePort } from "./ports.mjs";
 
 /** Where systems have OpenSSH's server; not on the PATH of everybody. */
 export const sshd = ["/usr/sbin/sshd", "/usr/local/sbin/sshd", "/usr/bin/sshd"].find((file) => existsSync(file));
 
-/** A real SSH server on this machine that lets in whoever runs the tests. */
-export interface SshServer {
-  readonly port: number;
-  readonly user: string;
-  /** Its host key, as `known_hosts` has it. */
-  readonly hostKey: string;
-  /** The path of a private key; `known` and those with a certificate are let in. */
-  readonly key: (name: KeyName) => string;
-  readonly stop: () => void;
-}
+/** @typedef {Awaited<ReturnType<typeof startSshServer>>} SshServer */
 
-type KeyName = "known" | "known-rsa" | "known-ecdsa" | "stranger" | "certified" | "certified-rsa" | "locked";
-
-export async function startSshServer(): Promise<SshServer> {
-  const folder = mkdtempSync(path.join(tmpdir(), "landform-sshd-"));
-  const key = (name: string): string => path.join(folder, name);
+/**
+ * A real SSH server on this machine that lets in whoever runs the tests. `key(name)` is the path of a private key. The
+ * known keys and those with a certificate are let in. `hostKey` has the form of `known_hosts`.
+ */
+export async function startSshServer() {
+  const folder = temporaryDirectory();
+  const key = (name) => path.join(folder, name);
   const { username } = userInfo();
   for (const [name, type, passphrase] of [
     ["host", "ed25519", ""],
@@ -37,7 +30,7 @@ export async function startSshServer(): Promise<SshServer> {
     ["certified", "ed25519", ""],
     ["certified-rsa", "rsa", ""],
     ["locked", "ed25519", "secret"],
-  ] as const) {
+  ]) {
     keygen("-t", type, "-N", passphrase, "-f", key(name));
   }
   for (const name of ["certified", "certified-rsa"]) {
@@ -78,14 +71,14 @@ MaxStartups 100
   };
 }
 
-function keygen(...argv: readonly string[]): void {
+function keygen(...argv) {
   const { status, stderr } = spawnSync("ssh-keygen", ["-q", ...argv], { encoding: "utf8" });
   if (status !== 0) throw new Error(`ssh-keygen: ${stderr}`);
 }
 
-async function listening(child: ChildProcess, port: number): Promise<void> {
+async function listening(child, port) {
   while (child.exitCode === null) {
-    const answers = await new Promise<boolean>((resolve) => {
+    const answers = await new Promise((resolve) => {
       const socket = connect(port, "127.0.0.1", () => resolve(true)).once("error", () => resolve(false));
       socket.once("close", () => resolve(false));
       setTimeout(() => socket.destroy(), 500).unref();

@@ -2,13 +2,13 @@ import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
 
-const used = new Set<number>();
+const used = new Set();
 
 /**
  * A loopback port for a program that cannot choose its own. It is below the ephemeral range, where another test's listener
  * or connection could take it while the program starts.
  */
-export async function freePort(): Promise<number> {
+export async function freePort() {
   for (;;) {
     // Below this range, `fetch` refuses some ports.
     const port = randomInt(11_000, 32_000);
@@ -18,11 +18,11 @@ export async function freePort(): Promise<number> {
   }
 }
 
-export function freePorts(count: number): Promise<number[]> {
+export function freePorts(count) {
   return Promise.all(Array.from({ length: count }, freePort));
 }
 
-async function isFree(port: number): Promise<boolean> {
+async function isFree(port) {
   const server = createServer().listen(port, "127.0.0.1");
   try {
     await once(server, "listening");

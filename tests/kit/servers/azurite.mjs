@@ -1,13 +1,10 @@
-import { mkdtempSync } from "node:fs";
 import { createServer } from "node:http";
 import { connect } from "node:net";
-import { tmpdir } from "node:os";
-import path from "node:path";
 import { pipeline } from "node:stream";
-import { azureToken, startAzureCloud, storageAccountKey } from "./azure-cloud.js";
-import { freePort } from "./free-ports.js";
-import { backendBlock, isOnPath, listen, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory, temporaryDirectory } from "../directories.mjs";
+import { azureToken, startAzureCloud, storageAccountKey } from "./azure-cloud.mjs";
+import { backendBlock, isOnPath, listen, makeCertificate, sendTls, startProgram } from "./loopback.mjs";
+import { freePort } from "./ports.mjs";
 
 export const haveAzurite = isOnPath("azurite-blob");
 
@@ -17,11 +14,11 @@ export const haveAzurite = isOnPath("azurite-blob");
  * Both run in this process: do not block it while a client runs.
  */
 export async function startAzurite() {
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-azurite-"));
+  const directory = temporaryDirectory();
   const hosts = ["*.azure.test", "*.blob.azure.test", "*.z1.blob.azure.test"];
   const certificate = makeCertificate(directory, "azure", hosts);
   const port = await freePort();
-  const api = (method: string, route: string) => {
+  const api = (method, route) => {
     const headers = {
       authorization: `Bearer ${azureToken("https://storage.azure.com")}`,
       "x-ms-version": "2023-11-03",
@@ -44,7 +41,7 @@ export async function startAzurite() {
     pipeline(client, connect(url.includes(".blob.") ? port : cloud.port, "127.0.0.1"), client, () => undefined);
   });
   const proxyUrl = `http://127.0.0.1:${await listen(proxy)}`;
-  const settings = (key: string) => ({
+  const settings = (key) => ({
     storage_account_name: "acct",
     container_name: "states",
     key,
@@ -57,7 +54,7 @@ export async function startAzurite() {
     cloud,
     certificate,
     settings,
-    block: (name: string) => backendBlock("azurerm", settings(name)),
+    block: (name) => backendBlock("azurerm", settings(name)),
     env: { HTTPS_PROXY: proxyUrl, NO_PROXY: "", no_proxy: "", SSL_CERT_FILE: certificate.certFile },
     close() {
       stop();

@@ -1,5 +1,5 @@
-import { freePort } from "./free-ports.js";
-import { isOnPath, startProgram } from "./loopback-service.js";
+import { isOnPath, startProgram } from "./loopback.mjs";
+import { freePort } from "./ports.mjs";
 
 export const haveVault = isOnPath("vault");
 

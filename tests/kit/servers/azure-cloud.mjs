@@ -1,9 +1,9 @@
-import { type Certificate, type Reply, type SeenRequest, startJsonService } from "./loopback-service.js";
+import { startJsonService } from "./loopback.mjs";
 
 export const storageAccountKey = Buffer.from("the key of the test account").toString("base64");
 
 /** An unsigned access token for `audience`, which is all that Azurite checks. */
-export function azureToken(audience: string): string {
+export function azureToken(audience) {
   const now = Math.floor(Date.now() / 1000);
   const claims = {
     aud: audience,
@@ -20,16 +20,14 @@ export function azureToken(audience: string): string {
  * A stand-in for an Azure cloud: its metadata, Entra ID, managed identity, the ID tokens of CI systems, Resource
  * Manager and Key Vault. Entra ID refuses the client secret `wrong`. The vault "encrypts" by reversing the bytes.
  */
-export function startAzureCloud(certificate: Certificate) {
+export function startAzureCloud(certificate) {
   return startJsonService((seen) => {
     const route = routes.find(([pattern]) => pattern.test(seen.url.pathname));
     return route?.[1](seen) ?? [404, { error: { code: "NotFound", message: seen.url.pathname } }];
   }, certificate);
 }
 
-type Route = readonly [RegExp, (seen: SeenRequest) => Reply];
-
-const routes: readonly Route[] = [
+const routes = [
   [
     /^\/metadata\/endpoints$/,
     ({ url: { origin } }) => [
@@ -86,7 +84,7 @@ const routes: readonly Route[] = [
   ],
 ];
 
-function tokenFor(resource: string | null | undefined): Reply {
+function tokenFor(resource) {
   const expires_on = String(Math.floor(Date.now() / 1000) + 3600);
   return [
     200,

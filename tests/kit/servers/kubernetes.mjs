@@ -1,9 +1,8 @@
-import { mkdtempSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { freePorts } from "./free-ports.js";
-import { backendBlock, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory, temporaryDirectory } from "../directories.mjs";
+import { backendBlock, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback.mjs";
+import { freePorts } from "./ports.mjs";
 
 export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");
 
@@ -12,8 +11,8 @@ export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");
  * belong to the user `limited`, who has no role at first.
  */
 export async function startKubernetes() {
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-kubernetes-"));
-  const file = (name: string, text: string) => {
+  const directory = temporaryDirectory();
+  const file = (name, text) => {
     writeFileSync(path.join(directory, name), text);
     return path.join(directory, name);
   };
@@ -22,7 +21,7 @@ export async function startKubernetes() {
   const etcd = `http://127.0.0.1:${etcdPort}`;
   const certificate = makeCertificate(directory, "server", ["cluster.test"]);
   const clientCertificate = makeCertificate(directory, "limited");
-  const api = (method: string, route: string, body?: object) => {
+  const api = (method, route, body) => {
     const headers = { authorization: "Bearer admin", "content-type": "application/json" };
     return sendTls(`${url}${route}`, { method, headers, ca: certificate.cert }, body && JSON.stringify(body));
   };
@@ -78,14 +77,14 @@ users:
     token: admin
 `,
   );
-  const settings = (name: string) => ({ secret_suffix: name, config_path: kubeconfig });
+  const settings = (name) => ({ secret_suffix: name, config_path: kubeconfig });
   return {
     url,
     certificate,
     clientCertificate,
     api,
     settings,
-    block: (name: string) => backendBlock("kubernetes", settings(name)),
+    block: (name) => backendBlock("kubernetes", settings(name)),
     env: {},
     close() {
       stopApi();

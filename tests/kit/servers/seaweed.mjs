@@ -1,18 +1,15 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
 import { CreateBucketCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
-import { vi } from "vitest";
-import { freePorts } from "./free-ports.js";
-import { removeDirectory } from "./remove-directory.js";
+import { removeDirectory, temporaryDirectory } from "../directories.mjs";
+import { retry } from "../retry.mjs";
+import { freePorts } from "./ports.mjs";
 
 export const haveSeaweed = spawnSync("weed", ["version"]).status === 0;
 
 /** SeaweedFS with the bucket `states`. Unlike moto, it verifies signatures. */
 export async function startSeaweed() {
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-weed-"));
+  const directory = temporaryDirectory();
   const services = ["master", "volume", "filer", "s3"].flatMap((name) => [`${name}.port`, `${name}.port.grpc`]);
   const ports = await freePorts(services.length);
   const options = [
@@ -36,10 +33,9 @@ export async function startSeaweed() {
   const url = `http://127.0.0.1:${ports[services.indexOf("s3.port")]}`;
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = "true";
   const client = new S3Client({ endpoint: url, region: "us-east-1", credentials, maxAttempts: 1 });
-  const patiently = { timeout: 90_000, interval: 500 };
   try {
-    await vi.waitFor(() => client.send(new CreateBucketCommand({ Bucket: "states" })), patiently);
-    await vi.waitFor(() => client.send(new PutObjectCommand({ Bucket: "states", Key: "ready", Body: "1" })), patiently);
+    await retry(() => client.send(new CreateBucketCommand({ Bucket: "states" })));
+    await retry(() => client.send(new PutObjectCommand({ Bucket: "states", Key: "ready", Body: "1" })));
   } catch (error) {
     await close();
     throw error;
