@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { open } from "../dist/lib/index.js";
-import { attr, defineProvider, defineResource, types } from "../dist/lib/provider-sdk.js";
+import { open } from "landform";
+import { attr, defineProvider, defineResource, types } from "landform/provider-sdk";
 
 const [size = "500", role] = process.argv.slice(2);
 
