@@ -14,7 +14,7 @@ process.once("exit", () => {
  * A new directory with `files`, which is removed when this process exits. Vitest ends its workers with a signal, so a test
  * passes `onTestFinished` or `afterAll` as `removeAfter`.
  */
-export function temporaryDirectory(files = {}, removeAfter = undefined) {
+export function temporaryDirectory(files = {}, removeAfter) {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-test-"));
   remaining.add(directory);
   removeAfter?.(() => removeDirectory(directory));
