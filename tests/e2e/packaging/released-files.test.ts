@@ -151,6 +151,23 @@ it("applies a released plan that renames one root and deletes another", { tags: 
   expect(["jobs", "queue", "legacy"].map(resourcesOf)).toEqual([renamed, [], []]);
 });
 
+it("continues with the released data directories and saved plan of -root", { tags: ["long"] }, async () => {
+  const { run, directory } = copyOf("environments");
+  await run(`-root=app@prod apply ${path.join(directory, "prod.plan")}`);
+  for (const stage of ["dev", "prod"]) expect(await run(`-root=app@${stage} output -raw stage`)).toBe(stage);
+  await run("plan -all -detailed-exitcode");
+});
+
+it("applies a released plan that moves a state to another key", { tags: ["long"] }, async () => {
+  const { run, read, git } = copyOf("new-key");
+  const resourcesOf = (key: string) => JSON.parse(read(`states/${key}.tfstate`)).resources;
+  const moved = resourcesOf("before");
+  git("clone -q -b main repository.bundle repo");
+  await run("-chdir=repo init -all");
+  await run("-chdir=repo apply -all ../all.plan");
+  expect(["after", "before"].map(resourcesOf)).toEqual([moved, []]);
+});
+
 it("applies a released plan for each unit", { tags: ["long"] }, async () => {
   const { run, write } = copyOf("unit-plans");
   write({ ".git/HEAD": "" });

@@ -151,3 +151,25 @@ it.skipIf(!havePostgres)("continues with a released server's groups and unsent e
   const reader = await server.api("GET", "/organizations/default/workspaces/database");
   expect((await server.state(reader)).outputs.cidr.value).toBe("10.2.0.0/16");
 });
+
+it.skipIf(!havePostgres)(
+  "continues with a released server's pool token and waiting run (needs PostgreSQL)",
+  async () => {
+    const server = await restoredServer("server-0.5");
+    const token = readFileSync(path.join(stored, "server-0.5", "pool-token"), "utf8").trim();
+    const waiting = "run-AdSTKQw9rz6xVHfr";
+    expect(await server.run(waiting)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${waiting}/actions/apply`, {});
+    const queue = async () => (await server.send("GET", "/api/worker/queue", { token })).json;
+    await until(async () => (await queue()).waiting === 1);
+    expect(await queue()).toMatchObject({ waiting: 1, running: 0, total: 1, workers: expect.any(Number) });
+
+    const box = sandbox();
+    const flags = [`-server=${server.url}`, "-once", "-run-as=self", "-confine=off", `-work-dir=${box.directory}/runs`];
+    const env = { LANDFORM_WORKER_TOKEN: token, SSL_CERT_FILE: server.env.SSL_CERT_FILE };
+    expect(await box.run(["worker", ...flags], { env })).toMatchObject({ code: 0 });
+    expect(await server.settled(waiting), await server.log(waiting, "apply")).toMatchObject({ status: "applied" });
+    const workspace = await server.api("GET", "/organizations/default/workspaces/network");
+    expect((await server.state(workspace)).outputs.network.value).toBe("10.1.0.0/16 in north");
+  },
+);

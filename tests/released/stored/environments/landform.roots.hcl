@@ -1,0 +1,5 @@
+root "app" {
+  for_each  = ["dev", "prod"]
+  workspace = each.key
+  variables = { stage = each.key }
+}
