@@ -3,15 +3,15 @@
 FROM node:24-bookworm AS build
 WORKDIR /source
 COPY . .
-RUN npm ci && npm run release -- --skip-build && unzip -q dist/release/*.zip -d /release
+RUN npm ci && npm run release -- --skip-build && unzip -q dist/release/*.zip -d dist/unpacked
 
 # The base image has Perl, which takes the lock of a local state.
 FROM debian:bookworm-slim AS base
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates git libnss-wrapper libstdc++6 openssh-client tini \
   && rm -rf /var/lib/apt/lists/*
-COPY --from=build /release/landform /usr/local/bin/
-COPY --from=build /release/LICENSE.txt /usr/share/doc/landform/
+COPY --from=build /source/dist/unpacked/landform /usr/local/bin/
+COPY --from=build /source/dist/unpacked/LICENSE.txt /usr/share/doc/landform/
 
 FROM base AS server
 RUN useradd --system --create-home landform

@@ -76,6 +76,7 @@ export default defineConfig({
     // Many tests wait for servers and timers, so one more worker than cores keeps the cores busy.
     maxWorkers: availableParallelism() + 1,
     globalSetup: ["tests/support/choose-sample.ts"],
+    coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },
     experimental: { fsModuleCache: true },
     projects: [
       project("units", units),
