@@ -2,13 +2,14 @@
 // be as before, or what the command has said. Needs git, terraform and terragrunt.
 // Usage: node oracles/edits/random-edits.mjs SEED|FIRST-LAST...
 // LANDFORM and LANDFORM_TERRAGRUNT_1_0 name other executables. With KEEP=1 the repositories stay.
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { build } from "esbuild";
-import { randomRepository, randomSource } from "./random-repository.mjs";
+import { createRandom } from "../../tests/kit/random.mjs";
+import { serveCloud } from "../../tests/kit/repository/serve-cloud.mjs";
+import { randomApplication } from "./application.mjs";
 
 const here = (name) => fileURLToPath(new URL(name, import.meta.url));
 const { LANDFORM: landform = here("../../bin/landform"), LANDFORM_TERRAGRUNT_1_0: terragrunt = "terragrunt" } =
@@ -61,12 +62,13 @@ function commit(top, files) {
 /** A repository on disk whose environments have been applied. */
 class Checkout {
   constructor(seed, needsOwnCode) {
-    this.random = randomSource(seed);
+    this.random = createRandom(seed);
     this.top = path.join(scratch, `${seed}`, "live");
     const library = path.join(scratch, `${seed}`, "library");
+    const places = { checkout: this.top, states: path.join(scratch, `${seed}`, "states") };
     Object.assign(
       this,
-      randomRepository(this.random, seed, `git::${pathToFileURL(library)}?ref=v1.0.0`, { needsOwnCode }),
+      randomApplication(this.random, seed, `git::${pathToFileURL(library)}?ref=v1.0.0`, { needsOwnCode, places }),
     );
     for (const directory of [library, this.top]) git(scratch, "init", "-q", "-b", "main", directory);
     for (const [index, text] of this.releases.entries()) {
@@ -270,32 +272,13 @@ const checks = [
   checkUpgrade,
 ];
 
-/** One process serves all runs, which saves starting a provider for each. */
-async function startProvider() {
-  const outfile = path.join(scratch, "provider.cjs");
-  await build({
-    entryPoints: [here("cloud-provider.ts")],
-    outfile,
-    bundle: true,
-    platform: "node",
-    conditions: ["landform-source"],
-  });
-  mkdirSync(cloud);
-  const child = spawn(process.execPath, [outfile, "-debug"], {
-    env: { CLOUD_DIRECTORY: cloud },
-    stdio: ["ignore", "pipe", "ignore"],
-  });
-  env.TF_REATTACH_PROVIDERS = await new Promise((resolve) =>
-    child.stdout.once("data", (text) => resolve(/'(.*)'/.exec(text)[1])),
-  );
-  return child;
-}
-
 const seeds = process.argv.slice(2).flatMap((range) => {
   const [first, last = first] = range.split("-").map(Number);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
-const provider = await startProvider();
+mkdirSync(cloud);
+const provider = await serveCloud(cloud, "example.com/test/cloud");
+Object.assign(env, provider.env);
 try {
   for (const seed of seeds) {
     const check = checks[seed % 10];
@@ -311,6 +294,6 @@ try {
     if (!process.env.KEEP) rmSync(path.dirname(checkout.top), { recursive: true });
   }
 } finally {
-  provider.kill();
+  provider.close();
   if (!process.env.KEEP) rmSync(scratch, { recursive: true, force: true });
 }

@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
 import type { Random } from "../../kit/random.mjs";
-import { moduleText } from "../../support/random-repository/files.js";
-import { type Environment, nameOf, upstreamOf } from "../../support/random-repository/model.js";
+import { moduleText } from "../../kit/repository/files.mjs";
+import { nameOf, upstreamOf } from "../../kit/repository/model.mjs";
 import { type CommandResult, cleanEnvironment } from "../../support/sandbox.js";
 import { type Checkout, type States, storedOutput, withParents } from "./checkout.js";
 
@@ -38,7 +38,7 @@ const commands: readonly Command[] = [
 export async function compareByName(
   checkout: Checkout,
   random: Random,
-  environment: Environment,
+  environment,
   command = random.pick(commands),
 ): Promise<string> {
   // Nobody could give the variables by hand before the root that they come from has been applied.
@@ -73,7 +73,7 @@ export async function compareByName(
 }
 
 /** A working directory, and the option that names the environment from there. */
-export function randomNaming(checkout: Checkout, random: Random, { root, instance }: Environment) {
+export function randomNaming(checkout: Checkout, random: Random, { root, instance }) {
   const { hasRootsFile, roots } = checkout.repository;
   // Without a roots file, only the roots at or below the working directory are known.
   const elsewhere = hasRootsFile ? random.pick(roots).path : ".";
@@ -86,7 +86,7 @@ export function randomNaming(checkout: Checkout, random: Random, { root, instanc
 }
 
 /** Run Terraform in a directory that has only the module, so that all settings come from its command line. */
-function runTerraform(checkout: Checkout, environment: Environment, argv: string[], command: Command): CommandResult {
+function runTerraform(checkout: Checkout, environment, argv: string[], command: Command): CommandResult {
   const { root, backend, workspace } = environment;
   const upstream = upstreamOf(environment, checkout.environments);
   const remoteState = root.link?.kind === "remote_state" ? upstream.stateFile : undefined;
@@ -122,6 +122,6 @@ function runTerraform(checkout: Checkout, environment: Environment, argv: string
 }
 
 /** Terraform saves a local state after each object, so the serial of the environment's own state is not comparable. */
-function withoutSerial(states: States, { stateFile }: Environment): States {
+function withoutSerial(states: States, { stateFile }): States {
   return { ...states, [stateFile]: states[stateFile]?.replace(/"serial": \d+/, "") };
 }

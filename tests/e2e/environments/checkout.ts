@@ -3,9 +3,9 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync,
 import path from "node:path";
 import { expect } from "vitest";
 import type { Random } from "../../kit/random.mjs";
+import { filesOf } from "../../kit/repository/files.mjs";
+import { environmentsOf } from "../../kit/repository/model.mjs";
 import { runInProcess } from "../../run-tofu.js";
-import { filesOf } from "../../support/random-repository/files.js";
-import { environmentsOf, type Places, type Repository } from "../../support/random-repository/model.js";
 import { type CommandResult, cleanEnvironment, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 /** The text of each state file, by its absolute path. */
@@ -28,8 +28,8 @@ const randomIds = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
 
 /** A random repository on disk, with its states. Directories are given relative to the repository's `base`. */
 export class Checkout {
-  repository: Repository;
-  readonly places: Places;
+  repository;
+  readonly places;
   /** For files that are no part of the repository or its states. */
   readonly scratch: string;
   readonly #random: Random;
@@ -39,7 +39,7 @@ export class Checkout {
   #releases = 0;
   #copies = 0;
 
-  constructor(repository: Repository, random: Random) {
+  constructor(repository, random: Random) {
     const top = realpathSync(this.#box.directory);
     this.repository = repository;
     this.scratch = path.join(top, "scratch");
@@ -76,7 +76,7 @@ export class Checkout {
   }
 
   /** Commit a later form of the repository. A renamed directory takes its untracked files along half of the time. */
-  commit(next: Repository): void {
+  commit(next): void {
     const previous = this.repository;
     const obsolete = Object.keys(filesOf(previous, this.places));
     for (const { id, path: to } of next.roots) {

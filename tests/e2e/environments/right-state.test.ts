@@ -3,9 +3,9 @@ import { appendFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
 import { createRandom } from "../../kit/random.mjs";
+import { randomCommit, randomRepository, sample } from "../../kit/repository/generate.mjs";
+import { outputOf } from "../../kit/repository/model.mjs";
 import { allCases } from "../../support/all-cases.js";
-import { randomCommit, randomRepository, sample } from "../../support/random-repository/generate.js";
-import { type Environment, outputOf } from "../../support/random-repository/model.js";
 import { changedDirectories, compareInDirectory, directoriesOf } from "./by-directory.js";
 import { compareByName, randomNaming } from "./by-name.js";
 import { Checkout, hasObjects, storedOutput } from "./checkout.js";
@@ -77,7 +77,7 @@ async function applyEverything(checkout: Checkout, kept: readonly string[] = [])
 }
 
 /** The environments whose state a `moved` block takes to another file. */
-function stateMoves(checkout: Checkout, before: readonly Environment[]) {
+function stateMoves(checkout: Checkout, before) {
   return before.flatMap((from) => {
     const block = checkout.repository.moved.find((each) => [from.name, from.root.path].includes(each.from));
     if (block === undefined) return [];
@@ -88,7 +88,7 @@ function stateMoves(checkout: Checkout, before: readonly Environment[]) {
 }
 
 /** The state files of the environments that have been removed with `destroy = false`. */
-function keptStates({ repository }: Checkout, before: readonly Environment[]): string[] {
+function keptStates({ repository }: Checkout, before): string[] {
   const names = repository.removed.filter(({ destroy }) => !destroy).map(({ from }) => from);
   const kept = before.filter(({ name, root }) => names.includes(name) || names.includes(root.path));
   return kept.map(({ stateFile }) => stateFile);

@@ -1,12 +1,8 @@
-// A seeded repository whose environments share their code, and two releases of a module that it calls.
-
-import { createHash } from "node:crypto";
-
-export function randomSource(seed) {
-  let count = 0;
-  const next = () => createHash("sha256").update(`${seed} ${count++}`).digest().readUInt32BE() / 2 ** 32;
-  return { chance: (share) => next() < share, pick: (items) => items[Math.floor(next() * items.length)] };
-}
+// The code that the environments of a seeded repository share, and two releases of a module that it calls.
+import path from "node:path";
+import { filesOf } from "../../tests/kit/repository/files.mjs";
+import { layouts } from "../../tests/kit/repository/layouts.mjs";
+import { environmentsOf, variableFilesOf } from "../../tests/kit/repository/model.mjs";
 
 const block = (header, ...lines) =>
   `${header} {\n${lines
@@ -16,7 +12,6 @@ const block = (header, ...lines) =>
 const variable = (name, value) => block(`variable "${name}"`, value === undefined ? [] : `default = ${value}`);
 const item = (label, ...lines) => block(`resource "cloud_item" "${label}"`, ...lines);
 const provider = block("terraform", "required_providers {", '  cloud = { source = "example.com/test/cloud" }', "}");
-const assignments = (values) => Object.entries(values).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
 
 /** What a new release does to the object with the label `x`. Each gives the old text and the new one. */
 const moduleChanges = {
@@ -84,87 +79,33 @@ function application({ pick, chance }, source) {
   ].join("");
 }
 
-const unit = (source, values) =>
-  block('include "root"', 'path = find_in_parent_folders("root.hcl")') +
-  block("terraform", `source = "${source}"`) +
-  block("inputs =", assignments(values));
-const unitState = block(
-  "remote_state",
-  'backend = "local"',
-  'generate = { path = "backend.tf", if_exists = "overwrite" }',
-  'config = { path = "${get_terragrunt_dir()}/terraform.tfstate" }',
-);
-const variableFile = ({ name, values }) => ({
-  directory: "app",
-  workspace: name,
-  variableFile: `${name}.tfvars`,
-  file: `app/${name}.tfvars`,
-  text: `${assignments(values).join("\n")}\n`,
-});
+/** A unit's inputs arrive as text, so a variable without a type would hold "true". */
+const typed = (text) => text.replace('variable "large" {\n', 'variable "large" {\n  type = bool\n');
 
-/** For each layout: its shared files, and how it runs one environment, which has the file `file`. */
-const layouts = {
-  directories: (app) => ({
-    shared: { "modules/app/main.tf": app },
-    environment: ({ name, values }) => ({
-      directory: `envs/${name}`,
-      file: `envs/${name}/main.tf`,
-      text: provider + block('module "app"', 'source = "../../modules/app"', assignments(values)),
-    }),
-  }),
-  workspaces: (app) => ({ shared: { "app/main.tf": app }, environment: variableFile }),
-  instances: (app, names) => ({
-    shared: {
-      "app/main.tf": app,
-      "landform.roots.hcl": block(
-        'root "app"',
-        `for_each = ${JSON.stringify(names)}`,
-        "workspace = each.key",
-        'var_files = ["${each.key}.tfvars"]',
-      ),
-    },
-    environment: variableFile,
-  }),
-  units: (app) => ({
-    shared: { "modules/app/main.tf": app, "root.hcl": unitState },
-    environment: ({ name, values }) => ({
-      directory: `live/${name}`,
-      isUnit: true,
-      file: `live/${name}/terragrunt.hcl`,
-      text: unit("../../modules//app", values),
-    }),
-  }),
-  unitSources: (_, __, source) => ({
-    shared: { "root.hcl": unitState },
-    environment: ({ name, values }) => ({
-      directory: `live/${name}`,
-      isUnit: true,
-      file: `live/${name}/terragrunt.hcl`,
-      text: unit(source.replace("?", "//.?"), values),
-    }),
-  }),
-};
+/** How to run an environment by hand. `file` has its values. */
+function describe({ root, instance }, values) {
+  const name = instance ?? root.id;
+  const isUnit = root.backend === "unit";
+  const [variableFile] = variableFilesOf(root, instance);
+  const file = path.join(root.path, variableFile ?? (isUnit ? "terragrunt.hcl" : "main.tf"));
+  return { name, values: values[name], directory: root.path, workspace: instance, variableFile, isUnit, file };
+}
 
 /** `source` is the address of the module's first release. The names of all objects are unique to the seed. */
-export function randomRepository(random, seed, source, { needsOwnCode }) {
+export function randomApplication(random, seed, source, { needsOwnCode, places }) {
   const { pick, chance } = random;
   const layout = pick(Object.keys(layouts).filter((name) => !needsOwnCode || name !== "unitSources"));
-  const names = ["dev", "prod", "qa"].slice(0, pick([2, 2, 3]));
-  const { shared, environment } = layouts[layout](application(random, source), names, source);
-  const environments = names.map((name) => {
+  const values = {};
+  for (const name of ["dev", "prod", "qa"].slice(0, pick([2, 2, 3]))) {
     const own =
       layout === "unitSources" ? {} : { keys: pick([["api"], ["api", "web"], ["web", "job"]]), size: pick([5, 6]) };
-    const values = { name: `s${seed}${name}`, large: chance(0.5), ...own };
-    return { name, values, isApplied: name !== "qa" || chance(0.5), ...environment({ name, values }) };
-  });
-  const files = { ...shared, ...Object.fromEntries(environments.map(({ file, text }) => [file, text])) };
-  // A unit's inputs arrive as text, so a variable without a type would hold "true".
-  const typed = (text) => text.replace('variable "large" {\n', 'variable "large" {\n  type = bool\n');
-  return {
-    layout,
-    environments,
-    files: Object.fromEntries(Object.entries(files).map(([name, text]) => [name, typed(text)])),
-    sharedFile: Object.keys(shared)[0],
-    releases: moduleReleases(random).map(typed),
-  };
+    values[name] = { name: `s${seed}${name}`, large: chance(0.5), ...own };
+  }
+  const repository = layouts[layout]({ code: typed(application(random, source)), values, source, preamble: provider });
+  const files = filesOf(repository, places);
+  const environments = environmentsOf(repository, places)
+    .map((environment) => describe(environment, values))
+    .map((environment) => ({ ...environment, isApplied: environment.name !== "qa" || chance(0.5) }));
+  const sharedFile = ["modules/app/main.tf", "app/main.tf"].find((name) => name in files);
+  return { layout, environments, files, sharedFile, releases: moduleReleases(random).map(typed) };
 }

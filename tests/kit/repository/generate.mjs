@@ -1,17 +1,17 @@
+// Seeded roots with their backends, instances and links, and seeded renames and deletions of them.
 import path from "node:path";
-import type { Random } from "../../kit/random.mjs";
-import { isAtOrBelow, type Link, labelSources, nameOf, type Repository, type Root } from "./model.js";
+import { isAtOrBelow, labelSources, nameOf } from "./model.mjs";
 
 /** Some roots are inside others, and one name is the start of another. */
 const plainPaths = [".", "app", "app/jobs", "stacks/app", "stacks/app-2", "stacks/dns", "live/prod/net"];
 const unitPaths = ["live/prod/db", "live/prod/web", "live/dev/db", "live/dev/web"];
 const instanceNames = [[], [], ["dev"], ["dev", "prod"], ["dev", "prod"], ["prod", "prod-eu", "dev"]];
 
-/** Three to five roots, each of which may read an earlier one. */
-export function randomRepository(random: Random): Repository {
+/** Three to five roots, or `fewest` to two more, each of which may read an earlier one. They share no code. */
+export function randomRepository(random, fewest = 3) {
   const hasRootsFile = random.below(6) > 0;
-  const roots: Root[] = [];
-  for (const directory of sample(random, [...plainPaths, ...unitPaths], 3 + random.below(3))) {
+  const roots = [];
+  for (const directory of sample(random, [...plainPaths, ...unitPaths], fewest + random.below(3))) {
     const id = `r${roots.length}`;
     const root = unitPaths.includes(directory)
       ? randomUnit(random, id, directory)
@@ -22,12 +22,12 @@ export function randomRepository(random: Random): Repository {
 }
 
 /** At most `count` of the items, in a random order. */
-export function sample<T>(random: Random, items: readonly T[], count: number): T[] {
+export function sample(random, items, count) {
   const rest = [...items];
   return items.slice(0, count).flatMap(() => rest.splice(random.below(rest.length), 1));
 }
 
-function randomUnit(random: Random, id: string, directory: string): Root {
+function randomUnit(random, id, directory) {
   return {
     id,
     path: directory,
@@ -40,8 +40,8 @@ function randomUnit(random: Random, id: string, directory: string): Root {
   };
 }
 
-function randomPlainRoot(random: Random, id: string, directory: string, hasRootsFile: boolean): Root {
-  const root: Root = {
+function randomPlainRoot(random, id, directory, hasRootsFile) {
+  const root = {
     id,
     path: directory,
     backend: "block",
@@ -66,7 +66,7 @@ function randomPlainRoot(random: Random, id: string, directory: string, hasRoots
   };
 }
 
-function randomLink(random: Random, reader: Root, earlier: readonly Root[], hasRootsFile: boolean): Link | undefined {
+function randomLink(random, reader, earlier, hasRootsFile) {
   if (random.below(3) === 0) return undefined;
   if (reader.backend === "unit") {
     const unit = random.pick(earlier.filter(({ backend }) => backend === "unit"));
@@ -81,7 +81,7 @@ function randomLink(random: Random, reader: Root, earlier: readonly Root[], hasR
 }
 
 /** The repository after a commit that renames or deletes up to two roots or instances, with the blocks that say so. */
-export function randomCommit(random: Random, before: Repository): Repository {
+export function randomCommit(random, before) {
   let after = { ...before, hasRootsFile: true };
   const untouched = [...before.roots];
   for (let count = 1 + random.below(2); count > 0; count--) {
@@ -94,18 +94,18 @@ export function randomCommit(random: Random, before: Repository): Repository {
   return after;
 }
 
-function possibleChanges(random: Random, repository: Repository, root: Root): Repository[] {
+function possibleChanges(random, repository, root) {
   const others = repository.roots.filter((each) => each !== root);
-  const replaced = (changes: Partial<Root>) => ({
+  const replaced = (changes) => ({
     ...repository,
     roots: repository.roots.map((each) => (each === root ? { ...root, ...changes } : each)),
   });
-  const moved = (from: string, to: string, changes: Partial<Root>) => ({
+  const moved = (from, to, changes) => ({
     ...replaced(changes),
     moved: [...repository.moved, { from, to }],
   });
-  const removed = (from: string) => [...repository.removed, { from, destroy: random.below(4) > 0 }];
-  const changes: Repository[] = [];
+  const removed = (from) => [...repository.removed, { from, destroy: random.below(4) > 0 }];
+  const changes = [];
 
   const containsNoRoot = !others.some((each) => isAtOrBelow(each.path, root.path));
   if (containsNoRoot) {
