@@ -59,7 +59,16 @@ export const folderLayers = {
     ],
   },
   repository: {
-    order: [["*"], ["find"], ["units"], ["reads"], ["environments"], ["index.ts", "roots.ts"]],
+    order: [
+      ["*"],
+      ["find"],
+      ["units"],
+      ["states"],
+      ["reads"],
+      ["picture", "search"],
+      ["environments"],
+      ["index.ts", "roots.ts"],
+    ],
   },
   "multi-root": {
     order: [
@@ -67,7 +76,8 @@ export const folderLayers = {
       ["find", "secrets"],
       ["cdktf", "link"],
       ["roots-options.ts"],
-      ["units", "open-instances.ts"],
+      ["units", "open-instances.ts", "outer-roots.ts"],
+      ["evaluator.ts"],
       ["changes", "open-roots.ts"],
       ["moves", "select"],
       ["scratch"],

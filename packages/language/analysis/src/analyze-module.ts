@@ -47,8 +47,8 @@ export interface AnalysisOptions {
 export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedModule> {
   const { surroundings, installed = [], environment } = options;
   const { rootDirectory: directory, dialect } = surroundings;
-  const extra = new Map(environment?.extraFiles.map((file) => [file.name, file]));
-  const files = withExtraFiles(options.files, directory, extra);
+  const extra = new Set(environment?.extraFiles.map(({ name }) => name));
+  const files = withExtraFiles(options.files, directory, environment?.extraFiles ?? []);
   const findInstalled = resolveInstalledModules(installed, { dialect });
   const resolveModule: ResolveModule = (request) => {
     const source = request.call.sourceAddress;
@@ -79,13 +79,15 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
   };
 }
 
-function withExtraFiles(files: ConfigFiles, directory: string, extra: ReadonlyMap<string, ExtraFile>): ConfigFiles {
-  if (extra.size === 0) return files;
-  const contents = new Map([...extra].map(([name, { content }]) => [cleanPath(`${directory}/${name}`), content]));
+/** A view of `files` in which the module in `directory` also has the files that a Terragrunt unit adds. */
+export function withExtraFiles(files: ConfigFiles, directory: string, extra: readonly ExtraFile[]): ConfigFiles {
+  if (extra.length === 0) return files;
+  const added = extra.map(({ name }) => name);
+  const contents = new Map(extra.map(({ name, content }) => [cleanPath(`${directory}/${name}`), content]));
   return {
     async list(listed) {
       const names = await files.list(listed);
-      return cleanPath(listed) === cleanPath(directory) ? [...new Set([...(names ?? []), ...extra.keys()])] : names;
+      return cleanPath(listed) === cleanPath(directory) ? [...new Set([...(names ?? []), ...added])] : names;
     },
     read: async (path) => contents.get(cleanPath(path)) ?? files.read(path),
     realPath: async (path) => files.realPath?.(path),

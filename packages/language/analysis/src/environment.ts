@@ -26,7 +26,7 @@ export interface Environment {
   readonly values: ReadonlyMap<string, readonly GivenValue[]>;
   /** Variables that `values` lacks may be set too, as by inputs that come from a program. */
   readonly maySetAnyVariable: boolean;
-  /** The unit's files mention `get_env`, so a computed input may have another value in another shell. */
+  /** The unit calls `get_env`, so a computed input may have another value in another shell. */
   readonly callsGetEnv?: boolean;
   /** The files that a unit generates or copies beside the module. Each replaces the module's file of that name. */
   readonly extraFiles: readonly ExtraFile[];

@@ -1,6 +1,6 @@
 // What is known about a configuration without a plan. Nothing here imports from Node.
 
-export { type AnalysisOptions, type AnalyzedModule, analyzeModule } from "./analyze-module.js";
+export { type AnalysisOptions, type AnalyzedModule, analyzeModule, withExtraFiles } from "./analyze-module.js";
 export { isConfigurationFile, isHclConfiguration, isVariablesFile } from "./configuration-files.js";
 export type { Environment, ExtraFile, GivenValue } from "./environment.js";
 export { plainEnvironment } from "./environment.js";

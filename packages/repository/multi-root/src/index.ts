@@ -4,7 +4,9 @@ export { isSameLocation, type StateLocation, stateLocation } from "@landform/bac
 // The library's deprecated `loadStacks` returns this whole module, so its callers expect these two functions here.
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { parseRootsFile } from "@landform/repository/roots";
+export { openUninitialized } from "@landform/repository/states";
 export { type EnvironmentInputs, environmentInputs } from "./environment/environment-inputs.js";
+export { environmentRefusals } from "./environment/environment-refusals.js";
 export {
   backendProblems,
   recordEnvironmentInit,
@@ -17,7 +19,6 @@ export {
   variablesAddedByCommand,
   withInstanceWorkspace,
 } from "./environment/open-environment.js";
-export { openUninitialized } from "./link/sketch-root.js";
 export type { Outputs } from "./loaded-root.js";
 export { checkPendingMovesOfRoot } from "./moves/guard-one-root.js";
 export { migrateState } from "./moves/migrate-state.js";

@@ -1,15 +1,10 @@
-import type { StateLocation } from "@landform/backends";
-import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import type { InputValues } from "@landform/engine";
-import type { Project } from "@landform/project";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { LoadedSource } from "@landform/repository/states";
 import type { OutputState } from "@landform/state";
 import type { Root } from "./root.js";
 
 /** A root whose configuration has been read. */
-export interface LoadedRoot extends Root {
-  readonly project: Project;
-  /** The root's variables. Those that take another root's output are unknown. Only a plan reports the diagnostics. */
-  readonly inputs: WithDiagnostics<InputValues>;
+export interface LoadedRoot extends Root, LoadedSource {
   /**
    * Whether the root's backend is known, so that its state can be opened. Planning also needs `diagnostics` without
    * errors.
@@ -20,10 +15,6 @@ export interface LoadedRoot extends Root {
    * have.
    */
   readonly isSketch?: boolean;
-  /** Whether some of the root's configuration could not be loaded. */
-  readonly isPartial?: boolean;
-  /** Where the root's state lives, if its files say so. */
-  readonly location: StateLocation | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 

@@ -2,9 +2,10 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
 import type { OpenRound } from "@landform/project/watch";
+import type { UnitOrigin } from "@landform/repository/picture";
 import type { Filter, StackComponent, Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
-import type { ModuleFetcher, Root, RootsRun } from "./root.js";
+import type { Root, RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
 
 /** The command that runs in Terragrunt units. Their hooks, arguments and functions depend on it. */
@@ -48,25 +49,19 @@ export interface RenderedUnit {
 }
 
 /** The extra steps of a root that is a Terragrunt unit. Such a root runs in the unit's working copy. */
-export interface RootUnit extends UnitCommands {
+export interface RootUnit extends UnitOrigin, UnitCommands {
   /** The unit's configuration, evaluated without the outputs of other units. Undefined after errors. */
   readonly described: Unit | undefined;
-  /** The directory of the unit's configuration file. */
-  readonly directory: string;
   /** The `stack` and `unit` blocks that have generated this unit, outermost first. */
   readonly generatedBy?: readonly StackComponent[];
   /** The unit's source, which is often known even if the configuration has errors. */
   readonly source: UnitSource | undefined;
-  /** The absolute paths of the files and directories that the unit is made from, and of its missing dependencies. */
-  readonly paths: readonly string[];
   /** Returns the function that prepares the unit before each watched plan, with its dependencies' stored outputs. */
   readonly rounds: () => OpenRound;
   /** Returns the absolute paths of the files that the unit's Terragrunt configuration reads. */
   readonly reading: () => readonly string[];
   /** The absolute path of the plan file that the unit's `extra_arguments` name for this command, if that is known. */
   readonly planFile?: string | undefined;
-  /** Whether an `exclude` block keeps the unit out of this command. */
-  readonly isExcluded: boolean;
   /** The errors, if any, that have kept the working copy from being prepared. Undefined once it is ready. */
   readonly unprepared: readonly Diagnostic[] | undefined;
   /** Looks up the source text for diagnostics: first in the unit's Terragrunt files, and then in `others`. */
@@ -81,15 +76,6 @@ export interface RootUnit extends UnitCommands {
    * `readsOutputs`.
    */
   readonly prepare: (root: Root, readsOutputs?: boolean) => Promise<Root>;
-  /**
-   * Load the unit's module without making a working copy. Absent if its source is unknown. With `remote`, missing
-   * modules are fetched.
-   */
-  readonly sketch?: (root: Root, remote?: ModuleFetcher) => Promise<UnitSketch>;
-  /**
-   * Fetches the unit's source, once for all units that share it, and returns its directory. Undefined if that fails.
-   */
-  readonly fetchSource?: () => Promise<string | undefined>;
   /** Bring the working copy up to date, without initializing it. Undefined after errors. */
   readonly copy: (diags: DiagnosticList) => Promise<Root["options"] | undefined>;
   readonly initialize: (options: Partial<InitOptions>, diags: DiagnosticList) => Promise<SourceLookup>;
@@ -139,11 +125,6 @@ export interface PlanToApply extends PlanToReview {
   readonly isSavedAlone?: boolean;
   /** The command can plan a further round, which a `retry` rule needs. That is not so for a saved plan. */
   readonly canPlanAgain?: boolean;
-}
-
-export interface UnitSketch extends Pick<LoadedRoot, "project" | "inputs" | "isPartial" | "location"> {
-  /** Warnings about what could not be resolved. */
-  readonly gaps: readonly Diagnostic[];
 }
 
 export interface UnitPlanStep {

@@ -1,43 +1,30 @@
-import type { ModuleRequest, ResolvedModule } from "@landform/config";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
-import type { ServiceHostsOptions, SharedDownloads } from "@landform/installer";
+import type { SharedDownloads } from "@landform/installer";
 import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
+import type { RootSource } from "@landform/repository/picture";
 import {
+  type GeneratedStacks,
   isOutside,
   type ModuleScanner,
   noSettings,
   type RootBlocks,
   type RootNaming,
-  type RootSettings,
 } from "@landform/repository/roots";
 import type { ProcessEnvironment } from "@landform/system";
-import type { Filter, UnitSource } from "@landform/terragrunt";
+import type { Filter } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
-import type { GeneratedStacks } from "./root-stacks.js";
 import type { RootUnit } from "./root-unit.js";
 
+export { declaredDependencies, type ModuleFetcher } from "@landform/repository/picture";
 export { abbreviatedNameList, type RootSettings, rootError, type WiredInput } from "@landform/repository/roots";
 
-/** A root module with its own state. */
-export interface Root {
-  /** The root's path from the working directory, with forward slashes, followed by `@INSTANCE` for an instance. */
-  readonly name: string;
-  readonly options: ProjectOptions & { readonly directory: string; readonly workspace: string };
-  /**
-   * Chooses the root's dialect and completes `options` and `problems`, which may read its remote state. Set only if the
-   * roots were opened `onDemand`, and `options.dialect` then throws until it is called. `loadRoot` and the functions
-   * that select roots call it.
-   */
-  readonly chooseDialect?: (() => Promise<void>) | undefined;
-  /** The absolute paths of the local modules that the root calls, directly or not. */
-  readonly modules: readonly string[];
-  readonly settings: RootSettings;
-  /** The `-backend-config` options from the root's settings. Files have absolute paths. */
-  readonly backendConfig?: readonly string[];
-  /** Errors that stop a run only if it selects this root. */
-  readonly problems?: readonly Diagnostic[];
+/**
+ * A root module with its own state, which can be run. `chooseDialect` is set only if the roots were opened `onDemand`, and
+ * `options.dialect` then throws until it is called. `loadRoot` and the functions that select roots call it.
+ */
+export interface Root extends RootSource {
   /** The unit's extra steps, if the root is a Terragrunt unit. */
   readonly unit?: RootUnit;
   /** Set for a removed root that is to be destroyed. It runs in a copy of the last commit that had it. */
@@ -56,13 +43,6 @@ export function standaloneRoot(options: ProjectOptions): Root {
     modules: [],
     settings: noSettings,
   };
-}
-
-/** The dependencies that are known without loading a root. */
-export function declaredDependencies({ former, settings: { dependsOn, ignored, inputs } }: Root): readonly string[] {
-  // The inputs of a removed root may come from roots that are gone too.
-  if (former) return dependsOn;
-  return [...dependsOn.filter((other) => !ignored?.includes(other)), ...inputs.map((input) => input.root)];
 }
 
 export interface FormerRoot {
@@ -99,6 +79,8 @@ export interface RootSet {
   readonly directory: string;
   readonly roots: ReadonlyMap<string, Root>;
   readonly unevaluated?: UnevaluatedUnits | undefined;
+  /** The other roots of the checkout, if no roots file says which belong together. They take part only in checks. */
+  readonly outer?: (() => Promise<readonly RootSource[]>) | undefined;
   /** The path to `directory` from where the command was typed, for the commands that messages suggest. */
   readonly chdir?: string | undefined;
   /** The `moved` blocks of the roots file. */
@@ -128,8 +110,8 @@ export interface RootSet {
 /** The Terragrunt units that are missing from a set's `roots`, because the command can neither select nor depend on them. */
 export interface UnevaluatedUnits {
   readonly names: readonly string[];
-  /** Evaluate them as for a graph. */
-  readonly open: () => Promise<readonly Root[]>;
+  /** Describe them without starting their programs. */
+  readonly draft: () => Promise<readonly RootSource[]>;
 }
 
 /** The names of the roots at or below the working directory. */
@@ -139,16 +121,6 @@ export function rootNamesInWorkingDirectory({
 }: Pick<RootSet, "roots" | "unevaluated">): readonly string[] {
   const names = unevaluated ? [...roots.keys(), ...unevaluated.names].sort(compareStrings) : [...roots.keys()];
   return names.filter((name) => !isOutside(name));
-}
-
-/** Fetches the remote modules of a root that has not been initialized. */
-export interface ModuleFetcher {
-  /** Fetches a module. Returns "unrelated" if it reads no state and so adds no dependency, and undefined on failure. */
-  resolve(request: ModuleRequest, options: Root["options"]): Promise<ResolvedModule | "unrelated" | undefined>;
-  /**
-   * Fetches a unit's source and returns its directory. If this is absent, the source is fetched into the unit's cache.
-   */
-  fetchSource?(source: UnitSource, hosts: ServiceHostsOptions): Promise<string | undefined>;
 }
 
 /**
@@ -183,6 +155,8 @@ export interface RootsRun {
   readonly onlyWarnsOfEnvironment?: boolean;
   /** @deprecated Use `options.parallelism`. */
   readonly parallelism?: number | undefined;
+  /** Receives a sentence that says why a selection by changes has some roots. */
+  readonly onSelected?: (reason: string) => void;
   /** Receives a sentence that says why roots are not selected. */
   readonly onLeftOut?: (reason: string) => void;
   /** The dependents of a root that fails are still planned and applied, with the outputs that its state has. */

@@ -1,5 +1,6 @@
-import { type Dirent, readdirSync } from "node:fs";
-import { limits } from "@landform/diagnostics";
+import { type Dirent, readdirSync, statSync } from "node:fs";
+import path from "node:path";
+import { limits, type SourceRange } from "@landform/diagnostics";
 import { readBounded } from "@landform/system";
 
 export type Entry = Pick<Dirent, "name" | "isDirectory" | "isSymbolicLink">;
@@ -23,6 +24,15 @@ export function namesIn(directory: string, files: FileReader): readonly string[]
   return undefinedOnError(() => files.list(directory).map(({ name }) => name)) ?? [];
 }
 
+/** The text of a file. Empty if it cannot be read. */
+export function textOfFile(file: string): string {
+  try {
+    return statSync(file).isFile() ? Buffer.from(readBounded(file, limits.sourceFileBytes)).toString() : "";
+  } catch {
+    return "";
+  }
+}
+
 export function undefinedOnError<T>(read: () => T): T | undefined {
   try {
     return read();
@@ -36,4 +46,8 @@ export function readerWithUnsavedFiles(unsaved: {
   readonly get: (file: string) => Uint8Array | undefined;
 }): FileReader {
   return { ...disk, read: (file) => unsaved.get(file) ?? disk.read(file) };
+}
+
+export function rangeWithCanonicalPath({ filename, start, end }: SourceRange, files: FileReader): SourceRange {
+  return { filename: files.spell(path.resolve(filename)), start, end };
 }

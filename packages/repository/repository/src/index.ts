@@ -20,7 +20,6 @@ export {
   openRepository,
   type Repository,
   type RepositoryOptions,
-  repositoryTop,
 } from "./environments/open-repository.js";
 export { rootsFileName } from "./find/roots-file.js";
-export { findRootsFile } from "./find/working-directory.js";
+export { findRootsFile, repositoryTop, topOfSearch } from "./find/working-directory.js";

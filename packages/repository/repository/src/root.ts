@@ -25,6 +25,10 @@ export interface RootSettings {
    * `watch`. Paths are absolute.
    */
   readonly filesRead?: readonly string[];
+  /** The paths and patterns that the root's programs read, relative to its directory. Undefined if no block says. */
+  readonly reads?: readonly string[] | undefined;
+  /** Whether a CDK for Terraform app has generated the root. */
+  readonly isAppStack?: boolean;
   /** The root's variable files, relative to its directory. */
   readonly variableFiles: readonly string[];
   readonly dependsOn: readonly string[];

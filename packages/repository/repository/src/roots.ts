@@ -27,3 +27,4 @@ export { rootsAffectedByFileChange } from "./find/roots-file-parts.js";
 export { isOutside, matchesPatternTypedIn, RootNaming } from "./find/working-directory.js";
 export { abbreviatedNameList, type RootSettings, rootError, type WiredInput } from "./root.js";
 export type { MoveEnd, RootMove, RootRemoval } from "./root-move.js";
+export type { CdktfApp, GeneratedComponent, GeneratedStacks, StackFailure } from "./root-stacks.js";

@@ -77,19 +77,25 @@ export function decodeUnit(
  * The files that a unit's settings name: variable files, and arguments of hooks that look like paths. They count as
  * read by the unit, even while other settings are unknown.
  */
-function filesNamedIn(config: Config): readonly string[] {
-  const words = (type: BlockType, name: string): readonly string[] =>
-    [...(config.get(type)?.values() ?? [])].flatMap(({ values }) => {
-      const list = values.get(name);
-      return list?.kind === "known"
-        ? asList(list).flatMap((each) => (each.kind === "known" ? asString(each) : []))
-        : [];
-    });
-  const all = [
-    ...["arguments", "required_var_files", "optional_var_files"].flatMap((name) => words("extra_arguments", name)),
-    ...(["before_hook", "after_hook"] as const).flatMap((type) => words(type, "execute")),
-  ];
-  return all.map((each) => each.replace(/^--?(?:var-file|backend-config)=/, "")).filter(mayBeFile);
+export function filesNamedIn(config: Config): readonly string[] {
+  const passed = ["arguments", "required_var_files", "optional_var_files"].flatMap((name) =>
+    knownWords(config, "extra_arguments", name),
+  );
+  return [...passed, ...hookWordsIn(config)]
+    .map((each) => each.replace(/^--?(?:var-file|backend-config)=/, ""))
+    .filter(mayBeFile);
+}
+
+export function hookWordsIn(config: Config): readonly string[] {
+  return (["before_hook", "after_hook"] as const).flatMap((type) => knownWords(config, type, "execute"));
+}
+
+/** The known elements of the list `name`, in all blocks of one type. */
+function knownWords(config: Config, type: BlockType, name: string): readonly string[] {
+  return [...(config.get(type)?.values() ?? [])].flatMap(({ values }) => {
+    const list = values.get(name);
+    return list?.kind === "known" ? asList(list).flatMap((each) => (each.kind === "known" ? asString(each) : [])) : [];
+  });
 }
 
 function hasKnownSettings(config: Config): boolean {
@@ -242,7 +248,7 @@ function inheritsSkip({ directory, evaluation }: UnitScope, from: string, constr
   return !allowsOlder || path.basename(from) !== "terragrunt.hcl";
 }
 
-function exclusionOf(section: Section | undefined, command: string): Exclusion | undefined {
+export function exclusionOf(section: Section | undefined, command: string): Exclusion | undefined {
   const actions = textsIn(section, "actions");
   const isNamed = actions.some(
     (each) => each === command || each === "all" || (each === "all_except_output" && command !== "output"),

@@ -2,32 +2,38 @@ import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, evaluate } from "@landform/hcl";
 import { evaluateSection } from "./config-file.js";
-import { decodeArguments } from "./decode-unit.js";
+import { decodeArguments, exclusionOf, filesNamedIn, hookWordsIn } from "./decode-unit.js";
 import { dependenciesAt } from "./dependency-outputs.js";
 import { generatedFile } from "./generated-files.js";
 import type { BlockType } from "./language.js";
 import { partialText } from "./partial-text.js";
 import { decodeRemoteState } from "./remote-state.js";
-import { areArgumentsKnown, membersOf, type Section, textIn, textsIn } from "./section.js";
+import { areArgumentsKnown, flagIn, membersOf, type Section, textIn, textsIn } from "./section.js";
 import type { GeneratedFile, UnitDraft, UnitSource } from "./unit.js";
 import { evaluateSource } from "./unit-outline.js";
 import type { UnitScope } from "./unit-scope.js";
 import { unitSource } from "./unit-source.js";
 
+/** The part of a draft that the reader does not collect while functions are called. */
+type Drafted = Omit<
+  UnitDraft,
+  "filesRead" | "readsUnknownPaths" | "runsPrograms" | "environmentVariables" | "usedOutputs"
+>;
+
 /** Describe a unit block by block, so that an unknown value or an error hides only what depends on it. */
-export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
-  const config = scope.config();
+export function draftUnit(scope: UnitScope, config = scope.config()): Drafted {
   const sections = (type: BlockType): readonly Section[] => [...(config.get(type)?.values() ?? [])];
   const [top] = sections("file");
   const [terraform] = sections("terraform");
   const [state] = sections("remote_state");
   const ignored = new DiagnosticList();
-  const backendFile = state && areArgumentsKnown(state) ? decodeRemoteState(state, ignored).file : undefined;
+  const remoteState = state && areArgumentsKnown(state) ? decodeRemoteState(state, ignored) : undefined;
   const generated = sections("generate").map((section) => draftFile(section, scope));
   const isIncomplete = (pattern: RegExp): boolean =>
     generated.some(({ name, isComplete }) => !isComplete && (name === undefined || pattern.test(name)));
   const mayApply = (section: Section): boolean =>
-    !areArgumentsKnown(section, "commands") || textsIn(section, "commands").includes(scope.evaluation.command);
+    !areArgumentsKnown(section, "commands") ||
+    textsIn(section, "commands").some((each) => /^(?:plan|init)$/.test(each));
   const blocks = sections("extra_arguments").filter(mayApply);
   const merged = top?.values.has("inputs") ? membersOf(top.values.get("inputs")) : new Map();
   const waitsFor = sections("dependencies").flatMap((section) =>
@@ -35,21 +41,32 @@ export function draftUnit(scope: UnitScope): Omit<UnitDraft, "filesRead"> {
   );
   // An include that cannot be read may have held anything.
   const lacksInclude = scope.includes.length < scope.file.top.blocks.filter(({ type }) => type === "include").length;
+  const source = evaluateSource(scope);
   return {
     directory: scope.directory,
-    source: evaluateSource(scope) ?? (terraform && possibleSource(terraform, scope)),
+    isIncomplete: lacksInclude || source === undefined,
+    isExcluded:
+      flagIn(top, "skip") === true || exclusionOf(sections("exclude")[0], scope.evaluation.command) !== undefined,
+    source: source ?? (terraform && possibleSource(terraform, scope)),
     dependencies: [...waitsFor, ...scope.dependencies],
     inputs: merged ?? ownInputs(scope) ?? new Map(),
     hasUnknownInputs: merged === undefined,
     inputExpressions: scope.inputExpressions(),
-    generated: [...generated.map(({ file }) => file), backendFile].filter((file) => file !== undefined),
+    generated: [...generated.map(({ file }) => file), remoteState?.file].filter((file) => file !== undefined),
     generatesUnknownFiles: lacksInclude || isIncomplete(/\.(?:tf|tofu)(?:\.json)?$/),
-    backendConfig: state?.values.get("config"),
+    remoteState: state && {
+      type: textIn(state, "backend"),
+      config: state.values.get("config"),
+      whole: remoteState?.backend,
+    },
+    namedFiles: filesNamedIn(config).map((file) => path.resolve(scope.directory, file)),
+    hookWords: hookWordsIn(config),
     extraArguments: blocks
       .filter((section) => areArgumentsKnown(section))
       .map((section) => decodeArguments(section, ignored)),
     hasUnknownArguments:
       lacksInclude || isIncomplete(/\.tfvars(?:\.json)?$/) || blocks.some((section) => !areArgumentsKnown(section)),
+    includeInCopy: textsIn(terraform, "include_in_copy"),
     excludeFromCopy: textsIn(terraform, "exclude_from_copy"),
   };
 }
@@ -111,9 +128,11 @@ function argumentWithScope({ range }: Section, name: string, scope: UnitScope) {
 }
 
 /** The draft of a unit whose own file cannot be parsed. */
-export function unreadableUnit(file: string): Omit<UnitDraft, "filesRead"> {
+export function unreadableUnit(file: string): Drafted {
   return {
     directory: path.dirname(file),
+    isIncomplete: true,
+    isExcluded: false,
     source: undefined,
     dependencies: [],
     inputs: new Map(),
@@ -121,9 +140,12 @@ export function unreadableUnit(file: string): Omit<UnitDraft, "filesRead"> {
     inputExpressions: [],
     generated: [],
     generatesUnknownFiles: true,
-    backendConfig: undefined,
+    remoteState: undefined,
+    namedFiles: [],
+    hookWords: [],
     extraArguments: [],
     hasUnknownArguments: true,
+    includeInCopy: [],
     excludeFromCopy: [],
   };
 }

@@ -56,6 +56,8 @@ export interface Evaluation extends ReaderOptions {
   /** Join the segments of a relative path with this evaluation's path separator. */
   readonly joinSteps: (steps: readonly string[]) => string;
   readonly noteRead: (file: string) => void;
+  /** If set, it records whether `run_cmd` is called, and the names that are passed to `get_env`. */
+  readonly calls?: { runsPrograms: boolean; readonly variables: Set<string> } | undefined;
   /** Record a marked value whose texts may end up in the unit's settings. */
   readonly noteSecret: (secret: Value) => void;
   /** Call this when a function would read a file whose path is not known yet. */

@@ -102,6 +102,8 @@ export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable
     if (name === "read_terragrunt_config") return readConfigFunction(scope);
     if (name === "deep_merge") return deepMergeFunction;
     const definition = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
+    // Record the lookup rather than the call, which is skipped while an argument is unknown.
+    if (name === "run_cmd" && scope.evaluation.calls) scope.evaluation.calls.runsPrograms = true;
     return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
   };
   return {
@@ -188,7 +190,8 @@ function relative({ scope }: Caller, from: string, to: string): string {
 
 function environmentVariable({ scope }: Caller, name: string, fallback?: string): Result {
   if (name === "") return { problem: "the name is empty" };
-  const { env, hidesEnvironment } = scope.evaluation;
+  const { env, hidesEnvironment, calls } = scope.evaluation;
+  calls?.variables.add(name);
   if (hidesEnvironment) return undefined;
   // Terragrunt wants the exact name on Windows too, where `process.env` ignores letter case.
   const value = Object.keys(env).includes(name) ? env[name] : undefined;

@@ -41,6 +41,7 @@ import type { OutputsOf, Unit, UnitDraft, UnitOutline, UnitRole } from "./unit.j
 import { evaluateDependencies, evaluateSource } from "./unit-outline.js";
 import { UnitScope } from "./unit-scope.js";
 import { type UnitFileSyntax, unitFileSyntax } from "./unit-syntax.js";
+import { dependencyOutputsUsedIn } from "./used-outputs.js";
 
 export type { ReaderOptions };
 
@@ -60,6 +61,7 @@ interface Access {
   readonly separator?: string;
   /** Set if the file is evaluated as a stack's copy of a template. */
   readonly placement?: Placement | undefined;
+  readonly calls?: Evaluation["calls"];
 }
 
 /** Reads units for one command. It parses each file once, and keeps the results of functions that start programs. */
@@ -145,10 +147,27 @@ export class UnitReader {
     return { value: { dependencies: edges.value ?? [], source: rest.value, filesRead }, diagnostics: edges.errors };
   }
 
-  /** What the files alone say about a unit. It starts no program, and reports no errors. */
+  /**
+   * What the files say about a unit. It starts no program and reports no errors, but has the results of the programs and
+   * requests that this reader has already made.
+   */
   async draft(file: string, placement?: Placement): Promise<UnitDraft> {
-    const { value, filesRead } = await this.#settle(file, { isOffline: true, placement }, draftUnit);
-    return { ...(value ?? unreadableUnit(file)), filesRead };
+    const calls = { runsPrograms: false, variables: new Set<string>() };
+    let role: UnitRole | undefined;
+    const describe = (scope: UnitScope) => {
+      const config = scope.config();
+      role = iamRoleOf(config.get("file")?.get(""), this.#options.env);
+      return draftUnit(scope, config);
+    };
+    const access = { isOffline: true, placement, calls };
+    const first = await this.#settle(file, { ...access, role: iamRoleOf(undefined, this.#options.env) }, describe);
+    // A role changes only the identity, which is known only if it has been requested.
+    const last = role && this.#answers.size > 0 ? await this.#settle(file, { ...access, role }, draftUnit) : first;
+    const { value = unreadableUnit(file), filesRead, readsUnknownPaths } = last;
+    const { runsPrograms, variables } = calls;
+    const usedOutputs = () =>
+      dependencyOutputsUsedIn(filesRead.flatMap((each) => this.#files.get(`${fileTypeOf(each)} ${each}`)?.value ?? []));
+    return { ...value, filesRead, readsUnknownPaths, runsPrograms, environmentVariables: [...variables], usedOutputs };
   }
 
   /**
@@ -224,6 +243,7 @@ export class UnitReader {
         builtIns: (each) => functionsRecordingSecrets(common.builtIns(each), secrets),
         noteSecret: (secret) => secrets.add(secret),
         role,
+        calls: access.calls,
         noteUnknownPath() {
           readsUnknownPaths = true;
         },

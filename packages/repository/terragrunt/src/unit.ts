@@ -48,7 +48,17 @@ export interface UnitOutline extends Pick<Unit, "dependencies" | "filesRead"> {
  * How a unit runs its module, as far as its files tell without dependency outputs or programs. An expression with an
  * error counts as unknown.
  */
-export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputExpressions"> {
+export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputExpressions" | "readsUnknownPaths"> {
+  /** Whether the unit's own file, an include or its source cannot be read, so that it may use any module. */
+  readonly isIncomplete: boolean;
+  /** Whether `skip` or an `exclude` block is known to apply to the command. */
+  readonly isExcluded: boolean;
+  /** Whether the unit calls `run_cmd`. */
+  readonly runsPrograms: boolean;
+  /** The names that the unit passes to `get_env`. */
+  readonly environmentVariables: readonly string[];
+  /** The names of the outputs that the unit takes from any of its dependencies. Undefined if it may take all. */
+  readonly usedOutputs: () => readonly string[] | undefined;
   readonly inputs: ReadonlyMap<string, Value>;
   /** Whether the unit may have further inputs, whose names are unknown. */
   readonly hasUnknownInputs: boolean;
@@ -56,13 +66,25 @@ export interface UnitDraft extends UnitOutline, Pick<Unit, "directory" | "inputE
   readonly generated: readonly GeneratedFile[];
   /** Whether the unit may generate configuration files that are missing from `generated`. */
   readonly generatesUnknownFiles: boolean;
-  /** The `config` of its `remote_state`, which may have unknown parts. */
-  readonly backendConfig: Value | undefined;
-  /** The `extra_arguments` blocks that are known. */
+  readonly remoteState: DraftBackend | undefined;
+  /** The variable files, backend files and scripts that extra arguments and hooks name, for any command. */
+  readonly namedFiles: readonly string[];
+  /** The known words of the commands that hooks run. */
+  readonly hookWords: readonly string[];
+  /** The `extra_arguments` blocks for `plan` and `init` that are known. */
   readonly extraArguments: readonly ExtraArguments[];
   /** Whether unknown extra arguments, or a generated variable file with an unknown text, may override any input. */
   readonly hasUnknownArguments: boolean;
+  readonly includeInCopy: readonly string[];
   readonly excludeFromCopy: readonly string[];
+}
+
+/** A `remote_state` block that may have unknown parts. */
+export interface DraftBackend {
+  readonly type: string | undefined;
+  readonly config: Value | undefined;
+  /** The decoded block, if all of it is known. */
+  readonly whole: UnitBackend | undefined;
 }
 
 export interface UnitSource {

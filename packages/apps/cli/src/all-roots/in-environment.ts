@@ -1,6 +1,7 @@
 import {
   backendProblems,
   environmentInputs,
+  environmentRefusals,
   recordEnvironmentInit,
   type SelectedEnvironment,
   savedPlanProblems,
@@ -15,6 +16,9 @@ import { report } from "../views/report.js";
 /** The commands that evaluate the configuration, and so need the outputs of other roots. */
 const evaluating = /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|upgrade|moves|why|query)$/;
 const withoutBackend = /^(?:init|validate|get|fmt|lint|test|version|modules(?:_lock)?|providers_.+|synth|types)$/;
+/** These change neither a state nor an object, so they also work in an environment that `plan -all` refuses. */
+const onlyReading =
+  /^(?:output|show|state_(?:list|show|pull)|workspace_(?:list|show)|console|graph|providers|why|query)$/;
 
 /** Run a command with the backend and the variables that the roots file gives the environment of `-root`. */
 export async function runInEnvironment(
@@ -24,6 +28,9 @@ export async function runInEnvironment(
   context: CommandContext,
 ): Promise<number> {
   const shared = await projectOptions(context);
+  const movesState = context.typedArguments?.some((each) => /^--?(?:migrate-state|force-copy)$/.test(each));
+  const mayWrite = movesState || !(withoutBackend.test(name) || onlyReading.test(name));
+  if (mayWrite && report(context, await environmentRefusals(environment))) return 1;
   if (!withoutBackend.test(name) && report(context, await backendProblems(environment, shared))) return 1;
   const { value: inputs, diagnostics = [] } = evaluating.test(name)
     ? await environmentInputs(environment, {

@@ -180,6 +180,12 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const say = printsDocument ? context.terminal.err : context.terminal.out;
       const found = rootNamesInWorkingDirectory(set);
       if (found.length > 0) say(`Found ${found.length > 10 ? `${found.length} roots` : rootList(found)}\n`);
+      // A command may select its roots more than once.
+      const said = new Set<string>();
+      const sayOnce = (reason: string): void => {
+        if (!said.has(reason)) say(`${escapeLine(reason)}\n`);
+        said.add(reason);
+      };
       const interrupts = watchInterrupts(context);
       const { "root-parallelism": rootParallelism } = common;
       const run: RootsJob["run"] = {
@@ -189,7 +195,8 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         lock: common.lock,
         lockTimeoutMs: common["lock-timeout"],
         options: requestOptions(requested),
-        onLeftOut: (reason) => say(`${escapeLine(reason)}\n`),
+        onSelected: sayOnce,
+        onLeftOut: sayOnce,
         continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
         appliesIgnoreRules: /^(?:plan|apply|destroy)$/.test(name),
         failsFast: common["fail-fast"],

@@ -43,6 +43,10 @@ export async function checkBackend(call: Call, { environment, project }: Setting
   if (environment) call.check(await (await import("@landform/multi-root")).backendProblems(environment, project));
 }
 
+export async function checkRefusals(call: Call, { environment }: Settings): Promise<void> {
+  if (environment) call.check(await (await import("@landform/multi-root")).environmentRefusals(environment));
+}
+
 export async function checkSavedPlan(call: Call, { environment, project }: Settings, planned: Project): Promise<void> {
   if (environment)
     call.check(await (await import("@landform/multi-root")).savedPlanProblems(planned, environment, project));

@@ -68,14 +68,14 @@ export class LandformProject {
 
   /** Plan the changes that would make the infrastructure match the configuration. Changes nothing. */
   plan(options: PlanSettings = {}): Promise<LandformPlan> {
-    return this.#runner.queue(options, [...evaluateKeys, ...planKeys, "policies"], (call) =>
+    return this.#runner.queueChange(options, [...evaluateKeys, ...planKeys, "policies"], (call) =>
       createPlan(this.#runner, call, options),
     );
   }
 
   /** Find what was changed outside and would be undone, and the edits of the code that keep it. Takes no lock. */
   drift(options: DriftSettings = {}): Promise<DriftOutcome> {
-    return this.#runner.queue(options, [...evaluateKeys, ...driftKeys, "policies"], (call) =>
+    return this.#runner.queueChange(options, [...evaluateKeys, ...driftKeys, "policies"], (call) =>
       projectDrift(this.#runner, call, options),
     );
   }
@@ -101,7 +101,7 @@ export class LandformProject {
       const settings = isSettings(first) ? first : {};
       return this.#planAndApply(settings, planKeys, settings.mode);
     }
-    return this.#runner.queue(options, applyKeys, async (call) => {
+    return this.#runner.queueChange(options, applyKeys, async (call) => {
       const isSaved = typeof first === "string" || first instanceof Uint8Array;
       const content = isSaved ? await loadPlan(this.#runner, call, first, options) : first && contentOf(first);
       if (!content) return call.fail("Invalid plan", "Pass a plan, or the path or the bytes of a saved plan.");
@@ -120,14 +120,14 @@ export class LandformProject {
   }
 
   #planAndApply(options: PlanSettings & ApplySettings, keys: readonly string[], mode: PlanSettings["mode"]) {
-    return this.#runner.queue(options, [...applyKeys, ...keys], (call) =>
+    return this.#runner.queueChange(options, [...applyKeys, ...keys], (call) =>
       planAndApply(this.#runner, call, { ...options, mode }),
     );
   }
 
   /** Add the existing object with the ID `id` to the state. The configuration must declare the resource at `address`. */
   import(address: string, id: string, options: EvaluateOptions = {}): Promise<void> {
-    return this.#runner.queue(options, evaluateKeys, async (call) => {
+    return this.#runner.queueChange(options, evaluateKeys, async (call) => {
       const target = parsed(call, parseAbsResourceInstance, address);
       call.checkString("The ID of the object to import", id);
       await withProject(this.#runner, call, options, ({ project, variables }, isReady) =>
@@ -153,7 +153,7 @@ export class LandformProject {
    */
   adopt(types: readonly string[], options: AdoptSettings = {}): Promise<Adoption> {
     const keys = [...callKeys, "variables", "variableFiles", "parallelism", ...adoptKeys];
-    return this.#runner.queue(options, keys, (call) => adopt(this.#runner, call, types, options));
+    return this.#runner.queueChange(options, keys, (call) => adopt(this.#runner, call, types, options));
   }
 
   /**
@@ -162,7 +162,7 @@ export class LandformProject {
    */
   upgrade(names: readonly string[], options: UpgradeSettings = {}): Promise<Upgrade> {
     const keys = [...evaluateKeys.filter((key) => key !== "limits"), "write", "since"];
-    return this.#runner.queue(options, keys, (call) => upgradeProject(this.#runner, call, names, options));
+    return this.#runner.queueChange(options, keys, (call) => upgradeProject(this.#runner, call, names, options));
   }
 
   /** The root module's outputs in the stored state. */

@@ -22,7 +22,7 @@ import {
   variablesOption,
 } from "@landform/project";
 import { Call } from "./call.js";
-import { inputsOf, recordInit } from "./environment.js";
+import { checkRefusals, inputsOf, recordInit } from "./environment.js";
 import { installListeners } from "./events.js";
 import type { MemoryFiles } from "./memory-files.js";
 import type { CallOptions, EvaluateOptions, OpenOptions } from "./options.js";
@@ -93,6 +93,14 @@ export class Runner {
       const ignore = (): void => undefined;
       this.#queue = result.then(ignore, ignore);
       return result;
+    });
+  }
+
+  /** Like `queue`, for an operation that changes the state or leads to a change. It fails where `openAll` would refuse the root. */
+  queueChange<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
+    return this.queue(options, keys, async (call) => {
+      await checkRefusals(call, this.settings);
+      return work(call);
     });
   }
 

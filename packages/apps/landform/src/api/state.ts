@@ -88,7 +88,7 @@ export class ProjectState {
 
   /** Replace the state. Without `force`, one with another lineage or an older serial is refused. */
   push(state: string | Uint8Array, options: CallOptions & { readonly force?: boolean } = {}): Promise<void> {
-    return this.#runner.queue(options, [...callKeys, "force"], async (call) => {
+    return this.#runner.queueChange(options, [...callKeys, "force"], async (call) => {
       if (typeof state !== "string" && !(state instanceof Uint8Array))
         call.fail("Invalid argument", "The state must be the text or the bytes of a state file.");
       const project = await this.#runner.loadForState(call, "edit");
@@ -193,7 +193,7 @@ export class ProjectState {
   }
 
   #locked<T>(operation: StateOperation, options: CallOptions, use: UseState<T>): Promise<T> {
-    return this.#runner.queue(options, callKeys, async (call) => {
+    return this.#runner.queueChange(options, callKeys, async (call) => {
       const project = await this.#runner.loadForState(call, "edit");
       return this.#runner.withState(call, project, operation, (session) => use(session, project, call));
     });

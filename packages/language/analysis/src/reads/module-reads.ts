@@ -1,6 +1,12 @@
-import { allResources, type ResourceConfig } from "@landform/config";
+import { allResources, type Module, type ResourceConfig } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, objectValue } from "@landform/cty";
-import { type Body, type Expression, type FunctionCallExpression, walkExpressions } from "@landform/hcl";
+import {
+  type Body,
+  type Expression,
+  type FunctionCallExpression,
+  type TraversalStep,
+  walkExpressions,
+} from "@landform/hcl";
 import { childrenOf, expressionsOf } from "../references/module-expressions.js";
 import { contentOf } from "../syntax.js";
 import { elementsOf, mostInstances, type Names, noNames } from "../values/instances.js";
@@ -138,7 +144,10 @@ function addCalls(expression: Expression, names: Names, search: Search): void {
 
 function addCall(call: FunctionCallExpression, names: Names, { values, found, readTemplate }: Search): void {
   const { name, args, range } = call;
-  const texts = args.map((argument) => textsOf(argument, (each) => values.evaluate(each, names)));
+  const texts = args.map((argument) => {
+    const written = argumentReferredTo(argument, values.node.module);
+    return textsOf(written ?? argument, (each) => values.evaluate(each, written ? noNames : names));
+  });
   if (name.startsWith("provider::")) {
     for (const text of texts.flat()) found.mentions.add(text);
     return;
@@ -153,4 +162,28 @@ function addCall(call: FunctionCallExpression, names: Names, { values, found, re
   const template = isText ? first : name.endsWith("templatefile") ? readTemplate(first) : "";
   if (callsFileFunction(template) && !isWhollyKnown(values.evaluate(call, names)))
     found.doubt ??= `the template at ${place} reads files, and cannot be rendered before planning`;
+}
+
+/**
+ * The argument that a reference such as `data.archive_file.job.output_path` leads to, if the block sets it. A provider
+ * cannot change such an argument, so it is known before planning.
+ */
+function argumentReferredTo(expression: Expression, module: Module): Expression | undefined {
+  const [first, ...rest] = attributeNamesOf(expression) ?? [];
+  const [type, name, argument, ...further] = first === "data" ? rest : [first, ...rest];
+  const blocks = first === "data" ? module.dataResources : module.managedResources;
+  const block = [...blocks.values()].find((each) => each.type === type && each.name === name);
+  if (block === undefined || further.length > 0) return undefined;
+  return contentOf(block.body).attributes.find((each) => each.name === argument)?.expression;
+}
+
+/** The names in a reference, without its instance key. Undefined for another expression. */
+function attributeNamesOf(expression: Expression): readonly string[] | undefined {
+  const namesIn = (steps: readonly TraversalStep[]): readonly string[] =>
+    steps.flatMap((step) => (step.kind === "attribute" ? step.name : []));
+  if (expression.kind === "traversal") return [expression.traversal.root, ...namesIn(expression.traversal.steps)];
+  if (expression.kind === "templateWrap") return attributeNamesOf(expression.inner);
+  if (expression.kind === "index") return attributeNamesOf(expression.collection);
+  const start = expression.kind === "relativeTraversal" ? attributeNamesOf(expression.source) : undefined;
+  return start && expression.kind === "relativeTraversal" ? [...start, ...namesIn(expression.steps)] : undefined;
 }

@@ -109,11 +109,18 @@ export class OtherEnvironments<Run extends OwnRun> {
     return this.#variables.get(name);
   }
 
-  /** The files of other roots that may read one of the named outputs of `run`. */
-  readersOfOutputs(run: Run, outputs: readonly string[]): Promise<readonly string[]> {
+  /** The names of the other environments that may read one of the named outputs of `run`. */
+  async readersOfOutputs(run: Run, outputs: readonly string[]): Promise<readonly string[]> {
     const directory = directoryOf(run.first);
-    const top = this.#searchDirectory([directory], [run]) ?? directory;
-    return this.#beforeAndAfterViews(top).before.findOutputReferences(outputs, directory);
+    const { before } = this.#beforeAndAfterViews(this.#searchDirectory([directory], [run]) ?? directory);
+    const { covered } = await this.#siblingsOf(run, before.repository);
+    return [...new Set((await Promise.all(covered.map((name) => before.usersOfOutputs(name, outputs)))).flat())];
+  }
+
+  #siblingsOf(run: Run, repository: Repository): Promise<EnvironmentsBeside> {
+    const finding = this.#beside.get(run) ?? this.#findSiblingEnvironments(run, repository);
+    this.#beside.set(run, finding);
+    return finding;
   }
 
   /** The users of `files` other than `owners`, split into the command's own runs and the unplanned environments. */
@@ -126,9 +133,7 @@ export class OtherEnvironments<Run extends OwnRun> {
     const runs: Run[] = [];
     const siblings: EnvironmentVariant[] = [];
     for (const run of this.#runs.filter(({ first }) => isWithin(directoryOf(first), top))) {
-      const finding = this.#beside.get(run) ?? this.#findSiblingEnvironments(run, before.repository);
-      this.#beside.set(run, finding);
-      const found = await finding;
+      const found = await this.#siblingsOf(run, before.repository);
       for (const name of found.covered) others.delete(name);
       const readsFile = readers.some(({ name }) => found.covered.includes(name));
       for (const { name, variable, unreadFiles = [] } of found.others) {

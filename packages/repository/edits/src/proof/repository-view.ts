@@ -14,7 +14,8 @@ import type { Dialect } from "@landform/dialect";
 import { analyzeDirectory, functionAccess } from "@landform/project";
 import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
 import { type EnvironmentVariant, namedVariableFiles, openRepository, type Repository } from "@landform/repository";
-import { isAtOrBelow, listDirectories, readRootsFile } from "@landform/repository/roots";
+import { findFileUsers, findOutputUsers } from "@landform/repository/picture";
+import { isAtOrBelow, readRootsFile } from "@landform/repository/roots";
 import type { ProcessEnvironment } from "@landform/system";
 import type { Draft } from "../files/draft.js";
 import { canonicalValueText, digest, hashProviderInputs } from "./fingerprint.js";
@@ -38,7 +39,7 @@ export class RepositoryView {
   readonly #digests = new Map<string, string>();
 
   constructor(top: string, options: EnvironmentOptions) {
-    this.repository = openRepository({ directory: top, env: options.env });
+    this.repository = openRepository({ directory: top, env: options.env, evaluator: "full", searchesHidden: true });
     this.#top = top;
     this.#options = options;
   }
@@ -55,13 +56,13 @@ export class RepositoryView {
     const { repository } = this;
     const readers: Environment[] = [];
     for (const file of files) {
-      const found = await repository.readersOf(file);
+      const found = new Set([...(await repository.readersOf(file)), ...(await this.#evaluatingFile(file))]);
       const isLinked = repository.isLinked(file);
       // Assume that every environment uses a file given for all roots, or a symlinked data file. Symlinks are tracked
       // only for configuration files.
       if ((isLinked && !isConfigurationFile(file)) || this.#options.sharedFiles?.includes(file))
         return repository.environments();
-      readers.push(...found.filter(({ directory }) => !(isLinked && this.#isOnlyLinkTarget(file, directory))));
+      readers.push(...[...found].filter(({ directory }) => !(isLinked && this.#isOnlyLinkTarget(file, directory))));
     }
     return readers;
   }
@@ -75,20 +76,17 @@ export class RepositoryView {
     return readRootsFile(this.#top, new DiagnosticList()).exclude.some((pattern) => isAtOrBelow(name, pattern));
   }
 
-  /** Search the files outside `directory` for references to a root's outputs with these names. */
-  async findOutputReferences(outputs: readonly string[], directory: string): Promise<readonly string[]> {
-    const mention = new RegExp(
-      String.raw`\b(?:(?:outputs|values)(?:\.|\["|, *")|output *= *")(?:${outputs.join("|")})(?![\w-])`,
-    );
-    const files = listDirectories(this.#top, { exclude: [] }, new DiagnosticList()).flatMap(({ name, entries }) =>
-      entries
-        .filter((each) => isConfigurationFile(each) || each.endsWith(".hcl"))
-        .map((each) => path.join(this.#top, name, each)),
-    );
-    const others = files.filter((file) => path.dirname(file) !== directory);
-    const contents = await Promise.all(others.map((file) => this.repository.files.read(file)));
-    const found = others.filter((_, at) => mention.test(new TextDecoder().decode(contents[at])));
-    return found.map((file) => path.relative(this.#top, file).replaceAll(path.sep, "/"));
+  /** The names of the environments that take one of these outputs of the environment `name`, or that may. */
+  async usersOfOutputs(name: string, outputs: readonly string[]): Promise<readonly string[]> {
+    return (await findOutputUsers(await this.repository.picture(), name, outputs)).map((user) => user.name);
+  }
+
+  /** The environments whose functions, providers or programs read `file`, or could. */
+  async #evaluatingFile(file: string): Promise<readonly Environment[]> {
+    const picture = await this.repository.picture();
+    const real = (each: string): string => picture.tree.follow(each).target;
+    const { users } = await findFileUsers(picture, { top: real(this.#top), files: [real(file)], needsName: true });
+    return (await this.repository.environments()).filter(({ name }) => users.some((user) => user.name === name));
   }
 
   /**

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type DiagnosticSink, fileProblem, isRecord } from "@landform/diagnostics";
-import { rootName } from "@landform/repository/roots";
+import { type CdktfApp, rootName } from "@landform/repository/roots";
 import {
   findProgram,
   mergeEnvironments,
@@ -13,13 +13,6 @@ import {
 } from "@landform/system";
 import { rootError } from "../root.js";
 import type { UnitCommand } from "../root-unit.js";
-
-export interface CdktfApp {
-  /** The absolute path of the directory that the app writes to. */
-  readonly output: string;
-  /** The path of each stack, relative to the project, with the paths of the stacks that it depends on. */
-  readonly stacks: ReadonlyMap<string, readonly string[]>;
-}
 
 export interface AppCommand extends Pick<UnitCommand, "print" | "signal"> {
   /** Whether the command uses a saved plan, in which case already synthesized stacks are reused. */

@@ -1,19 +1,23 @@
 import path from "node:path";
-import { Limiter } from "@landform/dag";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
-import type { Reads } from "@landform/repository/reads";
-import { ChangeIndex, FileTree, findPathsReadByRoot, settingsFiles, textOfFile } from "@landform/repository/reads";
-import { isOutside, pathOf, pathRefersToRoot, RootNaming, rootsAffectedByFileChange } from "@landform/repository/roots";
-import { isWithin } from "@landform/system";
+import { type FileUser, findFileUsers, type Picture } from "@landform/repository/picture";
+import { definesRoot, textOfFile } from "@landform/repository/reads";
+import { isOutside, pathRefersToRoot, RootNaming, rootsAffectedByFileChange } from "@landform/repository/roots";
+import { isWithin, withSlashes } from "@landform/system";
+import { RootLoader } from "../link/root-loader.js";
 import { defaultRootParallelism, type Root, type RootSet, rootError } from "../root.js";
 import { removalNote } from "../roots-plan.js";
 import { type GitChanges, GitFailure } from "./git-changes.js";
-import { mayReadChangedFileTest } from "./possible-readers.js";
-import { definesRoot, gitChangesSince, removedRoots } from "./removed-roots.js";
+import { gitChangesSince, removedRoots } from "./removed-roots.js";
 
 export interface ChangedRoots {
+  /** The roots that are known to be affected. With `searchesOuterRoots`, some may not be in the set. */
   readonly names: readonly string[];
+  /** Why each of `names` is affected, worded to follow "because". */
+  readonly reasons?: ReadonlyMap<string, string>;
+  /** The further roots whose files are not known and could include a changed one, each with the reason. */
+  readonly doubts?: ReadonlyMap<string, string>;
   /** The roots that existed at the revision, and no longer do. */
   readonly removed: readonly string[];
   /** The changed configuration files below the set's directory that no root reads, relative to it. */
@@ -22,22 +26,31 @@ export interface ChangedRoots {
   readonly uninstalled?: readonly string[];
   /** The roots that read a file which Git ignores, and which may have been built from a changed one. */
   readonly withBuiltFiles?: readonly string[];
-  /** The files that each root can read. It has only the roots that had to be loaded to find that out. */
-  readonly searched?: ReadonlyMap<string, Reads>;
+  /** The roots that had to be loaded to see which files they read. */
+  readonly searched?: readonly string[];
 }
 
-/**
- * The roots whose plans can read a file that differs from a Git revision. Warnings name removed roots, files that no
- * root reads, and roots that are selected only because they could read any file.
- */
-export async function changedRoots(set: RootSet, revision: string): Promise<WithDiagnostics<ChangedRoots>> {
+export interface ChangeSearch {
+  /** Also search the roots of the checkout that are not in the set, for a caller that follows their dependents. */
+  readonly searchesOuterRoots?: boolean;
+  /** Leave out the files that Git does not track, as a filter with a Git range does in Terragrunt. */
+  readonly skipsUntracked?: boolean;
+}
+
+/** The roots whose plans can read a file that differs from a Git revision. Warnings name removed roots, and files that no root reads. */
+export async function changedRoots(
+  set: RootSet,
+  revision: string,
+  search: ChangeSearch = {},
+): Promise<WithDiagnostics<ChangedRoots>> {
   try {
-    const changes = withoutGeneratedFiles(await gitChangesSince(set, revision), set);
+    const changes = await relevantChanges(await gitChangesSince(set, revision), set, search);
     if (changes.files.length === 0) return { value: { names: [], removed: [] }, diagnostics: [] };
     const allRemoved = await removedRoots(set, changes);
     const removed = allRemoved.filter((name) => !isOutside(name));
-    const { names, doubts, unread, ...unclear } = await findRootsReadingChanges(set, changes);
     const here = path.join(changes.base, set.past?.naming.inFile(".") ?? ".");
+    const { picture } = await RootLoader.open(set, { purpose: "graph", rootParallelism: defaultRootParallelism });
+    const { reasons, unread, ...unclear } = await findRootsReadingChanges(set, picture, { ...changes, here }, search);
     const others = unread
       .filter((file) => !allRemoved.some((name) => isWithin(file, path.join(here, name))))
       .map((file) => path.relative(here, file));
@@ -54,17 +67,11 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
         others,
         (list) => `No root is known to read ${list}. If one does, run without -changed-since.`,
       ),
-      ...listWarning(
-        "Roots are selected in doubt",
-        doubts,
-        (list) => `These could read any of the changed files: ${list}.`,
-      ),
     ];
     const isOwn = (file: string): boolean => definesRoot(file) && !file.startsWith(`..${path.sep}`);
-    return {
-      value: { names: [...names, ...destroyed], removed, unread: others.filter(isOwn), ...unclear },
-      diagnostics,
-    };
+    for (const name of destroyed) reasons.set(name, "the root has been removed");
+    const names = [...picture.roots.keys()].filter((name) => reasons.has(name));
+    return { value: { names, reasons, removed, unread: others.filter(isOwn), ...unclear }, diagnostics };
   } catch (error) {
     if (!(error instanceof GitFailure)) throw error;
     const detail = `The changes since "${revision}" cannot be listed: ${error.message}\n\nRun in a Git repository that has this revision. In a shallow clone, fetch it first, and for a range with three dots also the history back to the merge base.`;
@@ -72,64 +79,57 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
   }
 }
 
-/** Remove the files that stack files generate from the changes, since they only follow from their sources. */
-function withoutGeneratedFiles(changes: GitChanges, { stacks }: RootSet): GitChanges {
+/** Leave out the changes that cannot matter, such as to the files that stack files generate from their sources. */
+async function relevantChanges(changes: GitChanges, { stacks }: RootSet, search: ChangeSearch): Promise<GitChanges> {
   const isOriginal = (file: string): boolean => !stacks?.files.has(file) && !stacks?.components.has(file);
   const listIgnored = async () => (await changes.listIgnored()).filter(isOriginal);
-  return { ...changes, files: changes.files.filter(isOriginal), listIgnored };
+  const skipped = new Set(search.skipsUntracked ? changes.untracked : []);
+  for (const file of changes.files.filter((each) => path.basename(each) === ".tool-versions"))
+    if (await pinsSameTools(file, changes)) skipped.add(file);
+  return { ...changes, files: changes.files.filter((file) => isOriginal(file) && !skipped.has(file)), listIgnored };
 }
 
-/** Match the changed files with the files that each root reads. */
-async function findRootsReadingChanges(set: RootSet, changes: GitChanges) {
-  const tree = new FileTree();
-  const limiter = new Limiter(defaultRootParallelism);
-  const roots = [...set.roots.values()].filter(({ former }) => former === undefined);
+/** Whether only the lines of other tools, such as Node, have changed in a `.tool-versions`. */
+async function pinsSameTools(file: string, { base, textsOf }: GitChanges): Promise<boolean> {
+  const pinsIn = (text: string): string => text.match(/^\s*(?:terraform|opentofu|tofu|terragrunt)\s.*/gm)?.join() ?? "";
+  const earlier = await textsOf(withSlashes(path.relative(base, file)));
+  return earlier.every((text) => pinsIn(text) === pinsIn(textOfFile(file)));
+}
+
+/** Match the changed files with the files that each root reads. `here` is the real path of the working directory. */
+async function findRootsReadingChanges(
+  set: RootSet,
+  picture: Picture,
+  changes: GitChanges & { readonly here: string },
+  { searchesOuterRoots = false }: ChangeSearch,
+) {
   const rootsFile = path.join(changes.base, rootsFileName);
-  const hasOtherFiles = changes.files.some((file) => !definesRoot(file) && file !== rootsFile);
-  const ignored = await changes.listIgnored();
-  const mayRead = mayReadChangedFileTest(set, { ...changes, ignored, hasOtherFiles }, tree);
-  const readers = await Promise.all(
-    roots
-      .filter(mayRead)
-      .map((root) => limiter.run(async () => ({ root, reads: await findPathsReadByRoot(root, tree) }))),
+  const files = changes.files.filter((file) => file !== rootsFile);
+  const candidates = [...picture.roots.values()].filter(
+    ({ name, former }) => former === undefined && (searchesOuterRoots || set.roots.has(name)),
   );
-  const modules = [
-    ...new Set([
-      ...roots.flatMap(({ unit, options, modules }) => (unit ? [] : [path.resolve(options.directory), ...modules])),
-      ...readers.flatMap(({ reads }) => [...reads.modules]),
-    ]),
-  ];
-  const index = new ChangeIndex(changes, modules, tree);
-  const ofInstances = instanceFiles(roots, tree);
-  const unread = new Set(changes.files);
-  unread.delete(rootsFile);
-  const changed = new Set(await rootsWithChangedSettings(roots, set, changes));
-  const doubts: string[] = [];
-  for (const { root, reads } of readers) {
-    const read = index.readBy(reads, ofInstances.get(pathOf(root)) ?? []);
-    for (const file of read) unread.delete(file);
-    const hasChanged = read.length > 0 || changed.has(root.name);
-    const isInDoubt = !hasChanged && reads.doubt !== undefined && (hasOtherFiles || reads.isIncomplete);
-    if (isInDoubt && !isOutside(root.name))
-      doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
-    if (isInDoubt || hasChanged) changed.add(root.name);
-  }
-  // A pipeline may build ignored files from changed ones. If only configuration has changed, assume that it builds only
-  // configuration.
-  const isConfiguration = (file: string): boolean =>
-    definesRoot(file) || modules.some((module) => isWithin(module, file));
-  const built = hasOtherFiles ? ignored : ignored.filter(isConfiguration);
-  const builtIndex = built.length > 0 ? new ChangeIndex({ ...changes, files: built }, modules, tree) : undefined;
-  const namesWhere = (test: (each: (typeof readers)[number]) => boolean): readonly string[] =>
-    readers.filter((each) => !isOutside(each.root.name) && test(each)).map(({ root }) => root.name);
+  const { top, here } = changes;
+  const found = await findFileUsers(picture, { top, files, ignored: await changes.listIgnored() }, candidates);
+  const changeOf = ({ files: [file = ""] }: FileUser): string => withSlashes(path.relative(here, file));
+  const readers = found.users.filter(({ doubt }) => doubt === undefined);
+  const reasons = new Map(readers.map((user) => [user.name, `${changeOf(user)} has changed`]));
+  const roots = [...set.roots.values()].filter(({ former }) => former === undefined);
+  for (const name of await rootsWithChangedSettings(roots, set, changes))
+    if (!reasons.has(name)) reasons.set(name, `${rootsFileName} has changed`);
+  const doubts = found.users.flatMap(({ doubt, ...user }) =>
+    doubt === undefined || reasons.has(user.name)
+      ? []
+      : [[user.name, `it could read ${changeOf(user)}: ${doubt.replaceAll(here + path.sep, "")}`] as const],
+  );
+  const read = new Set(readers.flatMap((user) => user.files));
+  const isInside = (name: string): boolean => !isOutside(name);
   return {
-    names: roots.map(({ name }) => name).filter((name) => changed.has(name)),
-    doubts,
-    searched: new Map(readers.map(({ root, reads }) => [root.name, reads])),
-    unread: [...unread],
-    // Units are left out: their modules resolve relative paths in the working copy, not in the repository.
-    uninstalled: namesWhere(({ root, reads }) => hasOtherFiles && reads.missingModules.length > 0 && !root.unit),
-    withBuiltFiles: namesWhere(({ reads }) => builtIndex !== undefined && builtIndex.readBy(reads, []).length > 0),
+    reasons,
+    doubts: new Map(doubts),
+    searched: found.searched,
+    unread: files.filter((file) => !read.has(file)),
+    uninstalled: found.uninstalled.filter(isInside),
+    withBuiltFiles: found.withBuiltFiles.filter(isInside),
   };
 }
 
@@ -147,21 +147,6 @@ async function rootsWithChangedSettings(
   return new Set(
     earlier.flatMap((text) => rootsAffectedByFileChange(text, now, naming, roots)).map(({ name }) => name),
   );
-}
-
-/**
- * For each directory with instances, the variable and backend files that belong to single instances. Changing one does
- * not select the others.
- */
-function instanceFiles(roots: readonly Root[], tree: FileTree): ReadonlyMap<string, readonly string[]> {
-  const byDirectory = new Map<string, string[]>();
-  for (const root of roots.filter(({ settings }) => settings.instance !== undefined)) {
-    const files = settingsFiles(root)
-      .filter((file) => !definesRoot(file) && !/(?:^terraform|\.auto)\.tfvars/.test(path.basename(file)))
-      .map((file) => path.join(tree.follow(path.dirname(file)).target, path.basename(file)));
-    byDirectory.set(pathOf(root), [...(byDirectory.get(pathOf(root)) ?? []), ...files]);
-  }
-  return byDirectory;
 }
 
 function listWarning(

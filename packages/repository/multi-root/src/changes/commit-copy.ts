@@ -3,12 +3,12 @@ import { copyFile, link, symlink } from "node:fs/promises";
 import path from "node:path";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
+import { definesRoot } from "@landform/repository/reads";
 import { pathOf } from "@landform/repository/roots";
+import { argumentsRecordBeside } from "@landform/repository/states";
 import { comparablePath, isWithin, linkDirectory, writeInPlace } from "@landform/system";
-import { argumentsRecordBeside } from "../link/backend-arguments.js";
 import type { Root } from "../root.js";
 import { type Git, GitFailure } from "./git-changes.js";
-import { definesRoot } from "./removed-roots.js";
 
 const caches = /^\.(?:git|terraform|terragrunt-cache|terragrunt-stack)$/;
 const stateFiles = /\.tfstate[^/]*(?:\/|$)/;

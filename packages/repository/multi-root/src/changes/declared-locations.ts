@@ -1,8 +1,6 @@
 import type { StateLocation } from "@landform/backends";
-import { Limiter } from "@landform/dag";
-import { RemoteModules } from "../link/remote-modules.js";
-import { loadUninitializedRoot } from "../link/sketch-root.js";
-import type { LoadedRoot } from "../loaded-root.js";
+import { foundIn, Picture, sketchRoot } from "@landform/repository/picture";
+import { RemoteModules } from "@landform/repository/states";
 import type { Root, RootSet, RootsRun } from "../root.js";
 
 export interface DeclaredState {
@@ -18,31 +16,22 @@ export async function declaredLocations(
   names: readonly string[],
   { signal, rootParallelism }: RootsRun,
 ): Promise<ReadonlyMap<string, DeclaredState>> {
-  const limiter = new Limiter(rootParallelism);
   const remote = new RemoteModules(signal, set.downloads);
-  const roots = names.flatMap((name) => set.roots.get(name) ?? []);
+  const load = async (root: Root) => {
+    const sketch = await sketchRoot(root);
+    // Fetch a unit's source only if the backend block may be in it.
+    return root.unit && sketch?.isPartial && sketch.location === undefined ? sketchRoot(root, remote) : sketch;
+  };
+  const picture = new Picture(set.roots.values(), { load, parallelism: rootParallelism });
+  const describe = async (name: string): Promise<[string, DeclaredState]> => {
+    const loaded = await picture.load(name);
+    const module = loaded?.isPartial ? undefined : loaded?.project.root.module;
+    const isEmpty = module?.managedResources.size === 0 && module.moduleCalls.size === 0;
+    return [name, { location: foundIn(await picture.stateOf(name)), isEmpty }];
+  };
   try {
-    const locate = async (root: Root) =>
-      [root.name, declaredStateOf(await loadForStateLocation(root, remote))] as const;
-    return new Map(await Promise.all(roots.map((root) => limiter.run(() => locate(root)))));
+    return new Map(await Promise.all(names.filter((name) => set.roots.has(name)).map(describe)));
   } finally {
     await remote.close();
   }
-}
-
-type Sketch = Pick<LoadedRoot, "project" | "location" | "isPartial">;
-
-function declaredStateOf(root: Sketch | undefined): DeclaredState {
-  const module = root?.isPartial ? undefined : root?.project.root.module;
-  return { location: root?.location, isEmpty: module?.managedResources.size === 0 && module.moduleCalls.size === 0 };
-}
-
-async function loadForStateLocation(root: Root, remote: RemoteModules): Promise<Sketch | undefined> {
-  if (root.unit === undefined) return loadUninitializedRoot(root);
-  const { sketch, fetchSource } = root.unit;
-  const first = await sketch?.(root);
-  const mayLackBackend = first?.isPartial && (first.location === undefined || first.location.file !== undefined);
-  if (!mayLackBackend) return first;
-  // Fetch a unit's source first, because the backend block may be in it.
-  return (await fetchSource?.()) === undefined ? undefined : sketch?.(root, remote);
 }

@@ -1,7 +1,8 @@
 import { realpath } from "node:fs/promises";
 import { stringsIn } from "@landform/analysis";
 import type { Value } from "@landform/cty";
-import { ChangeIndex, FileTree, findPathsReadByRoot } from "@landform/repository/reads";
+import { foundIn, Picture } from "@landform/repository/picture";
+import { ChangeIndex } from "@landform/repository/reads";
 import type { Root } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
 
@@ -23,13 +24,13 @@ export async function filesReadBy(
   plans: readonly RootPlan[],
   { top, files }: { readonly top: string; readonly files: readonly string[] },
 ): Promise<ReadonlyMap<string, FilesRead>> {
-  const tree = new FileTree();
-  const index = new ChangeIndex({ top, files }, [], tree);
+  const picture = new Picture(roots);
+  const index = new ChangeIndex({ top, files }, [], picture.tree);
   const planned = new Map(plans.map(({ name, content, shown }) => [name, content ?? shown]));
   const none = new Set<string>();
   const found = new Map<string, FilesRead>();
   for (const root of roots) {
-    const reads = await findPathsReadByRoot(root, tree);
+    const reads = foundIn(await picture.filesOf(root));
     // Only the plan has the paths that come from data sources and from other roots.
     const { project, plan } = planned.get(root.name) ?? {};
     const changes = plan ? [...plan.changes, ...plan.deferred.map(({ change }) => change)] : [];

@@ -14,6 +14,8 @@ export interface GitChanges {
    */
   readonly files: readonly string[];
   readonly deleted: readonly string[];
+  /** The files among `files` that Git does not track. */
+  readonly untracked: readonly string[];
   /**
    * The files and directories that Git ignores, without states, caches and installed packages. Git cannot tell whether
    * they have changed.
@@ -56,6 +58,7 @@ export async function gitChanges(directory: string, revision: string, env: Proce
     top,
     files: [...new Set([...tracked.map(({ name }) => name), ...added].map((name) => path.resolve(top, name)))],
     deleted: tracked.flatMap(({ status, name }) => (status === "D" ? path.resolve(top, name) : [])),
+    untracked: added.map((name) => path.resolve(top, name)),
     async listIgnored() {
       const options = ["--others", "--ignored", "--exclude-standard", "--directory", "--full-name", "-z"];
       return (await git(["ls-files", ...options, "--", ":/"]))

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync } from "node:fs";
 import path from "node:path";
-import { callsFileFunction, isConfigurationFile } from "@landform/analysis";
+import { callsFileFunction } from "@landform/analysis";
 import { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { withTemporaryDirectory } from "@landform/installer";
 import { rootsFileName } from "@landform/repository";
-import { textOfFile } from "@landform/repository/reads";
+import { definesRoot, textOfFile } from "@landform/repository/reads";
 import { pathOf, type RootInstance, RootNaming, RootsDirectory } from "@landform/repository/roots";
 import { isWithin } from "@landform/system";
 import type { RootSet } from "../root.js";
@@ -16,11 +16,6 @@ import { type GitChanges, gitChanges } from "./git-changes.js";
 const definitions = ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json", "*.tf.*ts", "*.hcl", "*.hcl.json"];
 const localStates = ["terraform.tfstate", "terraform.tfstate.d"];
 const unitFiles = /^[^.].*\.hcl(?:\.json)?$/;
-
-/** Whether a file is part of what defines a root: a configuration file, a Terragrunt file or a lock file. */
-export function definesRoot(file: string): boolean {
-  return isConfigurationFile(file) || /(?:terragrunt|\.terraform\.lock)\.hcl(?:\.json)?$/.test(file);
-}
 
 /** What differs from a revision, as seen from the directory of the roots file. Rejects with a `GitFailure`. */
 export function gitChangesSince(

@@ -2,13 +2,13 @@ import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
+import { definesRoot } from "@landform/repository/reads";
 import { parseRootsFile, type RootRemoval, type RootsFile, splitNameAndCommit } from "@landform/repository/roots";
 import { withSlashes } from "@landform/system";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import { type CommitCopy, copyOfCommit, linkCachedDataIntoCopy, linkOutsideState } from "./commit-copy.js";
 import { type Git, type GitChanges, GitFailure, gitChanges, gitRunnerFor, rangeStartRevision } from "./git-changes.js";
-import { definesRoot } from "./removed-roots.js";
 
 /** A root, or the instances of a directory, as the last commit that had it describes them. */
 export interface FormerRoots {

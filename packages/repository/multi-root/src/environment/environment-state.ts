@@ -3,9 +3,13 @@ import { isSameLocation, type StateLocation, stateLocation } from "@landform/bac
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
 import { type Project, type ProjectOptions, settingsWith } from "@landform/project";
-import { backendOfRoot, recordBackendArguments } from "../link/backend-arguments.js";
+import {
+  backendOfRoot,
+  loadUninitializedRoot,
+  openUninitialized,
+  recordBackendArguments,
+} from "@landform/repository/states";
 import { recordWorkspace } from "../link/record-workspace.js";
-import { loadUninitializedRoot, openUninitialized } from "../link/sketch-root.js";
 import { abbreviatedNameList, type Root, rootError } from "../root.js";
 import { environmentsOfRootIn, type SelectedEnvironment } from "./open-environment.js";
 

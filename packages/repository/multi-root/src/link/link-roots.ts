@@ -1,23 +1,17 @@
-import { isSameLocation, type StateLocation } from "@landform/backends";
+import type { StateLocation } from "@landform/backends";
 import { type Graph, GraphDraft } from "@landform/dag";
-import { type Diagnostic, memoize } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
+import { type Picture, type StateRead, soleOwner, type Upstream } from "@landform/repository/picture";
 import type { LoadedRoot } from "../loaded-root.js";
-import { declaredDependencies, type Root, type RootSet, rootError } from "../root.js";
+import { type Root, type RootSet, rootError } from "../root.js";
 import type { Purpose } from "./load-root.js";
-import { type RemoteState, remoteStatesOf } from "./remote-states.js";
 
 export interface LinkedRoot extends LoadedRoot {
   /** The names of the roots that this root depends on. */
   readonly dependsOn: readonly string[];
   /** The data blocks that read another root. */
   readonly reads: readonly { readonly address: string; readonly root: string }[];
-  /**
-   * Whether the root may have unknown dependencies, because a module is missing or a state's location is not known yet.
-   */
-  readonly hasUnknownLinks: boolean;
-  /** Whether the root reads a state that belongs to no known root. */
-  readonly readsOtherStates: boolean;
 }
 
 /** Loaded roots with their dependencies, which may have cycles. */
@@ -28,30 +22,36 @@ export interface LinkedRoots
   /** Every root of the set, loaded or not. */
   readonly allRoots: ReadonlyMap<string, Root>;
   readonly graph: Graph<string>;
-  /** The root whose state is at `location`. */
+  /** The root of the set whose state is at `location`. */
   readonly rootAt: (location: StateLocation) => string | undefined;
-  /** The groups of roots that share a state. */
-  readonly duplicates: readonly (readonly string[])[];
+  /** The set's roots, and the others that take part in its checks. */
+  readonly picture: Picture;
 }
 
-/** Find the dependencies between loaded roots. They may also declare dependencies on roots outside the list. */
-export function linkLoadedRoots(
-  loaded: readonly LoadedRoot[],
-  purpose: Purpose,
-): Pick<LinkedRoots, "roots" | "rootAt" | "duplicates"> {
-  const states = indexStates(loaded);
-  const byName = new Map(loaded.map((root) => [root.name, root]));
-  const roots = new Map(loaded.map((root) => [root.name, linkRoot(root, byName, states, purpose)]));
-  return { roots, rootAt: states.rootAt, duplicates: states.duplicates };
+export interface Linking {
+  readonly purpose: Purpose;
+  readonly loaded: ReadonlyMap<string, LoadedRoot>;
+  /** Whether a root of the picture belongs to the set. */
+  readonly isMember: (name: string) => boolean;
 }
 
-/**
- * The data sources with which a root reads remote states. Empty for a Terragrunt unit whose module has not been loaded
- * yet.
- */
-export const statesReadBy = memoize(({ unit, isSketch, project, inputs }: LoadedRoot): readonly RemoteState[] =>
-  unit?.unprepared && !isSketch ? [] : remoteStatesOf(project, inputs.value),
-);
+/** Add to a loaded root its dependencies within the set, and the problems of those links. */
+export function withUpstream(root: LoadedRoot, upstream: Upstream, { purpose, loaded, isMember }: Linking): LinkedRoot {
+  const reads = upstream.reads.flatMap(({ address, owners }) => {
+    const other = soleOwner(owners);
+    return other !== undefined && isMember(other) ? [{ address, root: other }] : [];
+  });
+  // A unit that waits for outputs is loaded again with them, so what its sketch lacks is no problem yet.
+  const checked = root.isSketch && purpose === "run" ? [] : upstream.reads;
+  const unmatched = checked.filter(({ location, owners }) => location !== undefined && owners.length === 0);
+  const diagnostics = [
+    ...root.diagnostics,
+    ...unresolvedWarnings(root.name, checked),
+    ...unmatchedWarnings(purpose === "graph" ? unmatched : []),
+    ...(root.former ? [] : inputBlockErrors(root, loaded)),
+  ];
+  return { ...root, reads, dependsOn: upstream.dependsOn.filter(isMember), diagnostics };
+}
 
 export function graphOf(names: readonly string[], dependenciesOf: (name: string) => readonly string[]): Graph<string> {
   const draft = new GraphDraft<string>();
@@ -61,63 +61,7 @@ export function graphOf(names: readonly string[], dependenciesOf: (name: string)
   return draft.finish();
 }
 
-interface StateIndex extends Pick<LinkedRoots, "rootAt" | "duplicates"> {
-  /**
-   * The roots whose state may be at `location`. There are several if they share it, or if `location` does not name its
-   * server.
-   */
-  readonly candidatesAt: (location: StateLocation) => readonly string[];
-}
-
-function indexStates(roots: readonly LoadedRoot[]): StateIndex {
-  const byKey = new Map<string, { readonly name: string; readonly location: StateLocation }[]>();
-  const allAt = (wanted: StateLocation) =>
-    (byKey.get(wanted.key) ?? []).filter(({ location }) => isSameLocation(location, wanted));
-  const groups = new Map<string, string[]>();
-  for (const { name, location } of roots) {
-    if (location === undefined) continue;
-    const first = allAt(location)[0]?.name;
-    if (first !== undefined) groups.set(first, [...(groups.get(first) ?? [first]), name]);
-    byKey.set(location.key, [...(byKey.get(location.key) ?? []), { name, location }]);
-  }
-  const rootAt = (wanted: StateLocation): string | undefined => {
-    const [first, ...others] = allAt(wanted);
-    return others.every(({ location }) => location.server === first?.location.server) ? first?.name : undefined;
-  };
-  return { rootAt, duplicates: [...groups.values()], candidatesAt: (wanted) => allAt(wanted).map(({ name }) => name) };
-}
-
-function linkRoot(
-  root: LoadedRoot,
-  roots: ReadonlyMap<string, LoadedRoot>,
-  states: StateIndex,
-  purpose: Purpose,
-): LinkedRoot {
-  const { name, settings } = root;
-  const found = statesReadBy(root);
-  const candidatesOf = ({ location }: RemoteState): readonly string[] =>
-    location ? states.candidatesAt(location) : [];
-  // A root may read its own previous outputs.
-  const foreign = found.filter((read) => !candidatesOf(read).includes(name));
-  const reads = foreign.flatMap(({ address, location }) => {
-    const other = location && states.rootAt(location);
-    return other === undefined ? [] : [{ address, root: other }];
-  });
-  const ordered = foreign.flatMap(candidatesOf).filter((other) => !settings.ignored?.includes(other));
-  const dependsOn = new Set([...declaredDependencies(root), ...ordered]);
-  const unmatched = found.filter((read) => read.location && candidatesOf(read).length === 0);
-  const diagnostics = [
-    ...root.diagnostics,
-    ...unresolvedWarnings(name, found),
-    ...unmatchedWarnings(purpose === "graph" ? unmatched : []),
-    ...(root.former ? [] : inputBlockErrors(root, roots)),
-  ];
-  const hasUnknownLinks = root.isPartial === true || found.some(({ location }) => location === undefined);
-  const readsOtherStates = unmatched.length > 0;
-  return { ...root, reads, dependsOn: [...dependsOn].sort(), hasUnknownLinks, readsOtherStates, diagnostics };
-}
-
-function unresolvedWarnings(name: string, reads: readonly RemoteState[]): readonly Diagnostic[] {
+function unresolvedWarnings(name: string, reads: readonly StateRead[]): readonly Diagnostic[] {
   const blocks = new Set(reads.filter(({ location }) => location === undefined).map(({ block }) => block));
   return [...blocks].map((block) => ({
     severity: "warning",
@@ -127,7 +71,7 @@ function unresolvedWarnings(name: string, reads: readonly RemoteState[]): readon
   }));
 }
 
-function unmatchedWarnings(reads: readonly RemoteState[]): readonly Diagnostic[] {
+function unmatchedWarnings(reads: readonly StateRead[]): readonly Diagnostic[] {
   if (reads.length === 0) return [];
   const detail = `These read a state that belongs to no root here: ${[...new Set(reads.map(({ address }) => address))].join(", ")}.`;
   return [{ severity: "warning", summary: "Remote state matches no root", detail }];

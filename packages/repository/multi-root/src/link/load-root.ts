@@ -1,30 +1,17 @@
 import { stateLocation } from "@landform/backends";
-import { parseInputs } from "@landform/config";
-import { dynamicUnknown } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import {
-  collectInputs,
-  concealedOutputs,
-  openProject,
-  type Project,
-  StateSession,
-  withBackend,
-} from "@landform/project";
+import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { concealedOutputs, openProject, StateSession, withBackend } from "@landform/project";
+import { sketchRoot } from "@landform/repository/picture";
+import { backendOfRoot, inputsOfRoot, loadUninitializedRoot } from "@landform/repository/states";
 import type { LoadedRoot, Outputs } from "../loaded-root.js";
-import type { ModuleFetcher, Root, RootSet, RootsRun } from "../root.js";
+import type { ModuleFetcher, Root, RootsRun } from "../root.js";
 import { projectWithUnitErrors } from "../root-unit.js";
 import type { RootLink } from "../roots-plan.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
-import { backendOfRoot } from "./backend-arguments.js";
-import { loadUninitializedRoot } from "./sketch-root.js";
+
+export { sharedVariableNames } from "@landform/repository/picture";
 
 type NamedProject = Pick<LoadedRoot, "name" | "project">;
-
-/** The variables that have been given for all roots. */
-export async function sharedVariableNames({ variables }: Pick<RootSet, "variables">): Promise<ReadonlySet<string>> {
-  const { value } = await collectInputs({ directory: "", env: {}, options: variables, sources: new Map() });
-  return new Set(value.keys());
-}
 
 /** Why roots are loaded: to run them, or only for their dependency graph, which needs no `init`. */
 export type Purpose = "run" | "graph";
@@ -41,17 +28,19 @@ export async function loadRoot(
 ): Promise<LoadedRoot> {
   await root.chooseDialect?.();
   const { unit } = root;
-  if (purpose === "graph" && unit?.unprepared && unit.sketch) {
-    const { gaps, ...sketch } = await unit.sketch(root, remote);
-    return { ...root, ...sketch, isLoaded: false, isSketch: true, diagnostics: [...unit.unprepared, ...gaps] };
+  const sketch = unit?.unprepared && (await sketchRoot(root, remote));
+  if (sketch) {
+    const { gaps, hasBackend: _, ...found } = sketch;
+    const diagnostics = [...(root.problems ?? []), ...(unit.unprepared ?? []), ...(purpose === "graph" ? gaps : [])];
+    return { ...root, ...found, isLoaded: false, isSketch: true, diagnostics };
   }
   const opened = purpose === "run" || unit ? await openInitialized(root) : undefined;
   const loaded =
     opened && (opened.isLoaded || unit) ? opened : await loadWithoutInit(root, opened?.diagnostics, remote);
-  return { ...root, ...loaded, opened: undefined, inputs: await readInputs(root, loaded.project, shared) };
+  return { ...root, ...loaded, opened: undefined, inputs: await inputsOfRoot(root, loaded.project, shared) };
 }
 
-type Loaded = Pick<LoadedRoot, "project" | "isLoaded" | "isPartial" | "location" | "diagnostics">;
+type Loaded = Pick<LoadedRoot, "project" | "isLoaded" | "isPartial" | "hasFailedProgram" | "location" | "diagnostics">;
 
 async function openInitialized(root: Root): Promise<Loaded> {
   const { options, unit, problems = [], backendConfig = [] } = root;
@@ -77,22 +66,8 @@ async function loadWithoutInit(
   errors: readonly Diagnostic[] | undefined,
   remote?: ModuleFetcher,
 ): Promise<Loaded> {
-  const { project, location, hasBackend, isPartial, gaps } = await loadUninitializedRoot(root, remote);
-  return { project, location, isPartial, isLoaded: hasBackend, diagnostics: errors ?? gaps };
-}
-
-async function readInputs({ options, settings }: Root, project: Project, shared: ReadonlySet<string>) {
-  const { directory, env } = project;
-  const collected = await collectInputs({ directory, env, options: options.variables ?? [], sources: new Map() });
-  const wired = new Set(settings.inputs.map(({ variable }) => variable));
-  const declared = new Map([...project.root.module.variables].filter(([name]) => !wired.has(name)));
-  const isOptional = (name: string): boolean =>
-    shared.has(name) || wired.has(name) || settings.variables?.has(name) === true;
-  const given = [...collected.value].filter(([name]) => declared.has(name) || !isOptional(name));
-  const diags = new DiagnosticList();
-  const value = new Map(parseInputs(new Map(given), declared, diags));
-  for (const name of wired) value.set(name, { value: dynamicUnknown, source: "caller" });
-  return { value, diagnostics: [...collected.diagnostics, ...diags.items] };
+  const { hasBackend, gaps, ...found } = await loadUninitializedRoot(root, remote);
+  return { ...found, isLoaded: hasBackend, diagnostics: errors ?? gaps };
 }
 
 /**

@@ -114,6 +114,6 @@ describe("loading roots on demand", () => {
       execFileSync("git", args.split(" "), { cwd: directory });
     write({ "network/new.tf": "" });
     const { names, searched } = (await changedRoots(set, "HEAD")).value;
-    expect({ names, searched: [...searched.keys()] }).toEqual({ names: ["network"], searched: ["far", "network"] });
+    expect({ names, searched }).toEqual({ names: ["network"], searched: ["far", "network"] });
   });
 });

@@ -3,8 +3,8 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { shellWord } from "@landform/engine";
 import type { Project } from "@landform/project";
 import { pathOf } from "@landform/repository/roots";
+import { backendOfRoot } from "@landform/repository/states";
 import { RootHistory } from "../changes/root-history.js";
-import { backendOfRoot } from "../link/backend-arguments.js";
 import type { Root, RootSet } from "../root.js";
 import { findRecentlyRemovedRoots } from "./likely-renames.js";
 

@@ -1,12 +1,11 @@
 import path from "node:path";
 import { isSameLocation, type StateLocation } from "@landform/backends";
-import { Limiter } from "@landform/dag";
-import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, once, type WithDiagnostics } from "@landform/diagnostics";
+import { Picture, type RootSource } from "@landform/repository/picture";
 import { pathOf } from "@landform/repository/roots";
+import { RemoteModules } from "@landform/repository/states";
 import { isEmptyState } from "@landform/state";
-import { linkLoadedRoots } from "../link/link-roots.js";
 import { loadRoot } from "../link/load-root.js";
-import { RemoteModules } from "../link/remote-modules.js";
 import type { LoadedRoot } from "../loaded-root.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import { type ReadState, readState } from "./read-state.js";
@@ -26,7 +25,6 @@ type Access = Pick<RootsRun, "signal" | "rootParallelism">;
 export class FormerStates {
   readonly #set: Pick<RootSet, "directory" | "roots" | "unevaluated">;
   readonly #access: Access;
-  #present: Promise<readonly LoadedRoot[]> | undefined;
 
   constructor(set: Pick<RootSet, "directory" | "roots" | "unevaluated">, access: Access) {
     this.#set = set;
@@ -43,26 +41,20 @@ export class FormerStates {
     const { value, diagnostics } = await readFormerState(root, this.#access);
     if (value === undefined) return { kind: "unreadable", diagnostics };
     if (isEmptyState(value.state)) return { kind: "empty" };
-    const present = await this.present();
-    const owner = present.find((each) => hasStateAt(each, value.location));
+    const present = await this.#present();
+    const [owner] = value.location ? await present.ownersOf(value.location) : [];
     if (owner !== undefined) return { kind: "taken", owner: owner.name };
-    const { roots } = linkLoadedRoots([...present, { ...sketch, location: value.location }], "graph");
-    const dependents = present.filter(
-      (each) => roots.get(each.name)?.reads.some((read) => read.root === root.name) || this.#dependsOnPath(each, root),
-    );
-    return { kind: "held", dependents: dependents.map(({ name }) => name), ...value };
+    const dependents = new Set(value.location ? await present.readersOfState(value.location) : []);
+    for (const each of present.roots.values()) if (await this.#dependsOnPath(each, root)) dependents.add(each);
+    return { kind: "held", dependents: [...dependents].map(({ name }) => name).sort(), ...value };
   }
 
-  /** All existing roots, loaded without `init`. They are loaded once, on first use. */
-  present(): Promise<readonly LoadedRoot[]> {
+  /** The picture of all existing roots. They are loaded once, on first use. */
+  readonly #present = once(async (): Promise<Picture> => {
     const { roots, unevaluated } = this.#set;
-    const load = async (): Promise<readonly LoadedRoot[]> => {
-      const evaluated = [...roots.values()].filter(({ former }) => former === undefined);
-      return loadRootsWithoutInit([...evaluated, ...((await unevaluated?.open()) ?? [])], this.#access);
-    };
-    this.#present ??= load();
-    return this.#present;
-  }
+    const evaluated = [...roots.values()].filter(({ former }) => former === undefined);
+    return pictureWithAllModules([...evaluated, ...((await unevaluated?.draft()) ?? [])], this.#access);
+  });
 
   /**
    * A quick check for an empty unit state that fetches no source and runs no hook, since old `removed` blocks often
@@ -78,9 +70,9 @@ export class FormerStates {
     return value !== undefined && isEmptyState(value.state);
   }
 
-  #dependsOnPath({ unit }: Root, former: Root): boolean {
+  async #dependsOnPath({ unit }: RootSource, former: Root): Promise<boolean> {
     const directory = path.resolve(this.#set.directory, pathOf(former));
-    return unit?.described?.dependencies.some(({ file }) => path.dirname(file) === directory) === true;
+    return (await unit?.draft())?.dependencies.some(({ file }) => path.dirname(file) === directory) === true;
   }
 }
 
@@ -95,15 +87,13 @@ export async function readFormerState(
   return sketch.isLoaded ? readState(sketch, accessWithoutLock(access)) : { value: undefined, diagnostics };
 }
 
-/** Load roots without `init`, with the modules that they call. */
-export async function loadRootsWithoutInit(
-  roots: readonly Root[],
-  { signal, rootParallelism }: Access,
-): Promise<readonly LoadedRoot[]> {
-  const limiter = new Limiter(rootParallelism);
-  const remote = new RemoteModules(signal);
+/** A picture in which every root has been loaded without `init`, with the modules that it calls. */
+export async function pictureWithAllModules(roots: readonly RootSource[], access: Access): Promise<Picture> {
+  const remote = new RemoteModules(access.signal);
+  const picture = new Picture(roots, { remote, parallelism: access.rootParallelism });
   try {
-    return await Promise.all(roots.map((root) => limiter.run(() => loadRoot(root, new Set(), "graph", remote))));
+    await Promise.all(roots.map(({ name }) => picture.load(name)));
+    return picture;
   } finally {
     await remote.close();
   }

@@ -11,7 +11,7 @@ import {
   operationCanceled,
   validateProject,
 } from "@landform/project";
-import { backendOfRoot, recordBackendArguments } from "../link/backend-arguments.js";
+import { backendOfRoot, recordBackendArguments } from "@landform/repository/states";
 import { readOutputs } from "../link/load-root.js";
 import { recordWorkspace } from "../link/record-workspace.js";
 import type { Outputs } from "../loaded-root.js";

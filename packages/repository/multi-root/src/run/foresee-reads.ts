@@ -4,14 +4,13 @@ import { asMap, attributeOf } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { OperationContext } from "@landform/engine";
 import { rootsFileName } from "@landform/repository";
+import { stateLookupContext, stateReaders } from "@landform/repository/states";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { mayReadOtherRootsObjects } from "../link/lookups.js";
-import { stateLookupContext } from "../link/remote-states.js";
 import { type DependencyOutputs, secretOutputsField } from "../link/upstream.js";
 import { rootError } from "../root.js";
 import type { RootLink } from "../roots-plan.js";
 import type { SelectedRoots } from "../select/select-roots.js";
-import { stateReaders } from "../state-readers.js";
 
 /** The outputs of other roots that one root's plan can use, and the lists in which it records its reads. */
 export interface DependencyReads {

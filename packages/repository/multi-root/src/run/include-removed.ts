@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { type Graph, reachable } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { foundIn } from "@landform/repository/picture";
 import {
   isAtOrBelow,
   isOutside,
@@ -14,8 +15,8 @@ import { unitFileNames } from "@landform/repository/units";
 import { GitFailure } from "../changes/git-changes.js";
 import { gitChangesSince, removedRoots } from "../changes/removed-roots.js";
 import { type FormerRoots, RootHistory } from "../changes/root-history.js";
-import { graphOf, linkLoadedRoots } from "../link/link-roots.js";
-import { FormerStates, loadRootsWithoutInit, unreadableStateReason } from "../moves/former-states.js";
+import { graphOf } from "../link/link-roots.js";
+import { FormerStates, pictureWithAllModules, unreadableStateReason } from "../moves/former-states.js";
 import {
   abbreviatedNameList,
   type FormerRoot,
@@ -159,8 +160,11 @@ async function removalsToCheck(
 /** The dependency graph of the roots in a checked-out earlier commit. */
 async function dependencyGraphIn(directory: string, past: RootsPast, run: RootsRun): Promise<Graph<string>> {
   const { value: earlier } = await past.openCopy(directory);
-  const { roots } = linkLoadedRoots(await loadRootsWithoutInit([...earlier.roots.values()], run), "graph");
-  return graphOf([...roots.keys()], (name) => roots.get(name)?.dependsOn ?? []);
+  const picture = await pictureWithAllModules([...earlier.roots.values()], run);
+  const dependencies = new Map<string, readonly string[]>();
+  for (const root of picture.roots.values())
+    dependencies.set(root.name, foundIn(await picture.upstreamOf(root)).dependsOn);
+  return graphOf([...dependencies.keys()], (name) => dependencies.get(name) ?? []);
 }
 
 /** The roots that depended on `name` in its last commit, and those that it depended on, by the names that they have now. */

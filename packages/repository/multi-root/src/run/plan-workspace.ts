@@ -9,10 +9,10 @@ import {
   type RunResult,
   runPlan,
 } from "@landform/project";
+import { type RemoteState, readsState, remoteStatesOf, usedOutputs } from "@landform/repository/states";
 import { withDeferringProviders } from "../deferring-providers.js";
 import { changesObjects } from "../link/lookups.js";
 import { decodeDependencyOutputs, encodeOutputs, type PlannedOutput } from "../link/planned-outputs.js";
-import { type RemoteState, readsState, remoteStatesOf } from "../link/remote-states.js";
 import type { DependencyOutputs } from "../link/upstream.js";
 import { rootError } from "../root.js";
 import { type GivenSecrets, withCrossRootSecretsMasked } from "../secrets/other-states.js";
@@ -25,7 +25,6 @@ import {
   deferredChangeNotes,
   mayReceiveUnknowns,
 } from "./plan-dependent.js";
-import { usedOutputs } from "./used-outputs.js";
 
 /** The summary of a workspace's plan that its dependent workspaces need. */
 export interface PlannedWorkspace {

@@ -21,9 +21,9 @@ export async function maskDependencySecrets(
   // Problems in other roots do not stop this command.
   const quiet = { ...run, report: () => {} };
   const names = stored.map(({ name }) => name);
-  const loader = new RootLoader(await withPreparedUnits(set, names, quiet), quiet, "graph");
+  const loader = await RootLoader.open(await withPreparedUnits(set, names, quiet), { ...quiet, purpose: "graph" });
   await loader.loadWithDependencies(plain);
-  const linked = loader.link();
+  const linked = await loader.link();
   const upstreams = new UpstreamRoots(linked, quiet);
   const shown: RootOutputs[] = [];
   for (const { name, outputs } of stored) {

@@ -57,7 +57,9 @@ export class UpstreamRoots {
       if (value !== undefined) found.set(name, value);
       // Report read errors only for input variables. A data source has its own credentials, and reports its own errors.
       else if (root.settings.inputs.some((input) => input.root === name)) diags?.addAll(diagnostics);
-      else if (root.reads.some((read) => read.root === name)) diags?.add(unknownSecretsWarning(name));
+      // A unit that is not selected gets no working copy. The data source then follows the marks beside its state.
+      else if (!other.isSketch && root.reads.some((read) => read.root === name))
+        diags?.add(unknownSecretsWarning(name));
     }
     return found;
   }

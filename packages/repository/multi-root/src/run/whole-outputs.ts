@@ -1,7 +1,7 @@
 import { expressionsOf } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
 import { type Expression, type Traversal, walkExpressions } from "@landform/hcl";
-import { stateReaders } from "../state-readers.js";
+import { stateReaders } from "@landform/repository/states";
 
 type Module = ModuleNode["module"];
 

@@ -34,7 +34,7 @@ export async function openScratchRoot(root: Root, set: RootSet, diags: Diagnosti
     if (value !== undefined) upstreams.set(name, value);
   }
   const loaded = await loadRoot(root, new Set(), "graph");
-  const linked = { ...loaded, dependsOn: [], reads: [], hasUnknownLinks: false, readsOtherStates: false };
+  const linked = { ...loaded, dependsOn: [], reads: [] };
   const { override } = loaded.project.backendAccess;
   const links = crossRootLinksFromConfiguration(linked, upstreams);
   const inputs = inputsWithDependencyOutputs(linked, upstreams, { isPlanned: () => false, mayBeMissing: false }, diags);

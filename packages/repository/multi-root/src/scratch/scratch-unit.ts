@@ -4,15 +4,14 @@ import { type Diagnostic, type DiagnosticList, limits, type SourceLookup } from 
 import { dataDirectoryOf, lockFileName, type ModuleLock } from "@landform/installer";
 import { initBackend, openProject, type Project, type RequestOptions } from "@landform/project";
 import type { UnsavedFiles } from "@landform/project/watch";
-import { unitOptions } from "@landform/repository/units";
+import { filesBelow, isStateFile, unitOptions } from "@landform/repository/units";
 import { mergeEnvironments, readBounded } from "@landform/system";
 import type { Unit, UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
-import { copyStatesIntoWorkingCopy, isStateFile } from "../units/local-states.js";
+import { copyStatesIntoWorkingCopy } from "../units/local-states.js";
 import { type PreparedUnit, withCurrentWorkspace } from "../units/prepared-unit.js";
 import type { RunnerOptions } from "../units/runner-options.js";
-import { filesBelow } from "../units/unit-files.js";
 import { failureText, hasHooks, runAfterHooks, runBeforeHooks } from "../units/unit-hooks.js";
 import { checkBackend } from "../units/unit-initializer.js";
 import { UnitOutputs } from "../units/unit-outputs.js";

@@ -11,8 +11,8 @@ import {
   withoutMarks,
 } from "@landform/cty";
 import type { OtherStates, Project, ProjectPlan, StateReads } from "@landform/project";
+import { stateReaders } from "@landform/repository/states";
 import { isRootLink, type RootLink } from "../roots-plan.js";
-import { stateReaders } from "../state-readers.js";
 import { MarksKeeper } from "./marks-keeper.js";
 import { describeSecretOrigin, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
 

@@ -1,6 +1,6 @@
 import type { ReceivedSecrets } from "@landform/analysis";
+import { stateReaders } from "@landform/repository/states";
 import type { RootLink } from "../roots-plan.js";
-import { stateReaders } from "../state-readers.js";
 
 /** An address without its instance keys. */
 export function blockOf(address: string): string {

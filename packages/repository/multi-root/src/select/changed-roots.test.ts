@@ -109,7 +109,8 @@ function repository(files, linked = {}) {
   };
   const changed = async (revision = "HEAD", base = directory) => {
     const { value, diagnostics } = await changedRoots(await open(base), revision);
-    return { ...value, said: diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`).join("\n") };
+    const names = [...value.names, ...(value.doubts?.keys() ?? [])].sort();
+    return { ...value, names, said: diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`).join("\n") };
   };
   return { directory, at, write, git, commit, open, changed };
 }
@@ -117,9 +118,9 @@ function repository(files, linked = {}) {
 /** The planned outputs of each root that can be planned. */
 async function plans(set) {
   await initRoots({ ...set, roots: new Map([...set.roots].filter(([, { unit }]) => !unit)) }, {}, {}, run);
-  const loader = new RootLoader(await withPreparedUnits(set, set.roots.keys(), run), run, "run");
+  const loader = await RootLoader.open(await withPreparedUnits(set, set.roots.keys(), run), { ...run, purpose: "run" });
   await loader.loadWithDependencies(set.roots.keys());
-  const linked = { ...loader.link(), loadDependents: async () => ({ roots: [], unlinked: [] }) };
+  const linked = { ...(await loader.link()), findUnlinked: async () => [] };
   const selected = [...linked.roots.values()].filter((root) => !hasErrors(root.diagnostics)).map(({ name }) => name);
   const { roots } = (await rootsDocument(await planRoots({ ...linked, selected }, {}, run))).value;
   return new Map(roots.flatMap(({ path: name, plan }) => (plan ? [[name, JSON.stringify(plan.output_changes)]] : [])));
@@ -182,9 +183,9 @@ describe("changedRoots", { timeout: 900_000 }, () => {
     write({ "b/main.tf": "# new" });
     expect(await changed()).toMatchObject({ names: ["b"], said: "" });
     write({ "notes.txt": "" });
-    const { names, said } = await changed();
+    const { names, doubts, said } = await changed();
     expect(names).toEqual(["a", "b"]);
-    expect(said).toContain(reason);
+    expect(doubts.get("a")).toContain(reason);
     expect(said).toContain("No root is known to read notes.txt");
   });
 

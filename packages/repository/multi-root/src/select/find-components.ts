@@ -4,6 +4,7 @@ import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/di
 import { sourceLookup } from "@landform/hcl";
 import { findRootsFile } from "@landform/repository";
 import { RootsDirectory } from "@landform/repository/roots";
+import { externalUnits, filesReadFor, unitFileOf } from "@landform/repository/search/units";
 import {
   applyFilters,
   type Filterable,
@@ -17,8 +18,7 @@ import {
 import { changedRoots } from "../changes/changed-roots.js";
 import { openRoots } from "../open-roots.js";
 import type { RootsOptions } from "../roots-options.js";
-import { externalUnits, filesReadFor, unitFileOf } from "../units/external-units.js";
-import { runnerOptions } from "../units/find-units.js";
+import { runnerOptions } from "../units/tree-options.js";
 
 /** A directory with a `terragrunt.hcl` or a stack file. Its name is its path. */
 export interface Component extends Filterable {
@@ -112,7 +112,8 @@ async function markChangedComponents(
   diags: DiagnosticList,
 ): Promise<readonly Component[]> {
   const opened = await openRoots({ ...options, offline: true, units: { ...options.units, command: "graph" } });
-  const changed = opened.value.roots.size === 0 ? undefined : await changedRoots(opened.value, revision);
+  const changed =
+    opened.value.roots.size === 0 ? undefined : await changedRoots(opened.value, revision, { skipsUntracked: true });
   diags.addAll([...opened.diagnostics, ...(changed?.diagnostics ?? [])].filter(({ severity }) => severity === "error"));
   const { names = [], removed = [] } = changed?.value ?? {};
   const hasChanged = ({ name, type }: Component): boolean =>

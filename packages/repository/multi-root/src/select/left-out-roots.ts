@@ -1,4 +1,5 @@
 import { abbreviatedNameList } from "../root.js";
+import { dependentsOfRoots } from "./related-roots.js";
 import type { SelectedRoots } from "./select-roots.js";
 
 /** Notes that name the unselected dependents of `name`, which will not get its changed outputs. */
@@ -7,12 +8,9 @@ export async function staleDependentNotes(
   set: SelectedRoots,
   selected: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  const { roots, ...found } = await set.loadDependents(name, "direct");
-  const unlinked = set.unlinked ?? found.unlinked;
-  const users = roots.filter((each) => each.dependsOn.includes(name) || each.reads.some(({ root }) => root === name));
-  const ignoring = users
-    .filter((each) => selected.has(each.name) && !each.dependsOn.includes(name))
-    .map((each) => each.name);
+  const users = await set.picture.dependentsOf(name);
+  const unlinked = set.unlinked ?? (await set.findUnlinked());
+  const ignoring = users.filter((each) => selected.has(each.name) && !each.waits).map((each) => each.name);
   const others = users.filter((each) => !selected.has(each.name)).map((each) => each.name);
   const unknown = unlinked.filter((each) => !others.includes(each));
   const doubt = `Its outputs change, and these roots may read them but are not selected, because their links could not be resolved: ${abbreviatedNameList(unknown)}. Initialize them, or name their dependencies in depends_on.`;
@@ -32,16 +30,10 @@ export async function survivingDependentNotes(
   set: SelectedRoots,
   selected: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  if (selected.size === set.allRoots.size && set.unevaluated === undefined) return [];
-  const { roots } = await set.loadDependents(destroyed, "all");
-  const users = new Map(roots.map(({ name }) => [name, new Set<string>()]));
-  for (const { name, dependsOn, reads } of roots)
-    for (const other of [...dependsOn, ...reads.map(({ root }) => root)]) users.get(other)?.add(name);
-  const reached = new Set(users.get(destroyed));
-  for (const each of reached) for (const next of users.get(each) ?? []) reached.add(next);
+  const reached = await dependentsOfRoots(set.picture, [destroyed], { withIgnoring: true });
   return noteWithNames(
     "It is destroyed, but these dependents are not selected",
-    [...reached].filter((each) => !selected.has(each)),
+    reached.filter((each) => !selected.has(each)),
   );
 }
 

@@ -1,8 +1,7 @@
-import { reachable } from "@landform/dag";
-import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
-import { RemoteModules } from "../link/remote-modules.js";
+import { RemoteModules } from "@landform/repository/states";
 import { RootLoader } from "../link/root-loader.js";
 import type { RootSet, RootsRun } from "../root.js";
+import { dependenciesOfRoots, dependentsOfRoots } from "./related-roots.js";
 import type { RootSelection } from "./select-roots.js";
 
 type Links = Pick<RootSelection, "withDependencies" | "withDependents">;
@@ -15,47 +14,26 @@ type Links = Pick<RootSelection, "withDependencies" | "withDependents">;
 export async function rootsToInitialize(
   set: RootSet,
   matched: readonly string[],
-  links: Links,
-  run: RootsRun,
+  { withDependencies, withDependents }: Links,
+  { signal, rootParallelism }: RootsRun,
 ): Promise<Iterable<string>> {
   const units = [...set.roots.values()].filter(({ unit }) => unit && !unit.isExcluded).map(({ name }) => name);
   const selected = new Set(matched);
   if (set.isOffline || set.scanner === undefined || units.every((name) => selected.has(name))) return units;
-  const modules = new RemoteModules(run.signal, set.downloads);
+  const remote = new RemoteModules(signal, set.downloads);
   try {
-    const loader = new RootLoader(set, run, "graph", modules);
-    await loader.loadWithDependencies([...matched, ...units]);
-    if (links.withDependents) await loader.loadDependents([...matched, ...units], "all");
-    return possiblyRelated(loader.link(), matched, links) ?? units;
+    const { picture } = await RootLoader.open(set, { purpose: "graph", remote, rootParallelism });
+    // What such a root reads may show only after `init`, for example because a hook selects a workspace.
+    const unclear = new Set([...(await picture.withUnknownUpstream()), ...(await picture.readersOfUnownedStates())]);
+    const dependencies = withDependencies ? await dependenciesOfRoots(picture, matched) : [];
+    if (withDependencies && [...matched, ...dependencies].some((name) => unclear.has(name))) return units;
+    const dependents = withDependents
+      ? [...unclear, ...(await dependentsOfRoots(picture, [...matched, ...unclear]))]
+      : [];
+    const needed = [...matched, ...dependencies, ...dependents];
+    for (const name of units) if ((await picture.stateOf(name)).kind === "unknown") needed.push(name);
+    return needed;
   } finally {
-    await modules.close();
+    await remote.close();
   }
-}
-
-/** Undefined if any root could be a dependency. */
-function possiblyRelated(
-  { roots, graph, duplicates }: LinkedRoots,
-  matched: readonly string[],
-  { withDependencies, withDependents }: Links,
-): readonly string[] | undefined {
-  const namesWhere = (test: (root: LinkedRoot) => boolean): readonly string[] =>
-    [...roots.values()].filter(test).map(({ name }) => name);
-  // What such a root reads may show only after `init`, for example because a hook selects a workspace.
-  const unclear = namesWhere(({ hasUnknownLinks, readsOtherStates }) => hasUnknownLinks || readsOtherStates);
-  const needed = new Set(matched);
-  if (withDependencies) {
-    for (const name of reachable(graph, matched, "dependencies")) needed.add(name);
-    if (unclear.some((name) => needed.has(name))) return undefined;
-  }
-  if (withDependents)
-    for (const name of [...unclear, ...reachable(graph, [...matched, ...unclear], "dependents")]) needed.add(name);
-  return [
-    ...needed,
-    // A link through a data source counts only between initialized units.
-    ...[...needed].flatMap((name) => roots.get(name)?.reads.map(({ root }) => root) ?? []),
-    ...namesWhere(({ reads }) => reads.some(({ root }) => needed.has(root))),
-    // So does a shared state.
-    ...duplicates.filter((group) => group.some((name) => needed.has(name))).flat(),
-    ...namesWhere(({ location }) => location === undefined),
-  ];
 }

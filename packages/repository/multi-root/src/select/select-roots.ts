@@ -1,49 +1,19 @@
 import path from "node:path";
-import { reachable } from "@landform/dag";
 import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
-import { isAtOrBelow, isOutside, matchesPatternTypedIn } from "@landform/repository/roots";
-import type { Filter } from "@landform/terragrunt";
-import type { ChangedRoots } from "../changes/changed-roots.js";
-import type { Dependents } from "../changes/find-dependents.js";
+import { sharedStateErrors } from "@landform/repository/picture";
+import type { AffectedRoots } from "../changes/affected-roots.js";
 import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
-import { inDependencyOrder, sharedStateAndCycleErrors } from "../link/root-conflicts.js";
 import { RootLoader } from "../link/root-loader.js";
-import {
-  abbreviatedNameList,
-  declaredDependencies,
-  type Root,
-  type RootSet,
-  type RootsRun,
-  rootError,
-  rootNamesInWorkingDirectory,
-} from "../root.js";
+import { abbreviatedNameList, type RootSet, type RootsRun } from "../root.js";
 import { withPreparedUnits } from "../units/unit-runs.js";
-import { filterRoots } from "./filter-roots.js";
-import { addressErrorsInRoot, isTargeted, rootNameProblems } from "./root-addresses.js";
-import { emptySelectionNotes, exclusionNotes } from "./selection-notes.js";
+import { isExcluded, matchRoots, type RootSelection } from "./match-roots.js";
+import { dependenciesOfRoots, dependentsOfRoots } from "./related-roots.js";
+import { addressErrorsInRoot, rootNameProblems } from "./root-addresses.js";
+import { cycleErrors, inDependencyOrder } from "./root-conflicts.js";
 import { sharedDirectoryErrors } from "./shared-programs.js";
 
-/** Which roots an operation works on. By default, all at or below the working directory. */
-export interface RootSelection {
-  /**
-   * Paths or patterns that each select the roots at or below them. A leading `=` omits those below, a leading `!`
-   * excludes the roots, and a trailing `@NAME` selects one instance.
-   */
-  readonly roots?: readonly string[] | undefined;
-  /** Terragrunt's filters, which narrow the selection further. If they have Git ranges, `changedSince` is the revision of those. */
-  readonly filters?: readonly Filter[] | undefined;
-  /** Select exactly the roots with these names, instead of using `changedSince`. */
-  readonly names?: readonly string[] | undefined;
-  /** Keep only the roots that have changed since this Git revision. */
-  readonly changedSince?: string | undefined;
-  /** Add what the selected roots depend on. */
-  readonly withDependencies?: boolean | undefined;
-  /** Add what depends on the selected roots. */
-  readonly withDependents?: boolean | undefined;
-  /** Keep the units that `skip` or an `exclude` block leaves out. */
-  readonly withExcluded?: boolean | undefined;
-}
+export type { RootSelection };
 
 export interface SelectedRoots extends LinkedRoots {
   /** The names of the selected roots, in dependency order. */
@@ -55,14 +25,8 @@ export interface SelectedRoots extends LinkedRoots {
    * itself.
    */
   readonly unlinked?: readonly string[];
-  /** Load the roots that may depend on a selected one. Only the notes on a plan need them. */
-  readonly loadDependents: (name: string, depth: "direct" | "all") => Promise<WithDependents>;
-}
-
-export interface WithDependents {
-  readonly roots: readonly Pick<LinkedRoot, "name" | "dependsOn" | "reads">[];
-  /** The unselected roots whose dependencies could not be resolved. Set only for a selection by changes. */
-  readonly unlinked: readonly string[];
+  /** The unselected roots whose dependencies could not be resolved. Empty unless the selection follows changes. */
+  readonly findUnlinked: () => Promise<readonly string[]>;
 }
 
 /**
@@ -85,15 +49,19 @@ export async function selectRoots(
   const needed = includesDependenciesOrDependents(selection)
     ? new Set(await (await import("./linked-units.js")).rootsToInitialize(set, matched, selection, run))
     : matched;
-  const loader = new RootLoader(await withPreparedUnits(set, needed, run), run, purpose);
+  const loader = await RootLoader.open(await withPreparedUnits(set, needed, run), { ...run, purpose });
+  const { picture } = loader;
   const chosen = await loadSelection(loader, matched, selection);
+  for (const name of chosen) {
+    const root = set.roots.get(name);
+    if (root === undefined || isExcluded(root, selection) || leftOut.includes(name)) chosen.delete(name);
+  }
   const undeclared = await loader.undeclaredVariables([...chosen]);
   run.report(undefined, undeclared, set.sources);
   if (hasErrors(undeclared)) return undefined;
-  const linked = loader.link();
+  const sharedStates = await sharedStateErrors(picture, chosen);
+  const linked = await loader.link();
   const { roots } = linked;
-  for (const root of roots.values())
-    if (isExcluded(root, selection) || leftOut.includes(root.name)) chosen.delete(root.name);
   let hasFailed = false;
   const report: RootsRun["report"] = (root, found, sources) => {
     hasFailed ||= purpose === "run" && hasErrors(found);
@@ -105,20 +73,18 @@ export async function selectRoots(
   report(undefined, [
     ...unloadableRootWarnings([...roots.values()].filter(({ name }) => !chosen.has(name))),
     ...uninstalledModuleWarnings(uninstalled.filter((name) => !chosen.has(name))),
-    ...sharedStateAndCycleErrors(linked, chosen),
+    ...sharedStates,
+    ...cycleErrors(linked, chosen),
     ...(purpose === "run" ? sharedDirectoryErrors(members) : []),
     ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));
   const followsChanges = selection.changedSince !== undefined || selection.withDependents === true;
-  const loadDependents: SelectedRoots["loadDependents"] = async (name, depth) => {
-    await loader.loadDependents([name], depth);
-    const unlinked = followsChanges ? loader.namesWithUnknownLinks().filter((other) => !chosen.has(other)) : [];
-    const units = (await set.unevaluated?.open()) ?? [];
-    const ofUnits = units.map((unit) => ({ name: unit.name, dependsOn: declaredDependencies(unit), reads: [] }));
-    return { roots: [...loader.link().roots.values(), ...ofUnits], unlinked };
-  };
-  return hasFailed ? undefined : { ...linked, selected, removed, loadDependents };
+  const findUnlinked = async () =>
+    followsChanges
+      ? (await picture.withUnknownUpstream()).filter((name) => !chosen.has(name) && loader.isMember(name))
+      : [];
+  return hasFailed ? undefined : { ...linked, selected, removed, findUnlinked };
 }
 
 /**
@@ -129,13 +95,11 @@ async function loadSelection(
   matched: readonly string[],
   { withDependencies, withDependents }: RootSelection,
 ): Promise<Set<string>> {
-  let dependents: Iterable<string> = [];
-  if (withDependents) {
-    await loader.loadDependents(matched, "all");
-    dependents = reachable(loader.link().graph, matched, "dependents");
-  }
-  await loader.loadWithDependencies([...matched, ...dependents]);
-  const dependencies = withDependencies ? reachable(loader.link().graph, matched, "dependencies") : [];
+  // Load them first, so that the picture needs no outlines of them.
+  await loader.loadWithDependencies(matched);
+  const dependents = withDependents ? await dependentsOfRoots(loader.picture, matched) : [];
+  await loader.loadWithDependencies(dependents);
+  const dependencies = withDependencies ? await dependenciesOfRoots(loader.picture, matched) : [];
   return new Set([...matched, ...dependencies, ...dependents]);
 }
 
@@ -188,19 +152,13 @@ export async function matchNames(set: RootSet, selection: RootSelection, run: Ro
  * The roots changed since a revision, or all without one, plus those in `also`, plus their dependents at or below the
  * working directory. No root is initialized. Returns undefined after reporting errors.
  */
-export async function affectedRoots(
+export function affectedRoots(
   set: RootSet,
   changedSince: string | undefined,
   also: readonly string[],
   run: RootsRun,
-): Promise<(ChangedRoots & Partial<Pick<Dependents, "unlinked">>) | undefined> {
-  const changed = await matchRoots(set, { changedSince }, run);
-  const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name) && !isOutside(name))];
-  if (changed === undefined || changedSince === undefined || start.length === 0) return changed;
-  const { findDependents } = await import("../changes/find-dependents.js");
-  const { names, ...others } = await findDependents(set, start, changed.searched, run);
-  const matched = await matchRoots(set, { names: names.filter((name) => !isOutside(name)) }, run);
-  return matched && { ...changed, names: matched.names, ...others };
+): Promise<AffectedRoots | undefined> {
+  return matchRoots(set, { changedSince, withDependents: true }, run, { also, fetchesAllModules: true });
 }
 
 async function chooseDialects({ roots }: RootSet, names: readonly string[]): Promise<void> {
@@ -209,82 +167,6 @@ async function chooseDialects({ roots }: RootSet, names: readonly string[]): Pro
 
 export function includesDependenciesOrDependents({ withDependencies, withDependents }: RootSelection): boolean {
   return withDependencies === true || withDependents === true;
-}
-
-function isExcluded({ unit }: Pick<Root, "unit">, { withExcluded }: RootSelection): boolean {
-  return unit?.isExcluded === true && withExcluded !== true;
-}
-
-async function matchRoots(
-  set: RootSet,
-  selection: RootSelection,
-  run: RootsRun,
-): Promise<(ChangedRoots & { readonly leftOut: readonly string[] }) | undefined> {
-  const { roots: patterns = [], names: only, changedSince } = selection;
-  const filters = [...(selection.filters ?? []), ...(set.storedFilters ?? [])];
-  const names = [...set.roots.keys()];
-  const unfiltered =
-    changedSince === undefined
-      ? { value: { names: only ?? names, removed: [] }, diagnostics: [] }
-      : await (await import("../changes/changed-roots.js")).changedRoots(set, changedSince);
-  const changed =
-    filters.length === 0 ? unfiltered : { ...unfiltered, value: filterRoots(set, filters, unfiltered.value) };
-  const matches = (name: string, pattern: string): boolean => {
-    const root = set.roots.get(name);
-    if (root === undefined) return false;
-    if (pattern.startsWith("=")) return matchesPatternTypedIn(set.directory, root, pattern.slice(1));
-    return matchesPatternTypedIn(set.directory, root, pattern, isAtOrBelow);
-  };
-  const included = patterns.filter((each) => !each.startsWith("!"));
-  const excluded = patterns.flatMap((each) => (each.startsWith("!") ? each.slice(1) : []));
-  // An exact exclusion need not match, because scripts for Terragrunt also exclude directories that have no unit.
-  const unmatched = [...included, ...excluded.filter((each) => !each.startsWith("="))]
-    .filter((pattern) => !names.some((name) => matches(name, pattern)) && !matchesRemoved(set, pattern))
-    .map((pattern) => {
-      const fromRootsFile = set.past?.naming.shown(pattern) ?? pattern;
-      const advice = names.some((name) => matches(name, fromRootsFile))
-        ? `Paths start in the current directory. Did you mean "${fromRootsFile}"?`
-        : listOfRoots(set);
-      return rootError("Root not found", `"${pattern}" matches no root. ${advice}`);
-    });
-  const problems = [...changed.diagnostics, ...unmatched];
-  run.report(undefined, problems);
-  if (hasErrors(problems)) return undefined;
-  // Filters select a root outside the working directory only through dependencies.
-  const isIncluded = (name: string): boolean =>
-    included.length > 0
-      ? included.some((each) => matches(name, each))
-      : !isOutside(name) || filters.length > 0 || !!only;
-  const wanted = new Set(changed.value.names.filter(isIncluded));
-  for (const name of wanted) for (const other of set.roots.get(name)?.settings.wants ?? []) wanted.add(other);
-  const leftOut = names.filter((name) => excluded.some((each) => matches(name, each)));
-  const asked = [...set.roots.values()].filter(({ name }) => wanted.has(name) && !leftOut.includes(name));
-  const runnable = asked.filter((root) => !isExcluded(root, selection));
-  const matched = runnable.filter((root) => isTargeted(root, run.options));
-  const namesOf = (roots: readonly Root[]): readonly string[] => roots.map(({ name }) => name);
-  const steps = {
-    changed: changed.value.names.filter((name) => !isOutside(name) || wanted.has(name)),
-    included: [...wanted],
-    notLeftOut: namesOf(asked),
-    notExcluded: namesOf(runnable),
-  };
-  const notes = [
-    ...(runnable.length < asked.length ? exclusionNotes(asked, set) : []),
-    ...(matched.length === 0 ? emptySelectionNotes(steps, changedSince, filters.length > 0) : []),
-  ];
-  for (const note of notes) run.onLeftOut?.(note);
-  for (const root of asked) if (isExcluded(root, selection)) run.onStage?.(root.name, "excluded");
-  for (const { name } of matched) run.onStage?.(name, "selected");
-  return { ...changed.value, names: namesOf(matched), leftOut };
-}
-
-/** Whether a pattern matches a removed root. Pipelines keep naming a directory after its last root is destroyed. */
-function matchesRemoved({ directory, past }: RootSet, pattern: string): boolean {
-  return (past?.removals ?? []).some(({ from: name }) => {
-    const instance = /@([^/@]+)$/.exec(name)?.[1];
-    const root = { name, settings: instance === undefined ? {} : { instance } };
-    return matchesPatternTypedIn(directory, root, pattern.replace(/^=/, ""), isAtOrBelow);
-  });
 }
 
 function uninstalledModuleWarnings(names: readonly string[]): readonly Diagnostic[] {
@@ -307,10 +189,4 @@ function unloadableRootWarnings(others: readonly LinkedRoot[]): readonly Diagnos
   if (names.length === 0) return [];
   const detail = `These are not selected and cannot be loaded, so their relation to the selected roots is unknown: ${names.join(", ")}. Initialize or validate them to see why.`;
   return [{ severity: "warning", summary: "Root is ignored", detail }];
-}
-
-/** A sentence that names the roots at or below the working directory. */
-function listOfRoots(set: RootSet): string {
-  const names = rootNamesInWorkingDirectory(set).map((name) => (name === "." ? "the current directory" : name));
-  return `The roots are: ${names.join(", ")}.`;
 }

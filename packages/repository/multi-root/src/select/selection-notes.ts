@@ -1,5 +1,6 @@
 import path from "node:path";
-import { groupBy } from "@landform/diagnostics";
+import { abridge, type Diagnostic, groupBy } from "@landform/diagnostics";
+import { rootsFileName } from "@landform/repository";
 import { abbreviatedNameList, type Root, type RootSet } from "../root.js";
 
 /** One sentence for each `skip` and `exclude` block that keeps some of `roots` out of the command. */
@@ -12,6 +13,44 @@ export function exclusionNotes(roots: readonly Root[], set: RootSet): readonly s
       ? `${sentence} Units inherit skip unless .terragrunt-version names a release before 0.68.`
       : sentence;
   });
+}
+
+/** One sentence for each reason for which a change selects some of `names`. */
+export function reasonNotes(
+  names: readonly string[],
+  reasons: ReadonlyMap<string, string> | undefined,
+): readonly string[] {
+  const explained = names.filter((name) => reasons?.has(name));
+  return [...groupBy(explained, (name) => reasons?.get(name) ?? "")].map(
+    ([reason, members]) => `Affected because ${reason}: ${abbreviatedNameList(members)}`,
+  );
+}
+
+/** A warning about the roots that are selected although it is not known whether a change affects them. */
+export function doubtWarnings(doubts: ReadonlyMap<string, string>): readonly Diagnostic[] {
+  if (doubts.size === 0) return [];
+  const advice = `To end a doubt about files, list them under reads in the root's block in ${rootsFileName}. To end one about outputs, name its dependencies in depends_on.`;
+  return [
+    { severity: "warning", summary: "Roots are selected in doubt", detail: `${doubtLines(doubts)}\n\n${advice}` },
+  ];
+}
+
+/** A note on the roots in doubt that a destroy or a filter leaves out. */
+export function leftInDoubtNotes(doubts: ReadonlyMap<string, string>, selected: readonly string[]): readonly string[] {
+  const names = [...doubts.keys()].filter((name) => !selected.includes(name));
+  const [first = ""] = names;
+  const example = `For ${first}, ${doubts.get(first)}.`;
+  return names.length === 0
+    ? []
+    : [`Left out, as no change is known to affect them: ${abbreviatedNameList(names)}. ${example}`];
+}
+
+function doubtLines(doubts: ReadonlyMap<string, string>): string {
+  const byReason = [...groupBy(doubts.keys(), (name) => doubts.get(name) ?? "")];
+  return abridge(
+    byReason.map(([reason, names]) => `  ${abbreviatedNameList(names)} (${reason})`),
+    20,
+  ).join("\n");
 }
 
 /** The roots that remain after each step of a selection. */

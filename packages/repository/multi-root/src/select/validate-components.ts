@@ -1,13 +1,13 @@
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { collectInputs, openProject } from "@landform/project";
+import { missingDependencies } from "@landform/repository/search/units";
 import { unitOptions } from "@landform/repository/units";
 import type { Unit } from "@landform/terragrunt";
 import { abbreviatedNameList, defaultRootParallelism, rootError } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";
-import { runnerOptions } from "../units/find-units.js";
+import { runnerOptions } from "../units/tree-options.js";
 import { UnitOutputs } from "../units/unit-outputs.js";
-import { missingDependencies } from "../units/unit-roots.js";
 import { UnitRunner } from "../units/unit-runner.js";
 import type { Component, Components } from "./find-components.js";
 

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
+import { type FileContent, filesBelow } from "@landform/repository/units";
 import { isWithin, writeInPlace } from "@landform/system";
 import {
   autoincludeHeader,
@@ -12,7 +13,6 @@ import {
   withCatalogSources,
 } from "@landform/terragrunt";
 import { decodeCopyManifest, encodeCopyManifest, stackManifestName } from "./copy-manifest.js";
-import { type FileContent, filesBelow } from "./unit-files.js";
 import { hasSameFileContent, putFile } from "./working-copy.js";
 
 /** Directories and files that earlier runs may have left in the source. They are not part of the template. */

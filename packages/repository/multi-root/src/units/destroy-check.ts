@@ -1,7 +1,7 @@
 import path from "node:path";
+import { allDependents } from "@landform/repository/search/units";
 import { withSlashes } from "@landform/system";
 import { isOptionOn, isOptionSet, pinsReleaseBefore, type ReaderOptions, UnitReader } from "@landform/terragrunt";
-import { allDependents } from "./external-units.js";
 
 /**
  * The dependents to warn about before the unit `file` is destroyed, as paths relative to the unit. Terragrunt 0.33 to

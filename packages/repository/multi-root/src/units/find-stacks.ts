@@ -1,9 +1,8 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
-import type { Directory, RootsDirectory } from "@landform/repository/roots";
+import type { Directory, GeneratedStacks, RootsDirectory } from "@landform/repository/roots";
 import { abbreviatedNameList } from "../root.js";
-import type { GeneratedStacks } from "../root-stacks.js";
 import type { GenerateOptions } from "./generate-stacks.js";
 
 export interface SearchedDirectories {
@@ -73,14 +72,4 @@ function stackDirectoryStatus(directory: string, stacks: GeneratedStacks): "usab
   if (parent === directory) return "usable";
   const isGenerated = path.basename(directory) === ".terragrunt-stack" && stacks.directories.has(parent);
   return isGenerated ? "undeclared" : stackDirectoryStatus(parent, stacks);
-}
-
-/** The stack files and templates from which the generated files among `paths` are made. */
-export function sourcesOfGeneratedFiles(
-  paths: readonly string[],
-  stacks: GeneratedStacks | undefined,
-): readonly string[] {
-  const withAncestors = new Set(stacks ? paths : []);
-  for (const each of withAncestors) withAncestors.add(path.dirname(each));
-  return [...new Set([...withAncestors].flatMap((each) => stacks?.components.get(each)?.madeFrom ?? []))];
 }

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { type CliConfig, type SharedDownloads, withTemporaryDirectory } from "@landform/installer";
+import type { GeneratedComponent, GeneratedStacks, StackFailure } from "@landform/repository/roots";
 import { isWithin, writeInPlace } from "@landform/system";
 import {
   type Filter,
@@ -15,7 +16,6 @@ import {
   UnitReader,
 } from "@landform/terragrunt";
 import { rootError } from "../root.js";
-import type { GeneratedComponent, GeneratedStacks, StackFailure } from "../root-stacks.js";
 import { copyComponent } from "./copy-component.js";
 import { fetchPackage } from "./unit-packages.js";
 

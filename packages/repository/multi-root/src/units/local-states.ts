@@ -3,27 +3,12 @@ import path from "node:path";
 import { asMap, asString } from "@landform/cty";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { type Project, settingsInUse } from "@landform/project";
+import type { FoundStates } from "@landform/repository/units";
 import type { Unit } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { moduleManifestName } from "./copy-manifest.js";
 
-/**
- * The local state files in a unit's directory and in its source. Each key is the path that the file would have in the
- * working copy, and its value is the original. Terragrunt copies them like any file, even over a newer state. landform
- * waits until the backend is known, and never overwrites the unit's state.
- */
-export type FoundStates = ReadonlyMap<string, string>;
-
 const defaultName = "terraform.tfstate";
-
-/** A local backend's `path` can have any name, so a file that could be a state is recognized by its content. */
-export function isStateFile(file: string): boolean {
-  const name = path.basename(file);
-  if (/\.tfstate(?:\.backup|\.marks)?$/.test(name)) return true;
-  if (!/state|\.json$|^[^.]+$/i.test(name) || /\.tf(?:vars)?(?:\.json)?$/.test(name)) return false;
-  const start = readFileSync(file).toString("utf8", 0, 400);
-  return /^\s*\{/.test(start) && /"serial":/.test(start) && /"lineage":/.test(start);
-}
 
 /**
  * Call this before the first `init` of a unit with a remote backend. If the unit has a local state, it copies that to

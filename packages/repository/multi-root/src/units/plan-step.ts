@@ -1,7 +1,7 @@
 import { isWhollyKnown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
-import { unitOptions } from "@landform/repository/units";
+import { unitOptions, variablesForPlan } from "@landform/repository/units";
 import { withDeferringProviders } from "../deferring-providers.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";
 import type { LoadedRoot } from "../loaded-root.js";
@@ -13,7 +13,6 @@ import { withCurrentWorkspace } from "./prepared-unit.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
 import { linksForSecretInputs, secretsInSettings } from "./unit-secrets.js";
 import { outputsByFile, type UnitProgress, type UnitTree, withUnitVariables } from "./unit-tree.js";
-import { variablesForPlan } from "./unit-variables.js";
 
 /**
  * Evaluate a unit with the planned outputs of its dependencies, and run its before hooks. Resolves to `"waiting"` if

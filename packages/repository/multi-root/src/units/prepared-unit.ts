@@ -1,6 +1,6 @@
 import { currentWorkspace } from "@landform/project";
+import type { FoundStates } from "@landform/repository/units";
 import type { Root } from "../root.js";
-import type { FoundStates } from "./local-states.js";
 import type { HookContext } from "./unit-hooks.js";
 
 /** A unit whose working copy is up to date. It may still need `init`. */

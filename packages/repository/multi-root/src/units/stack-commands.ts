@@ -4,14 +4,15 @@ import { DiagnosticList, fileProblem, type WithDiagnostics } from "@landform/dia
 import { sourceLookup } from "@landform/hcl";
 import { findRootsFile } from "@landform/repository";
 import { RootsDirectory } from "@landform/repository/roots";
+import { isStateFile } from "@landform/repository/units";
 import { withSlashes } from "@landform/system";
 import { stackDirectoryName } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";
 import { moduleManifestName } from "./copy-manifest.js";
 import { directoriesWithStacks } from "./find-stacks.js";
-import { runnerOptions } from "./find-units.js";
-import { hasObjects, isSnapshotOf, isStateFile } from "./local-states.js";
+import { hasObjects, isSnapshotOf } from "./local-states.js";
+import { runnerOptions } from "./tree-options.js";
 import { readCopyRecord } from "./working-copy.js";
 
 /** Implements `stack generate`, which does not evaluate the units. The value lists the generated directories. */

@@ -3,11 +3,11 @@ import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { lockFileName } from "@landform/installer";
+import type { FileContent, UnitFiles } from "@landform/repository/units";
 import { writeInPlace } from "@landform/system";
 import type { UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { encodeCopyManifest, moduleManifestName, sourceManifestName } from "./copy-manifest.js";
-import type { FileContent, UnitFiles } from "./unit-files.js";
 import type { HookContext } from "./unit-hooks.js";
 
 /**

@@ -26,7 +26,7 @@ it.each([
   { name: "get_env for the bucket alone", files: unit("bucket = local.stage", '{ stage = "a" }'), want: [] },
   {
     name: "get_env for a profile",
-    files: unit('key = "a", profile = local.stage', "{ stage = local.stage }"),
+    files: unit('bucket = "b", key = "a", profile = local.stage', "{ stage = local.stage }"),
     want: [],
   },
   {

@@ -4,9 +4,8 @@ import { dynamicUnknown, stringValue, type Value } from "@landform/cty";
 import { addToGroup, DiagnosticList, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Expression, evaluate } from "@landform/hcl";
 import type { ProcessEnvironment } from "@landform/system";
-import type { FileReader } from "../file-reader.js";
+import { type FileReader, rangeWithCanonicalPath } from "../file-reader.js";
 import { type InputRanges, literallyNamedMembers } from "../units/input-places.js";
-import { rangeWithCanonicalPath } from "./run.js";
 
 /** The values that one source, such as a variable file, gives. */
 export interface ValueSource {

@@ -1,9 +1,9 @@
-import { realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { isVariablesFile, variablesIn } from "@landform/analysis";
 import { compareStrings } from "@landform/cty";
 import { addToGroup, DiagnosticList, groupBy } from "@landform/diagnostics";
-import { withSlashes } from "@landform/system";
+import { ancestorsOf, withSlashes } from "@landform/system";
 import { namesIn, undefinedOnError } from "../file-reader.js";
 import { sharedFilesDirectoryTest } from "../find/find-roots.js";
 import type { Directory } from "../find/list-directories.js";
@@ -15,7 +15,8 @@ import { rootsFileName } from "../find/roots-file.js";
 import { unitFileNames } from "../units/unit-file.js";
 import { autoLoadedVariableFiles } from "./given-values.js";
 import { createRunForRoot, type PlainRoot } from "./root-runs.js";
-import { type Run, variableFile } from "./run.js";
+import { type RootsScope, searchScope } from "./roots-scope.js";
+import { placeOfRun, type Run, variableFile } from "./run.js";
 import { matcherOfVariableFilesToRoots } from "./tie-variable-files.js";
 
 /** Which modules of a repository are run, and how. It is valid until one of its files changes. Paths are absolute. */
@@ -29,6 +30,9 @@ export class Layout {
   readonly #units: ReadonlyMap<string, readonly Run[]>;
   /** The roots that a `root` block in a roots file describes, by directory. */
   readonly #listed = new Map<string, PlainRoot[]>();
+  /** The scope of each roots file, by its directory. */
+  readonly #scopes = new Map<string, RootsScope>();
+  #unlisted: RootsScope | undefined;
   readonly #runs = new Map<string, readonly Run[]>();
   #callers: ReadonlyMap<string, readonly string[]> | undefined;
   #found: ReadonlySet<string> | undefined;
@@ -89,6 +93,39 @@ export class Layout {
     return modules.filter((each) => this.#hasOwnRuns(each)).flatMap((root) => this.runsOfRootModule(root));
   }
 
+  /** The roots that belong together with a directory: those of the nearest roots file, or else all that have none. */
+  scopeOf(directory: string): RootsScope {
+    return ancestorsOf(directory).flatMap((each) => this.#scopes.get(each) ?? [])[0] ?? this.#topScope();
+  }
+
+  /** The runs that `-all` would find in a scope. So there is no example among them, and nothing that is guessed. */
+  runsOfAll(scope: RootsScope): readonly Run[] {
+    const { directory, paths, roots } = scope;
+    const isInScope = (own: string): boolean => this.scopeOf(own) === scope;
+    const found = new Set(paths);
+    // A stack's unit need not have been generated.
+    const isFound = (own: string): boolean => found.has(directory.nameOf(own)) || !existsSync(own);
+    const units = [...this.#units.values()]
+      .flat()
+      .filter((run) => isInScope(placeOfRun(run)) && isFound(placeOfRun(run)));
+    const labelled = directory.labelled(paths);
+    const plain = roots.flatMap((root) => {
+      const module = directory.directoryOf(root);
+      // Beside units, a module without a state of its own is the source of one.
+      const isSource = units.length > 0 && !labelled.has(pathOf(root)) && !this.#scanner.scan(module).hasOwnState();
+      const isPlain = this.#modules.has(module) && !this.#units.has(module) && !isSource && isInScope(module);
+      return isPlain ? createRunForRoot({ ...root, origin: "default", module }) : [];
+    });
+    return [...plain, ...units];
+  }
+
+  /** The absolute paths of the directories with an app of the CDK for Terraform. */
+  appDirectories(): readonly string[] {
+    return this.#directories.flatMap(({ name, entries }) =>
+      entries.includes("cdktf.json") ? path.join(this.#top, name) : [],
+    );
+  }
+
   unusedVariableFiles(): readonly string[] {
     return this.#assignVariableFiles().untied;
   }
@@ -102,14 +139,15 @@ export class Layout {
     if (this.#listed.has(module)) return true;
     if (!this.#modules.has(module) || this.#units.has(module)) return false;
     if (this.#callersOf(module).length === 0) return true;
-    this.#found ??= this.#findRoots();
+    this.#found ??= new Set(this.#topScope().paths.map((name) => path.join(this.#top, name)));
     return this.#found.has(module);
   }
 
-  #findRoots(): ReadonlySet<string> {
-    const ignored = new DiagnosticList();
-    const { paths } = new RootsDirectory(this.#top, ignored, this.#scanner).search(this.#directories, ignored);
-    return new Set(paths.map((name) => path.join(this.#top, name)));
+  #topScope(): RootsScope {
+    this.#unlisted ??=
+      this.#scopes.get(this.#top) ??
+      searchScope(new RootsDirectory(this.#top, new DiagnosticList(), this.#scanner), this.#directories);
+    return this.#unlisted;
   }
 
   #callersOf(module: string): readonly string[] {
@@ -127,9 +165,11 @@ export class Layout {
     const ignored = new DiagnosticList();
     const filename = path.join(base, rootsFileName);
     const directory = new RootsDirectory(base, ignored, this.#scanner);
-    const { paths } = directory.search(directory.list(ignored), ignored);
-    const plain = paths.filter((name) => !unitDirectories.has(path.join(base, name)));
-    const roots = directory.expand(plain, ignored).filter(({ settings }) => settings.range !== undefined);
+    const scope = searchScope(directory, directory.list(ignored));
+    this.#scopes.set(base, scope);
+    const roots = scope.roots.filter(
+      (root) => root.settings.range !== undefined && !unitDirectories.has(directory.directoryOf(root)),
+    );
     for (const each of [filename, ...directory.file.filesRead]) this.filesRead.add(each);
     for (const [module, instances] of groupBy(roots, (root) => path.join(base, pathOf(root)))) {
       const described = instances.map(({ name, settings }): PlainRoot => {

@@ -6,9 +6,14 @@ import { isWithin } from "@landform/system";
 import { isAtOrBelow, matchesPattern, pathOf } from "../find/path-patterns.js";
 import type { RootInstance } from "../find/root-instances.js";
 import { RootsDirectory } from "../find/roots-directory.js";
-import { findRootsFile, isOutside, matchesPatternTypedIn, RootNaming } from "../find/working-directory.js";
+import {
+  findRootsFile,
+  isOutside,
+  matchesPatternTypedIn,
+  RootNaming,
+  repositoryTop,
+} from "../find/working-directory.js";
 import { abbreviatedNameList, rootError } from "../root.js";
-import { repositoryTop } from "./open-repository.js";
 
 /** A root or one of its instances. `root.name` is its path from `roots`. */
 export interface NamedEnvironment {

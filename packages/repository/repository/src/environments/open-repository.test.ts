@@ -7,6 +7,7 @@ import { dialects } from "@landform/dialect";
 import { formatValue, parseExpression } from "@landform/hcl";
 import { analyzeDirectory } from "@landform/project";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { findFileUsers } from "../picture/index.js";
 import { openRepository } from "./open-repository.js";
 
 function setUp(files, env = {}) {
@@ -270,8 +271,6 @@ describe("readers", () => {
 
   it.each([
     ["modules/db/main.tf", all],
-    ["modules/db/schema.sql", all],
-    ["modules/db/README.md", []],
     ["app/main.tf", ["live/dev", "live/prod"]],
     ["live/root.hcl", ["live/prod"]],
     ["live/prod/terraform.tfvars", ["live/prod"]],
@@ -280,6 +279,19 @@ describe("readers", () => {
   ])("of %s", async (file, want) => {
     const { repository, at } = setUp(files);
     expect(await names(repository.readersOf(at(file)))).toEqual(want);
+  });
+
+  it.each([
+    ["modules/db/schema.sql", all],
+    ["modules/db/README.md", []],
+  ])("of the data file %s are in the picture", async (file, want) => {
+    const { repository, at } = setUp(files);
+    const { users } = await findFileUsers(await repository.picture(), {
+      top: at("."),
+      files: [at(file)],
+      needsName: true,
+    });
+    expect(users.map(({ name }) => name)).toEqual(want);
   });
 
   it("of a child module are the environments of its roots", async () => {

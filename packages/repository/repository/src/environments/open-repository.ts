@@ -1,26 +1,35 @@
-import { existsSync } from "node:fs";
 import path from "node:path";
 import { type Environment, isConfigurationFile, isVariablesFile } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import { ancestorsOf, type ProcessEnvironment, withSlashes } from "@landform/system";
-import { undefinedOnError } from "../file-reader.js";
+import { ancestorsOf, isWithin, type ProcessEnvironment, withSlashes } from "@landform/system";
+import type { UnitReader } from "@landform/terragrunt";
+import { rangeWithCanonicalPath, undefinedOnError } from "../file-reader.js";
 import { type Directory, listDirectories } from "../find/list-directories.js";
 import { ModuleScanner } from "../find/module-scanner.js";
-import { rootsFileName } from "../find/roots-file.js";
-import type { Reads } from "../reads/reads.js";
+import type { Picture } from "../picture/picture.js";
+import type { RootSource } from "../root-source.js";
 import type { TemplatePlaces } from "../units/placed-units.js";
 import { unitFileNames } from "../units/unit-file.js";
 import { autoLoadedVariableFiles } from "./given-values.js";
 import { KeptFiles } from "./kept-files.js";
 import { Layout, nameIn } from "./layout.js";
-import { type Run, type RunContext, rangeWithCanonicalPath } from "./run.js";
+import { placeOfRun, type Run, type RunContext } from "./run.js";
 
 export interface RepositoryOptions {
   /** The top of the repository: see `repositoryTop`. Everything below it is searched. */
   readonly directory: string;
   /** The environment variables, for `TF_VAR_` values and Terragrunt's `get_env`. */
   readonly env: ProcessEnvironment;
+  /**
+   * How far the user's code is evaluated. "passive", the default, starts nothing. "full" runs TypeScript as a plan would.
+   * Neither calls the `run_cmd` of a unit.
+   */
+  readonly evaluator?: "passive" | "full";
+  /** Whether hidden directories are searched too. By default only the Terragrunt units in them are, as with `-all`. */
+  readonly searchesHidden?: boolean;
+  /** The reader with which a command has evaluated its own units. The other units then get the results that it has. */
+  readonly unitReader?: UnitReader | undefined;
   /** Formats an absolute path for results. By default it only replaces backslashes with slashes. */
   readonly spell?: (file: string) => string;
 }
@@ -30,15 +39,8 @@ export function openRepository(options: RepositoryOptions): Repository {
   return new Repository(options);
 }
 
-/** The top of the Git checkout that `directory` is in. Without one: the nearest directory with a roots file, or itself. */
-export function repositoryTop(directory: string): string {
-  const above = ancestorsOf(path.resolve(directory));
-  const nearestWith = (name: string) => above.find((each) => existsSync(path.join(each, name)));
-  return nearestWith(".git") ?? nearestWith(rootsFileName) ?? path.resolve(directory);
-}
-
 /**
- * How the modules below a directory are run. It needs no `init`, state or network, starts no program and writes nothing.
+ * How the modules below a directory are run. It needs no `init`, state or network, and writes nothing.
  * Only `checkTerragruntFile` reports mistakes in files. Elsewhere, what depends on them is unknown. An `Environment` stays the same object until a
  * file changes that it may come from.
  */
@@ -46,6 +48,7 @@ export class Repository {
   /** The files as the repository sees them. A module that is analyzed through these is not read or parsed again. */
   readonly files: ConfigFiles;
   readonly #top: string;
+  readonly #options: RepositoryOptions;
   readonly #files: KeptFiles;
   readonly #context: RunContext;
   readonly #texts = new Map<string, Uint8Array>();
@@ -57,9 +60,11 @@ export class Repository {
   #settled: Layout | undefined;
   readonly #places = new WeakMap<Layout, TemplatePlaces>();
   readonly #environments = new Map<Run, Environment>();
-  #reads = new Map<Run, Reads>();
+  #picture: Promise<Picture> | undefined;
 
-  constructor({ directory, env, spell = withSlashes }: RepositoryOptions) {
+  constructor(options: RepositoryOptions) {
+    const { directory, env, spell = withSlashes } = options;
+    this.#options = options;
     const files = new KeptFiles(spell);
     this.#top = path.resolve(directory);
     this.#files = files;
@@ -93,8 +98,34 @@ export class Repository {
   }
 
   /**
-   * The environments that use a file. For a template or other data file, each environment's module is loaded and
-   * searched.
+   * The state, the files and the upstream roots of every environment, under its name. It is valid until a file changes.
+   * An app of the CDK for Terraform is a further root there, of which nothing is known.
+   */
+  picture(): Promise<Picture> {
+    this.#picture ??= this.#createPicture();
+    return this.#picture;
+  }
+
+  /**
+   * The roots that `-all` would find in the directory of the repository, named from `start`. Mistakes in files hide only what
+   * depends on them. Those at or below `except` are left out.
+   */
+  async rootsOfAll(start: string, except?: string): Promise<readonly RootSource[]> {
+    const { sourcesOfRuns } = await import("./run-sources.js");
+    const layout = await this.#currentLayout();
+    const runs = layout.runsOfAll(layout.scopeOf(this.#top));
+    const kept = except === undefined ? runs : runs.filter((run) => !isWithin(placeOfRun(run), except));
+    return sourcesOfRuns(kept, this.#sourceContext(layout, start));
+  }
+
+  /** The scanner that has read the modules, for a `Picture` of `rootsOfAll`. */
+  get scanner(): ModuleScanner {
+    return this.#scanner;
+  }
+
+  /**
+   * The environments of which a file is a part: as HCL configuration, a variable file or a Terragrunt file. It loads no module,
+   * so the files that functions and programs read are only in the `picture`.
    */
   async readersOf(file: string): Promise<readonly Environment[]> {
     const layout = await this.#currentLayout();
@@ -107,10 +138,7 @@ export class Repository {
       run.filesRead.includes(target) ||
       directories.includes(run.directory) ||
       (isAutomatic && [run.module, run.directory].includes(path.dirname(target)));
-    const runs = layout.allRuns();
-    const isOther = directories.length === 0 && !isVariablesFile(target) && !/\.hcl(?:\.json)?$/.test(target);
-    const found = new Set(isOther ? await this.#findRunsReadingFile(target, runs) : []);
-    return this.#describe(runs.filter((run) => found.has(run) || isReader(run)));
+    return this.#describe(layout.allRuns().filter(isReader));
   }
 
   /** Whether a unit copies this directory's configuration files into another module. */
@@ -158,7 +186,7 @@ export class Repository {
   /** Report that a file or a directory has been changed, created or deleted. */
   invalidate(file: string): void {
     const changed = path.resolve(file);
-    this.#reads = new Map();
+    this.#picture = undefined;
     const relisted = ancestorsOf(changed).filter((directory) => this.#files.listAgain(directory));
     const paths = this.#files.forget(changed);
     if (relisted.length > 0) this.#resetCaches();
@@ -172,18 +200,21 @@ export class Repository {
     return changed.length > 0;
   }
 
-  async #findRunsReadingFile(file: string, runs: readonly Run[]): Promise<readonly Run[]> {
-    const { environmentReads, includesFile } = await import("./environment-reads.js");
-    const isRead = includesFile(file, this.#top);
-    const kept = this.#reads;
-    const options = { files: this.files, env: this.#context.env };
-    const found: Run[] = [];
-    for (const run of runs) {
-      const reads = kept.get(run) ?? (await environmentReads(run, this.#environmentOf(run), options));
-      kept.set(run, reads);
-      if (isRead(reads)) found.push(run);
-    }
-    return found;
+  async #createPicture(): Promise<Picture> {
+    const [{ Picture }, { sourceOfApp, sourcesOfRuns }] = await Promise.all([
+      import("../picture/picture.js"),
+      import("./run-sources.js"),
+    ]);
+    const layout = await this.#currentLayout();
+    const context = this.#sourceContext(layout, this.#top);
+    const sources = await sourcesOfRuns(layout.allRuns(), context, ({ name }) => name);
+    const apps = layout.appDirectories().map((directory) => sourceOfApp(directory, context));
+    return new Picture([...sources, ...apps], { scanner: this.#scanner });
+  }
+
+  #sourceContext(layout: Layout, start: string) {
+    const runsPrograms = this.#options.evaluator === "full";
+    return { layout, scanner: this.#scanner, files: this.files, env: this.#context.env, start, runsPrograms };
   }
 
   #resetCaches(): void {
@@ -227,7 +258,8 @@ export class Repository {
   }
 
   async #load(): Promise<Layout> {
-    this.#directories ??= listDirectories(this.#top, { exclude: [] }, new DiagnosticList(), this.#files);
+    const exclusions = { exclude: [], searchesHidden: this.#options.searchesHidden === true };
+    this.#directories ??= listDirectories(this.#top, exclusions, new DiagnosticList(), this.#files);
     const directories = this.#directories;
     const scanner = this.#scanner;
     const unitFiles = directories.flatMap(({ name, entries }) => {
@@ -254,7 +286,7 @@ export class Repository {
     const units = this.#units;
     const { createUnitReaderForPlan, createRunForUnit } = await import("./unit-runs.js");
     const { TemplatePlaces } = await import("../units/placed-units.js");
-    const reader = createUnitReaderForPlan(this.#files, this.#context.env);
+    const reader = this.#options.unitReader ?? createUnitReaderForPlan(this.#files, this.#context.env);
     const places = await TemplatePlaces.find(stackFiles, reader);
     const included = new Set<string>();
     for (const file of unitFiles)

@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { Environment } from "@landform/analysis";
 import { dynamicUnknown } from "@landform/cty";
-import { namesIn, undefinedOnError } from "../file-reader.js";
+import { namesIn, rangeWithCanonicalPath, undefinedOnError } from "../file-reader.js";
 import type { RootSettings } from "../root.js";
 import {
   autoLoadedVariableFiles,
@@ -10,7 +10,7 @@ import {
   valuesFromObject,
   valuesFromTfVarVariables,
 } from "./given-values.js";
-import { type Run, rangeWithCanonicalPath, variableFile } from "./run.js";
+import { type Run, variableFile } from "./run.js";
 
 export interface PlainRoot extends Pick<Environment, "name" | "origin"> {
   readonly module: string;
@@ -27,6 +27,7 @@ export function createRunForRoot({ name, origin, module, settings, listed }: Pla
     module,
     directory: module,
     filesRead: [...named, ...(settings.filesRead ?? []), ...(listed ? [listed.file] : [])],
+    origin: { kind: "root", settings },
     describe({ files, env }) {
       const automatic = autoLoadedVariableFiles(namesIn(module, files)).map((each) => path.join(module, each));
       const read = [...automatic, ...named].map((file) => {

@@ -1,8 +1,8 @@
-import path from "node:path";
 import { type Environment, type SourceFile, sourceFile } from "@landform/analysis";
-import type { SourceRange } from "@landform/diagnostics";
 import type { ProcessEnvironment } from "@landform/system";
+import type { UnitDraft } from "@landform/terragrunt";
 import type { FileReader } from "../file-reader.js";
+import type { RootSettings } from "../root.js";
 
 /** One way to run a root module, before its values are read. Paths are absolute. */
 export interface Run {
@@ -11,6 +11,10 @@ export interface Run {
   readonly directory: string;
   /** The files outside its own directories that configure the run or give it values. */
   readonly filesRead: readonly string[];
+  /** What configures the run: the settings of a plain root, or the draft of a Terragrunt unit in its real directory. */
+  readonly origin:
+    | { readonly kind: "root"; readonly settings: RootSettings }
+    | { readonly kind: "unit"; readonly draft: UnitDraft; readonly directory: string };
   readonly describe: (context: RunContext) => Environment;
 }
 
@@ -31,6 +35,7 @@ export function variableFile(file: string, content: Uint8Array, files: FileReade
   return found;
 }
 
-export function rangeWithCanonicalPath({ filename, start, end }: SourceRange, files: FileReader): SourceRange {
-  return { filename: files.spell(path.resolve(filename)), start, end };
+/** The directory in which a command for the run is typed. Unlike `directory`, it is never that of a stack's template. */
+export function placeOfRun({ origin, directory }: Run): string {
+  return origin.kind === "unit" ? origin.directory : directory;
 }

@@ -1,17 +1,10 @@
 import path from "node:path";
-import {
-  type ExtraFile,
-  type GivenValue,
-  isConfigurationFile,
-  isVariablesFile,
-  type SourceFile,
-} from "@landform/analysis";
+import type { ExtraFile, GivenValue, SourceFile } from "@landform/analysis";
 import { containsMark, dynamicUnknown, isWhollyKnown, type Value, withMark } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { type ProcessEnvironment, withSlashes } from "@landform/system";
 import {
   type ExtraArguments,
-  generateBlockAction,
   inputText,
   originalInTemplate,
   type Placement,
@@ -20,8 +13,8 @@ import {
   UnitReader,
   unknownVariable,
 } from "@landform/terragrunt";
-import { type FileReader, namesIn, undefinedOnError } from "../file-reader.js";
-import { copyFilter } from "../units/copy-filter.js";
+import { type FileReader, namesIn, rangeWithCanonicalPath, undefinedOnError } from "../file-reader.js";
+import { extraFilesOf, unknownFile } from "../units/extra-files.js";
 import { argumentsOf } from "../units/unit-arguments.js";
 import { localModuleOf } from "../units/unit-file.js";
 import {
@@ -34,7 +27,7 @@ import {
   valuesFromTfVarVariables,
   valueWithoutRange,
 } from "./given-values.js";
-import { type Run, type RunContext, rangeWithCanonicalPath, variableFile } from "./run.js";
+import { type Run, variableFile } from "./run.js";
 
 /** A reader that evaluates units as a plan would. */
 export function createUnitReaderForPlan(
@@ -54,7 +47,8 @@ export function createUnitReaderForPlan(
 
 /** The run of a Terragrunt unit. With a `placement`, its files are read from the template. */
 export function createRunForUnit(name: string, drafted: UnitDraft, placement?: Placement): Run {
-  const unit = placement ? withTemplatePaths(drafted, placement) : drafted;
+  const placed = placement ? withTemplatePaths(drafted, placement) : drafted;
+  const unit = { ...placed, extraArguments: placed.extraArguments.filter(({ commands }) => commands.includes("plan")) };
   const { directory, source } = unit;
   const local = localModuleOf(source);
   const module = local ?? directory;
@@ -65,6 +59,7 @@ export function createRunForUnit(name: string, drafted: UnitDraft, placement?: P
     module,
     directory,
     filesRead: [...unit.filesRead, ...given.flatMap((each) => ("file" in each ? locations(each.file) : []))],
+    origin: { kind: "unit", draft: placed, directory: drafted.directory },
     describe(context) {
       const { files, env } = context;
       const extraFiles = extraFilesOf(unit, module, context);
@@ -102,7 +97,7 @@ export function createRunForUnit(name: string, drafted: UnitDraft, placement?: P
         workspace: unit.extraArguments.findLast((block) => block.env.TF_WORKSPACE)?.env.TF_WORKSPACE,
         variableFiles,
         ...combineSources(sources),
-        callsGetEnv: unit.filesRead.some((file) => mentionsGetEnv(file, files)),
+        callsGetEnv: unit.environmentVariables.length > 0,
         extraFiles,
         mayHaveOtherFiles: local === undefined || unit.generatesUnknownFiles,
       };
@@ -125,11 +120,6 @@ function withTemplatePaths(unit: UnitDraft, placement: Placement): UnitDraft {
       optionalFiles: block.optionalFiles.map(located),
     })),
   };
-}
-
-function mentionsGetEnv(file: string, files: FileReader): boolean {
-  const content = /\.hcl(?:\.json)?$/.test(file) ? undefinedOnError(() => files.read(file)) : undefined;
-  return content !== undefined && Buffer.from(content.buffer, content.byteOffset, content.length).includes("get_env");
 }
 
 /**
@@ -180,39 +170,6 @@ function readWorkingCopyFile(
   }
   return undefined;
 }
-
-/** The unit's own configuration and variable files, and then those that it generates beside the module. */
-function extraFilesOf(unit: UnitDraft, module: string, { files, encode }: RunContext): readonly ExtraFile[] {
-  const extra = new Map<string, ExtraFile>();
-  const isCopied = copyFilter({ includeInCopy: [], excludeFromCopy: unit.excludeFromCopy }, "");
-  const own = module === unit.directory ? [] : namesIn(unit.directory, files);
-  for (const name of own.filter((each) => (isConfigurationFile(each) || isVariablesFile(each)) && isCopied(each))) {
-    const file = path.join(unit.directory, name);
-    const content = undefinedOnError(() => files.read(file));
-    if (content !== undefined) extra.set(name, { name, content, origin: { kind: "copied", path: files.spell(file) } });
-  }
-  const ofModule = new Set(namesIn(module, files));
-  for (const generated of unit.generated) {
-    const name = path.normalize(generated.path);
-    if (name !== path.basename(name)) continue;
-    const present = ofModule.has(name) ? undefinedOnError(() => files.read(path.join(module, name))) : undefined;
-    const existing = extra.get(name)?.content ?? present;
-    const action = generateBlockAction(generated, existing && (() => Buffer.from(existing).toString()));
-    const origin = { kind: "generated", block: rangeWithCanonicalPath(generated.range, files) } as const;
-    // An empty text stands for a file that the unit removes.
-    if (action === "write" || action === "remove")
-      extra.set(name, { name, content: encode(action === "write" ? generated.text : ""), origin });
-    if (action === "write" && generated.text.includes(unknownVariable))
-      extra.set(unknownFile, { name: unknownFile, content: encode(`variable "${unknownVariable}" {}\n`), origin });
-  }
-  return [...extra.values()];
-}
-
-/**
- * The name of a synthetic file. It declares the placeholder variable that stands for the unknown parts of generated
- * files.
- */
-const unknownFile = `${unknownVariable}.tf`;
 
 function valuesForUnknownPlaceholder(extraFiles: readonly ExtraFile[]): ValueSource {
   const isDeclared = extraFiles.some(({ name }) => name === unknownFile);

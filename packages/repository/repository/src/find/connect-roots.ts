@@ -73,7 +73,7 @@ export class RootConnections {
     ].flat();
     if (inApp !== undefined) {
       // A CDKTF stack may be generated from any file in the app's directory.
-      settings = { ...settings, filesRead: [...(settings.filesRead ?? []), this.#directory.path] };
+      settings = { ...settings, isAppStack: true, filesRead: [...(settings.filesRead ?? []), this.#directory.path] };
     } else if (stack !== undefined) {
       const filesRead = [...(settings.filesRead ?? []), ...stack.watched];
       settings = { ...settings, filesRead, wants: this.#names.dependenciesInDirectories(stack.wants, root) };

@@ -22,12 +22,14 @@ export interface Directory {
 export interface Exclusions extends Pick<RootsFile, "exclude"> {
   /** The path from the roots file's directory to the directory being listed. */
   readonly prefix?: string;
+  /** Whether hidden directories are listed too. By default only the Terragrunt units in them are. */
+  readonly searchesHidden?: boolean;
 }
 
 /** The directories at or below the absolute path `base` that the roots file does not exclude. */
 export function listDirectories(
   base: string,
-  { exclude, prefix = "." }: Exclusions,
+  { exclude, prefix = ".", searchesHidden = false }: Exclusions,
   diags: DiagnosticSink,
   files: FileReader = disk,
 ): readonly Directory[] {
@@ -39,7 +41,7 @@ export function listDirectories(
   };
   const hidden: string[] = [];
   const isSkipped = (name: string): boolean => {
-    const isHidden = name !== "." && path.posix.basename(name).startsWith(".");
+    const isHidden = !searchesHidden && name !== "." && path.posix.basename(name).startsWith(".");
     if (isHidden) hidden.push(name);
     return isHidden || isExcluded(name);
   };

@@ -187,6 +187,7 @@ function decodeSettings(blocks: readonly RootBlock[], scope: Scope, diags: Diagn
   return {
     ...(workspace !== undefined && { workspace }),
     separateFiles: isTrue(all("separate_files").at(-1), scope, diags),
+    ...(all("reads").length > 0 && { reads: all("reads").flatMap((each) => textsOf(each, scope, diags) ?? []) }),
     backendFiles: last("backend_files"),
     backendArguments: [...members("backend_config")]
       .filter(([, value]) => value.kind !== "null")

@@ -2,7 +2,7 @@ import path from "node:path";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import { disk, type FileReader } from "../file-reader.js";
-import { rootError } from "../root.js";
+import { type RootSettings, rootError } from "../root.js";
 import { type FoundRoots, findRoots, pathsNamedByRootBlocks } from "./find-roots.js";
 import { type Directory, listDirectories } from "./list-directories.js";
 import { ModuleScanner } from "./module-scanner.js";
@@ -56,6 +56,16 @@ export class RootsDirectory {
   /** One root for each instance of these directories. Their settings still name other roots by paths and patterns. */
   expand(paths: readonly string[], diags: DiagnosticSink): readonly RootInstance[] {
     return expandRoots(this.path, paths, this.file, diags);
+  }
+
+  /** The `reads` of the blocks that match a Terragrunt unit. A unit takes no other setting from the roots file. */
+  readsOfUnit(name: string, diags: DiagnosticSink): RootSettings["reads"] {
+    const blocks = this.file.blocks.flatMap((block) => {
+      const reads = block.attributes.get("reads");
+      return reads ? { ...block, attributes: new Map([["reads", reads]]), inputs: new Map() } : [];
+    });
+    if (blocks.length === 0) return undefined;
+    return expandRoots(this.path, [name], { ...this.file, blocks }, diags)[0]?.settings.reads;
   }
 
   directoryOf(root: RootInstance): string {

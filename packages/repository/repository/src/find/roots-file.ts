@@ -63,6 +63,7 @@ const rootSchema = {
     "depends_on",
     "ignore_dependencies",
     "separate_files",
+    "reads",
   ),
   blocks: [{ type: "input", labels: ["variable"] }],
 };

@@ -17,6 +17,26 @@ export function findRootsFile(directory: string): string | undefined {
   return undefined;
 }
 
+/** The top of the Git checkout that `directory` is in. Without one: the nearest directory with a roots file, or itself. */
+export function repositoryTop(directory: string): string {
+  const above = ancestorsOf(path.resolve(directory));
+  const nearestWith = (name: string) => above.find((each) => existsSync(path.join(each, name)));
+  return nearestWith(".git") ?? nearestWith(rootsFileName) ?? path.resolve(directory);
+}
+
+/**
+ * The highest directory from which `-all` would find the roots in `directory`: that of their roots file, or else the top of
+ * the checkout. A search does not enter hidden directories, so one on the way takes the place of the top.
+ */
+export function topOfSearch(directory: string): string {
+  const base = findRootsFile(directory);
+  if (base !== undefined) return path.resolve(base);
+  const top = repositoryTop(directory);
+  return (
+    ancestorsOf(path.resolve(directory)).find((each) => each === top || path.basename(each).startsWith(".")) ?? top
+  );
+}
+
 /** Translates between the two names of a root: its path from the roots file, and its path from the working directory. */
 export class RootNaming {
   /** The absolute path of the roots file's directory. */

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { hole } from "@landform/analysis";
+import { hole, isConfigurationFile } from "@landform/analysis";
 import { ancestorsOf, isWithin, withSlashes } from "@landform/system";
 import type { FileTree } from "./file-tree.js";
 import type { Reads } from "./reads.js";
@@ -49,6 +49,22 @@ export class ChangeIndex {
     ];
   }
 
+  /** Like `readBy`, but of the files in a module's directory only its configuration counts. */
+  namedBy({ modules, paths, mentions }: Pick<Reads, "modules" | "paths" | "mentions">): readonly string[] {
+    const configuration = [...modules].flatMap((module) => {
+      const { target } = this.#tree.follow(module);
+      const names = [...this.#tree.entriesOf(target).keys()].filter(isConfigurationFile);
+      const added = (this.#below.get(target) ?? []).filter((file) => path.dirname(file) === target);
+      return [...names.map((name) => path.join(target, name)), ...added.filter(isConfigurationFile)];
+    });
+    return this.readBy({ modules: new Set(), paths: new Set([...paths, ...configuration]), mentions }, []);
+  }
+
+  /** The nearest directory of a root or a module above a real path. */
+  moduleWith(file: string): string | undefined {
+    return ancestorsOf(path.dirname(file)).find((each) => this.#modules.has(each));
+  }
+
   /** Whether a changed file is at or below an absolute path, or behind a link there. */
   hasChangeIn(file: string): boolean {
     return this.#changesMatchingPath(file).length > 0;
@@ -56,8 +72,7 @@ export class ChangeIndex {
 
   #changesInModule(module: string, foreign: ReadonlySet<string>): readonly string[] {
     const { target, links } = this.#tree.follow(module);
-    const isOwn = (file: string): boolean =>
-      !foreign.has(file) && ancestorsOf(path.dirname(file)).find((each) => this.#modules.has(each)) === target;
+    const isOwn = (file: string): boolean => !foreign.has(file) && this.moduleWith(file) === target;
     return [
       ...this.#changedLinksOnPaths([target, ...links]),
       ...(this.#below.get(target) ?? []).filter(isOwn),

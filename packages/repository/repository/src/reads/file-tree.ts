@@ -1,7 +1,6 @@
-import { type Dirent, readdirSync, readlinkSync, statSync } from "node:fs";
+import { type Dirent, readdirSync, readlinkSync } from "node:fs";
 import path from "node:path";
-import { limits } from "@landform/diagnostics";
-import { readBounded, storedName } from "@landform/system";
+import { storedName } from "@landform/system";
 
 /** The result of resolving the symbolic links in a path. */
 export interface FollowedPath {
@@ -70,15 +69,6 @@ export class FileTree {
       });
     this.#links.set(directory, links);
     return links;
-  }
-}
-
-/** The text of a file. Empty if it cannot be read. */
-export function textOfFile(file: string): string {
-  try {
-    return statSync(file).isFile() ? Buffer.from(readBounded(file, limits.sourceFileBytes)).toString() : "";
-  } catch {
-    return "";
   }
 }
 

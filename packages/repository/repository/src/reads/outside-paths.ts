@@ -1,9 +1,9 @@
 import path from "node:path";
 import { callsFileFunction, isConfigurationFile, isVariablesFile } from "@landform/analysis";
 import type { VariableOption } from "@landform/project";
+import { textOfFile } from "../file-reader.js";
 import type { ModuleScanner } from "../find/module-scanner.js";
-import { textOfFile } from "./file-tree.js";
-import type { SearchedRoot } from "./searched-root.js";
+import type { RootSource } from "../root-source.js";
 
 /** Matches code that could build a path outside the module's directory, or read files that no expression names. */
 const waysOutside = new RegExp(
@@ -37,7 +37,7 @@ export class OutsidePaths {
   }
 
   /** False only if no configuration file or variable of a plain root can lead outside. Remote modules are not searched. */
-  mayBeReadBy({ options, modules }: SearchedRoot): boolean {
+  mayBeReadBy({ options, modules }: RootSource): boolean {
     const { env = {}, variables = [] } = options;
     const directory = path.resolve(options.directory);
     return (

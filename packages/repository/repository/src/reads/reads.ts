@@ -1,8 +1,7 @@
 import path from "node:path";
 import { hole, type ModuleValues, readsOfModule, withHoles } from "@landform/analysis";
-import type { ModuleRequest } from "@landform/config";
 import { withSlashes } from "@landform/system";
-import { textOfFile } from "./file-tree.js";
+import { textOfFile } from "../file-reader.js";
 
 /** What the plan of one root can read. Paths are absolute, and may lead through links. */
 export class Reads {
@@ -21,10 +20,14 @@ export class Reads {
   doubt: string | undefined;
   /** Whether some of the root's modules are unknown, so that `doubt` applies to configuration files too. */
   isIncomplete = false;
-  /** The root's calls of modules that are not installed. The files that those modules read are not known. */
-  readonly missingModules: ModuleRequest[] = [];
-  /** The types of the data sources in the root's installed modules. Undefined if the configuration has errors. */
-  dataSourceTypes: ReadonlySet<string> | undefined;
+  /** Whether the root calls modules that are not installed. The files that those modules read are not known. */
+  lacksModules = false;
+
+  /** Record that some of the root's modules are unknown. */
+  markIncomplete(reason: string): void {
+    this.doubt = reason;
+    this.isIncomplete = true;
+  }
 
   /** Add what the expressions of a root module, and of the modules that it calls, can read. */
   addModule(values: ModuleValues, directories: readonly string[]): void {

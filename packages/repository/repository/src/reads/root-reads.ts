@@ -1,36 +1,51 @@
 import path from "node:path";
-import { quotedPaths, readsOfScript } from "@landform/analysis";
-import { type ModuleNode, parseInputs, type ResolveModule, resolveInstalledModules } from "@landform/config";
+import { quotedPaths, readsOfScript, withHoles } from "@landform/analysis";
+import { parseInputs, type ResolveModule, resolveInstalledModules } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
-import { DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { DiagnosticList } from "@landform/diagnostics";
 import { isScriptFile } from "@landform/hcl";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import { collectInputs, functionAccess, openProject, pinFiles } from "@landform/project";
 import { ancestorsOf } from "@landform/system";
-import { type FileTree, textOfFile } from "./file-tree.js";
+import { textOfFile } from "../file-reader.js";
+import type { RootSource } from "../root-source.js";
+import { evaluateRootModule } from "../root-values.js";
+import { hasFailedProgram } from "../states/sketch-root.js";
+import type { FileTree } from "./file-tree.js";
 import { Reads } from "./reads.js";
-import { evaluateRootModule } from "./root-values.js";
-import type { SearchedRoot } from "./searched-root.js";
 import { addUnitReads, type ModuleRun } from "./unit-reads.js";
 
 /** What the plan of a root can read. It needs no `init`, state or network. */
-export async function findPathsReadByRoot(root: SearchedRoot, tree: FileTree): Promise<Reads> {
-  await root.chooseDialect?.();
+export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Promise<Reads> {
+  const { settings, unit, whyNotLoaded } = root;
   const reads = new Reads();
-  const directory = tree.follow(root.unit?.described?.directory ?? path.resolve(root.options.directory)).target;
+  const directory = tree.follow(directoryOfRoot(root)).target;
   for (const module of [directory, ...root.modules]) reads.modules.add(module);
   for (const above of ancestorsOf(directory)) for (const name of pinFiles) reads.paths.add(path.join(above, name));
-  for (const file of [...settingsFiles(root), ...(root.unit?.paths ?? [])]) reads.paths.add(file);
-  const run = root.unit
-    ? addUnitReads(root, reads)
-    : { options: { ...root.options, directory }, directories: [directory] };
-  if (run !== undefined) await addConfigurationReads(root, run, tree, reads);
+  for (const file of [...settingsFiles(root), ...(unit?.paths ?? [])]) reads.paths.add(file);
+  if (whyNotLoaded === undefined) {
+    await root.chooseDialect?.();
+    const run = unit
+      ? await addUnitReads(root, unit, reads)
+      : { options: { ...root.options, directory }, directories: [directory] };
+    if (run !== undefined) await addConfigurationReads(root, run, tree, reads);
+  } else reads.markIncomplete(whyNotLoaded);
+  for (const pattern of settings.reads ?? []) reads.addPath(withHoles(pattern), [directory]);
+  if (settings.reads !== undefined && !reads.isIncomplete) reads.doubt = undefined;
+  // The app copies a local module beside the stack, and does not record where it came from.
+  if (settings.reads === undefined && settings.isAppStack && root.modules.length > 0)
+    reads.markIncomplete("its app copies a local module");
   return reads;
 }
 
+/** The absolute path of the directory in which a command for the root is typed. */
+export function directoryOfRoot({ unit, options }: RootSource): string {
+  return unit?.directory ?? path.resolve(options.directory);
+}
+
 /** The variable files and backend files that are named for a root, and those that its settings are computed from. */
-export function settingsFiles({ options, settings, backendConfig = [] }: SearchedRoot): readonly string[] {
+export function settingsFiles({ options, settings, backendConfig = [] }: RootSource): readonly string[] {
   const variables = (options.variables ?? []).flatMap((each) =>
     each.kind === "file" && !each.content ? path.resolve(each.path) : [],
   );
@@ -38,8 +53,8 @@ export function settingsFiles({ options, settings, backendConfig = [] }: Searche
 }
 
 async function addConfigurationReads(
-  { settings }: SearchedRoot,
-  { options, directories, unknownInputs = [] }: ModuleRun,
+  { settings }: RootSource,
+  { options, directories, unknownInputs }: ModuleRun,
   tree: FileTree,
   reads: Reads,
 ): Promise<void> {
@@ -51,15 +66,9 @@ async function addConfigurationReads(
     fileAccess: recordingFileAccess(reads),
   });
   const { directory, env, root, sources, providerSetup } = project;
-  if (!hasErrors(diagnostics)) reads.dataSourceTypes = new Set(dataSourceTypes(root));
-  const scripts = [...sources.keys()].filter(isScriptFile);
-  for (const file of scripts) addScriptReads(path.resolve(file), reads, "program");
+  for (const file of [...sources.keys()].filter(isScriptFile)) addScriptReads(path.resolve(file), reads, "program");
   for (const file of providerSetup.sourceFiles ?? []) addScriptReads(path.resolve(file), reads, "provider");
-  // After an error a program's reads are incomplete, because it stops at the first one, such as a deleted import.
-  if (scripts.length > 0 && hasErrors(diagnostics)) {
-    reads.doubt = "its configuration has errors";
-    reads.isIncomplete = true;
-  }
+  if (hasFailedProgram(project, diagnostics)) reads.markIncomplete("its configuration has errors");
   const { value: given } = await collectInputs({
     directory,
     env,
@@ -67,16 +76,9 @@ async function addConfigurationReads(
     sources: new Map(),
   });
   const inputs = parseInputs(given, root.module.variables, new DiagnosticList());
-  const unknown = new Set([...settings.inputs.map(({ variable }) => variable), ...unknownInputs]);
+  const unknown = new Set([...settings.inputs.map(({ variable }) => variable), ...(unknownInputs?.(project) ?? [])]);
   const values = evaluateRootModule(project, (name) => (unknown.has(name) ? dynamicUnknown : inputs.get(name)?.value));
   reads.addModule(values, directories);
-}
-
-function dataSourceTypes({ module, children }: ModuleNode): readonly string[] {
-  return [
-    ...[...module.dataResources.values()].map(({ type }) => type),
-    ...[...children.values()].flatMap(dataSourceTypes),
-  ];
 }
 
 const packageFiles = [
@@ -114,7 +116,7 @@ function addTsconfig(file: string, reads: Reads): void {
 
 /** Finds local modules through links as `init` does, and others if they happen to be installed. */
 async function moduleResolver(
-  { directory, dialect, env = {} }: SearchedRoot["options"],
+  { directory, dialect, env = {} }: RootSource["options"],
   tree: FileTree,
   reads: Reads,
 ): Promise<ResolveModule> {
@@ -122,12 +124,14 @@ async function moduleResolver(
   const resolveInstalled = resolveInstalledModules(manifest.value.values(), { dialect });
   return (request) => {
     const source = request.call.sourceAddress;
-    if (source?.kind !== "local") {
+    // `init` links to a module that is named by an absolute path, as a unit's generated files often do.
+    const local = source?.kind === "local" ? source.path : path.isAbsolute(request.call.source) && request.call.source;
+    if (local === false) {
       const installed = resolveInstalled(request, new DiagnosticList());
-      if (installed === undefined) reads.missingModules.push(request);
+      reads.lacksModules ||= installed === undefined;
       return installed;
     }
-    const module = path.resolve(request.parentDirectory, source.path);
+    const module = path.resolve(request.parentDirectory, local);
     reads.modules.add(module);
     return { directory: tree.follow(module).target };
   };

@@ -14,7 +14,7 @@ type Arguments = Pick<UnitSettings, "extraArguments">;
  * override both.
  */
 export function unitEnvironment(
-  unit: Unit,
+  unit: Pick<Unit, "inputs">,
   settings: Arguments,
   command: string,
   env: ProcessEnvironment,
@@ -106,7 +106,12 @@ const planScopeFlags = optionDeclarations
   .flatMap(({ flags }) => flags.map(({ name }) => name));
 
 /** Decode the extra arguments of `init` and of commands with `-all`. One that such a run cannot honour is an error. */
-export function unitOptions(unit: Unit, settings: UnitSettings, command: string, diags: DiagnosticSink): UnitOptions {
+export function unitOptions(
+  unit: Pick<Unit, "directory" | "source">,
+  settings: Arguments,
+  command: string,
+  diags: DiagnosticSink,
+): UnitOptions {
   let appliedPlanFile: string | undefined;
   const words = extraArgumentsForCommand(settings, command).flatMap((block) => {
     const operand = command === "apply" ? lastOperand(block.args) : undefined;

@@ -36,6 +36,7 @@ export function rootsSettings(): readonly Member[] {
       texts("var_files", "Files of values for variables."),
       texts("depends_on", "Further roots to wait for."),
       texts("ignore_dependencies", "Roots not to wait for. Their stored outputs are read."),
+      texts("reads", "The files that the root's programs read. No other change selects it in doubt."),
       flag("separate_files", "Lets instances that run programs in the directory run together."),
       block("input variable*", "Sets a variable to an output of another root.", [
         text("root", "The root that has the output.", required),

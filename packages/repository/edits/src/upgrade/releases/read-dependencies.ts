@@ -5,6 +5,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type SourceRange } from "@l
 import { loadCliConfig, lockFileName, readLockFile, type SharedDownloads } from "@landform/installer";
 import { fetchUnitSource, type ModuleFetcher, openUninitialized, type Root, rootError } from "@landform/multi-root";
 import { chooseDialect, openModuleInstaller, type Project } from "@landform/project";
+import { sketchRoot } from "@landform/repository/picture";
 import type { UnitSource } from "@landform/terragrunt";
 import { type DependencyOptions, dependenciesOf, locationOfRange, sourceDependency } from "./dependencies-of.js";
 import type { Dependency } from "./dependency.js";
@@ -40,8 +41,8 @@ export async function readDependencies(root: Root, options: ReadOptions): Promis
 }
 
 async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: ReadOptions): Promise<RootDependencies> {
-  const { source, sketch, directory, generatedBy = [] } = unit;
-  if (source === undefined || sketch === undefined) {
+  const { source, directory, generatedBy = [] } = unit;
+  if (source === undefined) {
     const problems = hasErrors(unit.unprepared ?? []) ? (unit.unprepared ?? []) : [unknownSourceWarning(given.name)];
     return { project: undefined, dependencies: [], diagnostics: problems };
   }
@@ -51,7 +52,9 @@ async function readUnit(given: Root, unit: NonNullable<Root["unit"]>, options: R
   const { value: cliConfig } = await loadCliConfig(env, dialect, directory);
   const root = { ...given, options: { ...given.options, dialect, cliConfig } };
   const { fetcher, versionOf, unfetched } = await createTemporaryModuleFetcher(root, options);
-  const sketched = (await sketch(root, fetcher)).project;
+  const sketched = (await sketchRoot(root, fetcher))?.project;
+  if (sketched === undefined)
+    return { project: undefined, dependencies: [], diagnostics: [unknownSourceWarning(given.name)] };
   // Read the unit's own lock file, because the one in its working copy may be missing or outdated.
   const project = { ...sketched, lockFile: (await readLockFile(path.join(directory, lockFileName))).value };
   const placeOf = (range: SourceRange) => locationInUnit(range, source, unit);

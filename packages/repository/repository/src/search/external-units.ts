@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { addToGroup, DiagnosticList } from "@landform/diagnostics";
-import { repositoryTop } from "@landform/repository";
-import { type Directory, listDirectories } from "@landform/repository/roots";
-import { localModuleOf, unitFileNames } from "@landform/repository/units";
 import { isWithin } from "@landform/system";
 import { addsByEdges, type Filter, pinsReleaseBefore, type UnitOutline, type UnitReader } from "@landform/terragrunt";
-import { filesBelow } from "./unit-files.js";
+import { type Directory, listDirectories } from "../find/list-directories.js";
+import { repositoryTop } from "../find/working-directory.js";
+import { localModuleOf, unitFileNames } from "../units/unit-file.js";
+import { filesBelow } from "../units/unit-files.js";
 
 interface ReadUnit {
   readonly file: string;

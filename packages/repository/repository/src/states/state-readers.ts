@@ -12,9 +12,10 @@ import {
   type Value,
   withoutMarksDeep,
 } from "@landform/cty";
-import type { stateReaderTypes } from "@landform/repository/roots";
-import type { Outputs } from "./loaded-root.js";
+import type { OutputState } from "@landform/state";
+import type { stateReaderTypes } from "../find/module-outline.js";
 
+type Outputs = ReadonlyMap<string, OutputState>;
 type Argument = (name: string) => Value | undefined;
 type StateContext = Pick<StateAddress, "directory" | "env">;
 

@@ -6,17 +6,18 @@ import { dynamicUnknown, impliedValueFromJson, objectValue, stringValue, type Va
 import { hasErrors, isRecord, parseShape, shape } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
 import { dataDirectoryName, dataDirectoryOf } from "@landform/installer";
-import { textOfFile } from "@landform/repository/reads";
+import { textOfFile } from "../file-reader.js";
 import {
   isLocalSource,
-  type ModuleScanner,
+  type ModuleOutline,
   mergeOutlines,
   type OutlinedCall,
   outlineOfFile,
-} from "@landform/repository/roots";
-import type { Root } from "../root.js";
-import { stateReaders } from "../state-readers.js";
+} from "../find/module-outline.js";
+import type { ModuleScanner } from "../find/module-scanner.js";
+import type { RootSource } from "../root-source.js";
 import { literalArguments } from "./literal-arguments.js";
+import { stateReaders } from "./state-readers.js";
 
 /**
  * A root's own state and the states that it reads, as far as its literal text shows without loading it. It may list
@@ -31,35 +32,39 @@ export interface RootOutline {
   readonly missingModules: readonly OutlinedCall[];
 }
 
-const unknown: RootOutline = { states: undefined, reads: undefined, missingModules: [] };
+export const unknownRootOutline: RootOutline = { states: undefined, reads: undefined, missingModules: [] };
 
-type Run = Pick<StateAddress, "directory" | "workspace" | "env">;
+export type Run = Pick<StateAddress, "directory" | "workspace" | "env">;
 
-/** Read a root's outline. It is empty unless the root is a plain module and `scanner` is the one that found it. */
-export function scanRootOutline(root: Root, scanner: ModuleScanner | undefined): RootOutline {
-  if (scanner === undefined || root.unit || root.former) return unknown;
+/** Read the outline of a root that is no Terragrunt unit. */
+export function outlineOfRoot(root: RootSource, scanner: ModuleScanner): RootOutline {
   const { workspace, env = {} } = root.options;
   const directory = path.resolve(root.options.directory);
   const own = scanner.scan(directory).outline();
-  if (!own.isComplete) return unknown;
+  if (!own.isComplete) return unknownRootOutline;
   const run = { directory, workspace, env };
-  const isInitialized = existsSync(path.resolve(directory, dataDirectoryName(env)));
-  const declared = declaredStates(own.backends, root.backendConfig ?? [], run);
-  const recorded = isInitialized ? recordedStates(run) : [];
+  const declared = own.backends.length > 1 ? undefined : declaredStates(own.backends[0], root.backendConfig ?? [], run);
+  const recorded = isInitialized(run) ? recordedStates(run) : [];
   const possible = declared && recorded && [...declared, ...recorded];
-  // A backend that lacks arguments could have any state.
-  const states = possible?.length ? possible : undefined;
-
   const all = mergeOutlines([own, ...root.modules.map((module) => scanner.scan(module).outline())]);
+  // A backend that lacks arguments could have any state.
+  return { states: possible?.length ? possible : undefined, ...outlinedReads(all, run) };
+}
+
+/** The states that a root reads. `all` is the outline of its root module and its local modules. */
+export function outlinedReads(all: ModuleOutline, run: Run): Omit<RootOutline, "states"> {
   const remoteCalls = all.calls.filter(({ source }) => source === undefined || !isLocalSource(source));
   const hasComputedCall = remoteCalls.some(({ source, version }) => source === undefined || version === undefined);
-  const mayHaveInstalledModules = isInitialized && remoteCalls.length > 0;
-  if (!all.isComplete || hasComputedCall || mayHaveInstalledModules) return { ...unknown, states };
+  const mayHaveInstalledModules = remoteCalls.length > 0 && isInitialized(run);
+  if (!all.isComplete || hasComputedCall || mayHaveInstalledModules) return { reads: undefined, missingModules: [] };
   return {
-    states,
     reads: locationsIfAllKnown(all.stateReaders.map((block) => stateReadBy(block, run))),
     missingModules: remoteCalls,
   };
+}
+
+function isInitialized({ directory, env }: Run): boolean {
+  return existsSync(path.resolve(directory, dataDirectoryName(env)));
 }
 
 /** Whether two texts of a configuration file have a backend block with the same type and the same literal arguments. */
@@ -76,15 +81,24 @@ function typeOf(backend: Block): string {
   return backend.labels[0] ?? backend.type;
 }
 
-/** The state that the backend block names together with `backendConfig`. Empty if arguments are missing. */
-function declaredStates(
-  blocks: readonly Block[],
+/** The state that a backend block names together with `backendConfig`. Empty if arguments are missing. */
+export function declaredStates(
+  block: Block | undefined,
   backendConfig: readonly string[],
   run: Run,
 ): readonly StateLocation[] | undefined {
-  const [block, ...others] = blocks;
-  if (others.length > 0) return undefined;
-  const values = block ? literalArguments(block.body) : new Map<string, Value>();
+  if (block === undefined) return statesWithArguments("local", [], backendConfig, run);
+  return statesWithArguments(typeOf(block), literalArguments(block.body), backendConfig, run);
+}
+
+/** Like `declaredStates`, for a backend of this type with these arguments. */
+export function statesWithArguments(
+  type: string,
+  own: Iterable<readonly [string, Value]>,
+  backendConfig: readonly string[],
+  run: Run,
+): readonly StateLocation[] | undefined {
+  const values = new Map(own);
   for (const option of backendConfig) {
     const given = argumentsOfOption(option);
     if (given === undefined) return undefined;
@@ -93,7 +107,6 @@ function declaredStates(
   // Add an unknown argument, so that the location stays unknown for a backend type that is compared by all its
   // arguments, some of which only its schema knows.
   values.set("arguments of the schema", dynamicUnknown);
-  const type = block ? typeOf(block) : "local";
   const address = { type, config: objectValue(values), ...run };
   const location = stateLocation(address);
   if (location === undefined) return undefined;

@@ -1,21 +1,14 @@
 import { findCycles, topologicalOrder } from "@landform/dag";
 import type { Diagnostic } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
-import { abbreviatedNameList, rootError } from "../root.js";
-import { graphOf, type LinkedRoots } from "./link-roots.js";
+import { graphOf, type LinkedRoots } from "../link/link-roots.js";
+import { rootError } from "../root.js";
 
-/** Errors for the shared states and dependency cycles among the `chosen` roots. One member of a cycle may run alone. */
-export function sharedStateAndCycleErrors(
-  { graph, roots, duplicates }: LinkedRoots,
-  chosen: ReadonlySet<string>,
-): readonly Diagnostic[] {
-  const countOf = (names: readonly string[]): number => names.filter((name) => chosen.has(name)).length;
-  return [
-    ...duplicates.filter((group) => countOf(group) > 0).map(sharedStateError),
-    ...findCycles(graph)
-      .filter((members) => countOf(members) > 1)
-      .map((members) => cycleError(members, roots)),
-  ];
+/** Errors for the dependency cycles among the `chosen` roots. One member of a cycle may run alone. */
+export function cycleErrors({ graph, roots }: LinkedRoots, chosen: ReadonlySet<string>): readonly Diagnostic[] {
+  return findCycles(graph)
+    .filter((members) => members.filter((name) => chosen.has(name)).length > 1)
+    .map((members) => cycleError(members, roots));
 }
 
 /** All names in dependency order. A cycle counts as one root, whose members are in no particular order. */
@@ -29,11 +22,6 @@ export function inDependencyOrder({ graph, roots }: LinkedRoots): readonly strin
       .flatMap(membersOf);
   const acyclic = cycles.size === 0 ? graph : graphOf([...roots.keys()], dependenciesOf);
   return topologicalOrder(acyclic).flatMap((index) => acyclic.vertices[index] ?? []);
-}
-
-function sharedStateError(names: readonly string[]): Diagnostic {
-  const detail = `${abbreviatedNameList(names)} have the same backend settings and workspace, so they would destroy each other's objects. Give each its own state, or exclude all but one in ${rootsFileName}.`;
-  return rootError("Two roots share one state", detail);
 }
 
 /**

@@ -1,16 +1,12 @@
 import path from "node:path";
-import { textOfFile } from "@landform/repository/reads";
-import {
-  type Directory,
-  isAtOrBelow,
-  isOutside,
-  matchesPatternTypedIn,
-  noSettings,
-  RootNaming,
-  type RootsDirectory,
-} from "@landform/repository/roots";
-import { unitFileNames } from "@landform/repository/units";
-import type { RootsOptions } from "../roots-options.js";
+import { textOfFile } from "../file-reader.js";
+import type { Directory } from "../find/list-directories.js";
+import { isAtOrBelow } from "../find/path-patterns.js";
+import { noSettings } from "../find/root-instances.js";
+import type { RootsDirectory } from "../find/roots-directory.js";
+import { isOutside, matchesPatternTypedIn, RootNaming } from "../find/working-directory.js";
+import { unitFileNames } from "../units/unit-file.js";
+import type { SearchRequest } from "./evaluator.js";
 
 /**
  * With these, one unit decides whether another one is run: it excludes its dependencies, or includes another's file.
@@ -26,9 +22,9 @@ export function wantedUnits(
   names: readonly string[],
   directories: readonly Directory[],
   { path: base, file, scanner }: RootsDirectory,
-  options: RootsOptions,
+  options: SearchRequest,
 ): ReadonlySet<string> | undefined {
-  const patterns = options.onDemand?.patterns;
+  const { patterns } = options;
   if (patterns === undefined) return undefined;
   const { shown } = new RootNaming(base, options.directory);
   const matching = (pattern: string): readonly string[] =>

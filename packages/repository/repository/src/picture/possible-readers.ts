@@ -2,13 +2,17 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { dataDirectoryName } from "@landform/installer";
 import { pinFiles } from "@landform/project";
-import { ChangeIndex, type FileTree, OutsidePaths, settingsFiles } from "@landform/repository/reads";
-import { isLocalSource } from "@landform/repository/roots";
 import { ancestorsOf } from "@landform/system";
-import type { Root, RootSet } from "../root.js";
-import type { GitChanges } from "./git-changes.js";
+import { isLocalSource } from "../find/module-outline.js";
+import { ChangeIndex } from "../reads/change-index.js";
+import { OutsidePaths } from "../reads/outside-paths.js";
+import { settingsFiles } from "../reads/root-reads.js";
+import type { RootSource } from "../root-source.js";
+import type { Picture } from "./picture.js";
 
-interface Changes extends Pick<GitChanges, "top" | "files"> {
+interface Changes {
+  readonly top: string;
+  readonly files: readonly string[];
   readonly ignored: readonly string[];
   /** Whether any changed file is not a configuration file. */
   readonly hasOtherFiles: boolean;
@@ -19,10 +23,9 @@ interface Changes extends Pick<GitChanges, "top" | "files"> {
  * no such file is among the root's modules, settings or version files, and its code names no outside path.
  */
 export function mayReadChangedFileTest(
-  { scanner }: RootSet,
+  { scanner, tree }: Pick<Picture, "scanner" | "tree">,
   changes: Changes,
-  tree: FileTree,
-): (root: Root) => boolean {
+): (root: RootSource) => boolean {
   if (scanner === undefined) return () => true;
   const index = new ChangeIndex({ top: changes.top, files: [...changes.files, ...changes.ignored] }, [], tree);
   const outsidePaths = new OutsidePaths(changes.top, scanner);
@@ -40,7 +43,7 @@ export function mayReadChangedFileTest(
       .calls.some(({ source = "" }) => !isLocalSource(source));
 
   return (root) => {
-    if (root.unit) return true;
+    if (root.unit || root.whyNotLoaded || root.settings.reads?.length || root.settings.isAppStack) return true;
     const directory = tree.follow(path.resolve(root.options.directory)).target;
     if ([directory, ...root.modules, ...settingsFiles(root)].some((each) => index.hasChangeIn(each))) return true;
     if (hasChangedPin(path.dirname(directory)) || outsidePaths.mayBeReadBy(root)) return true;

@@ -1,3 +1,4 @@
+import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { StackComponent } from "@landform/terragrunt";
 
@@ -32,4 +33,22 @@ export interface GeneratedComponent {
 
 export interface StackFailure extends Pick<GeneratedComponent, "madeFrom"> {
   readonly diagnostics: readonly Diagnostic[];
+}
+
+/** What the app of a CDK for Terraform project has generated. */
+export interface CdktfApp {
+  /** The absolute path of the directory that the app writes to. */
+  readonly output: string;
+  /** The path of each stack, relative to the project, with the paths of the stacks that it depends on. */
+  readonly stacks: ReadonlyMap<string, readonly string[]>;
+}
+
+/** The stack files and templates from which the generated files among `paths` are made. */
+export function sourcesOfGeneratedFiles(
+  paths: readonly string[],
+  stacks: GeneratedStacks | undefined,
+): readonly string[] {
+  const withAncestors = new Set(stacks ? paths : []);
+  for (const each of withAncestors) withAncestors.add(path.dirname(each));
+  return [...new Set([...withAncestors].flatMap((each) => stacks?.components.get(each)?.madeFrom ?? []))];
 }

@@ -1,7 +1,8 @@
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { isAtOrBelow, matchesPattern, type RootsDirectory } from "@landform/repository/roots";
-import type { CdktfApp } from "./synthesize.js";
+import { isAtOrBelow, matchesPattern } from "../find/path-patterns.js";
+import type { RootsDirectory } from "../find/roots-directory.js";
+import type { CdktfApp } from "../root-stacks.js";
 
 /**
  * The roots of a CDKTF project: its stacks, and the `found` directories that have a state or are in the roots file.

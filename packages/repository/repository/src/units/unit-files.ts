@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { copyFilter } from "@landform/repository/units";
 import { type GeneratedFile, generateBlockAction, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
-import { type FoundStates, isStateFile } from "./local-states.js";
+import { copyFilter } from "./copy-filter.js";
+import { type FoundStates, isStateFile } from "./state-files.js";
 
 /** A file to copy, or a text to write. */
 export type FileContent = { readonly from: string } | { readonly text: string };

@@ -1,6 +1,5 @@
 import { isSameLocation, type StateLocation } from "@landform/backends";
 import { addToGroup } from "@landform/diagnostics";
-import { declaredDependencies, type Root } from "../root.js";
 import type { RootOutline } from "./root-outline.js";
 
 interface Entry {
@@ -10,21 +9,16 @@ interface Entry {
 
 /** An index of root outlines, to find without loading any root which ones may own or read a state. */
 export class RootOutlines {
-  readonly #outlines = new Map<string, RootOutline>();
+  readonly #outlines: ReadonlyMap<string, RootOutline>;
   /** The roots that own each state, by the key of its location. */
   readonly #owners = new Map<string, Entry[]>();
   readonly #readers = new Map<string, Entry[]>();
-  /** For each root, the roots whose settings declare a dependency on it. */
-  readonly #declaredDependents = new Map<string, string[]>();
 
-  constructor(roots: Iterable<Root>, outlineOf: (root: Root) => RootOutline) {
-    for (const root of roots) {
-      const { name } = root;
-      const outline = outlineOf(root);
-      this.#outlines.set(name, outline);
+  constructor(outlines: ReadonlyMap<string, RootOutline>) {
+    this.#outlines = outlines;
+    for (const [name, outline] of outlines) {
       for (const location of outline.states ?? []) addToGroup(this.#owners, location.key, { name, location });
       for (const location of outline.reads ?? []) addToGroup(this.#readers, location.key, { name, location });
-      for (const other of declaredDependencies(root)) addToGroup(this.#declaredDependents, other, name);
     }
   }
 
@@ -41,16 +35,14 @@ export class RootOutlines {
     return rootNamesAtLocation(this.#owners, location);
   }
 
-  /**
-   * The roots whose outlines show that they depend on the root `name`, whose state is at one of `states`. If that is undefined, each
-   * root that reads any state counts.
-   */
-  dependentsOf(name: string, states: readonly StateLocation[] | undefined): readonly string[] {
-    const readers =
-      states === undefined
-        ? this.namesWhere(({ reads }) => reads !== undefined && reads.length > 0)
-        : states.flatMap((location) => rootNamesAtLocation(this.#readers, location));
-    return [...(this.#declaredDependents.get(name) ?? []), ...readers];
+  /** Whether any outline reads a state. */
+  get hasReaders(): boolean {
+    return this.#readers.size > 0;
+  }
+
+  /** The roots whose outlines read the state at `location`. */
+  readersOf(location: StateLocation): readonly string[] {
+    return rootNamesAtLocation(this.#readers, location);
   }
 }
 

@@ -7,9 +7,9 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import type { Project } from "@landform/project";
-import { evaluateRootModule } from "@landform/repository/reads";
 import { mergeEnvironments } from "@landform/system";
-import { stateReaders } from "../state-readers.js";
+import { evaluateRootModule } from "../root-values.js";
+import { stateReaders } from "./state-readers.js";
 
 export interface RemoteState {
   readonly block: ResourceConfig;

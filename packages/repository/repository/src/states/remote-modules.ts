@@ -6,10 +6,10 @@ import { Limiter } from "@landform/dag";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import { SharedDownloads } from "@landform/installer";
 import { openModuleInstaller, openProject, type Project, withLocalModules } from "@landform/project";
-import type { ModuleFetcher, Root } from "../root.js";
+import type { ModuleFetcher, RootSource } from "../root-source.js";
 import { readsState } from "./remote-states.js";
 
-type Options = Root["options"];
+type Options = RootSource["options"];
 
 /** Downloads the modules that roots call but have not installed, each once for all roots. Call `close` afterwards. */
 export class RemoteModules implements ModuleFetcher {
@@ -28,11 +28,11 @@ export class RemoteModules implements ModuleFetcher {
 
   async resolve(request: ModuleRequest, options: Options): Promise<ResolvedModule | "unrelated" | undefined> {
     const module = await this.#fetch(request, options);
-    return module && ((await this.mayReadState(module.directory, options)) ? module : "unrelated");
+    return module && ((await this.#mayReadState(module.directory, options)) ? module : "unrelated");
   }
 
   /** Whether the module in `directory`, or one that it calls, may read a remote state. */
-  mayReadState(directory: string, options: Options): Promise<boolean> {
+  #mayReadState(directory: string, options: Options): Promise<boolean> {
     const key = JSON.stringify([options.dialect.name, directory]);
     const found = this.#searched.get(key) ?? this.#search(directory, options);
     this.#searched.set(key, found);

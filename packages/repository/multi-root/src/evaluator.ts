@@ -1,0 +1,47 @@
+import type { DiagnosticList } from "@landform/diagnostics";
+import type { RootsDirectory } from "@landform/repository/roots";
+import type { Evaluator, FoundRoots, GeneratedDirectories, UnitEvaluator } from "@landform/repository/search";
+import type { Filter, UnitReader } from "@landform/terragrunt";
+import { synthesizeCdktfApp } from "./cdktf/synthesize.js";
+import type { RootSet } from "./root.js";
+import type { RootsOptions } from "./roots-options.js";
+import { directoriesWithStacks } from "./units/find-stacks.js";
+import { runnerOptions, storedFiltersOf } from "./units/tree-options.js";
+import type { UnitRoots } from "./units/unit-roots.js";
+import type { UnitTree } from "./units/unit-tree.js";
+
+/** Runs the user's code while the roots of a command are searched. The same programs' results then serve the run. */
+export class RunEvaluator implements Evaluator {
+  readonly #options: RootsOptions;
+  #units: { readonly tree: UnitTree; readonly storedFilters: readonly Filter[] } | undefined;
+
+  constructor(options: RootsOptions) {
+    this.#options = options;
+  }
+
+  /** The reader that has evaluated the units, if there are any. */
+  get unitReader(): UnitReader | undefined {
+    return this.#units?.tree.runner.reader;
+  }
+
+  async generate(directory: RootsDirectory, diags: DiagnosticList): Promise<GeneratedDirectories> {
+    const app = await synthesizeCdktfApp(directory.path, this.#options.env, this.#options.units, diags);
+    if (diags.hasErrors) return { directories: [] };
+    return { ...(await directoriesWithStacks(directory, () => runnerOptions(this.#options), diags)), app };
+  }
+
+  async openUnits(diags: DiagnosticList): Promise<UnitEvaluator> {
+    const { createUnitTree } = await import("./units/unit-roots.js");
+    const options = await runnerOptions(this.#options);
+    const tree = createUnitTree(options, this.#options.directory);
+    this.#units = { tree, storedFilters: await storedFiltersOf(this.#options, diags) };
+    return { reader: tree.runner.reader, isOffline: options.command === "graph", filters: options.filters ?? [] };
+  }
+
+  /** The units that the search has found, as roots that can be run. Undefined if it has found none. */
+  async unitRoots(found: FoundRoots): Promise<(UnitRoots & Pick<RootSet, "storedFilters">) | undefined> {
+    if (this.#units === undefined) return undefined;
+    const { unitRoots } = await import("./units/unit-roots.js");
+    return { ...unitRoots(found, this.#units.tree), storedFilters: this.#units.storedFilters };
+  }
+}

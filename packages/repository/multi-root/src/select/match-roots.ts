@@ -1,0 +1,155 @@
+import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { isAtOrBelow, isOutside, matchesPatternTypedIn } from "@landform/repository/roots";
+import type { Filter } from "@landform/terragrunt";
+import type { AffectedRoots } from "../changes/affected-roots.js";
+import { type Root, type RootSet, type RootsRun, rootError, rootNamesInWorkingDirectory } from "../root.js";
+import { filterRoots, hasGitRange } from "./filter-roots.js";
+import { isTargeted } from "./root-addresses.js";
+import {
+  doubtWarnings,
+  emptySelectionNotes,
+  exclusionNotes,
+  leftInDoubtNotes,
+  reasonNotes,
+} from "./selection-notes.js";
+
+/** Which roots an operation works on. By default, all at or below the working directory. */
+export interface RootSelection {
+  /**
+   * Paths or patterns that each select the roots at or below them. A leading `=` omits those below, a leading `!`
+   * excludes the roots, and a trailing `@NAME` selects one instance.
+   */
+  readonly roots?: readonly string[] | undefined;
+  /** Terragrunt's filters, which narrow the selection further. If they have Git ranges, `changedSince` is the revision of those. */
+  readonly filters?: readonly Filter[] | undefined;
+  /** Select exactly the roots with these names, instead of using `changedSince`. */
+  readonly names?: readonly string[] | undefined;
+  /** Keep only the roots that have changed since this Git revision. */
+  readonly changedSince?: string | undefined;
+  /** Add what the selected roots depend on. */
+  readonly withDependencies?: boolean | undefined;
+  /** Add what depends on the selected roots. */
+  readonly withDependents?: boolean | undefined;
+  /** Keep the units that `skip` or an `exclude` block leaves out. */
+  readonly withExcluded?: boolean | undefined;
+}
+
+interface AffectedSearch {
+  /** Further roots that count as changed. */
+  readonly also?: readonly string[];
+  /** Download the modules that are not installed, to see whether they make a root a dependent. */
+  readonly fetchesAllModules?: boolean;
+}
+
+/** The roots that a selection names, without the dependencies and dependents that it adds to those. Undefined after errors. */
+export async function matchRoots(
+  set: RootSet,
+  selection: RootSelection,
+  run: RootsRun,
+  search: AffectedSearch = {},
+): Promise<(AffectedRoots & { readonly leftOut: readonly string[] }) | undefined> {
+  const { roots: patterns = [], names: only, changedSince } = selection;
+  const filters = [...(selection.filters ?? []), ...(set.storedFilters ?? [])];
+  const names = [...set.roots.keys()];
+  const changed = await rootsBeforePatterns(set, { ...selection, filters }, run, search);
+  const matches = (name: string, pattern: string): boolean => {
+    const root = set.roots.get(name);
+    if (root === undefined) return false;
+    if (pattern.startsWith("=")) return matchesPatternTypedIn(set.directory, root, pattern.slice(1));
+    return matchesPatternTypedIn(set.directory, root, pattern, isAtOrBelow);
+  };
+  const included = patterns.filter((each) => !each.startsWith("!"));
+  const excluded = patterns.flatMap((each) => (each.startsWith("!") ? each.slice(1) : []));
+  // An exact exclusion need not match, because scripts for Terragrunt also exclude directories that have no unit.
+  const unmatched = [...included, ...excluded.filter((each) => !each.startsWith("="))]
+    .filter((pattern) => !names.some((name) => matches(name, pattern)) && !matchesRemoved(set, pattern))
+    .map((pattern) => {
+      const fromRootsFile = set.past?.naming.shown(pattern) ?? pattern;
+      const advice = names.some((name) => matches(name, fromRootsFile))
+        ? `Paths start in the current directory. Did you mean "${fromRootsFile}"?`
+        : listOfRoots(set);
+      return rootError("Root not found", `"${pattern}" matches no root. ${advice}`);
+    });
+  const problems = [...changed.diagnostics, ...unmatched];
+  run.report(undefined, problems);
+  if (hasErrors(problems)) return undefined;
+  // Filters select a root outside the working directory only through dependencies.
+  const isIncluded = (name: string): boolean =>
+    included.length > 0
+      ? included.some((each) => matches(name, each))
+      : !isOutside(name) || filters.length > 0 || !!only;
+  const wanted = new Set(changed.value.names.filter(isIncluded));
+  for (const name of wanted) for (const other of set.roots.get(name)?.settings.wants ?? []) wanted.add(other);
+  const leftOut = names.filter((name) => excluded.some((each) => matches(name, each)));
+  const asked = [...set.roots.values()].filter(({ name }) => wanted.has(name) && !leftOut.includes(name));
+  const runnable = asked.filter((root) => !isExcluded(root, selection));
+  const matched = runnable.filter((root) => isTargeted(root, run.options));
+  const namesOf = (roots: readonly Root[]): readonly string[] => roots.map(({ name }) => name);
+  const steps = {
+    changed: changed.value.names.filter((name) => !isOutside(name) || wanted.has(name)),
+    included: [...wanted],
+    notLeftOut: namesOf(asked),
+    notExcluded: namesOf(runnable),
+  };
+  const notes = [
+    ...(runnable.length < asked.length ? exclusionNotes(asked, set) : []),
+    ...(matched.length === 0 ? emptySelectionNotes(steps, changedSince, filters.length > 0) : []),
+  ];
+  const { reasons, doubts, isDoubtSelected } = changed.value;
+  const isAsked = (name: string): boolean => isIncluded(name) && set.roots.has(name) && !leftOut.includes(name);
+  const inDoubt = new Map([...(doubts ?? [])].filter(([name]) => isAsked(name)));
+  for (const note of reasonNotes(namesOf(matched), reasons)) run.onSelected?.(note);
+  if (isDoubtSelected) run.report(undefined, doubtWarnings(inDoubt));
+  else notes.push(...leftInDoubtNotes(inDoubt, namesOf(matched)));
+  for (const note of notes) run.onLeftOut?.(note);
+  for (const root of asked) if (isExcluded(root, selection)) run.onStage?.(root.name, "excluded");
+  for (const { name } of matched) run.onStage?.(name, "selected");
+  return { ...changed.value, names: namesOf(matched), leftOut };
+}
+
+/**
+ * The roots that changes and filters select. The dependents of changed roots are added here, so that a pattern or the
+ * working directory cannot hide the root that has changed.
+ */
+async function rootsBeforePatterns(
+  set: RootSet,
+  { names: only, changedSince, filters = [], withDependents = false }: RootSelection,
+  run: RootsRun,
+  { also = [], fetchesAllModules = false }: AffectedSearch,
+): Promise<WithDiagnostics<AffectedRoots & { readonly isDoubtSelected?: boolean }>> {
+  if (changedSince === undefined)
+    return { value: filterRoots(set, filters, { names: only ?? [...set.roots.keys()], removed: [] }), diagnostics: [] };
+  const { changedRoots } = await import("../changes/changed-roots.js");
+  const isRange = hasGitRange(filters);
+  const search = { searchesOuterRoots: withDependents, skipsUntracked: isRange };
+  const { value, diagnostics } = await changedRoots(set, changedSince, search);
+  // A doubt is a reason to look at a plan. It is none to destroy a root, and Terragrunt's filters know none.
+  const followsDoubt = !isRange && run.options?.mode !== "destroy";
+  let affected: AffectedRoots = { ...value, names: [...value.names, ...also.filter((name) => set.roots.has(name))] };
+  if (withDependents && !isRange) {
+    const { withDependentRoots } = await import("../changes/affected-roots.js");
+    affected = await withDependentRoots(set, affected, { followsDoubt, fetchesAllModules }, run);
+  }
+  const names = [...affected.names, ...(followsDoubt ? (affected.doubts?.keys() ?? []) : [])];
+  const filtered = filterRoots(set, filters, { ...affected, names: names.filter((name) => set.roots.has(name)) });
+  return { value: { ...filtered, isDoubtSelected: followsDoubt }, diagnostics };
+}
+
+export function isExcluded({ unit }: Pick<Root, "unit">, { withExcluded }: RootSelection): boolean {
+  return unit?.isExcluded === true && withExcluded !== true;
+}
+
+/** Whether a pattern matches a removed root. Pipelines keep naming a directory after its last root is destroyed. */
+function matchesRemoved({ directory, past }: RootSet, pattern: string): boolean {
+  return (past?.removals ?? []).some(({ from: name }) => {
+    const instance = /@([^/@]+)$/.exec(name)?.[1];
+    const root = { name, settings: instance === undefined ? {} : { instance } };
+    return matchesPatternTypedIn(directory, root, pattern.replace(/^=/, ""), isAtOrBelow);
+  });
+}
+
+/** A sentence that names the roots at or below the working directory. */
+function listOfRoots(set: RootSet): string {
+  const names = rootNamesInWorkingDirectory(set).map((name) => (name === "." ? "the current directory" : name));
+  return `The roots are: ${names.join(", ")}.`;
+}

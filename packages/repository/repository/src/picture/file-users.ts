@@ -1,0 +1,142 @@
+import path from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
+import { ancestorsOf, isWithin } from "@landform/system";
+import { foundIn } from "../answer.js";
+import { pathOf } from "../find/path-patterns.js";
+import { ChangeIndex } from "../reads/change-index.js";
+import { definesRoot } from "../reads/defines-root.js";
+import type { FileTree } from "../reads/file-tree.js";
+import type { Reads } from "../reads/reads.js";
+import { directoryOfRoot, settingsFiles } from "../reads/root-reads.js";
+import type { RootSource } from "../root-source.js";
+import type { Picture, User } from "./picture.js";
+import { mayReadChangedFileTest } from "./possible-readers.js";
+
+/** Files that have changed, or that an edit would change. Paths are absolute and real. */
+export interface ChangedFiles {
+  /** The top of the repository. */
+  readonly top: string;
+  readonly files: readonly string[];
+  /** The files and directories that Git ignores, which a pipeline may have built from the changed ones. */
+  readonly ignored?: readonly string[];
+  /**
+   * Whether a root uses only the configuration files in the directories of its modules, and the files that it names. By
+   * default it uses every file below those directories.
+   */
+  readonly needsName?: boolean;
+}
+
+export interface FileUser extends User {
+  /** The files that the root reads, or with `doubt` those that it could read. */
+  readonly files: readonly string[];
+}
+
+export interface FileUsers {
+  readonly users: readonly FileUser[];
+  /** The roots whose downloaded modules are not installed, and could read one of the files. */
+  readonly uninstalled: readonly string[];
+  /** The roots that read one of the ignored files. */
+  readonly withBuiltFiles: readonly string[];
+  /** The roots that had to be loaded. */
+  readonly searched: readonly string[];
+}
+
+/** Find the roots among `candidates` that read any of the files, and those whose files are unknown and could include one. */
+export async function findFileUsers<Root extends RootSource>(
+  picture: Picture<Root>,
+  changes: ChangedFiles,
+  candidates: readonly Root[] = [...picture.roots.values()],
+): Promise<FileUsers> {
+  const { files, ignored = [] } = changes;
+  const { tree } = picture;
+  const hasOtherFiles = files.some((file) => !definesRoot(file));
+  const mayRead = mayReadChangedFileTest(picture, { ...changes, ignored, hasOtherFiles });
+  const searched = await Promise.all(
+    candidates.filter(mayRead).map(async (root) => ({ root, reads: foundIn(await picture.filesOf(root)) })),
+  );
+  const roots = [...picture.roots.values()].filter(({ former }) => former === undefined);
+  const modules = [
+    ...new Set([
+      ...roots.flatMap((root) => [directoryOfRoot(root), ...root.modules]),
+      ...searched.flatMap(({ reads }) => [...reads.modules]),
+    ]),
+  ];
+  const index = new ChangeIndex(changes, modules, tree);
+  const ofInstances = instanceFiles(roots, tree);
+  const couldRead = doubtTest(roots, searched, index, tree);
+  const users = searched.flatMap(({ root, reads }): FileUser | [] => {
+    const read = changes.needsName ? index.namedBy(reads) : index.readBy(reads, ofInstances.get(pathOf(root)) ?? []);
+    if (read.length > 0) return { name: root.name, files: read };
+    const possible = reads.doubt === undefined ? [] : files.filter((file) => couldRead(reads, file));
+    return possible.length > 0 ? { name: root.name, files: possible, doubt: reads.doubt } : [];
+  });
+  // If only configuration has changed, assume that a pipeline builds only configuration from it.
+  const isConfiguration = (file: string): boolean =>
+    definesRoot(file) || modules.some((module) => isWithin(module, file));
+  const built = hasOtherFiles ? ignored : ignored.filter(isConfiguration);
+  const builtIndex = built.length > 0 ? new ChangeIndex({ ...changes, files: built }, modules, tree) : undefined;
+  const namesWhere = (test: (each: Searched) => boolean): readonly string[] =>
+    searched.filter(test).map(({ root }) => root.name);
+  return {
+    users,
+    // Units are left out: their modules resolve relative paths in the working copy, not in the repository.
+    uninstalled: namesWhere(
+      ({ root, reads }) => reads.lacksModules && !root.unit && files.some((file) => couldRead(reads, file)),
+    ),
+    withBuiltFiles: namesWhere(({ reads }) => builtIndex !== undefined && builtIndex.readBy(reads, []).length > 0),
+    searched: namesWhere(() => true),
+  };
+}
+
+interface Searched {
+  readonly root: RootSource;
+  readonly reads: Reads;
+}
+
+/**
+ * Returns a test for whether a root whose files are unknown could read a file. It is taken to read no Markdown, and no
+ * file that belongs only to other roots. It reads configuration only if some of its modules are unknown too.
+ */
+function doubtTest(roots: readonly RootSource[], searched: readonly Searched[], index: ChangeIndex, tree: FileTree) {
+  const real = (file: string): string => tree.follow(file).target;
+  let owners: { readonly directories: ReadonlySet<string>; readonly settings: ReadonlySet<string> } | undefined;
+  return (reads: Reads, file: string): boolean => {
+    if (/\.(?:md|markdown)$/i.test(file) || (definesRoot(file) && !reads.isIncomplete)) return false;
+    owners ??= {
+      directories: new Set(roots.map((root) => real(directoryOfRoot(root)))),
+      settings: new Set(
+        [...roots.flatMap(settingsFiles), ...searched.flatMap(includedFiles)].filter(holdsSettings).map(real),
+      ),
+    };
+    if (owners.settings.has(file)) return false;
+    const owner = index.moduleWith(file);
+    if (owner === undefined || (reads.isIncomplete && !owners.directories.has(owner))) return true;
+    // The directory is not only that of others if this root lies in it, or names a path there such as a script.
+    const own = [...reads.modules, ...reads.mentions];
+    return own.some((each) => ancestorsOf(path.resolve(each)).includes(owner));
+  };
+}
+
+function includedFiles({ root, reads }: Searched): readonly string[] {
+  return root.unit ? [...reads.paths] : [];
+}
+
+/** A data file that a root's settings are computed from may be read by another root's program too, so it does not count. */
+function holdsSettings(file: string): boolean {
+  return !isConfigurationFile(file) && /\.(?:hcl|tfvars|tfbackend|backend|conf)(?:\.json)?$/.test(file);
+}
+
+/**
+ * For each directory with instances, the variable and backend files that belong to single instances. Changing one does
+ * not affect the others.
+ */
+function instanceFiles(roots: readonly RootSource[], tree: FileTree): ReadonlyMap<string, readonly string[]> {
+  const byDirectory = new Map<string, string[]>();
+  for (const root of roots.filter(({ settings }) => settings.instance !== undefined)) {
+    const files = settingsFiles(root)
+      .filter((file) => !definesRoot(file) && !/(?:^terraform|\.auto)\.tfvars/.test(path.basename(file)))
+      .map((file) => path.join(tree.follow(path.dirname(file)).target, path.basename(file)));
+    byDirectory.set(pathOf(root), [...(byDirectory.get(pathOf(root)) ?? []), ...files]);
+  }
+  return byDirectory;
+}

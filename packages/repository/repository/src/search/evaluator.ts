@@ -1,0 +1,42 @@
+import type { DiagnosticList } from "@landform/diagnostics";
+import type { Filter, UnitReader } from "@landform/terragrunt";
+import type { Directory } from "../find/list-directories.js";
+import type { RootsDirectory } from "../find/roots-directory.js";
+import type { CdktfApp, GeneratedStacks } from "../root-stacks.js";
+
+/** Runs the user's code for a search. This package starts no program and writes no file itself. */
+export interface Evaluator {
+  /** Run a CDK for Terraform app and generate Terragrunt's stacks. Then list the directories that may be roots. */
+  readonly generate: (directory: RootsDirectory, diags: DiagnosticList) => Promise<GeneratedDirectories>;
+  /** Called once, and only if there are Terragrunt units. */
+  readonly openUnits: (diags: DiagnosticList) => Promise<UnitEvaluator>;
+}
+
+export interface GeneratedDirectories {
+  readonly directories: readonly Directory[];
+  readonly stacks?: GeneratedStacks | undefined;
+  readonly app?: CdktfApp | undefined;
+}
+
+export interface UnitEvaluator {
+  readonly reader: UnitReader;
+  /** Whether `run_cmd` is called only where the path of a dependency needs it. */
+  readonly isOffline: boolean;
+  /** Terragrunt's filters, which can add units outside the directory. */
+  readonly filters: readonly Filter[];
+}
+
+/** What a command wants from a search. */
+export interface SearchRequest {
+  /** The working directory. Roots are named by their paths from here. */
+  readonly directory: string;
+  /** The directory of the roots file. By default it is searched for above `directory`. */
+  readonly base?: string | undefined;
+  /** Find just this root, or the instances of this directory, and evaluate no other unit. */
+  readonly only?: string | undefined;
+  /**
+   * The patterns of the command's selection, if it selects by nothing else. The units that it can neither select nor
+   * depend on are then not evaluated.
+   */
+  readonly patterns?: readonly string[] | undefined;
+}

@@ -1,0 +1,144 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type ConnectedRoot, type RootBlocks, RootConnections, type SearchResult } from "../find/connect-roots.js";
+import { pathRefersToRoot } from "../find/resolve-renames.js";
+import type { RootInstance } from "../find/root-instances.js";
+import { RootsDirectory } from "../find/roots-directory.js";
+import { rootsFileName } from "../find/roots-file.js";
+import { findRootsFile, isOutside, RootNaming } from "../find/working-directory.js";
+import { rootError } from "../root.js";
+import type { GeneratedStacks } from "../root-stacks.js";
+import type { Evaluator, SearchRequest } from "./evaluator.js";
+import { type FoundUnits, findUnits } from "./find-units.js";
+import type { FoundUnit } from "./read-units.js";
+import { rootsOfCdktfApp } from "./stack-roots.js";
+
+/** The roots that one command follows, named by their paths from its working directory. */
+export interface FoundRoots {
+  readonly directory: RootsDirectory;
+  readonly naming: RootNaming;
+  /** The instances of the roots that are no Terragrunt units. */
+  readonly instances: readonly ConnectedRoot[];
+  readonly units: readonly (FoundUnit & ConnectedRoot)[];
+  /** The absolute paths of the Terragrunt configurations that have not been evaluated. */
+  readonly unread: readonly string[];
+  readonly blocks: RootBlocks;
+  readonly stacks: GeneratedStacks | undefined;
+}
+
+/** Where the results of a search go besides its value. */
+export interface SearchReport {
+  readonly diags: DiagnosticList;
+  /** Receives the files that diagnostics refer to. */
+  readonly sources: Map<string, Uint8Array>;
+}
+
+/**
+ * Find the roots of the nearest roots file, or without one those below the working directory. No configuration is loaded.
+ * Undefined after errors.
+ */
+export async function searchRoots(
+  request: SearchRequest,
+  evaluator: Evaluator,
+  { diags, sources }: SearchReport,
+): Promise<FoundRoots | undefined> {
+  const own = new DiagnosticList();
+  const directory = new RootsDirectory(request.base ?? findBaseDirectory(request.directory), own);
+  const found = await searchDirectories(directory, evaluator, own);
+  const nested = found && request.base === undefined && directory.soleRootsFileBelow(found.directories, found.paths);
+  if (nested)
+    return searchRoots({ ...request, base: path.join(request.directory, nested) }, evaluator, { diags, sources });
+
+  diags.addAll(own.items);
+  for (const [name, text] of directory.file.sources) sources.set(name, text);
+  const search = { request, directory, naming: new RootNaming(directory.path, request.directory), diags, sources };
+  const listed = found && (await listRoots(found, evaluator, search));
+  return listed && connectRoots(listed, search);
+}
+
+interface Search extends SearchReport, Pick<FoundRoots, "directory" | "naming"> {
+  readonly request: SearchRequest;
+}
+
+/** The directory of the roots file that applies in `directory`. A CDK for Terraform app ignores any above it. */
+function findBaseDirectory(directory: string): string {
+  if (existsSync(path.join(directory, "cdktf.json"))) return directory;
+  return findRootsFile(directory) ?? directory;
+}
+
+interface FoundDirectories extends Omit<SearchResult, "roots">, Pick<FoundRoots, "stacks"> {}
+
+/** Find the directories of the roots, after running an app and generating stacks. */
+async function searchDirectories(
+  directory: RootsDirectory,
+  evaluator: Evaluator,
+  diags: DiagnosticList,
+): Promise<FoundDirectories | undefined> {
+  if (diags.hasErrors) return undefined;
+  const { directories, stacks, app } = await evaluator.generate(directory, diags);
+  if (diags.hasErrors) return undefined;
+  const { paths, doubts } = directory.search(directories, diags);
+  if (diags.hasErrors) return undefined;
+  const all = app ? rootsOfCdktfApp(app, paths, directory) : paths;
+  return { directories, stacks, doubts, paths: all, appStacks: app?.stacks };
+}
+
+interface ListedRoots extends FoundDirectories, SearchResult, Omit<FoundUnits, "plain"> {
+  /** The instances of the plain roots that are opened. */
+  readonly instances: readonly RootInstance[];
+}
+
+/** Evaluate the units, and expand the other directories into their instances. */
+async function listRoots(
+  found: FoundDirectories,
+  evaluator: Evaluator,
+  { request, directory, naming, diags }: Search,
+): Promise<ListedRoots | undefined> {
+  const { only } = request;
+  const isOpened = (name: string): boolean => only === undefined || pathRefersToRoot(name, naming.inFile(only));
+  const names = found.paths.filter(isOpened);
+  const { plain, units, unread } = await findUnits({ ...found, names }, directory, request, evaluator, diags);
+  if (diags.hasErrors) return undefined;
+
+  const instances = directory.expand(plain, diags);
+  const unopened = [
+    ...found.paths.filter((name) => !isOpened(name)),
+    ...unread.map((file) => directory.nameOf(path.dirname(file))),
+  ];
+  const roots = [...instances, ...directory.expand(unopened, new DiagnosticList()), ...units];
+  const paths = [...plain, ...unopened, ...units.map(({ name }) => name)];
+  return diags.hasErrors ? undefined : { ...found, units, unread, instances, roots, paths };
+}
+
+/** Resolve the names by which the roots file and Terramate's files refer to roots. */
+function connectRoots(
+  listed: ListedRoots,
+  { request, directory, naming, diags, sources }: Search,
+): FoundRoots | undefined {
+  const { only } = request;
+  const connections = new RootConnections(directory, listed, naming);
+  for (const [name, text] of connections.sources) sources.set(name, text);
+  const blocks = only === undefined ? connections.checkedBlocks(diags) : connections.uncheckedBlocks();
+  if (only === undefined) {
+    const names = [...listed.roots.map(({ name }) => naming.shown(name)), ...blocks.removals.map(({ from }) => from)];
+    if (names.every(isOutside)) reportNoRoots(naming, diags);
+  }
+  if (diags.hasErrors) return undefined;
+
+  const instances = listed.instances
+    .filter(({ name }) => only === undefined || pathRefersToRoot(only, naming.shown(name)))
+    .map((root) => connections.connect(root, diags));
+  const units = listed.units.map((unit) => ({ ...unit, ...connections.connect(unit, diags) }));
+  const { stacks, unread } = listed;
+  return diags.hasErrors ? undefined : { directory, naming, instances, units, unread, blocks, stacks };
+}
+
+function reportNoRoots(naming: RootNaming, diags: DiagnosticSink): void {
+  const file = path.join(naming.shown("."), rootsFileName);
+  const detail =
+    naming.base === naming.directory
+      ? `No directory here or below is a root module. Change to the directory above your roots, or list them in ${rootsFileName}.`
+      : `None of the roots of ${file} is here or below. Change to a directory with roots. If this one is a root, give it a root block in that file, and check that it is not excluded.`;
+  diags.add({ ...rootError("No root modules found", detail), extra: { kind: "noRoots" } });
+}
