@@ -313,6 +313,28 @@ describe("readers", () => {
   );
 });
 
+describe("the picture", () => {
+  const files = {
+    "program/main.tf.ts": 'import { module } from "landform/config";\nmodule("db", { source: "../modules/db" });',
+    "modules/db/main.tf": "",
+    "other/main.tf": "",
+  };
+
+  it.each([
+    ["passive", { name: "program", doubt: "its TypeScript is not run here" }],
+    ["full", { name: "program" }],
+  ])("with the %s evaluator has a TypeScript root as a user of its module", async (evaluator, want) => {
+    const { at } = setUp({ ...files, "other/main.tf": calls("../modules/db") });
+    const picture = await openRepository({ directory: at("."), env: {}, evaluator }).picture();
+    const { users } = await findFileUsers(picture, {
+      top: at("."),
+      files: [at("modules/db/main.tf")],
+      needsName: true,
+    });
+    expect(users.map(({ name, doubt }) => ({ name, doubt }))).toEqual([{ name: "other" }, want]);
+  });
+});
+
 describe("after a change", () => {
   const files = {
     "app/main.tf": sized,
