@@ -1,21 +1,22 @@
 // Runs a built landform in this process, which saves starting Node for each of thousands of commands.
+import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { buildInstallation } from "../../scripts/dev/build.mjs";
+import { installationOf, stampedPackages } from "../../scripts/dev/sources.mjs";
 import { cloudProvider } from "../../tests/kit/repository/cloud.mjs";
 
 const styles = ["bold", "underline", "red", "green", "yellow", "cyan", "gray"];
 const plain = { enabled: false, ...Object.fromEntries(styles.map((name) => [name, (text) => text])) };
 
-/** `installation` is the folder with `bin` and `dist`. The result runs one command line at a time. */
-export async function loadLandform(installation, cloudDirectory) {
-  const require = createRequire(path.join(installation, "bin", "landform"));
-  const { createBundleLoader, wrapper } = require("./launcher.js");
-  const { readBriefly } = require("./code-cache.js");
-  const dist = path.join(installation, "dist");
-  const read = (name) => readBriefly(path.join(dist, name), wrapper.start, wrapper.end);
-  const { main } = createBundleLoader({ dist, read }).load("main.cjs");
-  const sdk = await import(pathToFileURL(path.join(dist, "lib", "provider-sdk.js")).href);
+const repository = fileURLToPath(new URL("../..", import.meta.url));
+
+/** The result runs one command line at a time. */
+export async function loadLandform(cloudDirectory) {
+  const { LANDFORM, LANDFORM_DEV } = process.env;
+  const installation = LANDFORM ? path.resolve(realpathSync(LANDFORM), "../..") : repository;
+  const { main, sdk } = LANDFORM_DEV && !LANDFORM ? await loadSource() : await loadBuild(installation);
   const { name, version, open } = cloudProvider(sdk, () => cloudDirectory);
   const providers = [{ type: name, version, create: async () => open() }];
 
@@ -39,4 +40,26 @@ export async function loadLandform(installation, cloudDirectory) {
       process.chdir(start);
     }
   };
+}
+
+async function loadBuild(installation) {
+  const require = createRequire(path.join(installation, "bin", "landform"));
+  const { createBundleLoader, wrapper } = require("./launcher.js");
+  const { readBriefly } = require("./code-cache.js");
+  const dist = path.join(installation, "dist");
+  const read = (name) => readBriefly(path.join(dist, name), wrapper.start, wrapper.end);
+  const { main } = createBundleLoader({ dist, read }).load("main.cjs");
+  return { main, sdk: await importLibrary(installation, "provider-sdk.js") };
+}
+
+async function loadSource() {
+  const packages = stampedPackages(repository);
+  const installation = installationOf(repository, packages);
+  if (!(await buildInstallation(repository, packages, installation))) throw new Error("The source has errors.");
+  const { main } = await importLibrary(installation, "@landform+cli.js");
+  return { main, sdk: await importLibrary(installation, "provider-sdk.js") };
+}
+
+function importLibrary(installation, file) {
+  return import(pathToFileURL(path.join(installation, "dist", "lib", file)).href);
 }

@@ -9,11 +9,10 @@
 //   --terraform  Terraform plans the HCL roots. Otherwise landform plans each environment alone.
 //   --verbose    Prints every command with its output.
 //   --keep       Leaves the repositories on disk.
-// Needs git and a build. LANDFORM names the `bin/landform` of another one.
+// Needs git and a build. LANDFORM names the `bin/landform` of another one, and LANDFORM_DEV=1 runs the source instead.
 import { mkdirSync, mkdtempSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { readFiles, removeDirectory, writeFiles } from "../../tests/kit/directories.mjs";
 import { serveCloud } from "../../tests/kit/repository/serve-cloud.mjs";
@@ -32,12 +31,11 @@ const seeds = positionals.flatMap((range) => {
 });
 if (seeds.length === 0) throw new Error("Name a seed or a range of seeds, such as 1-100.");
 
-const executable = realpathSync(process.env.LANDFORM ?? fileURLToPath(new URL("../../bin/landform", import.meta.url)));
 const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-picture-")));
 const cloud = path.join(scratch, "cloud");
 const tools = {
   home: scratch,
-  landform: await loadLandform(path.resolve(executable, "../.."), cloud),
+  landform: await loadLandform(cloud),
   terraform: options.terraform && (await serveCloud(cloud, "registry.terraform.io/hashicorp/cloud")),
 };
 
