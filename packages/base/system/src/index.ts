@@ -2,6 +2,7 @@ export { mergeEnvironments, type ProcessEnvironment, programEnvironment } from "
 export { checkWritable, isRefusedByDirectory, isStream } from "./files/check-writable.js";
 export { closeExclusive, isOpenAnywhere, openExclusively } from "./files/exclusive-file.js";
 export { findGitTop } from "./files/find-git-top.js";
+export { isInnerWorktree } from "./files/is-inner-worktree.js";
 export { linkDirectory } from "./files/link-directory.js";
 export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-output.js";
 export { readWhole } from "./files/read-whole.js";
@@ -37,7 +38,7 @@ export {
 } from "./programs/flags.js";
 export { ignoreHangup } from "./programs/hangup.js";
 export type { ProgramExit } from "./programs/program-exit.js";
-export { runGit } from "./programs/run-git.js";
+export { type GitOptions, prefetchGitObjects, runGit, withoutGitRepository } from "./programs/run-git.js";
 export { runHelper } from "./programs/run-helper.js";
 export { type FinishedProgram, type RunOptions, runProgram } from "./programs/run-program.js";
 export { splitWords } from "./programs/split-words.js";

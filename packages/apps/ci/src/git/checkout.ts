@@ -3,7 +3,7 @@ import { realpath, rm } from "node:fs/promises";
 import path from "node:path";
 import type { ForgeSettings } from "@landform/forge";
 import { withTemporaryDirectory } from "@landform/installer";
-import { type FinishedProgram, mergeEnvironments, type ProcessEnvironment, writeInPlace } from "@landform/system";
+import { type FinishedProgram, mergeEnvironments, type ProcessEnvironment, prefetchGitObjects, writeInPlace } from "@landform/system";
 import { pathAndParents } from "../file-index.js";
 import { CiFailure, diagnosticOf } from "../job/ci-failure.js";
 import { GitRemote } from "./git-remote.js";
@@ -256,6 +256,7 @@ export class Checkout {
     const kept = new Set([...(await list()), ...obstructed, ...skipped]);
     const files = (await list(commit, tree)).filter((name) => !kept.has(name));
     if (files.length === 0) return work();
+    await this.#prefetchFiles(commit, new Set(files));
     return withTemporaryDirectory(async (directory) => {
       const paths = path.join(directory, "paths");
       await writeInPlace(paths, files.map((name) => `:(top,literal)${name}\0`).join(""));
@@ -275,16 +276,14 @@ export class Checkout {
 
   /** Write the files of `commit` into a new directory below `target`, and return that directory. */
   async export(commit: string, target: string): Promise<string> {
-    // Use a temporary index, so that the repository's own index is not changed.
-    const own = { GIT_INDEX_FILE: path.join(target, "index"), GIT_LFS_SKIP_SMUDGE: "1" };
+    const env = mergeEnvironments(this.#env, { GIT_LFS_SKIP_SMUDGE: "1" });
+    const run = (args: readonly string[]) => git(this.top, args, env, { indexFile: path.join(target, "index") });
     const top = path.join(target, "tree");
-    stdoutOrFail(
-      await this.#git(["read-tree", "--no-sparse-checkout", "--end-of-options", commit], own),
-      "read a commit",
-    );
+    stdoutOrFail(await run(["read-tree", "--no-sparse-checkout", "--end-of-options", commit]), "read a commit");
+    await this.#prefetchFiles(commit);
     // Use an empty work tree, so that the pull request's `.gitattributes` cannot affect the exported files.
     const place = [`--work-tree=${target}`, "checkout-index", "--all", "--force", `--prefix=${top}/`];
-    stdoutOrFail(await this.#git(place, own), "export a commit");
+    stdoutOrFail(await run(place), "export a commit");
     return top;
   }
 
@@ -304,9 +303,9 @@ export class Checkout {
   async commitFiles(files: ReadonlyMap<string, Uint8Array>, message: (tree: string) => string): Promise<string> {
     const modes = await this.committedFiles();
     return withTemporaryDirectory(async (directory) => {
-      const env = mergeEnvironments(this.#env, { GIT_INDEX_FILE: path.join(directory, "index") });
+      const indexFile = path.join(directory, "index");
       const run = async (args: readonly string[], input?: Uint8Array): Promise<string> =>
-        stdoutOrFail(await git(this.top, args, env, input), "make a commit").trim();
+        stdoutOrFail(await git(this.top, args, this.#env, { indexFile, input }), "make a commit").trim();
       await run(["read-tree", "--no-sparse-checkout", this.head]);
       for (const [name, content] of files) {
         const blob = await run(["hash-object", "-w", "--stdin", `--path=${name}`], content);
@@ -367,6 +366,16 @@ export class Checkout {
     throw new CiFailure("Pull request has no merge base", "It shares no history with its base branch. Rebase it.");
   }
 
+  /** In a partial clone, fetch the files of `commit`, or only those with these `names`, in one request. */
+  #prefetchFiles(commit: string, names?: ReadonlySet<string>): Promise<void> {
+    const listIds = async (): Promise<readonly string[]> => {
+      const { stdout } = await this.#git(["ls-tree", "-r", "-z", "--end-of-options", commit]);
+      const blobs = [...stdout.matchAll(/\d+ blob (\w+)\t([^\0]+)\0/g)];
+      return blobs.flatMap(([, id = "", name = ""]) => (names === undefined || names.has(name) ? id : []));
+    };
+    return prefetchGitObjects(listIds, { directory: this.top, env: this.#env });
+  }
+
   /** Run `git ls-files`, and return the absolute paths from the output lines that start with `prefix`. */
   async #listFiles(directory: string, options: readonly string[], prefix = /^/): Promise<readonly string[]> {
     return stdoutOrFail(await git(directory, ["ls-files", "-z", ...options], this.#env), "list the files")
@@ -387,8 +396,8 @@ export class Checkout {
     return (await this.#git(["rev-parse", "--is-shallow-repository"])).stdout.trim() === "true";
   }
 
-  #git(args: readonly string[], env: ProcessEnvironment = {}): Promise<FinishedProgram> {
-    return git(this.top, args, mergeEnvironments(this.#env, env));
+  #git(args: readonly string[]): Promise<FinishedProgram> {
+    return git(this.top, args, this.#env);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type FinishedProgram, type ProcessEnvironment, runGit } from "@landform/system";
+import { type FinishedProgram, type GitOptions, type ProcessEnvironment, runGit } from "@landform/system";
 import { CiFailure } from "../job/ci-failure.js";
 
 /** Run Git in `directory`. Throws a `CiFailure` if Git cannot be started, but not if it exits with an error. */
@@ -6,9 +6,9 @@ export async function git(
   directory: string,
   args: readonly string[],
   env: ProcessEnvironment,
-  input?: Uint8Array,
+  options: Pick<GitOptions, "input" | "indexFile"> = {},
 ): Promise<FinishedProgram> {
-  const result = await runGit(args, { directory, env, input });
+  const result = await runGit(args, { directory, env, ...options });
   if (result.kind === "finished") return result;
   throw new CiFailure("Git could not be started", "The ci commands need git on the PATH.");
 }

@@ -2,7 +2,7 @@ import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from "no
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
-import { withSlashes } from "@landform/system";
+import { isInnerWorktree, withSlashes } from "@landform/system";
 
 export interface ModuleSearch {
   /** Directories, or files that stand for their directories. */
@@ -70,14 +70,16 @@ interface Listing {
   readonly entries: readonly Dirent[];
 }
 
-/** In name order. Hidden directories such as `.terraform`, `node_modules` and links are never entered. */
+/** In name order. Hidden directories such as `.terraform`, `node_modules`, links and worktrees are never entered. */
 function* walk(directory: string, enters: (name: string) => boolean, diags: DiagnosticSink): Iterable<Listing> {
   const all = attempt(directory, () => readdirSync(directory, { withFileTypes: true }), diags) ?? [];
   const entries = all.filter(({ name }) => !name.startsWith(".")).sort((a, b) => (a.name < b.name ? -1 : 1));
   yield { directory, entries };
-  for (const entry of entries)
-    if (entry.isDirectory() && entry.name !== "node_modules" && enters(entry.name))
-      yield* walk(path.join(directory, entry.name), enters, diags);
+  for (const entry of entries) {
+    const below = path.join(directory, entry.name);
+    if (entry.isDirectory() && entry.name !== "node_modules" && enters(entry.name) && !isInnerWorktree(below))
+      yield* walk(below, enters, diags);
+  }
 }
 
 function attempt<T>(name: string, read: () => T, diags: DiagnosticSink): T | undefined {

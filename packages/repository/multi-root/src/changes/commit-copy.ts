@@ -8,7 +8,7 @@ import { pathOf } from "@landform/repository/roots";
 import { argumentsRecordBeside } from "@landform/repository/states";
 import { comparablePath, isWithin, linkDirectory, writeInPlace } from "@landform/system";
 import type { Root } from "../root.js";
-import { type Git, GitFailure } from "./git-changes.js";
+import { exportFiles, type Git, GitFailure } from "./git-changes.js";
 
 const caches = /^\.(?:git|terraform|terragrunt-cache|terragrunt-stack)$/;
 const stateFiles = /\.tfstate[^/]*(?:\/|$)/;
@@ -68,17 +68,8 @@ async function exportCommit(commit: string, home: string, copy: string, git: Git
   await writeInPlace(path.join(home, "..", ".gitignore"), "*\n");
   const staging = mkdtempSync(path.join(home, "staging-"));
   try {
-    // Use a temporary index, so that the repository's own index is not changed.
-    const env = { GIT_INDEX_FILE: path.join(staging, "index"), GIT_LFS_SKIP_SMUDGE: "1" };
-    await git(["read-tree", "--no-sparse-checkout", "--end-of-options", commit], { env });
     // Leave out committed state files, which are outdated in an old commit.
-    const input = (await git(["ls-files", "--stage", "-z", "--", ":/"], { env }))
-      .split("\0")
-      .flatMap((entry) =>
-        entry === "" || isSubmodule(entry) || stateFiles.test(entry) ? [] : `${entry.slice(entry.indexOf("\t") + 1)}\0`,
-      )
-      .join("");
-    await git(["checkout-index", "--force", `--prefix=${staging}/tree/`, "-z", "--stdin"], { env, input });
+    await exportFiles(git, commit, staging, { patterns: [":/"], excluded: stateFiles });
     // Create an empty `.git`, so that `get_repo_root()` finds the top of the copy.
     mkdirSync(path.join(staging, "tree", ".git"), { recursive: true });
     renameSync(path.join(staging, "tree"), copy);

@@ -1,6 +1,6 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { type ProcessEnvironment, runGit } from "@landform/system";
+import { type GitOptions, isInnerWorktree, type ProcessEnvironment, prefetchGitObjects, runGit } from "@landform/system";
 
 /** What differs between a revision and the working tree. Paths are absolute and real. */
 export interface GitChanges {
@@ -37,7 +37,12 @@ export class GitFailure extends Error {}
 const workingFiles = /(?:^|\/)(?:\.terraform\/|\.terragrunt-(?:cache|stack)\/|[^/]*\.tfstate[^/]*(?:\/|$))/;
 const installedFiles = /(?:^|\/)(?:node_modules\/|\.terraform\.lock\.hcl$)/;
 
-export type Git = (args: readonly string[], options?: { env?: ProcessEnvironment; input?: string }) => Promise<string>;
+/** Runs Git in one directory and returns its output. Rejects with a `GitFailure`. */
+export interface Git {
+  (args: readonly string[], options?: Pick<GitOptions, "indexFile" | "input">): Promise<string>;
+  /** In a partial clone, fetches these objects in one request. */
+  readonly prefetch: (listIds: Parameters<typeof prefetchGitObjects>[0]) => Promise<void>;
+}
 
 /** List the changes since `revision`, which may also be a range `A...B` or `A..B`. Rejects with a `GitFailure`. */
 export async function gitChanges(directory: string, revision: string, env: ProcessEnvironment): Promise<GitChanges> {
@@ -53,10 +58,11 @@ export async function gitChanges(directory: string, revision: string, env: Proce
   ]);
   const tracked = differences.flat();
   const added = untracked.split("\0").filter((name) => name !== "" && !workingFiles.test(name));
+  const files = new Set([...tracked.map(({ name }) => name), ...added].map((name) => path.resolve(top, name)));
   return {
     base,
     top,
-    files: [...new Set([...tracked.map(({ name }) => name), ...added].map((name) => path.resolve(top, name)))],
+    files: [...files].filter((file) => !isInnerWorktree(file)),
     deleted: tracked.flatMap(({ status, name }) => (status === "D" ? path.resolve(top, name) : [])),
     untracked: added.map((name) => path.resolve(top, name)),
     async listIgnored() {
@@ -64,30 +70,49 @@ export async function gitChanges(directory: string, revision: string, env: Proce
       return (await git(["ls-files", ...options, "--", ":/"]))
         .split("\0")
         .filter((name) => name !== "" && !workingFiles.test(name) && !installedFiles.test(name))
-        .map((name) => path.resolve(top, name));
+        .map((name) => path.resolve(top, name))
+        .filter((file) => !isInnerWorktree(file));
     },
     textsOf: (name) =>
       Promise.all([start, ...(to === "" ? [] : [to])].map((each) => fileTextAtRevision(git, each, name))),
     async checkOut(patterns, target) {
-      // Use a temporary index, so that the repository's own index is not changed.
-      const own = { GIT_INDEX_FILE: path.join(target, "index"), GIT_LFS_SKIP_SMUDGE: "1" };
-      await git(["read-tree", "--no-sparse-checkout", "--end-of-options", start], { env: own });
-      const input = await git(["ls-files", "-z", "--", ...patterns], { env: own });
-      await git(["checkout-index", "--force", `--prefix=${target}/tree/`, "-z", "--stdin"], { env: own, input });
+      await exportFiles(git, start, target, { patterns });
       return path.join(target, "tree", path.relative(top, base));
     },
   };
 }
 
-/** A function that runs Git in `directory`, and rejects with a `GitFailure`. */
 export function gitRunnerFor(directory: string, env: ProcessEnvironment): Git {
-  return async (args, options) => {
-    const result = await runGit(args, { directory, input: options?.input, env: { ...env, ...options?.env } });
+  const place = { directory, env: { ...env, GIT_LFS_SKIP_SMUDGE: "1" } };
+  const run = async (...[args, options]: Parameters<Git>): Promise<string> => {
+    const result = await runGit(args, { ...place, ...options });
     if (result.kind === "notStarted") throw new GitFailure("git could not be started.");
     if (result.exitCode !== 0)
       throw new GitFailure(result.stderr.trim() || "The revisions have no common ancestor here.");
     return result.stdout;
   };
+  const prefetch: Git["prefetch"] = (listIds) => prefetchGitObjects(listIds, place);
+  return Object.assign(run, { prefetch });
+}
+
+/** Write the files of `revision` that match `patterns` into `target/tree`, without submodules and `excluded` paths. */
+export async function exportFiles(
+  git: Git,
+  revision: string,
+  target: string,
+  { patterns, excluded }: { readonly patterns: readonly string[]; readonly excluded?: RegExp },
+): Promise<void> {
+  const indexFile = path.join(target, "index");
+  await git(["read-tree", "--no-sparse-checkout", "--end-of-options", revision], { indexFile });
+  // Git reads the attributes of each file that it writes, so they belong in the same fetch.
+  const wanted = [...patterns, ":(top,glob)**/.gitattributes"];
+  const listed = await git(["ls-files", "--stage", "-z", "--", ...wanted], { indexFile });
+  const files = [...listed.matchAll(/(\d+) (\w+) \d\t([^\0]+)\0/g)].flatMap(([, mode, id = "", name = ""]) =>
+    mode === "160000" || excluded?.test(name) ? [] : { id, name },
+  );
+  await git.prefetch(() => files.map(({ id }) => id));
+  const input = files.map(({ name }) => `${name}\0`).join("");
+  await git(["checkout-index", "--force", `--prefix=${target}/tree/`, "-z", "--stdin"], { indexFile, input });
 }
 
 /** The revision at which a range starts. */

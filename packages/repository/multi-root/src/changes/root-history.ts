@@ -118,6 +118,7 @@ export class RootHistory {
       "--format=%x00/%P",
       "--no-renames",
     ];
+    await this.#fetchRecentTrees();
     const listed = await this.#tryGit([...log, "--name-status", "--relative", "-z", "HEAD", "--"]);
     const mayRemove = ([, status = "", file = ""]: RegExpMatchArray): boolean =>
       (status === "D" && definesRoot(file)) || file === rootsFileName || file.endsWith("terragrunt.stack.hcl");
@@ -161,6 +162,7 @@ export class RootHistory {
       "--no-relative",
       "-z",
     ];
+    await this.#fetchRecentTrees();
     const commits = ((await this.#tryGit([...log, "HEAD", "--"])) ?? "").split("\0/").flatMap((entry) => {
       const [, before, list] = /^([\da-f]+)[^\0]*\0(.*)$/s.exec(entry) ?? [];
       return before === undefined ? [] : { before, files: filesIn(list) };
@@ -185,6 +187,12 @@ export class RootHistory {
     return this.#tryGit(["cat-file", "blob", `${commit}:./${withSlashes(path.relative(this.#directory, file))}`]);
   }
 
+  /** A clone without trees would otherwise make one request for each commit that `git log` compares. */
+  #fetchRecentTrees(): Promise<void> {
+    const log = ["log", "--first-parent", "-201", "--no-show-signature", "--format=%T", "HEAD", "--"];
+    return this.#git.prefetch(async () => (await this.#tryGit(log))?.match(/\w+/g) ?? []);
+  }
+
   async #blocksAt(commit: string): Promise<Pick<RootsFile, "renames" | "removals">> {
     const text = await this.rootsFileAt(commit);
     return parseRootsFile(Buffer.from(text), path.join(this.#directory, rootsFileName), new DiagnosticList());
@@ -203,6 +211,7 @@ export class RootHistory {
     const directories = [...new Set([name, name.replace(/@[^/]*$/, "")])];
     const isOfStack = name.split("/").includes(".terragrunt-stack");
     const files = directories.map((each) => `:(glob)${each.replace(/[[\]?*\\]/g, "\\$&")}/*`);
+    await this.#fetchRecentTrees();
     const last = await this.#lastCommitBeforeBlock(name);
     const log = ["log", "--first-parent", "-200", "--no-show-signature", "--format=%P"];
     const parents = last ? await this.#git([...log, last, "--", ...files, rootsFileName, stackFiles]) : "";
@@ -223,6 +232,10 @@ export class RootHistory {
     if (![...renames, ...removals].some(({ from }) => from === name)) return head;
     const pattern = `from *= *"(\\./)?${name.replace(/[.[(*+?{|^$\\]/g, "\\$&")}/?"`;
     const log = ["log", "--first-parent", "-m", "-1", "--no-show-signature", "--no-patch", "--format=%P"];
+    await this.#git.prefetch(async () => {
+      const versions = ["log", "--first-parent", "-m", "--format=", "--raw", "--no-abbrev", "--no-renames", head];
+      return (await this.#git([...versions, "--", rootsFileName])).match(/\b(?!0+\b)[\da-f]{40,}\b/g) ?? [];
+    });
     return /^[\da-f]+/.exec(await this.#git([...log, `-G${pattern}`, head, "--", rootsFileName]))?.[0];
   }
 

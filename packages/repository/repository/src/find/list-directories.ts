@@ -1,6 +1,7 @@
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { DiagnosticList, type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import { isInnerWorktree } from "@landform/system";
 import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
 import { isAtOrBelow } from "./path-patterns.js";
@@ -82,6 +83,7 @@ function directoriesBelow(
   try {
     const entries = files.list(directory);
     if (name !== "." && entries.some((entry) => copyMarks.test(entry.name))) return [];
+    if (name !== "." && entries.some((entry) => entry.name === ".git") && isInnerWorktree(directory)) return [];
     const below = entries
       .filter((entry) => entry.isDirectory() && !neverSearched.test(entry.name))
       .flatMap((entry) => directoriesBelow(base, path.posix.join(name, entry.name), isExcluded, files, diags));

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { type ProcessEnvironment, runProgram } from "@landform/system";
+import { type ProcessEnvironment, runProgram, withoutGitRepository } from "@landform/system";
 import { findProgram } from "./run-program.js";
 
 /** What a clone has checked out. */
@@ -16,7 +16,7 @@ export async function checkoutIn(directory: string, env: ProcessEnvironment): Pr
   const git = existsSync(own) ? await findProgram("git", env) : undefined;
   if (git === undefined) return undefined;
   const argv = [`--git-dir=${own}`, "rev-parse", "HEAD", "--symbolic-full-name", "HEAD"];
-  const result = await runProgram(git, argv, { env });
+  const result = await runProgram(git, argv, { env: withoutGitRepository(env) });
   if (result.kind === "notStarted" || result.failure !== undefined) return undefined;
   const [commit = "", name] = result.stdout.split(/\r?\n/);
   return { commit, isBranch: name !== "HEAD" };

@@ -1,6 +1,6 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import { type ProcessEnvironment, writeInPlace } from "@landform/system";
+import { type ProcessEnvironment, withoutGitRepository, writeInPlace } from "@landform/system";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import { fileFromRepository } from "./file-from-repository.js";
 import type { PackageGetter } from "./package-getter.js";
@@ -29,7 +29,7 @@ async function clone(
   // Git would take it for an option.
   if (ref.startsWith("-")) return fetchProblem(`invalid ref: ${JSON.stringify(ref)}`);
   // The path is absolute because Git runs in another directory for submodules.
-  return withSshKey(url, path.resolve(`${target}.key`), env, async (own) => {
+  return withGitEnvironment(url, path.resolve(`${target}.key`), env, async (own) => {
     const options = { env: own, signal };
     const depth = commit === undefined ? depthOf(url) : 0;
     const shallow = depth === 0 ? [] : ["--depth", String(depth), ...(ref === "" ? [] : ["--branch", ref])];
@@ -50,8 +50,11 @@ export function repositoryOf(url: PackageUrl): string {
   return formatPackageUrl(withoutParameters(url, "ref", "depth", "sshkey"));
 }
 
-/** Call `work` with the environment in which Git uses the address's `sshkey`, which is in `file` meanwhile. */
-export async function withSshKey<T>(
+/**
+ * Call `work` with the environment in which Git reaches `url`. It uses the address's `sshkey`, which is in `file`
+ * meanwhile. In a hook, it leaves the user's own repository and index alone.
+ */
+export async function withGitEnvironment<T>(
   url: PackageUrl,
   file: string,
   env: ProcessEnvironment,
@@ -60,7 +63,7 @@ export async function withSshKey<T>(
   const key = await placeKey(parameterOf(url, "sshkey"), file);
   if (typeof key === "object") return key;
   try {
-    return await work(key === undefined ? env : withKey(env, key));
+    return await work(withoutGitRepository(key === undefined ? env : withKey(env, key)));
   } finally {
     if (key !== undefined) await rm(key, { force: true });
   }

@@ -2,7 +2,7 @@ import path from "node:path";
 import { type ProcessEnvironment, runProgram } from "@landform/system";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
-import { repositoryOf, withSshKey } from "./git-getter.js";
+import { repositoryOf, withGitEnvironment } from "./git-getter.js";
 import { formatPackageUrl, parameterOf, parsePackageAddress, publicAddress, withoutParameters } from "./package-url.js";
 import { findProgram } from "./run-program.js";
 
@@ -37,7 +37,7 @@ export async function listRemoteRefs(
   if (url === undefined) return fetchProblem(`invalid source string: ${publicAddress(address)}`);
   const argv = ["ls-remote", "--tags", "--heads", "--", repositoryOf(url)];
   const result = await withTemporaryDirectory((directory) =>
-    withSshKey(url, path.join(directory, "key"), env, (own) =>
+    withGitEnvironment(url, path.join(directory, "key"), env, (own) =>
       runProgram(git, argv, { env: own, signal, mayPrompt: true }),
     ),
   );
