@@ -88,6 +88,8 @@ async function runCommand(
   const unitFile = unitFileFor(name, args, context);
   const run = async (given: CommandContext): Promise<number> => {
     const { environment } = given;
+    if (environment !== undefined)
+      await (await import("./groups/all-roots.js")).showOverridesOfEnvironment(given, environment, name);
     if (unitFile === undefined && environment !== undefined) {
       const { runInEnvironment } = await import("./groups/all-roots.js");
       return runInEnvironment(environment, name, (inner) => command.run(inner, args), given);

@@ -45,8 +45,7 @@ export async function placeOfCommand(
   env: ProcessEnvironment,
 ): Promise<CommandPlace> {
   if (options.root === undefined) {
-    const mayBeInstance = path.basename(path.dirname(env.TF_DATA_DIR ?? "")) === "instances";
-    if (!mayBeInstance) return { directory, env, options };
+    if (!mayNameInstance(env)) return { directory, env, options };
     const { withInstanceWorkspace } = await import("./groups/all-roots.js");
     return { directory, env: await withInstanceWorkspace(directory, env), options };
   }
@@ -56,6 +55,11 @@ export async function placeOfCommand(
   const backendConfig = options.rest[0] === "init" ? environment.backendConfig : [];
   const rest = options.rest.toSpliced(1, 0, ...backendConfig.map((each) => `-backend-config=${each}`));
   return { directory: environment.directory, env: environment.env, options: { ...options, rest }, environment };
+}
+
+/** Whether `TF_DATA_DIR` looks like the data directory of an instance. */
+export function mayNameInstance(env: ProcessEnvironment): boolean {
+  return path.basename(path.dirname(env.TF_DATA_DIR ?? "")) === "instances";
 }
 
 /** The options that have selected the environment, for the commands that messages suggest. */

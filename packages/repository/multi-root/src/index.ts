@@ -10,7 +10,7 @@ export { environmentRefusals } from "./environment/environment-refusals.js";
 export {
   backendProblems,
   recordEnvironmentInit,
-  savedPlanProblems,
+  rootOfEnvironment,
   stateOwnerText,
 } from "./environment/environment-state.js";
 export {
@@ -19,6 +19,12 @@ export {
   variablesAddedByCommand,
   withInstanceWorkspace,
 } from "./environment/open-environment.js";
+export {
+  findOverrides,
+  formatOverrides,
+  type Override,
+  type Overrides,
+} from "./environment/overridden-environments.js";
 export type { Outputs } from "./loaded-root.js";
 export { checkPendingMovesOfRoot } from "./moves/guard-one-root.js";
 export { migrateState } from "./moves/migrate-state.js";
@@ -72,6 +78,7 @@ export {
   planWorkspace,
   type WorkspaceDependency,
 } from "./run/plan-workspace.js";
+export { otherEnvironmentErrors } from "./run/planned-environment.js";
 export { adviceOnMissingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { OwnPlanSaver } from "./run/save-own-plans.js";

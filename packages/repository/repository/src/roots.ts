@@ -20,7 +20,13 @@ export {
   splitNameAndCommit,
 } from "./find/resolve-renames.js";
 export { expandRoots, noSettings, type RootInstance } from "./find/root-instances.js";
-export { declaredWorkspaceMark, type RootPlace, runSettingsOfRoot, splitDataDirectory } from "./find/root-place.js";
+export {
+  declaredWorkspaceMark,
+  type RootPlace,
+  runSettingsOfRoot,
+  selectedWorkspace,
+  splitDataDirectory,
+} from "./find/root-place.js";
 export { RootsDirectory } from "./find/roots-directory.js";
 export { createScopeFactory, parseRootsFile, type RootsFile, readRootsFile, rootName } from "./find/roots-file.js";
 export { rootsAffectedByFileChange } from "./find/roots-file-parts.js";

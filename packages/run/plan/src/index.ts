@@ -28,6 +28,7 @@ export {
   readPlanFile,
   versionOfPlanFile,
 } from "./file/plan-file.js";
+export type { PlannedPlace } from "./file/planned-place.js";
 export type { RootRecord } from "./file/root-record.js";
 export type { StoredChange, StoredOutputChange, StoredPlan, StoredResourceChange } from "./file/stored-plan.js";
 export { differingLeaves, isUnknownAt, type Leaf, type Leaves, leavesOf } from "./leaves.js";

@@ -44,6 +44,7 @@ export {
 } from "./init/init-providers.js";
 export { installModules, lockingModules } from "./init/install-modules.js";
 export { installProjectModules } from "./init/install-project-modules.js";
+export { missingWorkspaceErrors } from "./init/missing-workspace.js";
 export { lacksProviders, needsInit } from "./init/needs-init.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { type CollectOptions, collectInputs } from "./inputs/collect-inputs.js";
@@ -88,6 +89,7 @@ export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges } from "./plan/hidden-keys.js";
 export { otherPlanFileDetail } from "./plan/other-plan-files.js";
+export { placeOfRoot } from "./plan/place-of-root.js";
 export { planExplainer } from "./plan/plan-explainer.js";
 export {
   encodeProjectPlan,

@@ -3,7 +3,13 @@ import { realpath, rm } from "node:fs/promises";
 import path from "node:path";
 import type { ForgeSettings } from "@landform/forge";
 import { withTemporaryDirectory } from "@landform/installer";
-import { type FinishedProgram, mergeEnvironments, type ProcessEnvironment, prefetchGitObjects, writeInPlace } from "@landform/system";
+import {
+  type FinishedProgram,
+  mergeEnvironments,
+  type ProcessEnvironment,
+  prefetchGitObjects,
+  writeInPlace,
+} from "@landform/system";
 import { pathAndParents } from "../file-index.js";
 import { CiFailure, diagnosticOf } from "../job/ci-failure.js";
 import { GitRemote } from "./git-remote.js";

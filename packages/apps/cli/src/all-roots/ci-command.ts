@@ -15,6 +15,7 @@ import { report, reportError } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 import { listeners } from "./root-listeners.js";
 import { commonOptions, onDemandIn, type RootsJob, rootsOptionsHere, valuesOf } from "./roots-command.js";
+import { showOverridesOfRoots } from "./show-overrides.js";
 import { showRootsPlan } from "./show-roots.js";
 
 const ciFlags = {
@@ -107,6 +108,8 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
       const backendConfig = preset
         .filter(({ name }) => name === "backend-config")
         .map(({ value }) => (value.includes("=") ? value : path.resolve(value)));
+      const selection = { roots: ordered.flatMap(({ name, value }) => (name === "root" ? value : [])) };
+      let hasOpened = false;
       try {
         const request: CiRequest = {
           ...found,
@@ -120,7 +123,10 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           run,
           openRoots: async (own, downloads) => {
             const options = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
-            return openCiRoots({ ...options, downloads, onDemand: onDemandIn(context) });
+            const opened = await openCiRoots({ ...options, downloads, onDemand: onDemandIn(context) });
+            if (!hasOpened) await showOverridesOfRoots(context, ["init", runs], { set: opened.value, selection, run });
+            hasOpened = true;
+            return opened;
           },
           showPlan: (plan) => showRootsPlan(view, plan, "text"),
           say: (line) => view.say(`${escapeLine(line)}\n`),

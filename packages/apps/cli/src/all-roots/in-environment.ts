@@ -2,13 +2,15 @@ import {
   backendProblems,
   environmentInputs,
   environmentRefusals,
+  otherEnvironmentErrors,
   recordEnvironmentInit,
+  rootOfEnvironment,
   type SelectedEnvironment,
-  savedPlanProblems,
+  standaloneRoot,
   variablesAddedByCommand,
 } from "@landform/multi-root";
 import { projectOpenerForWatch } from "@landform/multi-root/watch";
-import { openProject, type Project } from "@landform/project";
+import { openProject, type PlanToReview } from "@landform/project";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
@@ -60,12 +62,11 @@ export async function runInEnvironment(
   return report(context, await recordEnvironmentInit(environment, project)) ? 1 : 0;
 }
 
-export async function checkSavedPlan(project: Project, environment: SelectedEnvironment, context: CommandContext) {
+/** Errors if a saved plan was made for another environment than the one that the command runs in. */
+export async function checkSavedPlan(saved: PlanToReview, context: CommandContext) {
   const options = await projectOptions(context);
+  const { environment, unitDirectory } = context;
   // A unit runs in its working copy, which has its backend.
-  const { env } = context;
-  const own = context.unitDirectory
-    ? { ...environment, directory: ".", env, workspace: options.workspace ?? "default" }
-    : environment;
-  return savedPlanProblems(project, own, options);
+  const root = environment && !unitDirectory ? rootOfEnvironment(environment, options) : standaloneRoot(options);
+  return otherEnvironmentErrors(saved, root);
 }

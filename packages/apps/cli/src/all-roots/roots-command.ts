@@ -30,6 +30,7 @@ import { report, reportError } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { inRoot, listeners, type RootListeners, rootList } from "./root-listeners.js";
 import { rootsRunFlags, rootsRunHelp, singleRootProblems, withoutRoot } from "./run-flags.js";
+import { showOverridesOfRoots } from "./show-overrides.js";
 
 const commonFlags = {
   root: flag.list(),
@@ -206,6 +207,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       try {
         const { given, args } = parsed;
         const job = { context, set, selection, run, flags, given, args, mayAsk, say };
+        await showOverridesOfRoots(context, [synopsis.replace(/ [-[].*/, "").replaceAll(" ", "_")], job);
         if (common["report-file"] === "") return await definition.run(job);
         const exitCode = await definition.run({ ...job, run: reportingTo(results, run) });
         return report(context, await results.write(common["report-file"], common["report-format"])) ? 1 : exitCode;

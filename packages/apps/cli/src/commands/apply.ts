@@ -199,9 +199,10 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
   }
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
-  if (context.environment !== undefined) {
+  // An ordinary plan in an ordinary directory goes to the backend that it names, as with the reference tools.
+  if ((context.environment ?? context.unitDirectory ?? value.plan.origin.rootRecord) !== undefined) {
     const { checkSavedPlan } = await import("../groups/all-roots.js");
-    if (report(context, await checkSavedPlan(value.project, context.environment, context))) return 1;
+    if (report(context, await checkSavedPlan(value, context))) return 1;
   }
   if (report(context, ignoredWithSavedPlan(args.options, value.plan))) return 1;
   // The plan already has the values of the roots file, apart from ephemeral ones.

@@ -15,6 +15,7 @@ export { checkSavedPlan, runInEnvironment } from "../all-roots/in-environment.js
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
+export { showOverridesOfEnvironment } from "../all-roots/show-overrides.js";
 export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-commands.js";
 export { backendBootstrap, render } from "../all-roots/unit-commands.js";
 export { ciApply, ciDrift, ciPlan, ciReplan } from "../commands/ci.js";

@@ -6,10 +6,12 @@ import {
   initBackend,
   type MigrationAnswer,
   type MigrationQuestion,
+  missingWorkspaceErrors,
   type NameQuestion,
   type Project,
 } from "@landform/project";
 import type { CommandContext } from "../command.js";
+import { mayNameInstance } from "../root-option.js";
 import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";
 import { ask } from "../views/prompt.js";
@@ -60,7 +62,11 @@ export async function initProjectBackend(
     },
   });
   if (report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) })) return false;
-  return hasRemoteWorkspaces(project) ? initWorkspace(context, project, mayAsk) : true;
+  if (hasRemoteWorkspaces(project)) return initWorkspace(context, project, mayAsk);
+  // A workspace that the roots file names needs no "workspace new".
+  const { environment, env } = context;
+  const isDeclared = environment ? environment.root.settings.workspace !== undefined : mayNameInstance(env);
+  return isDeclared || !report(context, await missingWorkspaceErrors(project));
 }
 
 async function askName(question: NameQuestion, context: CommandContext): Promise<string | undefined> {

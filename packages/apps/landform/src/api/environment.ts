@@ -1,7 +1,7 @@
 // The option `root` of `open`. The code for many roots is loaded only if it is set.
 
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
-import type { Project } from "@landform/project";
+import type { PlanToReview, Project } from "@landform/project";
 import type { ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { OpenOptions } from "./options.js";
@@ -47,9 +47,15 @@ export async function checkRefusals(call: Call, { environment }: Settings): Prom
   if (environment) call.check(await (await import("@landform/multi-root")).environmentRefusals(environment));
 }
 
-export async function checkSavedPlan(call: Call, { environment, project }: Settings, planned: Project): Promise<void> {
-  if (environment)
-    call.check(await (await import("@landform/multi-root")).savedPlanProblems(planned, environment, project));
+export async function checkSavedPlan(
+  call: Call,
+  { environment, project }: Settings,
+  saved: PlanToReview,
+): Promise<void> {
+  if (environment === undefined && saved.plan.origin.rootRecord === undefined) return;
+  const { otherEnvironmentErrors, rootOfEnvironment, standaloneRoot } = await import("@landform/multi-root");
+  const root = environment ? rootOfEnvironment(environment, project) : standaloneRoot(project);
+  call.check(await otherEnvironmentErrors(saved, root));
 }
 
 export async function recordInit(call: Call, { environment }: Settings, initialized: Project): Promise<void> {

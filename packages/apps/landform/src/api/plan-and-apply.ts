@@ -215,7 +215,7 @@ export async function applyEarlierPlan(
   content: PlanContent,
   options: ApplySettings,
 ): Promise<ApplyOutcome> {
-  await checkSavedPlan(call, runner.settings, content.project);
+  await checkSavedPlan(call, runner.settings, content);
   const { project, plan } = content;
   const { directory, backend } = runner.settings.project;
   if (project.directory !== directory || ownBackend(project) !== backend)

@@ -1,6 +1,12 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { type GitOptions, isInnerWorktree, type ProcessEnvironment, prefetchGitObjects, runGit } from "@landform/system";
+import {
+  type GitOptions,
+  isInnerWorktree,
+  type ProcessEnvironment,
+  prefetchGitObjects,
+  runGit,
+} from "@landform/system";
 
 /** What differs between a revision and the working tree. Paths are absolute and real. */
 export interface GitChanges {

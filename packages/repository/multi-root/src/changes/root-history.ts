@@ -29,6 +29,8 @@ export type Search = FormerRoots | { readonly kind: "absent" } | { readonly kind
 export interface Change {
   /** The commit before the change. */
   readonly before: string;
+  /** The top of the repository. */
+  readonly top: string;
   /** The absolute paths of the changed files. */
   readonly files: ReadonlySet<string>;
 }
@@ -147,7 +149,7 @@ export class RootHistory {
     const top = asRootsSpellIt(changes.top);
     const filesIn = (list = ""): ReadonlySet<string> =>
       new Set(list.split(/[\0\n]/).flatMap((name) => (name ? path.resolve(top, name) : [])));
-    const latest = { before: start, files: new Set(changes.files.map(asRootsSpellIt)) };
+    const latest = { before: start, top, files: new Set(changes.files.map(asRootsSpellIt)) };
     if (since !== undefined) return [latest];
     const log = [
       "log",
@@ -165,7 +167,7 @@ export class RootHistory {
     await this.#fetchRecentTrees();
     const commits = ((await this.#tryGit([...log, "HEAD", "--"])) ?? "").split("\0/").flatMap((entry) => {
       const [, before, list] = /^([\da-f]+)[^\0]*\0(.*)$/s.exec(entry) ?? [];
-      return before === undefined ? [] : { before, files: filesIn(list) };
+      return before === undefined ? [] : { before, top, files: filesIn(list) };
     });
     return [latest, ...commits];
   }

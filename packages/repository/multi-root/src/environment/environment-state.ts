@@ -1,5 +1,5 @@
 // Compares the state that a command has opened with those of the environments.
-import { isSameLocation, type StateLocation, stateLocation } from "@landform/backends";
+import { isSameLocation } from "@landform/backends";
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
 import { type Project, type ProjectOptions, settingsWith } from "@landform/project";
@@ -9,8 +9,10 @@ import {
   openUninitialized,
   recordBackendArguments,
 } from "@landform/repository/states";
+import { mergeEnvironments } from "@landform/system";
 import { recordWorkspace } from "../link/record-workspace.js";
-import { abbreviatedNameList, type Root, rootError } from "../root.js";
+import { abbreviatedNameList, type Root } from "../root.js";
+import { stateLocationOf } from "../state-location-of.js";
 import { environmentsOfRootIn, type SelectedEnvironment } from "./open-environment.js";
 
 /** What all projects of a command share, such as the dialect. */
@@ -18,32 +20,25 @@ type Shared = Pick<ProjectOptions, "dialect" | "providers" | "cliConfig" | "log"
 
 /** A sentence that names the environment which owns the state of `project`. Undefined if its directory has no instances. */
 export async function stateOwnerText(project: Project, shared: Shared): Promise<string | undefined> {
-  const instances = await environmentsOfRootIn(project.directory, project.env);
+  const { directory, env } = project;
+  const instances = await environmentsOfRootIn(directory, mergeEnvironments(env, { TF_WORKSPACE: undefined }));
   const location = instances.length > 0 ? await stateLocationOf(project) : undefined;
   if (location === undefined) return undefined;
   const unknown: string[] = [];
   for (const environment of instances) {
-    const other = (await loadUninitializedRoot(rootOf(environment, shared))).location;
+    const other = (await loadUninitializedRoot(rootOfEnvironment(environment, shared))).location;
     if (other === undefined) unknown.push(environment.name);
     else if (isSameLocation(location, other)) return `This state belongs to the environment ${environment.name}.`;
+  }
+  for (const environment of env.TF_WORKSPACE ? await environmentsOfRootIn(directory, env) : []) {
+    const other = (await loadUninitializedRoot(rootOfEnvironment(environment, shared))).location;
+    if (other !== undefined && isSameLocation(location, other))
+      return `This state belongs to the workspace "${environment.workspace}" of the environment ${environment.name}.`;
   }
   if (unknown.length > 0)
     return `This state may belong to ${abbreviatedNameList(unknown)}. Select an environment with -root.`;
   const names = abbreviatedNameList(instances.map(({ name }) => name));
   return `This state belongs to none of the environments ${names}. Select one with -root.`;
-}
-
-/** An error if a saved plan was made for another state than that of `environment`. */
-export async function savedPlanProblems(
-  project: Project,
-  environment: SelectedEnvironment,
-  shared: Shared,
-): Promise<readonly Diagnostic[]> {
-  const planned = await stateLocationOf(project);
-  const own = (await loadUninitializedRoot(rootOf(environment, shared))).location;
-  if (planned === undefined || own === undefined || isSameLocation(planned, own)) return [];
-  const detail = `This plan was made for another state than that of ${environment.name}. Select the plan's environment, or create a new plan.`;
-  return [rootError("Plan file is for another environment", detail)];
 }
 
 /** An error if the last `init` has not set up the backend arguments that the roots file gives now. */
@@ -52,7 +47,7 @@ export async function backendProblems(
   shared: Shared,
 ): Promise<readonly Diagnostic[]> {
   if (environment.root.settings.range === undefined) return [];
-  const { project } = await openUninitialized(rootOf(environment, shared), undefined);
+  const { project } = await openUninitialized(rootOfEnvironment(environment, shared), undefined);
   // Leave errors in the configuration to the command itself, which reports them as it would without -root.
   if (project.rootErrors.length > 0) return [];
   const { diagnostics } = await backendOfRoot(project, environment.backendConfig);
@@ -73,7 +68,8 @@ export async function recordEnvironmentInit(
   ];
 }
 
-function rootOf(environment: SelectedEnvironment, shared: Shared): Root {
+/** An environment in the form that the functions for many roots take. */
+export function rootOfEnvironment(environment: SelectedEnvironment, shared: Shared): Root {
   const { name, directory, env, workspace, instance, variables, backendConfig, root } = environment;
   const { dialect, providers = [], cliConfig, log } = shared;
   const options = {
@@ -88,9 +84,4 @@ function rootOf(environment: SelectedEnvironment, shared: Shared): Root {
     variables,
   };
   return { name, options, modules: [], settings: root.settings, backendConfig };
-}
-
-async function stateLocationOf(project: Project): Promise<StateLocation | undefined> {
-  const { value: backend } = await settingsWith(project, []);
-  return backend && stateLocation({ ...project, type: backend.type.name, config: backend.config });
 }

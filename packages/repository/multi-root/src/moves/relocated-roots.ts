@@ -1,14 +1,11 @@
-import path from "node:path";
 import { groupBy } from "@landform/diagnostics";
-import { rootsFileName } from "@landform/repository";
-import { textOfFile } from "@landform/repository/reads";
-import { nameAtCommit, pathOf, rootsAffectedByFileChange } from "@landform/repository/roots";
-import { haveSameBackend } from "@landform/repository/states";
-import { type Change, RootHistory, withRootName } from "../changes/root-history.js";
+import { nameAtCommit, pathOf } from "@landform/repository/roots";
+import { RootHistory, withRootName } from "../changes/root-history.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import type { LikelyRename, RootPlan } from "../roots-plan.js";
 import type { FormerStates } from "./former-states.js";
 import { countMatchingObjects, countObjects } from "./same-objects.js";
+import { StateChanges } from "./state-changes.js";
 
 type Planned = Pick<RootPlan, "name" | "shown">;
 
@@ -23,7 +20,7 @@ interface Search {
   readonly states: FormerStates;
 }
 
-/** The most commits to inspect for one root. Each must be checked out to find where its state was. */
+/** The most earlier states to read for one root. Each must be checked out to find where it was. */
 const mostCommits = 3;
 
 /**
@@ -43,56 +40,22 @@ export async function findRootsWithMovedState(
     const root = set.roots.get(plan.name);
     return root && !root.former ? [{ ...plan, root }] : [];
   });
-  const tries = new Map<string, number>();
-  for (const change of await history.recentChanges()) {
-    const open = roots.filter(({ name }) => !found.has(name) && (tries.get(name) ?? 0) < mostCommits);
-    const concerned = await rootsWithChangedBackend(change, open, search);
-    for (const { name } of concerned) tries.set(name, (tries.get(name) ?? 0) + 1);
+  const recent = await history.recentChanges();
+  const changes = new StateChanges(
+    recent,
+    roots.map(({ root }) => root),
+    history,
+    set.past,
+  );
+  const commits = new Map<string, readonly string[]>();
+  for (const { name, root } of roots)
+    commits.set(name, (await changes.commitsWithOtherState(root)).slice(0, mostCommits));
+  for (const { before } of recent) {
+    const concerned = roots.filter(({ name }) => !found.has(name) && commits.get(name)?.includes(before));
     for (const [directory, members] of groupBy(concerned, ({ root }) => pathOf(root)))
-      for (const [name, left] of await abandonedStatesIn(directory, change.before, members, search))
-        found.set(name, left);
+      for (const [name, left] of await abandonedStatesIn(directory, before, members, search)) found.set(name, left);
   }
   return found;
-}
-
-/** The roots whose state location a commit may have changed, through the roots file or their backend files. */
-async function rootsWithChangedBackend(
-  change: Change,
-  roots: readonly FreshRoot[],
-  { past: { naming }, history }: Search,
-): Promise<readonly FreshRoot[]> {
-  const { before, files } = change;
-  const rootsFile = path.join(naming.base, rootsFileName);
-  const redefined =
-    roots.length > 0 && files.has(rootsFile)
-      ? rootsAffectedByFileChange(
-          await history.rootsFileAt(before),
-          textOfFile(rootsFile),
-          naming,
-          roots.map(({ root }) => root),
-        )
-      : [];
-  const concerned: FreshRoot[] = [];
-  for (const each of roots) {
-    const { unit, settings } = each.root;
-    const hasOtherSettings = (unit?.paths ?? settings.filesRead ?? []).some((file) => files.has(file));
-    if (redefined.includes(each.root) || hasOtherSettings || (await changesBackend(change, each, history)))
-      concerned.push(each);
-  }
-  return concerned;
-}
-
-/** Whether `change` may have changed the `backend` or `cloud` block of a plain root. */
-async function changesBackend(
-  { before, files }: Change,
-  { root, shown }: FreshRoot,
-  history: RootHistory,
-): Promise<boolean> {
-  const { backend, cloud } = shown?.project.root.module ?? {};
-  const block = root.unit ? undefined : (backend ?? cloud);
-  const file = block && path.resolve(block.range.filename);
-  if (file === undefined || !files.has(file)) return false;
-  return !haveSameBackend((await history.fileAt(before, file)) ?? "", textOfFile(file), file);
 }
 
 /** Find the states that `directory` used in `commit`, and that its `fresh` roots have abandoned. */

@@ -78,7 +78,9 @@ const lastAddition = [
   "--diff-filter=A",
   "HEAD",
 ];
-const definitions = [":(glob)*.tf", ":(glob)*.tofu", ":(glob)terragrunt.hcl"];
+const definitions = ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json", "*.tf.*ts", "terragrunt.hcl"].map(
+  (name) => `:(glob)${name}`,
+);
 
 function abandonedStateWarning(left: LikelyRename): Diagnostic {
   if (left.kind !== "renamed") {

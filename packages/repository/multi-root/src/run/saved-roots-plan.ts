@@ -39,6 +39,7 @@ import type { RemovedSourceRoot } from "../root-move.js";
 import { isRootLink, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
 import { initializeRemovedRoot } from "./include-removed.js";
+import { otherEnvironmentErrors } from "./planned-environment.js";
 
 const format = "landform-roots-plan";
 /** Stored as `format_version`, because a member `version` would make the file look like an empty state. */
@@ -208,7 +209,8 @@ export async function openSavedRoot(
       withOtherRoots: true,
     });
     const inputs = value && toApply ? await variablesForSavedPlan(value, root, given, run) : undefined;
-    const misplaced = value && toApply ? workspaceProblems(value.plan, root) : [];
+    const misplaced =
+      value && use === "apply" && text === (saved.plan ?? saved.shown) ? await placeProblems(value, root) : [];
     const problems = [...diagnostics, ...misplaced, ...(inputs?.diagnostics ?? [])];
     run.report(root.name, problems, value?.project.lookup);
     hasFailed ||= value === undefined || hasErrors(problems);
@@ -240,9 +242,10 @@ export async function openSavedRoot(
       };
 }
 
-function workspaceProblems({ backend }: PlanToReview["plan"], { options: { workspace } }: Root): readonly Diagnostic[] {
-  if (backend.workspace === workspace) return [];
-  const detail = `This plan was made for the workspace "${backend.workspace}", but "${workspace}" is selected. Select the plan's workspace, or create a new plan.`;
+async function placeProblems(saved: PlanToReview, root: Root): Promise<readonly Diagnostic[]> {
+  const [planned, selected] = [saved.plan.backend.workspace, root.options.workspace];
+  if (planned === selected) return otherEnvironmentErrors(saved, root);
+  const detail = `This plan was made for the workspace "${planned}", but "${selected}" is selected. Select the plan's workspace, or create a new plan.`;
   return [rootError("Plan file is for another workspace", detail)];
 }
 

@@ -71,7 +71,7 @@ function environmentOf(
 export const declaredWorkspaceMark = "workspace-from-roots-file";
 
 /** The workspace selected in a data directory, ignoring one that the roots file selected but no longer names. */
-async function selectedWorkspace(env: ProcessEnvironment, directory: string): Promise<string> {
+export async function selectedWorkspace(env: ProcessEnvironment, directory: string): Promise<string> {
   const isOutdated = !!env.TF_DATA_DIR && existsSync(path.resolve(directory, env.TF_DATA_DIR, declaredWorkspaceMark));
   // Most roots of a large repository have no data directory, and a read that fails costs more than this check.
   const hasSelection = !isOutdated && existsSync(path.resolve(directory, dataDirectoryName(env), "environment"));

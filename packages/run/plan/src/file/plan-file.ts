@@ -8,6 +8,7 @@ import type { SchemaLookup } from "./decode-plan.js";
 import { encodePlan } from "./encode-plan.js";
 import { pendingPolicyEntries, readPendingPolicies } from "./pending-policies.js";
 import { notesEntries, readNotes } from "./plan-notes.js";
+import { type PlannedPlace, placeEntries, readPlace } from "./planned-place.js";
 import { readPlanMessage } from "./read-plan-message.js";
 import { type RootRecord, readRootRecord, rootRecordEntries } from "./root-record.js";
 import type { StoredPlan } from "./stored-plan.js";
@@ -24,6 +25,7 @@ export interface PlanFileContent {
   /** Says which parts of that state come from the secrets of other states. */
   readonly marks?: string | undefined;
   readonly rootRecord?: RootRecord | undefined;
+  readonly place?: PlannedPlace | undefined;
   readonly config: ConfigSnapshot;
   /** The text of the dependency lock file. */
   readonly lockFile: string;
@@ -54,6 +56,7 @@ export async function formatPlanFile(
       ...pendingPolicyEntries(plan),
       ...ruleEntries(plan),
       ...rootRecordEntries(content.rootRecord),
+      ...placeEntries(content.place),
       ...(recovery === undefined ? [] : [text(recoveryName, recovery)]),
       ...(marks === undefined ? [] : [text(marksName, marks)]),
     ],
@@ -85,6 +88,7 @@ export interface PlanFile {
   /** See `PlanFileContent.marks`. */
   readonly marks?: string;
   readonly rootRecord?: RootRecord;
+  readonly place?: PlannedPlace;
 }
 
 /**
@@ -131,6 +135,9 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   const record = readRootRecord(entries);
   if (record === undefined)
     return planFileError("read", "the plan's record of other roots is damaged or of a later version");
+  const place = readPlace(entries);
+  if (place === undefined)
+    return planFileError("read", "the plan's record of its root is damaged or of a later version");
   const lockFile = entries.get(lockFileName);
   const recovery = entries.get(recoveryName);
   const marks = entries.get(marksName);
@@ -141,6 +148,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
     config: readConfigSnapshot(entries),
     lockFile: lockFile && new TextDecoder().decode(lockFile),
     ...record,
+    ...place,
     ...(recovery && { recovery: new TextDecoder().decode(recovery) }),
     ...(marks && { marks: new TextDecoder().decode(marks) }),
   };

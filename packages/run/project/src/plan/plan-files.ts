@@ -39,6 +39,7 @@ import {
   snapshotOf,
 } from "./config-snapshot.js";
 import { otherPlanFileDetail } from "./other-plan-files.js";
+import { placeOfRoot } from "./place-of-root.js";
 import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
 import { pendingChecks } from "./policy-checks.js";
 import { readAsItsRelease } from "./read-as-its-release.js";
@@ -69,6 +70,7 @@ export async function encodeProjectPlan(
     recovery: plan.origin.recovery,
     marks: project.otherStates?.marks?.forSavedPlan(plan.origin) ?? plan.origin.marks,
     rootRecord: plan.origin.rootRecord,
+    place: plan.origin.place ?? placeOfRoot(project),
     config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
@@ -254,8 +256,8 @@ async function decodeOpened(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
   const { lineage, serial } = read.priorState;
-  const { recovery, marks, rootRecord } = read;
-  const origin = { lineage, serial, recovery, marks, rootRecord, sources: opened.value.sources };
+  const { recovery, marks, rootRecord, place } = read;
+  const origin = { lineage, serial, recovery, marks, rootRecord, place, sources: opened.value.sources };
   opened.value.otherStates?.marks?.onRead(read.marks, origin);
   const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
   const value: OpenedPlan = {

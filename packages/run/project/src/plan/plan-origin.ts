@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import type { Plan, RootRecord } from "@landform/plan";
+import type { Plan, PlannedPlace, RootRecord } from "@landform/plan";
 import type { Project } from "../project.js";
 import type { StateSession } from "../state/state-session.js";
 
@@ -22,6 +22,8 @@ export interface PlanOrigin {
   readonly inputs?: InputValues;
   /** Set in the plan that one root of many has saved by itself. */
   readonly rootRecord?: RootRecord | undefined;
+  /** The root that a saved plan was made for, if it says so. */
+  readonly place?: PlannedPlace | undefined;
   /** Why a saved plan can be shown but not applied. */
   readonly problem?: Diagnostic;
 }

@@ -1,0 +1,84 @@
+// @module-tag long
+import { describe, expect, it } from "vitest";
+import { haveMoto } from "../../kit/servers/moto.mjs";
+import { s3Configuration, stateBucket } from "../../support/installed-command.js";
+import { sandbox } from "../../support/sandbox.js";
+
+const files = {
+  ".git/HEAD": "",
+  "landform.roots.hcl": `
+root "app" {
+  for_each       = ["dev", "prod"]
+  backend_config = { path = "\${each.key}.state", workspace_dir = each.key }
+  var_files      = ["\${each.key}.tfvars"]
+}
+root "web" {
+  for_each  = ["dev"]
+  workspace = each.key
+}`,
+  "app/main.tf": 'terraform {\n backend "local" {}\n}\nvariable "size" { default = 0 }',
+  "app/dev.tfvars": "size = 1",
+  "app/prod.tfvars": "size = 3",
+  "app/extra.tfvars": "",
+  "web/main.tf": "",
+};
+const sandboxState = 'the state of the workspace "sandbox", instead of "default".';
+
+describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
+  it.each([
+    ["-root=app@prod init", { TF_WORKSPACE: "sandbox" }, `TF_WORKSPACE gives app@prod ${sandboxState}`],
+    ["init -all", { TF_WORKSPACE: "sandbox" }, `TF_WORKSPACE gives app@dev, app@prod ${sandboxState}`],
+    ["init -all -root=web", { TF_WORKSPACE: "sandbox" }, ""],
+    ["-root=app@prod init", { TF_WORKSPACE: "default" }, ""],
+    [
+      "-root=app@prod init",
+      { TF_CLI_ARGS_init: "-backend-config=path=dev.state" },
+      "TF_CLI_ARGS_init gives app@prod another state, with -backend-config.",
+    ],
+    ["init -all -root=app", { TF_CLI_ARGS_init: "-backend-config=path=dev.state" }, ""],
+    [
+      "-root=app@prod init",
+      { TF_CLI_ARGS: "-var-file dev.tfvars" },
+      "TF_CLI_ARGS gives app@prod the variable file dev.tfvars, which belongs to app@dev.",
+    ],
+    [
+      "init -all -root=app",
+      { TF_CLI_ARGS_init: "-var-file=app/dev.tfvars" },
+      "TF_CLI_ARGS_init gives app@prod the variable file app/dev.tfvars, which belongs to app@dev.",
+    ],
+    ["init -all -root=app@dev", { TF_CLI_ARGS_init: "-var-file=app/dev.tfvars" }, ""],
+    ["-root=app@prod init", { TF_CLI_ARGS_init: "-var-file=extra.tfvars" }, ""],
+  ])("%s with %j", async (line, env, said) => {
+    const { code, stderr } = await sandbox(files).run(line.split(" "), { env });
+    expect({ code, said: stderr.match(/^TF_.*/gm)?.join("\n") ?? "" }, stderr).toEqual({ code: 0, said });
+  });
+
+  it.skipIf(!haveMoto)(
+    "init creates no further workspace that only the variable names (needs moto_server)",
+    async () => {
+      const { env } = await stateBucket();
+      const box = sandbox({ "main.tf": s3Configuration });
+      const run = (line, workspace = "") => box.run(line.split(" "), { env: { ...env, TF_WORKSPACE: workspace } });
+      expect((await run("init", "first")).code).toBe(0);
+      for (const line of ["init", "init -all"])
+        expect((await run(line, "typo")).stderr).toContain('Currently selected workspace "typo" does not exist');
+      box.write({ "landform.roots.hcl": 'root "." {\n for_each = ["dev"]\n workspace = each.key\n}' });
+      expect((await run("-root=@dev init")).code).toBe(0);
+      expect((await run("workspace list")).stdout.match(/\w+/g)).toEqual(["default", "dev", "first"]);
+    },
+  );
+});
+
+describe("the saved plan of one unit", () => {
+  const unit = (stage) => ({ [`${stage}/db/terragrunt.hcl`]: "", [`${stage}/db/main.tf`]: 'output "a" { value = 1 }' });
+
+  it.each([
+    ["-chdir=prod/db plan -out=../../db.plan", "db apply ../../db.plan"],
+    ["-chdir=prod plan -all -out-dir=../plans", ". apply -all -out-dir=../plans"],
+  ])("from %s is refused by another", async (plan, apply) => {
+    const box = sandbox({ ".git/HEAD": "", ...unit("dev"), ...unit("prod") });
+    expect((await box.run(plan.split(" "))).code).toBe(0);
+    expect((await box.run(`-chdir=dev/${apply}`.split(" "))).stderr).toContain("Plan file is for another environment");
+    expect((await box.run(`-chdir=prod/${apply}`.split(" "))).code).toBe(0);
+  });
+});
