@@ -73,12 +73,13 @@ describe("the saved plan of one unit", () => {
   const unit = (stage) => ({ [`${stage}/db/terragrunt.hcl`]: "", [`${stage}/db/main.tf`]: 'output "a" { value = 1 }' });
 
   it.each([
-    ["-chdir=prod/db plan -out=../../db.plan", "db apply ../../db.plan"],
+    ["-chdir=prod/db plan -out=TOP/db.plan", "db apply TOP/db.plan"],
     ["-chdir=prod plan -all -out-dir=../plans", ". apply -all -out-dir=../plans"],
   ])("from %s is refused by another", async (plan, apply) => {
     const box = sandbox({ ".git/HEAD": "", ...unit("dev"), ...unit("prod") });
-    expect((await box.run(plan.split(" "))).code).toBe(0);
-    expect((await box.run(`-chdir=dev/${apply}`.split(" "))).stderr).toContain("Plan file is for another environment");
-    expect((await box.run(`-chdir=prod/${apply}`.split(" "))).code).toBe(0);
+    const run = (line) => box.run(line.split(" ").map((word) => word.replace("TOP", box.directory)));
+    expect((await run(plan)).code).toBe(0);
+    expect((await run(`-chdir=dev/${apply}`)).stderr).toContain("Plan file is for another environment");
+    expect((await run(`-chdir=prod/${apply}`)).code).toBe(0);
   });
 });

@@ -124,7 +124,8 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           openRoots: async (own, downloads) => {
             const options = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
             const opened = await openCiRoots({ ...options, downloads, onDemand: onDemandIn(context) });
-            if (!hasOpened) await showOverridesOfRoots(context, ["init", runs], { set: opened.value, selection, run });
+            const job = { set: opened.value, selection, run };
+            if (!hasOpened) await showOverridesOfRoots(context, ["init", runs], job, backendConfig.length);
             hasOpened = true;
             return opened;
           },

@@ -33,16 +33,22 @@ export async function showOverridesOfEnvironment(
   show(context, await findOverrides([root], naming, { ...overrides, overridesBackendConfig: true }));
 }
 
-/** For a command on many roots, which takes the preset options of `commands`. */
+/**
+ * For a command on many roots, which takes the preset options of `commands`. The first `presetsInRoots` entries of each
+ * root's `backendConfig` come from those options.
+ */
 export async function showOverridesOfRoots(
   context: CommandContext,
   commands: readonly string[],
   { set, selection, run }: { readonly set: RootSet; readonly selection: RootSelection; readonly run: RootsRun },
+  presetsInRoots = 0,
 ): Promise<void> {
   const overrides = overridesIn(context.env, commands);
   if (overrides === undefined || set.past === undefined) return;
   const names = await possiblySelected(set, selection, run);
-  const roots = names.flatMap((name) => set.roots.get(name) ?? []);
+  const roots = names
+    .flatMap((name) => set.roots.get(name) ?? [])
+    .map((root) => ({ ...root, backendConfig: root.backendConfig?.slice(presetsInRoots) ?? [] }));
   show(context, await findOverrides(roots, set.past.naming, { ...overrides, overridesBackendConfig: false }));
 }
 

@@ -72,7 +72,7 @@ async function otherBackend(root: Root, { flags, overridesBackendConfig }: Overr
   const presets = flags.filter(({ name }) => name === "backend-config");
   if (presets[0] === undefined || root.unit) return undefined;
   const given = presets.map(({ value }) => (value.includes("=") ? value : path.resolve(value)));
-  const own = (root.backendConfig ?? []).filter((each) => overridesBackendConfig || !given.includes(each));
+  const { backendConfig: own = [] } = root;
   const { project } = await openUninitialized(root, undefined);
   const locationWith = async (options: readonly string[]) => {
     const { value: backend } = await declaredBackend(project, options);
