@@ -22,7 +22,9 @@ export async function findAffectedRoots(
   const hasNewInputs = since !== undefined && (await hasNewJobInputs(checkout, since));
   if (hasNewInputs) say("A file that can set the job's variables has changed, which can affect every root.");
   const start = hasNewInputs ? [...set.roots.keys()] : also;
-  const affected = await affectedRoots(set, since, start, run);
+  const reasons = new Set<string>();
+  const explaining = { ...run, onSelected: (reason: string) => void reasons.add(reason) };
+  const affected = await affectedRoots(set, since, start, explaining);
   const { names = [], uninstalled = [], withBuiltFiles = [] } = affected ?? {};
   const built = withBuiltFiles.filter((name) => !names.includes(name));
   if (built.length > 0) say(`These read files that Git ignores, which may have changed too: ${built.join(", ")}`);
@@ -30,7 +32,8 @@ export async function findAffectedRoots(
   if (unclear.length > 0)
     say(`Fetching the modules of ${unclear.length} roots, to see whether they read the changed files`);
   const more = [...built, ...(await rootsReadingChangedFiles(unclear, set, since, { ...run, report() {} }))];
-  const found = more.length === 0 ? affected : await affectedRoots(set, since, [...start, ...more], run);
+  const found = more.length === 0 ? affected : await affectedRoots(set, since, [...start, ...more], explaining);
+  for (const reason of reasons) say(reason);
   return found && { ...found, dependsOnJob: hasNewInputs || (found.withBuiltFiles ?? []).length > 0 };
 }
 
