@@ -54,17 +54,20 @@ describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
   });
 
   it.skipIf(!haveMoto)(
-    "init creates no further workspace that only the variable names (needs moto_server)",
+    "init warns before it creates a further workspace that only the variable names (needs moto_server)",
     async () => {
       const { env } = await stateBucket();
       const box = sandbox({ "main.tf": s3Configuration });
       const run = (line, workspace = "") => box.run(line.split(" "), { env: { ...env, TF_WORKSPACE: workspace } });
       expect((await run("init", "first")).code).toBe(0);
-      for (const line of ["init", "init -all"])
-        expect((await run(line, "typo")).stderr).toContain('Currently selected workspace "typo" does not exist');
+      for (const [line, name] of Object.entries({ init: "typo", "init -all": "other" })) {
+        const { code, stdout, stderr } = await run(line, name);
+        expect(stdout + stderr).toContain(`Warning: Currently selected workspace "${name}" does not exist`);
+        expect(code).toBe(0);
+      }
       box.write({ "landform.roots.hcl": 'root "." {\n for_each = ["dev"]\n workspace = each.key\n}' });
       expect((await run("-root=@dev init")).code).toBe(0);
-      expect((await run("workspace list")).stdout.match(/\w+/g)).toEqual(["default", "dev", "first"]);
+      expect((await run("workspace list")).stdout.match(/\w+/g)).toEqual(["default", "dev", "first", "other", "typo"]);
     },
   );
 });

@@ -1,9 +1,11 @@
 import type { DiagnosticList } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
 import type { RootsDirectory } from "@landform/repository/roots";
 import type { Evaluator, FoundRoots, GeneratedDirectories, UnitEvaluator } from "@landform/repository/search";
+import { openUninitialized } from "@landform/repository/states";
 import type { Filter, UnitReader } from "@landform/terragrunt";
 import { synthesizeCdktfApp } from "./cdktf/synthesize.js";
-import type { RootSet } from "./root.js";
+import { type RootSet, standaloneRoot } from "./root.js";
 import type { RootsOptions } from "./roots-options.js";
 import { directoriesWithStacks } from "./units/find-stacks.js";
 import { runnerOptions, storedFiltersOf } from "./units/tree-options.js";
@@ -28,6 +30,16 @@ export class RunEvaluator implements Evaluator {
     const app = await synthesizeCdktfApp(directory.path, this.#options.env, this.#options.units, diags);
     if (diags.hasErrors) return { directories: [] };
     return { ...(await directoriesWithStacks(directory, () => runnerOptions(this.#options), diags)), app };
+  }
+
+  async programHasBackend(directory: string): Promise<boolean> {
+    const { env, variables } = this.#options;
+    const { project } = await openUninitialized(
+      standaloneRoot({ dialect: dialects.tofu, directory, env, variables }),
+      undefined,
+    );
+    const { backend, cloud } = project.root.module;
+    return backend !== undefined || cloud !== undefined;
   }
 
   async openUnits(diags: DiagnosticList): Promise<UnitEvaluator> {

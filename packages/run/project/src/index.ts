@@ -44,7 +44,7 @@ export {
 } from "./init/init-providers.js";
 export { installModules, lockingModules } from "./init/install-modules.js";
 export { installProjectModules } from "./init/install-project-modules.js";
-export { missingWorkspaceErrors } from "./init/missing-workspace.js";
+export { missingWorkspaceWarnings } from "./init/missing-workspace.js";
 export { lacksProviders, needsInit } from "./init/needs-init.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { type CollectOptions, collectInputs } from "./inputs/collect-inputs.js";

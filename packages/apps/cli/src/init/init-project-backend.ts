@@ -6,7 +6,7 @@ import {
   initBackend,
   type MigrationAnswer,
   type MigrationQuestion,
-  missingWorkspaceErrors,
+  missingWorkspaceWarnings,
   type NameQuestion,
   type Project,
 } from "@landform/project";
@@ -66,7 +66,7 @@ export async function initProjectBackend(
   // A workspace that the roots file names needs no "workspace new".
   const { environment, env } = context;
   const isDeclared = environment ? environment.root.settings.workspace !== undefined : mayNameInstance(env);
-  return isDeclared || !report(context, await missingWorkspaceErrors(project));
+  return isDeclared || !report(context, await missingWorkspaceWarnings(project));
 }
 
 async function askName(question: NameQuestion, context: CommandContext): Promise<string | undefined> {

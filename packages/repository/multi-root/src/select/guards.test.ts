@@ -97,6 +97,17 @@ describe("two roots with one state", () => {
   });
 });
 
+it("takes a TypeScript directory beside units for a root only if it declares a backend", async () => {
+  const program = (settings) => `import { terraform } from "landform/config";\nterraform(${settings});`;
+  const { open } = repository({
+    "unit/terragrunt.hcl": "",
+    "unit/main.tf": "",
+    "app/main.tf.ts": program("{ backend: { local: {} } }"),
+    "part/main.tf.ts": program("{}"),
+  });
+  expect([...(await open()).roots.keys()]).toEqual(["app", "unit"]);
+});
+
 describe("a root that runs a program", () => {
   const files = {
     "vault/main.tf": 'data "external" "x" { program = ["sh", "../tools/scripts/look.sh"] }',

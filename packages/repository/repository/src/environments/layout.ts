@@ -112,7 +112,9 @@ export class Layout {
     const plain = roots.flatMap((root) => {
       const module = directory.directoryOf(root);
       // Beside units, a module without a state of its own is the source of one.
-      const isSource = units.length > 0 && !labelled.has(pathOf(root)) && !this.#scanner.scan(module).hasOwnState();
+      const scanned = this.#scanner.scan(module);
+      const isSource =
+        units.length > 0 && !labelled.has(pathOf(root)) && !scanned.hasPrograms && !scanned.hasOwnState();
       const isPlain = this.#modules.has(module) && !this.#units.has(module) && !isSource && isInScope(module);
       return isPlain ? createRunForRoot({ ...root, origin: "default", module }) : [];
     });

@@ -125,7 +125,11 @@ function environmentsNameableFrom(directory: string): readonly NamedEnvironment[
   const labelled = outer.labelled(paths);
   // In a repository with units, a module without its own state is a unit's source, not an environment.
   const isRun = (name: string): boolean =>
-    !hasUnits || scan(name).hasTerragruntFile || scan(name).hasOwnState() || labelled.has(name);
+    !hasUnits ||
+    scan(name).hasTerragruntFile ||
+    scan(name).hasPrograms ||
+    scan(name).hasOwnState() ||
+    labelled.has(name);
   const byFile = new Map([[outer.path, outer]]);
   return paths.filter(isRun).flatMap((name) => {
     const own = path.join(outer.path, name);

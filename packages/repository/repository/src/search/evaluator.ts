@@ -8,6 +8,8 @@ import type { CdktfApp, GeneratedStacks } from "../root-stacks.js";
 export interface Evaluator {
   /** Run a CDK for Terraform app and generate Terragrunt's stacks. Then list the directories that may be roots. */
   readonly generate: (directory: RootsDirectory, diags: DiagnosticList) => Promise<GeneratedDirectories>;
+  /** Run the TypeScript in the absolute path `directory`, to see whether it declares a backend. */
+  readonly programHasBackend: (directory: string) => Promise<boolean>;
   /** Called once, and only if there are Terragrunt units. */
   readonly openUnits: (diags: DiagnosticList) => Promise<UnitEvaluator>;
 }

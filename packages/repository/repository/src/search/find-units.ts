@@ -63,9 +63,13 @@ export async function findUnits(
     modules.has(path.join(base, name)) ||
     (unread.length > 0 && !labelled.has(name) && hasEmptyBackend(scanner.scan(path.join(base, name))));
   const others = names.filter((name) => !configured.has(path.join(base, name)) && !isSource(name));
-  const likelySources = file.roots
-    ? []
-    : others.filter((name) => !labelled.has(name) && !scanner.scan(path.join(base, name)).hasOwnState());
+  const likelySources: string[] = [];
+  for (const name of file.roots ? [] : others.filter((each) => !labelled.has(each))) {
+    const module = scanner.scan(path.join(base, name));
+    const hasState =
+      module.hasOwnState() || (module.hasPrograms && (await evaluator.programHasBackend(path.join(base, name))));
+    if (!hasState) likelySources.push(name);
+  }
   const inDirectory = likelySources.filter((name) => isWithin(path.join(base, name), start));
   if (inDirectory.length > 0 && unread.length === 0) {
     const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${abridge(inDirectory, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;

@@ -20,7 +20,7 @@ import { StateSession } from "../state/state-session.js";
 import { defaultTestDirectory } from "../test-runner/test-project.js";
 import { type InitProvidersOptions, initProviders, type ProviderEvent } from "./init-providers.js";
 import { installProjectModules } from "./install-project-modules.js";
-import { missingWorkspaceErrors } from "./missing-workspace.js";
+import { missingWorkspaceWarnings } from "./missing-workspace.js";
 import { openModuleInstaller } from "./open-module-installer.js";
 import { settleWorkspace } from "./settle-workspace.js";
 
@@ -34,8 +34,8 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
    * default a change is an error.
    */
   readonly changedBackend?: "copyStates" | "forget";
-  /** Fail if `TF_WORKSPACE` names a workspace that the backend lacks, instead of creating it. */
-  readonly refusesNewWorkspace?: boolean;
+  /** Warn if `TF_WORKSPACE` names a workspace that the backend lacks, before it is created. */
+  readonly warnsOfNewWorkspace?: boolean;
   /** How long to wait for state locks during a migration. */
   readonly lockTimeoutMs?: number;
   /** Fail instead of changing the dependency lock file or the module lock file. */
@@ -86,7 +86,7 @@ async function initialize(options: InitOptions): Promise<WithDiagnostics<Project
   const chooseWorkspace: Step = async () => {
     const { value: workspace, diagnostics: found } = await settleWorkspace(project);
     project = { ...project, workspace };
-    return options.refusesNewWorkspace ? [...found, ...(await missingWorkspaceErrors(project))] : found;
+    return options.warnsOfNewWorkspace ? [...found, ...(await missingWorkspaceWarnings(project))] : found;
   };
   for (const step of [recordModules, prepareEncryption, setUpBackend, chooseWorkspace, installProvidersOf]) {
     problems.push(...(options.signal?.aborted ? [operationCanceled] : await step(project, options, installer)));

@@ -6,10 +6,10 @@ import { openBackend } from "../backend/open-backend.js";
 import type { Project } from "../project.js";
 
 /**
- * An error if `TF_WORKSPACE` names a workspace that the backend lacks, because reading its state would create it. As in
- * the reference tools, a backend with only the default workspace accepts any name.
+ * A warning if `TF_WORKSPACE` names a workspace that the backend lacks, because reading its state creates it. The reference
+ * tools refuse that, unless the backend has only the default workspace. Pipelines rely on landform to go on.
  */
-export async function missingWorkspaceErrors(project: Project): Promise<readonly Diagnostic[]> {
+export async function missingWorkspaceWarnings(project: Project): Promise<readonly Diagnostic[]> {
   const { workspace, env, dialect } = project;
   const isLocal = (backendBlock(project)?.type ?? "local") === "local";
   if (env.TF_WORKSPACE !== workspace || workspace === defaultWorkspace || isLocal || hasRemoteWorkspaces(project))
@@ -18,6 +18,6 @@ export async function missingWorkspaceErrors(project: Project): Promise<readonly
   const { value: backend } = await openBackend(project);
   const names = backend?.hasWorkspaces ? (await backend.workspaces()).value : [];
   if (names.length <= 1 || names.includes(workspace)) return [];
-  const detail = `TF_WORKSPACE selects it. Unset the variable, or create the workspace with "${commandOf(dialect)} workspace new ${workspace}" and run init again.`;
-  return [{ severity: "error", summary: `Currently selected workspace "${workspace}" does not exist`, detail }];
+  const detail = `TF_WORKSPACE selects it, so init creates it with an empty state. If that is a mistake, unset the variable and run "${commandOf(dialect)} workspace delete ${workspace}".`;
+  return [{ severity: "warning", summary: `Currently selected workspace "${workspace}" does not exist`, detail }];
 }
