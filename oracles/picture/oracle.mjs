@@ -15,9 +15,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { readFiles, removeDirectory, writeFiles } from "../../tests/kit/directories.mjs";
+import { loadLandform } from "../../tests/kit/in-process.mjs";
+import { cloudProvider } from "../../tests/kit/repository/cloud.mjs";
 import { serveCloud } from "../../tests/kit/repository/serve-cloud.mjs";
 import { Checkout } from "./checkout.mjs";
-import { loadLandform } from "./landform.mjs";
 import { scenarioOf } from "./scenario.mjs";
 import { tryCommit, tryCopy, tryDrift } from "./trial.mjs";
 
@@ -35,7 +36,7 @@ const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-picture-"
 const cloud = path.join(scratch, "cloud");
 const tools = {
   home: scratch,
-  landform: await loadLandform(cloud),
+  landform: await loadLandform((sdk) => cloudProvider(sdk, () => cloud)),
   terraform: options.terraform && (await serveCloud(cloud, "registry.terraform.io/hashicorp/cloud")),
 };
 

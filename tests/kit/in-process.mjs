@@ -5,19 +5,21 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { buildInstallation } from "../../scripts/dev/build.mjs";
 import { installationOf, stampedPackages } from "../../scripts/dev/sources.mjs";
-import { cloudProvider } from "../../tests/kit/repository/cloud.mjs";
 
 const styles = ["bold", "underline", "red", "green", "yellow", "cyan", "gray"];
 const plain = { enabled: false, ...Object.fromEntries(styles.map((name) => [name, (text) => text])) };
 
 const repository = fileURLToPath(new URL("../..", import.meta.url));
 
-/** The result runs one command line at a time. */
-export async function loadLandform(cloudDirectory) {
+/**
+ * The result runs one command line at a time, with the provider that `defineWith` makes from the provider SDK.
+ * LANDFORM names the `bin/landform` of another build, and LANDFORM_DEV=1 runs the source.
+ */
+export async function loadLandform(defineWith) {
   const { LANDFORM, LANDFORM_DEV } = process.env;
   const installation = LANDFORM ? path.resolve(realpathSync(LANDFORM), "../..") : repository;
   const { main, sdk } = LANDFORM_DEV && !LANDFORM ? await loadSource() : await loadBuild(installation);
-  const { name, version, open } = cloudProvider(sdk, () => cloudDirectory);
+  const { name, version, open } = defineWith(sdk);
   const providers = [{ type: name, version, create: async () => open() }];
 
   return async (args, directory, env) => {

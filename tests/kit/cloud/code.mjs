@@ -1,0 +1,105 @@
+// Writes a graph of `graph.mjs` as HCL.
+import { addressOf, nodeOf } from "./graph.mjs";
+
+/** The text of each file, by its path. */
+export function codeOf(graph) {
+  const writer = new Writer(graph);
+  for (const node of graph.nodes) writer.addResource(node);
+  for (const node of graph.forgotten)
+    writer.add("", block("removed", [`from = ${addressOf(node)}`, block("lifecycle", ["destroy = false"])]));
+  return writer.finish();
+}
+
+function block(header, lines) {
+  const body = lines.filter(Boolean).flatMap((line) => line.split("\n"));
+  return [`${header} {`, ...body.map((line) => `  ${line}`), "}"].join("\n");
+}
+
+const interpolate = (expression) => `\${${expression}}`;
+const instanceOf = (node) => `cloud_object.${node.id}${node.count ? "[0]" : ""}`;
+
+class Writer {
+  constructor(graph) {
+    this.graph = graph;
+    const modules = Object.keys(graph.modules);
+    this.blocks = new Map(["", ...modules].map((module) => [module, new Set()]));
+    this.inputs = new Map(modules.map((module) => [module, new Set()]));
+  }
+
+  add(module, text) {
+    this.blocks.get(module).add(text);
+  }
+
+  addResource(node) {
+    const index = node.count ? `[${interpolate("count.index")}]` : "";
+    const values = Object.entries(node.values).map(([name, value]) => {
+      const expression = this.expressionOf(value, node, name);
+      return name === "name" ? `name = "${node.id}${index}-${interpolate(expression)}"` : `${name} = ${expression}`;
+    });
+    const lifecycle = [
+      node.createsFirst && "create_before_destroy = true",
+      node.ignored && `ignore_changes = [${node.ignored}]`,
+      node.trigger && `replace_triggered_by = [${this.triggerOf(node.trigger)}]`,
+    ];
+    const lines = [
+      node.count && `count = ${node.count}`,
+      `owner = "${addressOf(node)}${index}"`,
+      ...values,
+      this.dependsOn(node.dependsOn, node.module),
+      lifecycle.some(Boolean) && block("lifecycle", lifecycle),
+      node.hasProvisioner && block('provisioner "local-exec"', ['command = "exit 0"']),
+    ];
+    this.add(node.module, block(`resource "cloud_object" "${node.id}"`, lines));
+    // The outputs are dependents too. An ignored argument and the edition are where a kept object differs from a new one.
+    for (const attribute of node.ignored ? [node.ignored] : node.count ? ["id", "edition"] : []) {
+      const value = this.expressionOf({ kind: "attribute", node: node.id, attribute }, { module: "" });
+      this.add("", block(`output "${node.id}_${attribute}"`, [`value = ${value}`]));
+    }
+  }
+
+  triggerOf({ node, attribute }) {
+    return attribute ? `${instanceOf(nodeOf(this.graph, node))}.${attribute}` : `cloud_object.${node}`;
+  }
+
+  dependsOn(id, module) {
+    if (id === undefined) return undefined;
+    const target = nodeOf(this.graph, id);
+    return `depends_on = [${target.module === module ? `cloud_object.${id}` : `module.${target.module}`}]`;
+  }
+
+  expressionOf(value, user, argument) {
+    if (value.kind === "literal") return `"${value.text}"`;
+    if (value.kind === "setting") {
+      const name = `${user.id}_${argument}`;
+      const lines = [`key = "${value.key}"`, this.dependsOn(value.node, user.module)];
+      this.add(user.module, block(`data "cloud_setting" "${name}"`, lines));
+      return `data.cloud_setting.${name}.value`;
+    }
+    const target = nodeOf(this.graph, value.node);
+    const isLookup = value.kind === "lookup";
+    if (isLookup)
+      this.add(target.module, block(`data "cloud_lookup" "${target.id}"`, [`name = ${instanceOf(target)}.name`]));
+    const expression = `${isLookup ? `data.cloud_lookup.${target.id}` : instanceOf(target)}.${value.attribute}`;
+    return this.pass(`${target.id}_${value.kind}_${value.attribute}`, expression, target.module, user.module);
+  }
+
+  /** Pass a value between modules through an output and a variable, and return how `to` refers to it. */
+  pass(name, expression, from, to) {
+    if (from === to) return expression;
+    if (from !== "") this.add(from, block(`output "${name}"`, [`value = ${expression}`]));
+    const inRoot = from === "" ? expression : `module.${from}.${name}`;
+    if (to === "") return inRoot;
+    this.add(to, `variable "${name}" {}`);
+    this.inputs.get(to).add(`${name} = ${inRoot}`);
+    return `var.${name}`;
+  }
+
+  finish() {
+    for (const [name, { dependsOn }] of Object.entries(this.graph.modules)) {
+      const lines = [`source = "./${name}"`, ...this.inputs.get(name), this.dependsOn(dependsOn, "")];
+      this.add("", block(`module "${name}"`, lines));
+    }
+    const fileOf = ([module, blocks]) => [`${module && `${module}/`}main.tf`, `${[...blocks].join("\n\n")}\n`];
+    return Object.fromEntries([...this.blocks].map(fileOf));
+  }
+}
