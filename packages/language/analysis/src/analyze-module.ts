@@ -29,7 +29,7 @@ export interface AnalyzedModule extends Pick<LoadedConfig, "root" | "sources"> {
   readonly variableFiles: readonly SourceFile[];
   /** The other files that can refer to its declarations: tests, queries, and the files for the other tool. Not parsed. */
   readonly otherSources: readonly Uint8Array[];
-  /** The directory has `*.tf.ts` files. What they declare and refer to is missing. */
+  /** The directory has `*.tf.ts` files. Without `loadProgram`, what they declare and refer to is missing. */
   readonly hasPrograms: boolean;
   /** The problems of loading. A remote module that is not installed has no node, and is no problem. */
   readonly diagnostics: readonly Diagnostic[];
@@ -42,6 +42,8 @@ export interface AnalysisOptions {
   readonly installed?: Iterable<InstalledModule>;
   /** Its extra files are loaded with the module. */
   readonly environment?: Pick<Environment, "extraFiles" | "workingDirectory"> | undefined;
+  /** Set to load what a plan would: this runs the programs, and modules with absolute paths are read in place. */
+  readonly loadProgram?: LoadProgram | undefined;
 }
 
 export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedModule> {
@@ -52,11 +54,14 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
   const findInstalled = resolveInstalledModules(installed, { dialect });
   const resolveModule: ResolveModule = (request) => {
     const source = request.call.sourceAddress;
+    const isAbsolute = /^(?:[A-Za-z]:)?[\\/]/.test(request.call.source);
+    if (isAbsolute && options.loadProgram) return { directory: cleanPath(request.call.source) };
     return source?.kind === "local"
       ? { directory: cleanPath(`${request.parentDirectory}/${source.path}`) }
       : findInstalled(request, new DiagnosticList());
   };
-  const loading = { ...surroundings, files, resolveModule, loadProgram: skipPrograms, forAnalysis: true };
+  const { loadProgram = skipPrograms } = options;
+  const loading = { ...surroundings, files, resolveModule, loadProgram, forAnalysis: true };
   const { value, diagnostics } = await loadConfig(directory, loading);
   const names = (await files.list(directory)) ?? [];
   const { primary, overrides, programs } = selectFiles(names, dialect);

@@ -9,6 +9,7 @@ export {
   type Invocation,
   isForOtherWorkspace,
   namedVariableFiles,
+  unlistedWorkspaces,
 } from "./environments/environments-beside.js";
 export {
   environmentNames,
@@ -21,5 +22,6 @@ export {
   type Repository,
   type RepositoryOptions,
 } from "./environments/open-repository.js";
+export { formatRootBlock, type RootBlock } from "./environments/root-block.js";
 export { rootsFileName } from "./find/roots-file.js";
 export { findRootsFile, repositoryTop, topOfSearch } from "./find/working-directory.js";

@@ -6,12 +6,16 @@ import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { type ProcessEnvironment, withSlashes } from "@landform/system";
 import { functionAccess } from "./function-access.js";
+import { programLoader } from "./programs/lazy-programs.js";
+import type { ProjectOptions } from "./project-options.js";
 
 export interface AnalyzeOptions extends Pick<AnalysisOptions, "environment"> {
   readonly dialect: Dialect;
   readonly files: ConfigFiles;
   readonly env: ProcessEnvironment;
   readonly workspace?: string;
+  /** If this is set, TypeScript is run with these options. Lint and the editor never set it. */
+  readonly programs?: ProjectOptions;
 }
 
 /** Read a directory on this machine for lint or an editor, with the modules that `init` has installed there, if any. */
@@ -24,5 +28,6 @@ export async function analyzeDirectory(directory: string, options: AnalyzeOption
   const functions = functionTable({ dialect: language, baseDirectory: directory, pureOnly: true, ...functionAccess });
   const workingDirectory = withSlashes(path.resolve(directory));
   const surroundings = { dialect, workspace, rootDirectory: directory, workingDirectory, functions };
-  return analyzeModule({ files, surroundings, environment, installed: manifest.value.values() });
+  const loadProgram = options.programs && programLoader(options.programs);
+  return analyzeModule({ files, surroundings, environment, loadProgram, installed: manifest.value.values() });
 }

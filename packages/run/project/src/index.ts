@@ -52,7 +52,7 @@ export { givenValueProblems, readVariables } from "./inputs/read-variables.js";
 export { declaredBackend, settingsWith } from "./migration/declared-backend.js";
 export { type BackendChange, type InitBackendOptions, initBackend } from "./migration/init-backend.js";
 export type { MigrationAnswer, MigrationQuestion, NameQuestion } from "./migration/migrate-states.js";
-export { appendBlocks, movedBlocksText, writeMovedBlocks } from "./moves/moved-file.js";
+export { appendBlocks, movedBlocksText } from "./moves/moved-file.js";
 export { movesHint } from "./moves/moves-hint.js";
 export { findProjectMoves } from "./moves/project-moves.js";
 export { openProject, withLocalModules } from "./open-project.js";

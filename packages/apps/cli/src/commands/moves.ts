@@ -1,13 +1,7 @@
 import { hasErrors } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { formatDocument } from "@landform/json-output";
-import {
-  findProjectMoves,
-  operationCanceled,
-  type Project,
-  parallelismFlag,
-  writeMovedBlocks,
-} from "@landform/project";
+import { findProjectMoves, operationCanceled, type Project, parallelismFlag } from "@landform/project";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { parallelismProblems } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
@@ -99,15 +93,14 @@ async function conclude(
   { write, json }: { readonly write: boolean; readonly json: boolean },
 ): Promise<boolean> {
   const isWanted = write && found.blocks.length > 0;
-  const refusals = isWanted ? await checkOtherEnvironments(context, project, found) : [];
-  const written = isWanted && refusals.length === 0 ? await writeMovedBlocks(project, found.blocks) : undefined;
-  const problems = written?.diagnostics ?? refusals;
+  const written = isWanted ? await writeBlocks(context, project, found) : undefined;
+  const problems = written?.diagnostics ?? [];
   const file = hasErrors(problems) ? undefined : written?.value;
   context.terminal.out(json ? formatDocument({ ...movesDocument(found, file) }) : movesText(found, file));
   return !report(context, problems);
 }
 
-async function checkOtherEnvironments({ variables = [] }: CommandContext, project: Project, { blocks }: FoundMoves) {
-  const { checkMovedBlocks } = await import("@landform/edits");
-  return checkMovedBlocks({ project, variables }, blocks);
+async function writeBlocks({ variables = [] }: CommandContext, project: Project, { blocks }: FoundMoves) {
+  const { writeMovedBlocks } = await import("@landform/edits");
+  return writeMovedBlocks({ project, variables }, blocks);
 }

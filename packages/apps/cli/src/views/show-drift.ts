@@ -7,6 +7,7 @@ import {
   type FileChange,
   type IgnoreRule,
   type KeptDrift,
+  rootBlockLines,
   writeDraft,
 } from "@landform/edits/drift";
 import { formatDocument } from "@landform/json-output";
@@ -63,7 +64,14 @@ function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): strin
       wider: wider
         ? { objects: wider.objects, environments: wider.environments, diff: wider.files.map(offeredDiff).join("") }
         : null,
-      left: left ? { reason: left.reason, detail: left.detail, ignore: placed(left.ignore) } : null,
+      left: left
+        ? {
+            reason: left.reason,
+            detail: left.detail,
+            ignore: placed(left.ignore),
+            ...(left.rootBlocks && { root_blocks: left.rootBlocks.map(placed) }),
+          }
+        : null,
     }),
   );
   const edits = files.map((file) => ({
@@ -114,10 +122,11 @@ function changeLines(change: DriftChange, index: number, all: readonly DriftChan
   const value = `    ${attribute === undefined ? "" : `${attribute}: `}${summary}`;
   const indented = (lines: readonly string[]) => lines.map((line) => `      ${line}`);
   if (left === undefined) return [place ? `${value}  (${placeText(place)})` : value, ...indented(keptNotes(change))];
-  const { detail, ignore, isScanned } = left;
+  const { detail, ignore, isScanned, rootBlocks = [] } = left;
   const followsRule = all.slice(0, index).some((other) => other.left?.ignore !== undefined);
   const notes = [
     `${place ? `${placeText(place)}: ` : ""}${detail}`,
+    ...rootBlockLines(rootBlocks),
     ...offerLines(change),
     ...(isScanned ? [`If you have looked and it is none, add ${option("-not-secret", change)}`] : []),
     ...(ignore ? adviceLines(ignore, followsRule) : []),

@@ -1,5 +1,13 @@
 import { abridge, abridgeLine, escapeLine, groupBy, type TextStyle } from "@landform/diagnostics";
-import type { KeptArgument, SuggestedArgument, Upgrade, UpgradeChange, UpgradedRelease } from "@landform/edits/upgrade";
+import {
+  type KeptArgument,
+  rootBlockLines,
+  type SuggestedArgument,
+  settlingBlocks,
+  type Upgrade,
+  type UpgradeChange,
+  type UpgradedRelease,
+} from "@landform/edits/upgrade";
 import {
   counted,
   markdownCode,
@@ -98,7 +106,8 @@ function valueSections(reviews: readonly ReviewedPlan[]): readonly Section[] {
 
 function closingSections(upgrade: Upgrade): readonly Section[] {
   const unchecked = upgrade.environments.filter(({ verdict }) => verdict === "unchecked");
-  const untried = unchecked.filter(({ error }) => error === undefined).map(({ name }) => name);
+  const untried = unchecked.filter(({ error, doubt }) => (error ?? doubt) === undefined).map(({ name }) => name);
+  const doubts = unchecked.flatMap(({ name, doubt }) => (doubt === undefined ? [] : `${name}, because ${doubt}`));
   const failed = groupBy(
     unchecked.filter(({ error }) => error !== undefined),
     ({ error }) => error,
@@ -127,6 +136,10 @@ function closingSections(upgrade: Upgrade): readonly Section[] {
       ]),
     },
     { heading: `Unchecked, although they use these files too. ${advice}:`, lines: untried },
+    {
+      heading: "Unchecked, although they may use these files too:",
+      lines: [...doubts, ...rootBlockLines(settlingBlocks(unchecked))],
+    },
   ].filter(({ lines }) => lines.length > 0);
 }
 

@@ -6,7 +6,12 @@ export function upgradeDocument(upgrade: Upgrade): object {
   return {
     format_version: "1.0",
     verdict: upgrade.verdict,
-    environments: upgrade.environments.map(({ name, verdict, error = null }) => ({ name, verdict, error })),
+    environments: upgrade.environments.map(({ name, verdict, error = null, doubt }) => ({
+      name,
+      verdict,
+      error,
+      ...(doubt && { doubt }),
+    })),
     releases: upgrade.releases.map(({ from = null, fromTag = null, toTag = null, ...rest }) => ({
       ...rest,
       from,

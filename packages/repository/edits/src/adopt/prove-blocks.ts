@@ -1,4 +1,4 @@
-import path from "node:path";
+import { unitFileIn } from "@landform/project";
 import { Draft } from "../files/draft.js";
 import { OtherEnvironments, type OwnRun } from "../proof/other-environments.js";
 import { type Objection, type Proved, verifyCandidateEdits } from "../proof/prove.js";
@@ -29,7 +29,7 @@ export async function verifyImportBlocks<Block, Reason extends Objection<Block>>
   { blocks, draftWith, plan, judge }: BlocksProof<Block, Reason>,
 ): Promise<ProvedBlocks<Block, Reason>> {
   const { variables = [], env = {} } = root.options;
-  const unitFile = root.ownDirectory && path.join(root.ownDirectory, "terragrunt.hcl");
+  const unitFile = root.ownDirectory && unitFileIn(root.ownDirectory, env);
   const run: OwnRun = { name: undefined, first: { project, variables, ...(unitFile && { unitFile }) } };
   const base = Draft.empty();
   const { plans, ...proved } = await verifyCandidateEdits<Block, OwnRun, DraftPlan, Reason>({

@@ -4,6 +4,7 @@ import { isSameValue, undoneDrift } from "@landform/plan";
 import { explainPlan, hideKeys } from "@landform/project";
 import type { Draft, FileChange } from "../files/draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
+import { namesOf, settlingBlocks } from "../proof/reached.js";
 import { attributeText, type DriftedRoot, type DriftedValue, type ValueProgress } from "./drifted-root.js";
 import { ignoreRule } from "./ignore-rule.js";
 import { reasonValueWasNotKept } from "./left-reason.js";
@@ -58,7 +59,7 @@ export async function describeChanges(
   };
   const widerOf = ({ objects, hidden, environments, changes }: NonNullable<ValueProgress["wider"]>): WiderEdit => ({
     objects: [...objects, ...hidden.map((address) => `${address} (known after apply)`)].map(hide),
-    environments,
+    environments: namesOf(environments),
     files: changes.map(mask).map(({ path, before, after, masked }) => ({ path, before, after, ...masked })),
   });
   const changed = driftInComputedAttributes(root).map(
@@ -74,9 +75,22 @@ export async function describeChanges(
       changed.push({ ...describe(drifted, false), ...edit, ...common });
       continue;
     }
-    const { reason, detail, place, isScanned } = reasonValueWasNotKept(root, remaining, progress, tracer, whereSet);
+    const { reason, detail, place, isScanned, sideEffects } = reasonValueWasNotKept(
+      root,
+      remaining,
+      progress,
+      tracer,
+      whereSet,
+    );
     const ignore = await ignoreRule(root, drifted, tracer, environments);
-    const left = { reason, detail: hide(detail), ...(isScanned && { isScanned }), ...(ignore && { ignore }) };
+    const rootBlocks = settlingBlocks(sideEffects?.environments ?? []);
+    const left = {
+      reason,
+      detail: hide(detail),
+      ...(rootBlocks.length > 0 && { rootBlocks }),
+      ...(isScanned && { isScanned }),
+      ...(ignore && { ignore }),
+    };
     changed.push({ ...describe(drifted, reason === "secret"), ...(place && { place }), ...common, left });
   }
   const order = ({ address, attribute = "" }: DriftChange): string => `${address} ${attribute}`;

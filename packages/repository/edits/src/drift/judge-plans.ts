@@ -7,6 +7,7 @@ import type { Draft } from "../files/draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
 import { isPlanned, type Planned } from "../proof/planned.js";
 import type { Objection, Trial } from "../proof/prove.js";
+import { doubtSentences, namesOf, type Reached } from "../proof/reached.js";
 import type { SharedCandidate } from "./candidates.js";
 import type { DriftedRoot } from "./drifted-root.js";
 import { changesHiddenByUnknowns } from "./hidden-changes.js";
@@ -25,8 +26,8 @@ export interface SideEffects {
   readonly objects: readonly string[];
   /** The objects that the edit may change, because it affects an argument that is unknown in the plan. */
   readonly hidden: readonly string[];
-  /** The other environments, and the files of other roots that read a changed output. */
-  readonly environments: readonly string[];
+  /** The other environments, including those that read a changed output. */
+  readonly environments: readonly Reached[];
 }
 
 /** Thrown when a plan is needed after the user has interrupted the command. */
@@ -48,7 +49,7 @@ export async function judgePlans(
   const open = new Map<DriftedRoot, ReadonlySet<string>>();
   const objects: string[] = [];
   const hidden: string[] = [];
-  const environments: string[] = [];
+  const environments: Reached[] = [];
   const suspects: SharedCandidate[] = [];
   let changesOwnObject = false;
   for (const [root, planned] of plans) {
@@ -66,7 +67,7 @@ export async function judgePlans(
     if (ids.length > 0) {
       objects.push(...foreign.map(({ address, loss }) => (loss ? `${address} (${loss})` : address)));
       hidden.push(...unseen.objects.filter((address) => !changes.some((change) => change.address === address)));
-    } else if (changes.length + unseen.objects.length > 0) environments.push(root.name ?? "");
+    } else if (changes.length + unseen.objects.length > 0) environments.push({ name: root.name ?? "" });
     const outputs = [...new Set([...changedOutputs(root.current.plan, planned.plan), ...unseen.outputs])];
     if (outputs.length > 0) environments.push(...(await others.readersOfOutputs(root, outputs)));
     const values = changes.flatMap((change) => change.values);
@@ -92,8 +93,9 @@ export async function judgePlans(
 
 export function describeSideEffects({ objects, hidden, environments }: SideEffects): string {
   const listed = (names: readonly string[]): string => abridge(names, 3).join(", ");
-  const changed = [...objects, ...environments];
+  const changed = [...objects, ...namesOf(environments.filter(({ doubt }) => doubt === undefined))];
   const sentences = changed.length > 0 ? [`An edit here would also change ${listed(changed)}.`] : [];
+  sentences.push(...doubtSentences("An edit here", environments));
   if (hidden.length > 0)
     sentences.push(
       `The edit is not proved, because it reaches an argument of ${listed(hidden)} that is known only after apply.`,

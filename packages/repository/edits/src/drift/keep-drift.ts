@@ -2,9 +2,11 @@ import { Limiter } from "@landform/dag";
 import { hasErrors } from "@landform/diagnostics";
 import { driftedObjects } from "@landform/plan";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
-import { Draft, type FileChange } from "../files/draft.js";
+import type { Draft, FileChange } from "../files/draft.js";
+import type { ProvedDraft } from "../files/write-draft.js";
 import { OtherEnvironments } from "../proof/other-environments.js";
 import { isPlanned } from "../proof/planned.js";
+import { withoutEdits } from "../proof/proved-draft.js";
 import type { EnvironmentOptions } from "../proof/repository-view.js";
 import { describeChanges } from "./describe-changes.js";
 import { type DriftSelection, planProblems } from "./drift-options.js";
@@ -41,7 +43,7 @@ export interface DriftOptions extends EnvironmentOptions {
 
 export interface KeptDrift extends DriftResult {
   /** The edited files, to pass to `writeDraft`. */
-  readonly draft: Draft;
+  readonly draft: ProvedDraft;
   /** At least one root could not be planned. Its errors went to `report`. */
   readonly hasFailed: boolean;
 }
@@ -68,7 +70,7 @@ export async function keepDrift(
     options.report(root, diagnostics, sources);
   };
   try {
-    let draft = options.draft ?? Draft.empty();
+    let draft = withoutEdits(options.draft);
     const changes: DriftChange[] = [];
     const texts: string[] = [];
     const sources = new Map<string, Uint8Array>();

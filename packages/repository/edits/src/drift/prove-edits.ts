@@ -1,5 +1,6 @@
 import type { WatchedPlan } from "@landform/project/watch";
 import type { Draft } from "../files/draft.js";
+import type { ProvedDraft } from "../files/write-draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
 import { isPlanned } from "../proof/planned.js";
 import { type Proof, type Proved, type Rejection, verifyCandidateEdits } from "../proof/prove.js";
@@ -18,9 +19,9 @@ type Environments = OtherEnvironments<DriftedRoot>;
  */
 export async function verifyEditsByPlan(
   roots: readonly DriftedRoot[],
-  base: Draft,
+  base: ProvedDraft,
   environments: Environments,
-): Promise<Draft> {
+): Promise<ProvedDraft> {
   let draft = base;
   for (;;) {
     const candidates = await candidatesToPlan(await findCandidateEdits(roots, draft), draft, environments);
@@ -80,17 +81,15 @@ async function candidatesToPlan(requests: readonly EditRequest[], base: Draft, e
   }
 }
 
-/** The names of the other environments that these candidates would change. Undefined if their edits overlap. */
+/** The other environments that these candidates would change. Undefined if their edits overlap. */
 async function environmentsChangedBy(candidates: readonly SharedCandidate[], base: Draft, environments: Environments) {
   const draft = withEdits(
     base,
     candidates.flatMap(({ edits }) => edits),
   );
-  const names =
+  const reached =
     draft && (await environments.environmentsChangedBetween(base, draft, [...new Set(candidates.flatMap(rootsOf))]));
-  return names?.filter(
-    (name) => !candidates.every((each) => isLimitedToCurrentEnvironment(each, environments.selectorVariableOf(name))),
-  );
+  return reached?.filter(({ variable }) => !candidates.every((each) => isLimitedToCurrentEnvironment(each, variable)));
 }
 
 /** Whether all edits stand under a condition such as `var.stage == "prod"`. */
@@ -116,7 +115,7 @@ export function recordAcceptedEdits(
   roots: readonly DriftedRoot[],
   base: Draft,
   { kept, plans, draft }: Proved<SharedCandidate, DriftedRoot, WatchedPlan, PlanObjection>,
-): Draft {
+): ProvedDraft {
   const lines = editedLines(
     base,
     kept.flatMap(({ edits }) => edits),

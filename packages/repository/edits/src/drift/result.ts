@@ -1,4 +1,5 @@
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import type { RootBlock } from "@landform/repository";
 import type { FileChange } from "../files/draft.js";
 
 /** The changes made outside Terraform that an apply would undo, and the code edits that keep them. */
@@ -45,9 +46,7 @@ export interface WiderEdit {
    * change.
    */
   readonly objects: readonly string[];
-  /**
-   * The other environments that the edit changes, and the files of other roots that read an output which it changes.
-   */
+  /** The other environments that the edit changes or may change, including those that read a changed output. */
   readonly environments: readonly string[];
   /** The files as the offered edit would leave them, with secrets masked. Show only the lines that differ. */
   readonly files: readonly FileChange[];
@@ -70,6 +69,8 @@ export interface LeftDrift {
   /** The value only looks like a secret, which `notSecret` overrules. */
   readonly isScanned?: boolean;
   readonly ignore?: IgnoreRule;
+  /** If another environment is only in doubt, the blocks for the roots file that would settle that. */
+  readonly rootBlocks?: readonly RootBlock[];
 }
 
 /** The text that ignores a value, and where to paste it: into the resource's block, or into `landform.hcl`. */

@@ -3,8 +3,10 @@
 
 import { decodeText } from "@landform/system";
 import type { Draft, FileChange } from "../files/draft.js";
+import type { ProvedDraft } from "../files/write-draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
 import { verifyCandidateEdits } from "../proof/prove.js";
+import { withoutRepeats } from "../proof/reached.js";
 import { type EditRequest, rankEditsForValue } from "./candidates.js";
 import type { DriftedRoot, ValueProgress } from "./drifted-root.js";
 import { judgePlans, type SideEffects } from "./judge-plans.js";
@@ -14,9 +16,9 @@ import { PlanTracer } from "./trace/plan-tracer.js";
 /** Add to `base` the wider edits that are allowed, and record the others as offers. */
 export async function addEditsWithSideEffects(
   roots: readonly DriftedRoot[],
-  base: Draft,
+  base: ProvedDraft,
   environments: OtherEnvironments<DriftedRoot>,
-): Promise<Draft> {
+): Promise<ProvedDraft> {
   let draft = base;
   // The allowed edits are made first, so that the diffs of the offered ones apply to the final files.
   for (const isAllowed of [true, false]) {
@@ -86,7 +88,10 @@ async function tryEditWithSideEffects(request: EditRequest, base: Draft, environ
   const sideEffects: SideEffects = {
     objects: allSideEffects.flatMap(({ objects }) => objects),
     hidden: allSideEffects.flatMap(({ hidden }) => hidden),
-    environments: [...(await proved.otherEnvironments()), ...allSideEffects.flatMap((each) => each.environments)],
+    environments: withoutRepeats([
+      ...(await proved.otherEnvironments({ withReaders: true })),
+      ...allSideEffects.flatMap((each) => each.environments),
+    ]),
   };
   return { proved, sideEffects };
 }

@@ -80,6 +80,11 @@ export class Draft {
     return this.#withFile(file, withAppendedText(this.#currentContent(file) ?? new Uint8Array(), blocks));
   }
 
+  /** Drop the edits of one file. */
+  without(file: string): Draft {
+    return new Draft(new Map([...this.files].filter(([name]) => name !== path.resolve(file))), this.#originals);
+  }
+
   /** The files that differ from their originals, by path. */
   changes(): readonly FileChange[] {
     return [...this.files]

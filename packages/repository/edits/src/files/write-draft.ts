@@ -3,12 +3,17 @@ import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { replaceFile } from "@landform/system";
 import { type Draft, isSameContent, readIfPresent } from "./draft.js";
 
+declare const proved: unique symbol;
+
+/** A draft whose edits have been checked against every environment that they reach. A further edit gives a plain `Draft`. */
+export type ProvedDraft = Draft & { readonly [proved]: true };
+
 /**
  * Write a draft's changed files, all or none, because the edits were verified together. Nothing is written if a file
  * has changed on disk since it was read, and a failed write restores the earlier files. Each file is replaced
  * atomically.
  */
-export async function writeDraft(draft: Draft): Promise<readonly Diagnostic[]> {
+export async function writeDraft(draft: ProvedDraft): Promise<readonly Diagnostic[]> {
   const files = draft.changes().map(({ path }) => path);
   const written: string[] = [];
   let current = "";

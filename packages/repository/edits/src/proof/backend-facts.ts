@@ -2,13 +2,10 @@ import type { Value } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
 import { stateLocation } from "@landform/multi-root";
 import { declaredBackend, openBackend, type Project, StateSession, settingsInUse } from "@landform/project";
-import type { BackendFacts } from "@landform/repository";
-
-/** The placeholder for the other workspaces of a backend that fails to list them. */
-const unlistedWorkspaces = "(cannot be listed)";
+import { type BackendFacts, unlistedWorkspaces } from "@landform/repository";
 
 export async function inspectBackend(project: Project): Promise<BackendFacts> {
-  return { otherWorkspaces: await otherWorkspaces(project), isChosenAtInit: await isBackendChosenAtInit(project) };
+  return { otherWorkspaces: await otherWorkspaces(project), ...(await locateState(project)) };
 }
 
 /** List the backend's workspaces, including the selected one. An empty `default` is left out if there are others. */
@@ -18,12 +15,13 @@ export async function workspacesInUse(project: Project): Promise<readonly string
   return isUnused ? others : [project.workspace, ...others].sort();
 }
 
-async function isBackendChosenAtInit(project: Project): Promise<boolean> {
+async function locateState(project: Project): Promise<Pick<BackendFacts, "isChosenAtInit" | "stateKey">> {
   const declared = (await declaredBackend(project, [])).value;
   const used = (await settingsInUse(project)).value;
-  if (declared === undefined || used?.type.name !== declared.type.name) return false;
-  const locationWith = (config: Value) => stateLocation({ ...project, type: used.type.name, config })?.key;
-  return locationWith(declared.config) !== locationWith(used.config);
+  if (declared === undefined || used?.type.name !== declared.type.name) return { isChosenAtInit: false };
+  const locationWith = (config: Value) => stateLocation({ ...project, type: used.type.name, config });
+  const location = locationWith(used.config);
+  return { isChosenAtInit: locationWith(declared.config)?.key !== location?.key, stateKey: location?.key };
 }
 
 /**

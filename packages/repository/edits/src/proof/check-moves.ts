@@ -1,25 +1,32 @@
 import path from "node:path";
-import { abridge, type Diagnostic } from "@landform/diagnostics";
+import { abridge, type WithDiagnostics } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { movedBlocksText } from "@landform/project";
 import { Draft } from "../files/draft.js";
+import { writeDraft } from "../files/write-draft.js";
 import { OtherEnvironments } from "./other-environments.js";
 import type { RunSetting } from "./planned.js";
+import { markAsProved } from "./proved-draft.js";
+import { doubtParagraphs, namesOf } from "./reached.js";
 
 /**
- * Check that the `moved` blocks found by `moves` do not break other environments of the same root module. Returns an
- * error that names those environments. The blocks depend on each other, so they are accepted or rejected together.
+ * Add the blocks found by `moves` to the root module's `moved.tf`, or to the `moved.tofu` that hides it, unless they could
+ * break another environment. They depend on each other, so all or none are written. The result is the file's name.
  */
-export async function checkMovedBlocks(
+export async function writeMovedBlocks(
   first: RunSetting,
   blocks: FoundMoves["blocks"],
-): Promise<readonly Diagnostic[]> {
-  const { directory, env } = first.project;
+): Promise<WithDiagnostics<string>> {
+  const { directory, env, sources } = first.project;
+  const isHidden = [...sources.keys()].some((name) => path.relative(directory, name) === "moved.tofu");
+  const file = path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
   const run = { name: undefined, first };
   const base = Draft.empty();
-  const draft = base.append(path.resolve(directory, "moved.tf"), movedBlocksText(blocks));
-  const names = await new OtherEnvironments([run], base, { env }).environmentsChangedBetween(base, draft, [run]);
-  if (names.length === 0) return [];
-  const detail = `The plan of ${abridge(names, 5).join(", ")} would fail with these blocks if it still declares one of the old addresses, so they are not written. Make the same change there first, or move this environment's objects with "state mv".`;
-  return [{ severity: "error", summary: "Moved blocks do not fit every environment", detail }];
+  const draft = base.append(file, movedBlocksText(blocks));
+  const reached = await new OtherEnvironments([run], base, { env }).environmentsChangedBetween(base, draft, [run]);
+  if (reached.length === 0) return { value: file, diagnostics: await writeDraft(markAsProved(draft)) };
+  const refusal = `The plan of ${abridge(namesOf(reached), 5).join(", ")} would fail with these blocks if it still declares one of the old addresses, so they are not written. Make the same change there first, or move this environment's objects with "state mv".`;
+  const detail = [refusal, ...doubtParagraphs("The blocks", reached)].join("\n\n");
+  const summary = "Moved blocks do not fit every environment";
+  return { value: file, diagnostics: [{ severity: "error", summary, detail }] };
 }

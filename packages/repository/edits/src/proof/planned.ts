@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Project, ProjectPlan } from "@landform/project";
+import { type Project, type ProjectPlan, unitFileIn } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import type { Invocation } from "@landform/repository";
 
@@ -37,7 +37,7 @@ export function invocationOf(setting: RunSetting, env: Invocation["env"]): Invoc
     instance,
     variableFiles: explicitVariableFiles(setting),
     variablesWithoutFile: variablesGivenWithoutFile(setting),
-    unitFile: setting.unitFile,
+    unitFile: setting.unitFile ?? unitFileIn(directoryOf(setting), env),
     env,
   };
 }

@@ -1,8 +1,11 @@
 // The input of `verifyCandidateEdits`: a command's candidate edits, and the callbacks that plan and judge them.
 
 import type { Draft } from "../files/draft.js";
+import type { ProvedDraft } from "../files/write-draft.js";
 import { bisectCandidates } from "./keep-proved.js";
 import type { OtherEnvironments, OwnRun } from "./other-environments.js";
+import { markAsProved } from "./proved-draft.js";
+import type { Reached } from "./reached.js";
 
 export interface Proof<Candidate, Run extends OwnRun, Plan, Reason extends Objection<Candidate>> {
   /** The environments that the command plans, and the means to find all others. */
@@ -50,21 +53,21 @@ export type Rejection<Candidate, Reason> =
   | {
       readonly kind: "tried";
       readonly candidate: Candidate;
-      /** The names of the unplanned environments that the candidate would change. */
-      readonly otherEnvironments: readonly string[];
+      /** The unplanned environments that the candidate would change. */
+      readonly otherEnvironments: readonly Reached[];
       /** Why the plans were rejected. Undefined if the only reason is that the edit changes `otherEnvironments`. */
       readonly objection: Reason | undefined;
     };
 
 export interface Proved<Candidate, Run, Plan, Reason> {
   /** The files with the kept candidates, for `writeDraft`. */
-  readonly draft: Draft;
+  readonly draft: ProvedDraft;
   readonly kept: readonly Candidate[];
   /** The plans with `draft`, for the environments that it affects. */
   readonly plans: ReadonlyMap<Run, Plan>;
   readonly rejected: readonly Rejection<Candidate, Reason>[];
   /** Lists the unplanned environments that `draft` changes, which only `mayChangeOthers` can have allowed. */
-  readonly otherEnvironments: () => Promise<readonly string[]>;
+  readonly otherEnvironments: (options?: { readonly withReaders: boolean }) => Promise<readonly Reached[]>;
 }
 
 /**
@@ -105,9 +108,9 @@ export async function verifyCandidateEdits<Candidate, Run extends OwnRun, Plan, 
     for (const each of culprits) rejected.push({ kind: "tried", candidate: each, otherEnvironments, objection });
     return culprits.length > 0 ? { culprits } : { suspects: objection?.suspects ?? [] };
   });
-  const otherEnvironments = () =>
-    environments.environmentsChangedBetween(base, best.draft, runsOfCandidates(proof, kept));
-  return { ...best, kept, rejected, otherEnvironments };
+  const otherEnvironments = (options = {}) =>
+    environments.environmentsChangedBetween(base, best.draft, runsOfCandidates(proof, kept), options);
+  return { ...best, draft: markAsProved(best.draft), kept, rejected, otherEnvironments };
 }
 
 type AnyJudge<Candidate, Run extends OwnRun, Plan> = Omit<Proof<Candidate, Run, Plan, Objection<Candidate>>, "judge">;
@@ -121,14 +124,14 @@ function environmentsChangedWithoutPermission<Candidate, Run extends OwnRun, Pla
   candidates: readonly Candidate[],
   draft: Draft,
   most: number,
-): Promise<readonly string[]> {
+): Promise<readonly Reached[]> {
   const allowed = candidates.filter((candidate) => proof.mayChangeOthers?.(candidate));
   const withAllowed = allowed.length > 0 ? proof.draftWith(allowed) : undefined;
   return proof.environments.environmentsChangedBetween(
     withAllowed ?? proof.base,
     draft,
     runsOfCandidates(proof, candidates),
-    most,
+    { most },
   );
 }
 

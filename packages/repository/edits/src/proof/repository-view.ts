@@ -8,15 +8,15 @@ import {
   ModuleValues,
   readSourceFiles,
 } from "@landform/analysis";
+import type { ConfigFiles } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import type { FileAccess } from "@landform/lang";
 import { analyzeDirectory, functionAccess } from "@landform/project";
-import { UnsavedContents, unsavedFileAccess } from "@landform/project/watch";
+import { UnsavedContents, unsavedConfigFiles, unsavedFileAccess } from "@landform/project/watch";
 import { type EnvironmentVariant, namedVariableFiles, openRepository, type Repository } from "@landform/repository";
-import { findFileUsers, findOutputUsers } from "@landform/repository/picture";
-import { isAtOrBelow, readRootsFile } from "@landform/repository/roots";
-import type { ProcessEnvironment } from "@landform/system";
+import type { RootSource } from "@landform/repository/picture";
+import { type ProcessEnvironment, realPath } from "@landform/system";
 import type { Draft } from "../files/draft.js";
 import { canonicalValueText, digest, hashProviderInputs } from "./fingerprint.js";
 import { staticEvaluationContext } from "./surroundings.js";
@@ -30,17 +30,30 @@ export interface EnvironmentOptions {
   readonly sharedFiles?: readonly string[];
 }
 
+/** What an environment's configuration gives without a state. */
+export interface Evaluation {
+  /** Two versions of the code with the same digest have the same plan, as far as they depend on files that were read. */
+  readonly digest: string;
+  /** The text of each output's value. Undefined for one that is not known before planning. */
+  readonly outputs: ReadonlyMap<string, string | undefined>;
+  /** Whether the evaluation has read a file. */
+  readonly hasRead: (file: string) => boolean;
+}
+
+/** The repository that edits are checked against: with hidden directories, and with TypeScript run as in a plan. */
+export function openRepositoryForEdits(top: string, env: ProcessEnvironment): Repository {
+  return openRepository({ directory: top, env, evaluator: "full", searchesHidden: true });
+}
+
 /** A view of the repository in which the edited files of one draft replace those on disk. */
 export class RepositoryView {
   readonly repository: Repository;
-  readonly #top: string;
   readonly #options: EnvironmentOptions;
   #files: Draft["files"] = new Map();
-  readonly #digests = new Map<string, string>();
+  readonly #evaluations = new Map<string, Evaluation | undefined>();
 
   constructor(top: string, options: EnvironmentOptions) {
-    this.repository = openRepository({ directory: top, env: options.env, evaluator: "full", searchesHidden: true });
-    this.#top = top;
+    this.repository = openRepositoryForEdits(top, options.env);
     this.#options = options;
   }
 
@@ -49,102 +62,87 @@ export class RepositoryView {
     for (const file of new Set([...this.#files.keys(), ...files.keys()]))
       if (files.get(file) !== this.#files.get(file)) this.repository.edit(file, files.get(file));
     this.#files = files;
-    this.#digests.clear();
-  }
-
-  async readersOf(files: readonly string[]): Promise<readonly Environment[]> {
-    const { repository } = this;
-    const readers: Environment[] = [];
-    for (const file of files) {
-      const found = new Set([...(await repository.readersOf(file)), ...(await this.#evaluatingFile(file))]);
-      const isLinked = repository.isLinked(file);
-      // Assume that every environment uses a file given for all roots, or a symlinked data file. Symlinks are tracked
-      // only for configuration files.
-      if ((isLinked && !isConfigurationFile(file)) || this.#options.sharedFiles?.includes(file))
-        return repository.environments();
-      readers.push(...[...found].filter(({ directory }) => !(isLinked && this.#isOnlyLinkTarget(file, directory))));
-    }
-    return readers;
+    this.#evaluations.clear();
   }
 
   /**
-   * Whether `directory` is no root, and only holds `file` as the target of symlinks. The roots file must exclude it.
-   */
-  #isOnlyLinkTarget(file: string, directory: string): boolean {
-    if (path.resolve(directory) !== path.dirname(file)) return false;
-    const name = path.relative(this.#top, directory).replaceAll(path.sep, "/");
-    return readRootsFile(this.#top, new DiagnosticList()).exclude.some((pattern) => isAtOrBelow(name, pattern));
-  }
-
-  /** The names of the environments that take one of these outputs of the environment `name`, or that may. */
-  async usersOfOutputs(name: string, outputs: readonly string[]): Promise<readonly string[]> {
-    return (await findOutputUsers(await this.repository.picture(), name, outputs)).map((user) => user.name);
-  }
-
-  /** The environments whose functions, providers or programs read `file`, or could. */
-  async #evaluatingFile(file: string): Promise<readonly Environment[]> {
-    const picture = await this.repository.picture();
-    const real = (each: string): string => picture.tree.follow(each).target;
-    const { users } = await findFileUsers(picture, { top: real(this.#top), files: [real(file)], needsName: true });
-    return (await this.repository.environments()).filter(({ name }) => users.some((user) => user.name === name));
-  }
-
-  /**
-   * Whether an edit of `files` could change a unit without showing in its fingerprint, because one of its inputs
-   * depends on a program or an output, and is unknown both before and after.
+   * Whether an edit of `files` could change a unit without showing in its digest, because one of its inputs depends on a
+   * program or an output, and is unknown both before and after.
    */
   async mayChangeThroughUnknownInput(other: EnvironmentVariant, files: readonly string[]): Promise<boolean> {
     const environment = await this.#environmentOf(other);
     if (environment?.origin !== "unit") return false;
-    const readers = await this.readersOf(files.filter((file) => !isConfigurationFile(file) && !isVariablesFile(file)));
     const given = [...environment.values.values()].flatMap((all) => all.at(-1) ?? []);
-    const isOpen = environment.maySetAnyVariable || given.some(({ value }) => !isWhollyKnown(value));
-    return isOpen && readers.includes(environment);
+    if (!environment.maySetAnyVariable && given.every(({ value }) => isWhollyKnown(value))) return false;
+    for (const file of files.filter((each) => !isConfigurationFile(each) && !isVariablesFile(each)))
+      if ((await this.repository.readersOf(file)).includes(environment)) return true;
+    return false;
   }
 
-  async digestOf(other: EnvironmentVariant, dialect: Dialect): Promise<string> {
-    const key = JSON.stringify([other, dialect.name]);
-    const known = this.#digests.get(key) ?? (await this.#digest(other, dialect));
-    this.#digests.set(key, known);
-    return known;
+  /** Evaluate an environment, whose programs run with the options of `source`. Undefined if that is not possible. */
+  async evaluate(other: EnvironmentVariant, source: RootSource, dialect: Dialect): Promise<Evaluation | undefined> {
+    const key = JSON.stringify([source.name, dialect.name]);
+    if (!this.#evaluations.has(key)) this.#evaluations.set(key, await this.#evaluate(other, source, dialect));
+    return this.#evaluations.get(key);
   }
 
   async #environmentOf({ base }: EnvironmentVariant): Promise<Environment | undefined> {
     return (await this.repository.environments()).find(({ name }) => name === base);
   }
 
-  async #digest(other: EnvironmentVariant, dialect: Dialect): Promise<string> {
+  async #evaluate(other: EnvironmentVariant, source: RootSource, dialect: Dialect): Promise<Evaluation | undefined> {
     const environment = await this.#environmentOf(other);
-    // An environment that cannot be evaluated gets a digest of all edited files, so that any edit counts as changing
-    // it.
-    if (environment === undefined) return digest(Array.from(this.#files.values(), (bytes) => [...bytes]));
+    if (environment === undefined) return undefined;
     const { moduleDirectory: directory, mayHaveOtherFiles } = environment;
-    const { files } = this.repository;
-    const module = await analyzeDirectory(directory, { dialect, files, env: this.#options.env, environment });
+    const read = new Set([...(source.unit?.paths ?? []), ...(source.settings.filesRead ?? [])]);
+    const { files, access } = this.#recordingFiles(read);
+    const programs = { ...source.options, dialect, directory, disk: files };
+    const module = await analyzeDirectory(directory, { dialect, files, env: this.#options.env, environment, programs });
     const input = await this.#inputsOf(other, environment, environmentInputs(module.root.module, environment));
-    const access = {
-      ...functionAccess,
-      files: unsavedFileAccess(functionAccess.files, new UnsavedContents(this.#files)),
-    };
     const surroundings = staticEvaluationContext({
       dialect,
       directory,
       workspace: other.workspace,
-      functionAccess: access,
+      functionAccess: { ...functionAccess, files: access },
     });
     const values = new ModuleValues(module.root, surroundings, input);
-    // Generated or TypeScript code that we cannot see may use any variable or local, so include all of their values.
-    const { variables, locals } = module.root.module;
-    const hasUnseenCode = mayHaveOtherFiles || module.hasPrograms;
+    const { variables, locals, outputs, program } = module.root.module;
+    // Generated code that we cannot see may use any variable or local, and a program may branch on one.
+    const hasUnseenCode = mayHaveOtherFiles || (module.hasPrograms && program?.usesKnown !== false);
     const exposed = (): readonly Value[] => [
       ...[...environment.values.keys(), ...variables.keys()].map((name) => input(name) ?? values.variable(name)),
       ...Array.from(locals.values(), ({ expression }) => values.evaluate(expression)),
     ];
-    return digest([hashProviderInputs(values), hasUnseenCode && exposed().map(canonicalValueText)]);
+    const textOf = (value: Value) => (isWhollyKnown(value) ? canonicalValueText(value) : undefined);
+    const hasRead = (file: string): boolean => {
+      evaluateAllLocals(values);
+      return Array.from(read, realOrAbsolute).includes(realOrAbsolute(file));
+    };
+    return {
+      digest: digest([hashProviderInputs(values), hasUnseenCode && exposed().map(canonicalValueText)]),
+      outputs: new Map([...outputs.keys()].map((name) => [name, textOf(values.output(name))])),
+      hasRead,
+    };
+  }
+
+  /** The files of the view, for loading and for functions. Each one that is read is added to `read`. */
+  #recordingFiles(read: Set<string>): { readonly files: ConfigFiles; readonly access: FileAccess } {
+    const unsaved = new UnsavedContents(this.#files);
+    const files = unsavedConfigFiles(this.repository.files, unsaved);
+    const access = unsavedFileAccess(functionAccess.files, unsaved);
+    const noted = (file: string): string => {
+      read.add(file);
+      return file;
+    };
+    return {
+      files: { ...files, read: (file) => files.read(noted(file)) },
+      access: { ...access, read: (file, limit) => access.read(noted(file), limit) },
+    };
   }
 
   async #inputsOf(other: EnvironmentVariant, environment: Environment, own: (name: string) => Value | undefined) {
-    const read = async (paths: readonly string[]) => fileInputs(await readSourceFiles(paths, this.repository.files));
+    const files = unsavedConfigFiles(this.repository.files, this.#files);
+    const read = async (paths: readonly string[]) => fileInputs(await readSourceFiles(paths, files));
     if (other.files === undefined) {
       const shared = await read(environment.origin === "variableFile" ? [] : (this.#options.sharedFiles ?? []));
       return (name: string) => shared(name) ?? own(name);
@@ -154,4 +152,15 @@ export class RepositoryView {
     const usual = await read(all.filter((file) => !namedVariableFiles(environment).includes(file)));
     return (name: string) => named(name) ?? (other.unknown?.includes(name) ? dynamicUnknown : usual(name));
   }
+}
+
+/** The digest skips a local value that nothing uses. Its files have to count as read all the same. */
+function evaluateAllLocals(values: ModuleValues): void {
+  const { module, children } = values.node;
+  for (const local of module.locals.values()) values.local(local);
+  for (const node of children.values()) for (const child of values.childrenAt(node)) evaluateAllLocals(child.values);
+}
+
+function realOrAbsolute(file: string): string {
+  return realPath(file) ?? path.resolve(file);
 }

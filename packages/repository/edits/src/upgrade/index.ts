@@ -1,5 +1,6 @@
 // Trying an upgrade of modules and providers in a temporary directory. Start with try-upgrade.ts.
 
+export { rootBlockLines, settlingBlocks } from "../proof/reached.js";
 export { upgradeRootForUnit } from "./scratch/unit-root.js";
 export { type UpgradeRoot, upgradeRootForModule } from "./scratch/upgrade-root.js";
 export { type TriedUpgrade, tryUpgrade, type UpgradeOptions } from "./try-upgrade.js";

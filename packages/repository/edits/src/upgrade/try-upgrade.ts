@@ -6,14 +6,16 @@ import type { ReviewedPlan } from "@landform/plan-view/review";
 import { operationCanceled } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Draft } from "../files/draft.js";
-import { writeDraft } from "../files/write-draft.js";
+import { type ProvedDraft, writeDraft } from "../files/write-draft.js";
+import { nameUncheckedUsers } from "../proof/name-unchecked.js";
 import { OtherEnvironments } from "../proof/other-environments.js";
+import type { Reached } from "../proof/reached.js";
 import { checkEnvironments } from "./check-environments.js";
 import { earlierFiles } from "./earlier-files.js";
 import { findEditsPreventingDestruction } from "./keep/keep-objects.js";
 import { verdictOf, worstVerdict } from "./plan-difference.js";
 import { namedDependencies } from "./raise/named-dependencies.js";
-import { type RaisedVersions, raiseVersions } from "./raise/raise-versions.js";
+import { raiseVersions } from "./raise/raise-versions.js";
 import { ReleaseFinder, readDependencies } from "./releases/index.js";
 import { changedDefaults, describeChanges } from "./report/describe-changes.js";
 import { describeEdits } from "./report/describe-edits.js";
@@ -102,7 +104,7 @@ export function tryUpgradeInScratchDirectory(
 
 interface FoundUpgrade extends Pick<TriedUpgrade, "reviews"> {
   readonly upgrade: Upgrade;
-  readonly draft: Draft;
+  readonly draft: ProvedDraft;
 }
 
 async function findUpgrade(
@@ -128,15 +130,19 @@ async function findUpgrade(
 
   const shownFile = (file: string): string => withSlashes(path.relative(scope.directory, file));
   const files = kept.draft.changes().map((change) => change.path);
-  const environments = [
+  const environments: UpgradedEnvironment[] = [
     ...planned.map(({ name, current }) => ({ name, verdict: verdictOf(current.plan) })),
     ...checked.unplanned,
     ...raised.unchecked,
     ...(scope.unchecked ?? []),
   ].sort((a, b) => a.name.localeCompare(b.name, "en"));
-  environments.push(
-    ...(await unplannedEnvironmentsUsing([...raised.versionFiles, ...files], raised, scope, environments)),
-  );
+  const runs = raised.environments.map(({ target, after }) => ({
+    name: target.rootName ?? target.name,
+    first: runSettingOf(after),
+  }));
+  const { draft, unchecked } = await nameUncheckedUsers(kept.draft, raised.versionFiles, runs, scope);
+  const unlisted = unchecked.filter(({ name }) => !environments.some((each) => each.name === name));
+  environments.push(...unlisted.map(uncheckedEnvironment));
   // If the files already have the new versions, they could be merged as they are, so the verdict must fail while edits
   // are missing. Outdated module locks on a branch do not count: bots cannot update them, and `init` does.
   const isInFiles =
@@ -165,24 +171,11 @@ async function findUpgrade(
     otherReaders: environments.filter(({ verdict }) => verdict === "unchecked").map(({ name }) => name),
     isWritten: write && files.length > 0,
   };
-  return { upgrade, draft: kept.draft, reviews: described.map(({ review }) => review) };
+  return { upgrade, draft, reviews: described.map(({ review }) => review) };
 }
 
-/** The environments that use one of `files` but are unknown to the command, each with the verdict "unchecked". */
-async function unplannedEnvironmentsUsing(
-  files: readonly string[],
-  raised: RaisedVersions,
-  scope: UpgradeScope,
-  known: readonly UpgradedEnvironment[],
-): Promise<readonly UpgradedEnvironment[]> {
-  const runs = raised.environments.map(({ target, after }) => ({
-    name: target.rootName ?? target.name,
-    first: runSettingOf(after),
-  }));
-  if (files.length === 0 || runs.length === 0) return [];
-  const names = await new OtherEnvironments(runs, raised.draft, scope).using([...new Set(files)], runs);
-  const isKnown = (name: string): boolean => known.some((each) => each.name === name);
-  return names.filter((name) => !isKnown(name)).map((name) => ({ name, verdict: "unchecked" }));
+function uncheckedEnvironment({ name, doubt, rootBlocks }: Reached): UpgradedEnvironment {
+  return { name, verdict: "unchecked", ...(doubt && { doubt }), ...(rootBlocks?.length && { rootBlocks }) };
 }
 
 function withoutDuplicates<Item>(items: readonly Item[]): readonly Item[] {

@@ -1,21 +1,17 @@
 // `upgrade -all`: finds the environments to upgrade in a set of roots.
 
 import path from "node:path";
-import { abridge, type DiagnosticList, type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
+import { abridge, type DiagnosticList, type DiagnosticSink, hasErrors, once, quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import type { Root, RootSet } from "@landform/multi-root";
 import { openScratchRoot, optionalVariables, type RunnerOptions } from "@landform/multi-root/scratch";
 import { unitFileIn, type VariableOption } from "@landform/project";
-import {
-  filesOfWorkspace,
-  isForOtherWorkspace,
-  openRepository,
-  type Repository,
-  repositoryTop,
-} from "@landform/repository";
+import { filesOfWorkspace, isForOtherWorkspace, type Repository, repositoryTop } from "@landform/repository";
 import { mergeEnvironments } from "@landform/system";
 import { workspacesInUse } from "../proof/backend-facts.js";
+import { FileUses } from "../proof/file-uses.js";
 import { directoryOf, explicitVariableFiles, type RunSetting } from "../proof/planned.js";
+import { openRepositoryForEdits } from "../proof/repository-view.js";
 import type { WantedUpgrade } from "./raise/named-dependencies.js";
 import { type Dependency, hasSource, packageName, type RootDependencies, readDependencies } from "./releases/index.js";
 import type { Snapshots } from "./scratch/snapshots.js";
@@ -62,6 +58,7 @@ class RootTargets {
   readonly #options: RootsUpgradeOptions;
   readonly #sources: readonly NamedSource[];
   readonly #repository: Repository;
+  readonly #fileUses = once(() => FileUses.open(repositoryTop(this.#options.directory), this.#repository));
 
   constructor(set: RootSet, options: RootsUpgradeOptions) {
     this.#set = set;
@@ -71,7 +68,7 @@ class RootTargets {
       const [, source = text, version] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
       return { source, version };
     });
-    this.#repository = openRepository({ directory: repositoryTop(options.directory), env: options.runner.env });
+    this.#repository = openRepositoryForEdits(repositoryTop(options.directory), options.runner.env);
   }
 
   async scopeOf(
@@ -135,10 +132,11 @@ class RootTargets {
   }
 
   async #rootsUsing(files: readonly string[]): Promise<readonly Root[]> {
-    // Match lock files by directory, because the repository does not list them among an environment's files.
-    const directories = new Set(files.filter((file) => file.endsWith(".lock.hcl")).map((file) => path.dirname(file)));
-    for (const file of files)
-      for (const { directory } of await this.#repository.readersOf(file)) directories.add(path.resolve(directory));
+    const directories = new Set<string>();
+    for (const file of files) {
+      const uses = await this.#fileUses();
+      for (const user of (await uses.usersOf(file)).keys()) directories.add(uses.directoryOf(user));
+    }
     const users = [...this.#set.roots.values()].filter((root) =>
       directories.has(path.resolve(root.unit?.directory ?? root.options.directory)),
     );

@@ -1,4 +1,5 @@
 import type { CauseStep } from "@landform/plan-view/review";
+import type { RootBlock } from "@landform/repository";
 
 /**
  * The verdict is about the whole plan with the upgrade and its edits, also about changes that are pending without it.
@@ -48,6 +49,10 @@ export interface UpgradedEnvironment {
   readonly verdict: UpgradeVerdict;
   /** The error that kept an `unchecked` environment from being planned. */
   readonly error?: string;
+  /** Why it is not certain that an `unchecked` environment uses an edited file, worded to follow "because". */
+  readonly doubt?: string;
+  /** The blocks for the roots file that would settle the doubt. */
+  readonly rootBlocks?: readonly RootBlock[];
 }
 
 export interface UpgradedRelease {

@@ -36,7 +36,7 @@ it.each([
     given: ["stage"],
     want: ["other values of -backend-config"],
   },
-  { name: "-backend-config alone", files: module, isChosenAtInit: true, want: [] },
+  { name: "-backend-config alone", files: module, isChosenAtInit: true, want: ["other values of -backend-config"] },
 ])(
   "finds the environments beside a run with $name",
   async ({ files, otherWorkspaces = [], isChosenAtInit = false, given = [], want }) => {

@@ -4,9 +4,12 @@ import { realpathSync } from "node:fs";
 import path from "node:path";
 import { type Environment, isVariablesFile, readSourceFiles, variablesIn } from "@landform/analysis";
 import { isAutoVariablesFile } from "@landform/config";
-import { type ProcessEnvironment, withSlashes } from "@landform/system";
+import type { ProcessEnvironment } from "@landform/system";
 import { undefinedOnError } from "../file-reader.js";
+import { nameIn } from "./layout.js";
 import type { Repository } from "./open-repository.js";
+import { variantsForOtherBackends, workspaceInOtherBackend } from "./other-backends.js";
+import { formatRootBlock, type RootBlock } from "./root-block.js";
 
 /** How a command was told to run a root. Paths are absolute. */
 export interface Invocation {
@@ -25,11 +28,16 @@ export interface Invocation {
   readonly env: ProcessEnvironment;
 }
 
+/** The placeholder for the other workspaces of a backend that fails to list them. */
+export const unlistedWorkspaces = "(cannot be listed)";
+
 /** Facts about a backend that the caller must supply, because they are known only once it is opened. */
 export interface BackendFacts {
   readonly otherWorkspaces: readonly string[];
   /** Whether the state's location came from `init -backend-config`, rather than from the backend block. */
   readonly isChosenAtInit: boolean;
+  /** The key of the state's location, if it is known. */
+  readonly stateKey?: string | undefined;
 }
 
 /** One of the repository's environments, or a variant of it with another workspace or other variable files. */
@@ -46,79 +54,150 @@ export interface EnvironmentVariant {
   readonly unreadFiles?: readonly string[];
   /** The environment variable whose other values this variant represents, if any. */
   readonly variable?: string;
+  /** Why it is not certain that the environment is run in this way, worded to follow "because". */
+  readonly doubt?: string | undefined;
+  /** The blocks that would settle the doubt. */
+  readonly rootBlocks?: readonly RootBlock[] | undefined;
 }
 
 export interface EnvironmentsBeside {
+  /** The repository's environment that the current run is, or is a variant of. Undefined if its directory has none. */
+  readonly base: string | undefined;
   /** The names of the repository's environments that are already represented by the current run or by `others`. */
   readonly covered: readonly string[];
   readonly others: readonly EnvironmentVariant[];
+  /** For the units that run with another value of an environment variable, the files that only its present value selects. */
+  readonly unreadBy?: ReadonlyMap<string, readonly string[]>;
 }
 
 /** Find the other environments of the directory in which a command runs. Those that cannot be listed count as one. */
 export async function findSiblingEnvironments(
   invocation: Invocation,
-  { otherWorkspaces: workspaces, isChosenAtInit }: BackendFacts,
+  backend: BackendFacts,
   repository: Repository,
 ): Promise<EnvironmentsBeside> {
-  const { directory } = invocation;
-  const all = await repository.environments();
-  const here = all.filter((each) => path.resolve(each.directory) === directory);
+  const here = (await repository.environments()).filter(
+    (each) => path.resolve(each.directory) === invocation.directory,
+  );
+  const [first] = here;
+  if (first === undefined) return { base: undefined, covered: [], others: [] };
   const described = here.filter(isDefinedInFiles);
-  const base = here[0]?.name ?? "";
-  if (described.length === 0) {
-    // Collect the automatic variable files, so that one read through a link is not mistaken for another environment.
-    const automatic = here.flatMap((each) =>
-      each.variableFiles
-        .map((file) => path.resolve(file.path))
-        .filter((file) => !namedVariableFiles(each).includes(file)),
-    );
-    const read = [...automatic, ...invocation.variableFiles].map(
-      (file) => undefinedOnError(() => realpathSync(file)) ?? file,
-    );
-    const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
-    const files = tied.filter((file) => !read.includes(file));
-    const others = await inferEnvironments(invocation, base, files, workspaces, repository);
-    const unlisted = isChosenAtInit && files.length === 0 ? variantsForOtherBackendConfig(invocation, base) : [];
-    return { covered: here.map(({ name }) => name), others: [...others, ...unlisted] };
-  }
-  const matching = described.filter((each) => runsInEnvironment(invocation, each));
-  const [self] = matching.length === 1 ? matching : [];
-  const unnamed = workspaces.filter((name) => !described.some(({ workspace }) => workspace === name));
-  const others = unnamed.map((workspace) => ({ name: workspaceName(workspace), base: self?.name ?? base, workspace }));
-  const unlisted = self?.callsGetEnv ? await unitVariantsForOtherStates(invocation, self) : [];
-  return { covered: self ? [self.name] : [], others: [...others, ...unlisted] };
+  if (described.length === 0) return besideUndescribedRoot(invocation, backend, here, repository);
+  const self = await findOwnEnvironment(invocation, backend, described, repository);
+  const base = (self ?? first).name;
+  const ofWorkspaces = backend.otherWorkspaces
+    .filter((name) => !described.some(({ workspace }) => workspace === name))
+    .flatMap((workspace) => variantsForUnlistedWorkspace(invocation, workspace, self, described));
+  const listsBackends = first.origin === "unit" || hasInstances(described) || (await namesBackend(base, repository));
+  const ofBackends =
+    backend.isChosenAtInit && !listsBackends ? await variantsForOtherBackends(invocation, base, [], repository) : [];
+  const ofUnit = self?.callsGetEnv ? await besideUnit(invocation, self, repository) : undefined;
+  const others = [...ofWorkspaces, ...ofBackends, ...(ofUnit?.others ?? [])];
+  return { ...ofUnit, base, covered: self ? [self.name] : [], others };
 }
 
-/**
- * If both the state and variables come from the command line, assume one more environment with other values for them.
- */
-function variantsForOtherBackendConfig(invocation: Invocation, base: string): readonly EnvironmentVariant[] {
-  const { workspace, variableFiles, variablesWithoutFile: unknown } = invocation;
-  if (variableFiles.length === 0 && unknown.length === 0) return [];
-  return [{ name: "other values of -backend-config", base, workspace, files: [], unknown }];
+async function besideUndescribedRoot(
+  invocation: Invocation,
+  backend: BackendFacts,
+  here: readonly Environment[],
+  repository: Repository,
+): Promise<EnvironmentsBeside> {
+  const base = here[0]?.name ?? "";
+  // Collect the automatic variable files, so that one read through a link is not mistaken for another environment.
+  const automatic = here.flatMap((each) =>
+    each.variableFiles
+      .map((file) => path.resolve(file.path))
+      .filter((file) => !namedVariableFiles(each).includes(file)),
+  );
+  const read = [...automatic, ...invocation.variableFiles].map(
+    (file) => undefinedOnError(() => realpathSync(file)) ?? file,
+  );
+  const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
+  const files = tied.filter((file) => !read.includes(file) && !invocation.variableFiles.includes(file));
+  const isChosenAtInit = backend.isChosenAtInit && !(await namesBackend(base, repository));
+  const inferred = await inferEnvironments(invocation, base, files, { ...backend, isChosenAtInit }, repository);
+  const ofBackends = isChosenAtInit ? await variantsForOtherBackends(invocation, base, files, repository) : [];
+  return { base, covered: here.map(({ name }) => name), others: [...inferred, ...ofBackends] };
+}
+
+/** The described environment that a command runs in. Instances with the same values are told apart by their states. */
+async function findOwnEnvironment(
+  invocation: Invocation,
+  { stateKey }: BackendFacts,
+  described: readonly Environment[],
+  repository: Repository,
+): Promise<Environment | undefined> {
+  const matching = described.filter((each) => runsInEnvironment(invocation, each));
+  if (matching.length <= 1) return matching[0];
+  const picture = await repository.picture();
+  const states = await Promise.all(matching.map(({ name }) => picture.stateOf(name)));
+  const owners = matching.filter((_, at) => states[at]?.kind === "known" && states[at].value.key === stateKey);
+  return owners.length === 1 ? owners[0] : undefined;
+}
+
+/** Whether the roots file gives an environment its backend settings. */
+async function namesBackend(name: string, repository: Repository): Promise<boolean> {
+  return ((await repository.picture()).roots.get(name)?.backendConfig ?? []).length > 0;
+}
+
+function hasInstances(environments: readonly Environment[]): boolean {
+  return environments.some(({ root }) => root?.name.includes("@"));
+}
+
+/** A workspace that the files do not describe may have the values of any environment that they do. */
+function variantsForUnlistedWorkspace(
+  invocation: Invocation,
+  workspace: string,
+  self: Environment | undefined,
+  described: readonly Environment[],
+): readonly EnvironmentVariant[] {
+  const variant = { name: workspaceName(workspace), workspace };
+  if (!hasInstances(described)) return described.map(({ name }) => ({ ...variant, base: name }));
+  const doubt = `no instance in the roots file has it, so it may have the values of any`;
+  const rootBlocks = blocksForWorkspaces(invocation.directory, [{ workspace, files: invocation.variableFiles }]);
+  return [...new Set([self ?? [], described].flat())].map(({ name }) => ({
+    ...variant,
+    base: name,
+    doubt,
+    rootBlocks,
+  }));
+}
+
+/** An instance for each workspace. There is none if the backend has failed to list them. */
+function blocksForWorkspaces(
+  directory: string,
+  variants: readonly Pick<EnvironmentVariant, "workspace" | "files">[],
+): readonly RootBlock[] {
+  if (variants.some(({ workspace }) => workspace === unlistedWorkspaces)) return [];
+  return variants.map(({ workspace, files = [] }) =>
+    formatRootBlock(directory, { workspace, var_files: files.map((file) => nameIn(directory, file)) }, workspace),
+  );
 }
 
 /** The variants of a unit for other values of the environment variables that choose its state. */
-async function unitVariantsForOtherStates(
+async function besideUnit(
   { unitFile, env }: Invocation,
   unit: Environment,
-): Promise<readonly EnvironmentVariant[]> {
-  if (unitFile === undefined) return [];
-  const { environmentVariablesSelectingState } = await import("./state-variables.js");
-  // Whether the unit's path contains the variable's value, as `env/prod/app` does, so that it is run only with that
-  // value.
-  const isOwn = (name: string): boolean =>
-    path
-      .dirname(unitFile)
-      .split(/[\\/]/)
-      .includes(env[name] || "/");
-  return (await environmentVariablesSelectingState(unitFile, env)).map(({ name, selectedFiles }) => ({
-    name: `other values of ${name}`,
-    base: unit.name,
-    workspace: unit.workspace,
-    unreadFiles: isOwn(name) ? [...selectedFiles, unitFile] : selectedFiles,
-    variable: name,
-  }));
+  repository: Repository,
+): Promise<Pick<EnvironmentsBeside, "others" | "unreadBy">> {
+  if (unitFile === undefined) return { others: [] };
+  const { environmentVariablesSelectingState, unitsForOtherValues } = await import("./state-variables.js");
+  const units = (await repository.environments()).filter(({ origin }) => origin === "unit").map(({ name }) => name);
+  const others: EnvironmentVariant[] = [];
+  const unreadBy = new Map<string, readonly string[]>();
+  for (const { name, selectedFiles } of await environmentVariablesSelectingState(unitFile, env)) {
+    const elsewhere = unitsForOtherValues(unit.name, env[name], units);
+    const unreadFiles = elsewhere.length > 0 ? [...selectedFiles, unitFile] : selectedFiles;
+    for (const other of elsewhere) unreadBy.set(other, [...(unreadBy.get(other) ?? []), ...unreadFiles]);
+    others.push({
+      name: `other values of ${name}`,
+      base: unit.name,
+      workspace: unit.workspace,
+      unreadFiles,
+      variable: name,
+    });
+  }
+  return { others, unreadBy };
 }
 
 /** Whether files define the environment: it is a unit, or the roots file gives it an instance or variable files. */
@@ -183,18 +262,17 @@ function workspaceName(workspace: string): string {
 /**
  * Infer environments from a root's other variable files and workspaces. With `-var-file=prod.tfvars`, `dev.tfvars` is
  * another environment. It replaces the files named after the run's workspace, or else the run's last file if that is
- * the only one or sets the same variable.
+ * the only one or sets the same variable. A workspace that no file is named after may use any of them.
  */
 async function inferEnvironments(
   invocation: Invocation,
   base: string,
-  tied: readonly string[],
-  workspaces: readonly string[],
+  files: readonly string[],
+  { otherWorkspaces: workspaces, isChosenAtInit }: BackendFacts,
   repository: Repository,
 ): Promise<readonly EnvironmentVariant[]> {
   const { directory, workspace: current } = invocation;
   const own = invocation.variableFiles;
-  const files = tied.filter((file) => !own.includes(file));
   const last = own.at(-1);
   const parsed = await readSourceFiles([...files, ...own], repository.files);
   const namesIn = (file: string | undefined): readonly string[] =>
@@ -210,20 +288,29 @@ async function inferEnvironments(
     return isLastOwn && shared.length === own.length ? own.slice(0, -1) : shared;
   };
   const common = { base, unknown: invocation.variablesWithoutFile };
-  const byFile = files.map((file): EnvironmentVariant => {
+  const withFile = (file: string, workspace: string | undefined): readonly string[] => {
     const replacesLast = own.length === 1 || namesIn(file).some((name) => namesIn(last).includes(name));
+    return [...sharedWith(workspace, replacesLast), file];
+  };
+  const onlyWorkspace = isChosenAtInit ? workspaceInOtherBackend(current) : current;
+  const byFile = files.map((file) => {
     const workspace =
-      workspaces.length === 0 ? current : workspaces.find((each) => isNamedAfter(directory, file, each));
-    const name = withSlashes(path.relative(directory, file));
-    return { ...common, name, workspace, files: [...sharedWith(workspace, replacesLast), file] };
+      workspaces.length === 0 ? onlyWorkspace : workspaces.find((each) => isNamedAfter(directory, file, each));
+    return { ...common, name: nameIn(directory, file), workspace, files: withFile(file, workspace) };
   });
-  const byWorkspace = workspaces
-    .filter((workspace) => !byFile.some((run) => run.workspace === workspace))
-    .map((workspace) => ({
-      ...common,
-      name: workspaceName(workspace),
-      workspace,
-      files: sharedWith(workspace, files.length > 0),
-    }));
+  const unnamed = workspaces.filter((workspace) => !byFile.some((run) => run.workspace === workspace));
+  const named = workspaces.flatMap((workspace) => byFile.findLast((run) => run.workspace === workspace) ?? []);
+  // An unnamed workspace gets the present files, which protects it until the user corrects them.
+  const assumed = [current, ...unnamed].map((workspace) => ({ workspace, files: own }));
+  const doubt = own.length + files.length > 0 && {
+    doubt: "no variable file is named after it, so it may use any",
+    rootBlocks: blocksForWorkspaces(directory, [...assumed, ...named]),
+  };
+  const byWorkspace = unnamed.flatMap((workspace) => {
+    const choices = [own, sharedWith(workspace, files.length > 0), ...files.map((file) => withFile(file, workspace))];
+    const distinct = new Map(choices.map((each) => [each.join("\n"), each]));
+    const variant = { ...common, ...doubt, name: workspaceName(workspace), workspace };
+    return Array.from(distinct.values(), (each) => ({ ...variant, files: each }));
+  });
   return [...byFile, ...byWorkspace];
 }

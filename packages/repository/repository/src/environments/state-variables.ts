@@ -42,6 +42,35 @@ export async function environmentVariablesSelectingState(
   return found;
 }
 
+/**
+ * The units that run with other values of a variable, where the repository has a copy of `unit` for each value: with
+ * `prod`, `env/dev/app` beside `env/prod/app` shows that all units in `env/dev` do. All are paths from the repository's top.
+ */
+export function unitsForOtherValues(
+  unit: string,
+  value: string | undefined,
+  units: readonly string[],
+): readonly string[] {
+  const steps = unit.split("/");
+  const at = steps.lastIndexOf(value ?? "");
+  if (at < 0) return [];
+  const folderOf = (name: string): string =>
+    name
+      .split("/")
+      .slice(0, at + 1)
+      .join("/");
+  const copies = units.filter(
+    (name) =>
+      name !== unit &&
+      name
+        .split("/")
+        .toSpliced(at, 1, steps[at] ?? "")
+        .join("/") === unit,
+  );
+  const folders = new Set(copies.map(folderOf));
+  return units.filter((name) => folders.has(folderOf(name)));
+}
+
 async function stateOf(draft: UnitDraft, env: ProcessEnvironment): Promise<StateLocation | undefined> {
   const context = { given: { env, variables: [] }, scanner: new ModuleScanner(), nameOf: String, readsOf: () => [] };
   return (await sketchRoot(sourceOfDraft(draft.directory, draft, context)))?.location;

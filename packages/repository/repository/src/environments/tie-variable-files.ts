@@ -49,7 +49,7 @@ export function matcherOfVariableFilesToRoots({ top, modules, isRoot, variablesO
  * Whether most of a file's names are backend settings. A `-backend-config` file often shares one, such as `region`,
  * with its root.
  */
-function isMostlyForBackend(names: readonly string[]): boolean {
+export function isMostlyForBackend(names: readonly string[]): boolean {
   return 2 * names.filter((name) => backendSettings.has(name)).length > names.length;
 }
 
@@ -64,6 +64,7 @@ const backendSettings = new Set(
     remote: "hostname organization workspaces",
     consul: "path scheme datacenter access_token",
     kubernetes: "secret_suffix namespace config_path config_context",
+    local: "workspace_dir",
     pg: "conn_str schema_name",
   }).flatMap((names) => names.split(" ")),
 );

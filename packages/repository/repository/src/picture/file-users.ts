@@ -29,6 +29,8 @@ export interface ChangedFiles {
 export interface FileUser extends User {
   /** The files that the root reads, or with `doubt` those that it could read. */
   readonly files: readonly string[];
+  /** With `needsName`, whether the root gives the path of one to a provider or a program. */
+  readonly isPassedOn?: boolean;
 }
 
 export interface FileUsers {
@@ -66,7 +68,8 @@ export async function findFileUsers<Root extends RootSource>(
   const couldRead = doubtTest(roots, searched, index, tree);
   const users = searched.flatMap(({ root, reads }): FileUser | [] => {
     const read = changes.needsName ? index.namedBy(reads) : index.readBy(reads, ofInstances.get(pathOf(root)) ?? []);
-    if (read.length > 0) return { name: root.name, files: read };
+    const isPassedOn = changes.needsName === true && index.passedOnBy(reads).length > 0;
+    if (read.length > 0) return { name: root.name, files: read, ...(isPassedOn && { isPassedOn }) };
     const possible = reads.doubt === undefined ? [] : files.filter((file) => couldRead(reads, file));
     return possible.length > 0 ? { name: root.name, files: possible, doubt: reads.doubt } : [];
   });

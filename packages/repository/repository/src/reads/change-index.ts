@@ -57,7 +57,18 @@ export class ChangeIndex {
       const added = (this.#below.get(target) ?? []).filter((file) => path.dirname(file) === target);
       return [...names.map((name) => path.join(target, name)), ...added.filter(isConfigurationFile)];
     });
-    return this.readBy({ modules: new Set(), paths: new Set([...paths, ...configuration]), mentions }, []);
+    const named = {
+      modules: new Set<string>(),
+      paths: new Set([...paths, ...configuration]),
+      mentions: new Set<string>(),
+    };
+    return [...this.readBy(named, []), ...this.passedOnBy({ modules, mentions })];
+  }
+
+  /** The changed files whose paths a root gives to a provider or a program. A module's own directory does not count. */
+  passedOnBy({ modules, mentions }: Pick<Reads, "modules" | "mentions">): readonly string[] {
+    const others = new Set([...mentions].filter((text) => !modules.has(path.resolve(text))));
+    return this.readBy({ modules: new Set(), paths: new Set(), mentions: others }, []);
   }
 
   /** The nearest directory of a root or a module above a real path. */

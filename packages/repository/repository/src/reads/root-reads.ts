@@ -31,7 +31,10 @@ export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Pro
       : { options: { ...root.options, directory }, directories: [directory] };
     if (run !== undefined) await addConfigurationReads(root, run, tree, reads);
   } else reads.markIncomplete(whyNotLoaded);
-  for (const pattern of settings.reads ?? []) reads.addPath(withHoles(pattern), [directory]);
+  for (const pattern of settings.reads ?? []) {
+    reads.addPath(withHoles(pattern), [directory]);
+    reads.addMention(pattern, [directory]);
+  }
   if (settings.reads !== undefined && !reads.isIncomplete) reads.doubt = undefined;
   // The app copies a local module beside the stack, and does not record where it came from.
   if (settings.reads === undefined && settings.isAppStack && root.modules.length > 0)

@@ -1,14 +1,14 @@
 import path from "node:path";
 import { abridge, type Diagnostic } from "@landform/diagnostics";
-import type { Draft } from "../../files/draft.js";
-import { writeDraft } from "../../files/write-draft.js";
+import { type ProvedDraft, writeDraft } from "../../files/write-draft.js";
+import { doubtParagraphs, namesOf, type Reached } from "../../proof/reached.js";
 import type { AdoptSession } from "../session.js";
 
 export interface NewFiles {
   readonly resources: string;
   readonly imports: string;
   /** The file for matches that a person must decide. No tool loads it until it is renamed. */
-  readonly review: string;
+  readonly review: `${string}.review`;
 }
 
 /**
@@ -29,7 +29,17 @@ export async function chooseNewFilePaths({ project, root }: AdoptSession): Promi
   }
 }
 
-export async function saveNewFiles({ root }: AdoptSession, draft: Draft): Promise<readonly Diagnostic[]> {
+/** Write the new files. That is refused if the `others` that they reach cannot be named. */
+export async function saveNewFiles(
+  { root }: AdoptSession,
+  draft: ProvedDraft,
+  others: readonly Reached[],
+): Promise<readonly Diagnostic[]> {
+  const unexplained = others.filter(({ isUnexplained }) => isUnexplained);
+  if (unexplained.length > 0) {
+    const detail = doubtParagraphs("The new files", unexplained).join("\n\n");
+    return [{ severity: "error", summary: "The new code is not written", detail }];
+  }
   const problems = await writeDraft(draft);
   const isGenerated = root.ownDirectory?.split(path.sep).includes(".terragrunt-stack");
   return problems.length === 0 && isGenerated ? [generatedUnit] : problems;
@@ -43,7 +53,8 @@ const generatedUnit: Diagnostic = {
 };
 
 /** The warning that the new files also apply to these other environments. */
-export function otherEnvironmentsWarning(names: readonly string[], advice: string): readonly Diagnostic[] {
-  const detail = `The new files also change ${abridge(names, 10).join(", ")}, which would import the same objects. ${advice}`;
-  return names.length === 0 ? [] : [{ severity: "warning", summary: "The new code is for one environment", detail }];
+export function otherEnvironmentsWarning(others: readonly Reached[], advice: string): readonly Diagnostic[] {
+  const warning = `The new files also change ${abridge(namesOf(others), 10).join(", ")}, which would import the same objects. ${advice}`;
+  const detail = [warning, ...doubtParagraphs("They", others)].join("\n\n");
+  return others.length === 0 ? [] : [{ severity: "warning", summary: "The new code is for one environment", detail }];
 }

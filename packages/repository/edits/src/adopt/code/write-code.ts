@@ -2,6 +2,7 @@ import path from "node:path";
 import { abridge, type Diagnostic, type DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { Draft } from "../../files/draft.js";
+import { withoutImportFile } from "../../proof/proved-draft.js";
 import type { AdoptedObject, SkippedObject, WrittenCode } from "../adoption.js";
 import type { FoundObject } from "../objects/found-object.js";
 import { firstError } from "../objects/read-object.js";
@@ -53,8 +54,8 @@ export async function writeCode(input: CodeInput, diags: DiagnosticList): Promis
   if (session.isAborted) return { adopted: [], skipped };
   const code = renderer.render(proved.kept);
   const hasImportBlocks = hasFeature(session.project.dialect, "importBlocks");
-  const saved = hasImportBlocks ? proved.draft : Draft.empty().replace(files.resources, code.resources);
-  diags.addAll(await saveNewFiles(session, saved));
+  const saved = hasImportBlocks ? proved.draft : withoutImportFile(proved.draft, files.imports);
+  diags.addAll(await saveNewFiles(session, saved, others));
   if (diags.hasErrors) return { adopted: [], skipped };
   diags.addAll([...otherEnvironmentsWarning(others, limitAdvice), ...lostSettingsWarnings(proved.kept)]);
   const ids = proved.kept.flatMap(({ address, read: { source } }) =>

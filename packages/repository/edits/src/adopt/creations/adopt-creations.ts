@@ -5,6 +5,7 @@ import { hasFeature } from "@landform/dialect";
 import { confidentialTexts } from "@landform/hcl";
 import { createSecretMasker, isPlainWord, type Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
+import { withoutEdits, withReviewFile } from "../../proof/proved-draft.js";
 import type { AdoptedObject, Adoption, Match, OpenCreations, WrittenCode } from "../adoption.js";
 import { chooseNewFilePaths, otherEnvironmentsWarning, saveNewFiles } from "../code/new-files.js";
 import {
@@ -45,7 +46,7 @@ export async function adoptPlannedCreations(
   const files = await chooseNewFilePaths(session);
   const pairing = new Pairing(session, managed.value, plan, files.imports);
   await pairing.extend(false);
-  const proved = { pairs: pairing.pairs, plan: pairing.plan };
+  const proved = { pairs: pairing.pairs, plan: pairing.plan, draft: pairing.draft };
   await pairing.extend(true);
   await pairing.verifyUndecidedMatches();
   if (session.isAborted) return undefined;
@@ -69,12 +70,12 @@ export async function adoptPlannedCreations(
   if (!write) return found;
 
   const written = proved.pairs.length > 0 ? importCodeFor(session, proved, files.imports) : undefined;
-  const imports = written?.files.length ? pairing.draftOf(proved.pairs) : Draft.empty();
+  const imports = written?.files.length ? proved.draft : withoutEdits();
   const hasReview = matches.length > 0 && hasFeature(session.project.dialect, "importBlocks");
-  const draft = hasReview ? imports.replace(files.review, renderReviewFile(open)) : imports;
+  const draft = hasReview ? withReviewFile(imports, files.review, renderReviewFile(open)) : imports;
   if (draft.files.size > 0) {
     const others = await pairing.otherEnvironments();
-    diags.addAll(await saveNewFiles(session, draft));
+    diags.addAll(await saveNewFiles(session, draft, others));
     if (diags.hasErrors) return undefined;
     const advice = "Apply this one, and delete the new import blocks before you plan another.";
     diags.addAll(otherEnvironmentsWarning(others, advice));

@@ -4,6 +4,8 @@ import { groupBy } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
 import { toPlainObject } from "../../plain/data.js";
+import { withoutEdits } from "../../proof/proved-draft.js";
+import type { Reached } from "../../proof/reached.js";
 import { changesByAddress } from "../code/planned-imports.js";
 import { importBlock } from "../objects/import-block.js";
 import type { ManagedObjects } from "../objects/managed-objects.js";
@@ -34,8 +36,10 @@ export class Pairing {
   pairs: readonly ImportPair[] = [];
   /** The plan with the `import` blocks of `pairs`. */
   plan: Plan;
-  /** The names of the other environments that the blocks of `pairs` change. */
-  otherEnvironments: () => Promise<readonly string[]> = async () => [];
+  /** The file with the `import` blocks of `pairs`. */
+  draft = withoutEdits();
+  /** The other environments that the blocks of `pairs` change. */
+  otherEnvironments: () => Promise<readonly Reached[]> = async () => [];
   /** The latest search result for each planned resource that has no object to import yet, by address. */
   readonly findings = new Map<string, LookUpResult>();
   readonly #session: AdoptSession;
@@ -55,7 +59,7 @@ export class Pairing {
     this.#file = path.resolve(file);
   }
 
-  draftOf(pairs: readonly ImportPair[]): Draft {
+  #draftOf(pairs: readonly ImportPair[]): Draft {
     const blocks = pairs.map(({ creation, object }) => importBlock(creation.address, object.source));
     return Draft.empty().replace(this.#file, blocks.join("\n"));
   }
@@ -130,7 +134,7 @@ export class Pairing {
     const earlier = this.pairs;
     const proved = await verifyImportBlocks(this.#session, {
       blocks: groups,
-      draftWith: (chosen) => this.draftOf([...earlier, ...chosen.flat()]),
+      draftWith: (chosen) => this.#draftOf([...earlier, ...chosen.flat()]),
       plan: (draft) => this.#session.plan(draft),
       judge: (planned, batch, kept) => findBatchFailure(planned, batch, [...earlier, ...kept.flat()]),
     });
@@ -142,10 +146,11 @@ export class Pairing {
     return proved;
   }
 
-  #keep({ kept, planned, otherEnvironments }: ProvedBlocks<Group, Failure>): void {
+  #keep({ kept, planned, draft, otherEnvironments }: ProvedBlocks<Group, Failure>): void {
     if (planned?.value === undefined) return;
     this.pairs = [...this.pairs, ...kept.flat()];
     this.plan = planned.value;
+    this.draft = draft;
     this.otherEnvironments = otherEnvironments;
   }
 
