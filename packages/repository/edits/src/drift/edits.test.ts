@@ -423,7 +423,11 @@ const guarded = [
     { directory: "prod" },
     {
       "prod/main.tf": `${item("  size = 2")}output "size" { value = acme_item.a.size }\n`,
-      "app/main.tf": item("  size = data.terraform_remote_state.prod.outputs.size"),
+      "app/main.tf": `data "terraform_remote_state" "prod" {
+  backend = "local"
+  config  = { path = "../prod/terraform.tfstate" }
+}
+${item("  size = data.terraform_remote_state.prod.outputs.size")}`,
     },
     "environment prod/main.tf:4",
   ],
