@@ -49,7 +49,9 @@ type Job = Omit<RootsJob, "flags">;
 
 /** The plan of the selected roots, and a way to plan some of them again. Undefined after errors, which have been shown. */
 export async function planSelected(job: Job, options: PlanRootsOptions) {
-  const { selection, run, say } = job;
+  const { selection, say } = job;
+  // The selection needs the mode too, because a destroy leaves out the roots in doubt.
+  const run = options.mode ? { ...job.run, options: { ...job.run.options, mode: options.mode } } : job.run;
   const all = await withRemovedRoots(job);
   const linked = all && (await selectRoots(all, selection, run));
   if (linked === undefined) return undefined;
