@@ -6,21 +6,17 @@ import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { type ProcessEnvironment, withSlashes } from "@landform/system";
 import { functionAccess } from "./function-access.js";
-import { programLoader } from "./programs/lazy-programs.js";
-import type { ProjectOptions } from "./project-options.js";
 
-export interface AnalyzeOptions extends Pick<AnalysisOptions, "environment"> {
+export interface AnalyzeOptions extends Pick<AnalysisOptions, "environment" | "loadProgram"> {
   readonly dialect: Dialect;
   readonly files: ConfigFiles;
   readonly env: ProcessEnvironment;
   readonly workspace?: string;
-  /** If this is set, TypeScript is run with these options. Lint and the editor never set it. */
-  readonly programs?: ProjectOptions;
 }
 
 /** Read a directory on this machine for lint or an editor, with the modules that `init` has installed there, if any. */
 export async function analyzeDirectory(directory: string, options: AnalyzeOptions): Promise<AnalyzedModule> {
-  const { dialect, files, env, environment, workspace = "default" } = options;
+  const { dialect, files, env, environment, loadProgram, workspace = "default" } = options;
   // A Terragrunt unit has its installed modules in its working copy.
   const initialized = environment?.workingDirectory ?? directory;
   const manifest = await readModuleManifest(dataDirectoryOf(initialized, env).modulesManifest, initialized);
@@ -28,6 +24,5 @@ export async function analyzeDirectory(directory: string, options: AnalyzeOption
   const functions = functionTable({ dialect: language, baseDirectory: directory, pureOnly: true, ...functionAccess });
   const workingDirectory = withSlashes(path.resolve(directory));
   const surroundings = { dialect, workspace, rootDirectory: directory, workingDirectory, functions };
-  const loadProgram = options.programs && programLoader(options.programs);
   return analyzeModule({ files, surroundings, environment, loadProgram, installed: manifest.value.values() });
 }

@@ -276,7 +276,11 @@ async function unexplainedFiles<Run extends OwnRun>(
 ): Promise<readonly Reached[]> {
   const directories = owners.map(({ first }) => directoryOf(first));
   const [directory] = directories;
-  for (const file of files.filter((each) => !directories.includes(path.dirname(each)))) {
+  // A root has the files in its own directory, including new ones. A unit also copies those below it.
+  const isOwn = (file: string): boolean =>
+    directories.includes(path.dirname(file)) ||
+    owners.some(({ first }) => first.unitFile !== undefined && isWithin(file, directoryOf(first)));
+  for (const file of files.filter((each) => !isOwn(each))) {
     if (directory === undefined || (await runsUsing(search, [file])).some((run) => owners.includes(run))) continue;
     const name = withSlashes(path.relative(directory, file));
     const doubt = `the files of this root do not show that it reads ${name}`;

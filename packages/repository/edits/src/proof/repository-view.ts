@@ -12,7 +12,7 @@ import type { ConfigFiles } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
 import type { Dialect } from "@landform/dialect";
 import type { FileAccess } from "@landform/lang";
-import { analyzeDirectory, functionAccess } from "@landform/project";
+import { analyzeDirectory, functionAccess, programLoader } from "@landform/project";
 import { UnsavedContents, unsavedConfigFiles, unsavedFileAccess } from "@landform/project/watch";
 import { type EnvironmentVariant, namedVariableFiles, openRepository, type Repository } from "@landform/repository";
 import type { RootSource } from "@landform/repository/picture";
@@ -96,8 +96,14 @@ export class RepositoryView {
     const { moduleDirectory: directory, mayHaveOtherFiles } = environment;
     const read = new Set([...(source.unit?.paths ?? []), ...(source.settings.filesRead ?? [])]);
     const { files, access } = this.#recordingFiles(read);
-    const programs = { ...source.options, dialect, directory, disk: files };
-    const module = await analyzeDirectory(directory, { dialect, files, env: this.#options.env, environment, programs });
+    const loadProgram = programLoader({ ...source.options, dialect, directory, disk: files });
+    const module = await analyzeDirectory(directory, {
+      dialect,
+      files,
+      env: this.#options.env,
+      environment,
+      loadProgram,
+    });
     const input = await this.#inputsOf(other, environment, environmentInputs(module.root.module, environment));
     const surroundings = staticEvaluationContext({
       dialect,
