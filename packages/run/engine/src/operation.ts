@@ -117,6 +117,8 @@ export interface PlanRequest {
   readonly invoke?: string;
   /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean;
+  /** With false, the apply makes every replacement that the plan shows. */
+  readonly conditionalReplacements?: boolean;
   readonly backend: Plan["backend"];
   readonly generateConfigPath?: string;
   /** Called when everything has been walked, as far as there were no errors. */
@@ -209,6 +211,14 @@ export type ResourceEvent =
       readonly identity?: Value;
       /** With `importFound`: how many objects the provider returned. */
       readonly count?: number;
+    }
+  /** The apply has looked again at an object that the plan could only assume the worst about. */
+  | {
+      readonly kind: "decided";
+      readonly address: AbsResourceInstance;
+      /** "create" and "forget" are for an object that a provider with unknown settings had reported as gone. */
+      readonly planned: "replace" | "create" | "forget";
+      readonly outcome: "keep" | "update" | "replace";
     }
   /** Not managed any more, though it is still there. */
   | { readonly kind: "forgotten"; readonly address: AbsResourceInstance };

@@ -25,7 +25,7 @@ export { formatDocument, formatJson, formatPlainJson, type JsonLayout } from "./
 export { type FunctionsDocument, functionsDocument } from "./functions-document.js";
 export { invocationDocument } from "./invocation-document.js";
 export { ExactNumber, isJsonArray, isJsonObject, type Json, type JsonObject, jsonEqual } from "./json.js";
-export { type HookEvent, type HookId, hookLine } from "./log/hook-line.js";
+export { decisionText, type HookEvent, type HookId, hookLine } from "./log/hook-line.js";
 export { invocationLine } from "./log/invocation-lines.js";
 export { listResultLines, listStartLine } from "./log/list-lines.js";
 export { diagnosticLine, formatLogLine, type LogLine, messageLine, versionLine } from "./log/log-line.js";

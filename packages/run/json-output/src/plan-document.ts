@@ -38,6 +38,8 @@ export interface ResourceChangeDocument {
   readonly deposed?: string;
   readonly change: ChangeDocument;
   readonly action_reason?: string;
+  /** Such as "only if zone changes". Only the documents that views render have it, and the plan's JSON does not. */
+  readonly condition?: string;
 }
 
 export interface DeferredChangeDocument {

@@ -4,6 +4,8 @@ export {
   type InvocationEvent,
   type InvocationTrigger,
 } from "./action-invocation.js";
+export { formatCondition } from "./change-condition.js";
+export { doubtingProviders, formatObject, restoreObjects, withDoubtedObjects } from "./doubted-objects.js";
 export {
   type DriftedObject,
   driftedObjects,
@@ -48,6 +50,7 @@ export type {
   Change,
   DeferredChange,
   DeferredReason,
+  DoubtedObject,
   OutputChange,
   Plan,
   PlanBackend,

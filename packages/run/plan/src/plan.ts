@@ -42,12 +42,19 @@ export interface Plan {
   readonly pendingPolicies?: readonly string[];
   /** The addresses of the checks of TypeScript programs that have passed. The apply waits for all others. */
   readonly confirmedChecks?: readonly string[];
+  /** The objects that a provider with unknown settings has reported as gone. The apply reads them again. */
+  readonly doubtedObjects?: readonly DoubtedObject[];
   readonly relevantAttributes: readonly RelevantAttribute[];
   /** State when planning began, after schema upgrades and moves. */
   readonly previousRunState: State;
   /** State after refreshing: what the changes start from. */
   readonly priorState: State;
   readonly backend: PlanBackend;
+}
+
+export interface DoubtedObject {
+  readonly address: AbsResourceInstance;
+  readonly deposedKey?: string;
 }
 
 export type PlanMode = "normal" | "destroy" | "refresh-only";
@@ -114,6 +121,8 @@ export interface ResourceInstanceChange {
   readonly change: Change;
   readonly reason?: ActionReason;
   readonly requiredReplace: readonly Path[];
+  /** The apply may keep the present object: only unknown values force this replacement, or this creates a doubted object. */
+  readonly isConditional?: boolean;
   /** For the provider, from plan to apply. */
   readonly private: Uint8Array;
 }

@@ -36,6 +36,9 @@ function logEvent(event: EngineEvent, log: Log): void {
     case "ephemeralProgress":
       log.debug?.(`${name}: ${event.kind} after ${Math.round(event.elapsedMs)} ms`);
       return;
+    case "decided":
+      log.info?.(`${name}: planned to ${event.planned}, decided to ${event.outcome}`);
+      return;
     case "provisionFailed":
       log.error?.(`${name}: provisioner ${event.provisioner} failed`);
       return;

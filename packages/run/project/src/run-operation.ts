@@ -16,7 +16,7 @@ import {
   query,
   validate,
 } from "@landform/engine";
-import type { ListResults, PlanMode } from "@landform/plan";
+import { type ListResults, type PlanMode, withDoubtedObjects } from "@landform/plan";
 import type { State } from "@landform/state";
 import { withSlashes } from "@landform/system";
 import { checkBackendType } from "./backend/check-backend-type.js";
@@ -25,6 +25,7 @@ import { misplacedRules } from "./dialect-choice/misplaced-rules.js";
 import { guardListener } from "./guard-listener.js";
 import { withEventLog } from "./log-events.js";
 import { withRecordedMarks } from "./other-states.js";
+import { landformSwitch } from "./plan/landform-switch.js";
 import { type ProjectPlan, projectMismatches, stateMismatches, storedVersion } from "./plan/plan-origin.js";
 import { checkDuringApply } from "./plan/policy-checks.js";
 import { checkPlanInputs } from "./plan/saved-plan-inputs.js";
@@ -116,6 +117,7 @@ export async function planProject(
       targets: options.targets ?? [],
       excludes: options.excludes ?? [],
       forceReplace: options.replace ?? options.forceReplace ?? [],
+      conditionalReplacements: landformSwitch(project, "conditionalReplacements") ?? true,
       backend: await backendInPlan(project),
       ...(options.invoke !== undefined && { invoke: options.invoke }),
       ...(options.minimalRefresh === true && { minimalRefresh: true }),
@@ -216,7 +218,7 @@ export function saveRefreshed(session: StateSession, planned: ProjectPlan): Prom
   return changeState(session, async () => {
     const problems = stateMismatches(planned, session);
     if (problems.length > 0) return unchanged(session, problems);
-    const state = { ...planned.priorState, checkResults: undefined };
+    const state = { ...withDoubtedObjects(planned), checkResults: undefined };
     return { ...(await session.save(state)), state };
   });
 }

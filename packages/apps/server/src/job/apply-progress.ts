@@ -66,6 +66,9 @@ function objectName(address: string, deposedKey: string | undefined): string {
 
 function afterEvent(object: ObjectProgress, event: ProjectEvent): ObjectProgress | undefined {
   switch (event.kind) {
+    case "decided":
+      if (event.outcome === "replace") return undefined;
+      return { ...object, action: event.outcome, state: event.outcome === "keep" ? "done" : "waiting" };
     case "applyStart":
     case "readStart":
       return { ...object, state: "running" };

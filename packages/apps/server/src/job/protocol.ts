@@ -159,6 +159,8 @@ export const objectActions = [
   "delete",
   "delete-then-create",
   "create-then-delete",
+  // No plan has this action. The apply has found that a conditional change is not needed.
+  "keep",
 ] as const;
 export type ObjectAction = (typeof objectActions)[number];
 

@@ -21,6 +21,7 @@ const actions: Readonly<Record<ObjectAction, readonly [text: string, tone: Tone,
   delete: ["Destroy", "bad", destroy],
   "delete-then-create": ["Replace", "attention", destroy, create],
   "create-then-delete": ["Replace", "attention", create, ["Destroying the old one", "Destroyed"]],
+  keep: ["Keep", "neutral", ["Keeping", "Kept"]],
 };
 
 /** How far the apply has come with each object. The script keeps it current while the run applies. */

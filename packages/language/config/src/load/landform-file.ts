@@ -33,6 +33,8 @@ export interface LandformFile {
   readonly dialect?: { readonly name: string; readonly range: SourceRange };
   /** Not decoded yet, since only those of a root module count. */
   readonly lifecycleBlocks: readonly Block[];
+  /** With false, an apply makes every replacement that its plan shows. */
+  readonly conditionalReplacements?: boolean | undefined;
   readonly reviewRules: readonly ReviewRule[];
   /** Whether the author of a change may approve a refusal of `ci apply`. False if its value is invalid. */
   readonly selfApproval?: boolean | undefined;
@@ -44,7 +46,12 @@ export interface LandformFile {
 
 const formatVersion = 1;
 const schema: BodySchema = {
-  attributes: [{ name: "version" }, { name: "dialect" }, { name: "self_approval" }],
+  attributes: [
+    { name: "version" },
+    { name: "dialect" },
+    { name: "self_approval" },
+    { name: "conditional_replacements" },
+  ],
   blocks: [
     { type: "lifecycle", labels: ["pattern"] },
     { type: "review", labels: ["pattern"] },
@@ -64,10 +71,19 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
   const dialect = decodeDialect(attributes.get("dialect"), diags);
   const lifecycleBlocks = blocks.filter(({ type }) => type === "lifecycle");
   const reviewRules = blocks.flatMap((block) => (block.type === "review" && decodeReviewRule(block, diags)) || []);
-  const selfApproval = decodeSelfApproval(attributes.get("self_approval"), diags);
+  const selfApproval = decodeSwitch(attributes.get("self_approval"), diags);
+  const conditionalReplacements = decodeSwitch(attributes.get("conditional_replacements"), diags);
   const lintBlocks = blocks.filter(({ type }) => type === "lint");
   return {
-    value: { source, lifecycleBlocks, reviewRules, selfApproval, lintBlocks, ...(dialect && { dialect }) },
+    value: {
+      source,
+      lifecycleBlocks,
+      reviewRules,
+      selfApproval,
+      conditionalReplacements,
+      lintBlocks,
+      ...(dialect && { dialect }),
+    },
     diagnostics: diags.items,
   };
 }
@@ -84,12 +100,12 @@ function checkVersion(attribute: Attribute | undefined, diags: DiagnosticSink): 
   });
 }
 
-function decodeSelfApproval(attribute: Attribute | undefined, diags: DiagnosticSink): boolean | undefined {
+function decodeSwitch(attribute: Attribute | undefined, diags: DiagnosticSink): boolean | undefined {
   if (attribute === undefined) return undefined;
   const value = evaluate(attribute.expression, undefined, new DiagnosticList());
   if (value.kind === "known" && value.type.kind === "bool") return valuesEqual(value, boolValue(true)) === true;
-  const detail = '"self_approval" must be true or false, without quotes. It cannot use variables or functions.';
-  diags.add({ severity: "error", summary: "Invalid self_approval", detail, subject: attribute.expression.range });
+  const detail = `"${attribute.name}" must be true or false, without quotes. It cannot use variables or functions.`;
+  diags.add({ severity: "error", summary: `Invalid ${attribute.name}`, detail, subject: attribute.expression.range });
   return false;
 }
 

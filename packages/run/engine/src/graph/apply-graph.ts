@@ -2,6 +2,7 @@ import type { Graph } from "@landform/dag";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import type { GraphRecipe } from "./build-graph.js";
 import { connectChecks } from "./ordering/connect-checks.js";
+import { connectConditional } from "./ordering/connect-conditional.js";
 import { connectDestroys } from "./ordering/connect-destroys.js";
 import { connectInstanceActions } from "./ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "./ordering/connect-own-instances.js";
@@ -29,6 +30,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectReads,
       connectTriggers,
       connectInstanceActions,
+      connectConditional,
       connectProgramChecks,
       dropIdleProviders,
       keepForDestroyChanges,

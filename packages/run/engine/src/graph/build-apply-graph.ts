@@ -1,6 +1,6 @@
 import type { Graph } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import type { Plan } from "@landform/plan";
+import { type Plan, withDoubtedObjects } from "@landform/plan";
 import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
 import { importsByTarget } from "../refactoring/import-targets.js";
@@ -37,7 +37,7 @@ export function buildApplyGraph(
   const selection = parseSelection(plan, { config, states: [plan.previousRunState, plan.priorState] }, diags);
   const input: ConfigGraphInput = {
     config,
-    state: indexState(plan.priorState),
+    state: indexState(withDoubtedObjects(plan)),
     schemas,
     dialect,
     ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, dialect, diags), invokesTriggers: true }),

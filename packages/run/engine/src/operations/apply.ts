@@ -3,7 +3,7 @@ import type { InputValue } from "@landform/config";
 import { concealingMarks, isWhollyKnown, type Value, withMarks } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Action, Plan } from "@landform/plan";
+import { type Action, doubtingProviders, formatObject, type Plan, withDoubtedObjects } from "@landform/plan";
 import { type ApplyJournal, type ProviderOperation, type State, WorkingState } from "@landform/state";
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
@@ -21,8 +21,11 @@ import { unexpandedIn } from "../resource/deferral/unexpanded.js";
 import type { Effect, Findings } from "../resource/findings.js";
 import { changesWithoutConfig } from "../resource/generated-config/changes-without-config.js";
 import { shownImport } from "../resource/shown-import.js";
+import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { Decisions } from "../walk/apply/decisions.js";
+import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
@@ -35,10 +38,13 @@ import { UnverifiedResults } from "./unverified-results.js";
 export function apply(context: OperationContext, request: ApplyRequest): Promise<ApplyResult> {
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
-    const working = new WorkingState(request.plan.priorState);
+    // A doubted object stays in every state that is saved, until a provider with its real settings has missed it too.
+    const start = withDoubtedObjects(request.plan);
+    const working = new WorkingState(start);
     restoreUnstorableOutputs(working, request.plan);
-    await applyTo(working, { context, request, providers }, diags);
-    return { state: working.snapshot(), diagnostics: diags.items };
+    await applyTo(working, { context, request, providers, start }, diags);
+    // A postponed destruction reports to every change that has waited for it.
+    return { state: working.snapshot(), diagnostics: [...new Set(diags.items)] };
   });
 }
 
@@ -46,10 +52,12 @@ interface Applying {
   readonly context: OperationContext;
   readonly request: ApplyRequest;
   readonly providers: ProviderInstances;
+  /** The state before the first change. */
+  readonly start: State;
 }
 
 async function applyTo(working: WorkingState, applying: Applying, diags: DiagnosticList): Promise<void> {
-  const { context, request, providers } = applying;
+  const { context, request, providers, start } = applying;
   const { plan } = request;
   if (plan.errored) {
     const detail = "Planning ended with an error, or a policy denied this plan. Fix that and create a new plan.";
@@ -58,16 +66,16 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   }
   diags.addAll(changesWithoutConfig(plan));
   if (diags.hasErrors) return;
-  const schemas = await loadSchemas(context, plan.priorState, providers, diags);
+  const schemas = await loadSchemas(context, start, providers, diags);
   if (diags.hasErrors) return;
   const built = buildApplyGraph(context, plan, schemas, diags);
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
-  const { config, dialect, state: prior } = input;
+  const { config, dialect } = input;
   const unchecked = new UncheckedImports(context.guard === undefined ? [] : plan.changes);
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
-  const journal = request.onStart?.(storable(plan.priorState));
+  const journal = request.onStart?.(storable(start));
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
   const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
   const run: ApplyRun = {
@@ -86,13 +94,15 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     plan,
     plannedOutputs: knownOutputs(plan),
     facts,
-    prior,
+    prior: start === plan.priorState ? input.state : indexState(plan.priorState),
     leaving: leavingInstances(plan),
     isSelected: (block, address) => isPlanned(input.selection, block, address),
     deferred: deferredInstances(plan),
     working,
     invocationsOf: indexInvocations(plan.invocations),
     instanceActions,
+    decisions: new Decisions(graph.vertices, { config, schemas, dialect, plan, facts }),
+    doubted: new Set(plan.doubtedObjects?.map(formatObject)),
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
     isStopping: () => stop.aborted,
@@ -109,6 +119,9 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   expectChecks(plan, run.checks);
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
+  // These providers are also used outside the vertices that count as their uses.
+  for (const { provider, isConditional } of plan.changes) if (isConditional === true) providers.retain(provider);
+  for (const provider of doubtingProviders(plan)) providers.retain(provider);
   reportGeneratedImports(plan, context);
   await walk(
     graph,
@@ -122,6 +135,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     },
     diags,
   );
+  await settleDoubtedObjects(run, diags);
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);

@@ -3,7 +3,7 @@ import type { CheckConfig } from "@landform/config";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Plan } from "@landform/plan";
+import { formatObject, type Plan, restoreObjects } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
@@ -37,10 +37,12 @@ import { checkableObjects } from "../walk/evaluate-check.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { checkInvocations } from "../walk/invocations/check-invocations.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
+import { conditionalReplacements } from "../walk/plan/conditional-replacements.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import { deferDeletions } from "../walk/plan/defer-deletions.js";
 import { deferUnverifiable } from "../walk/plan/defer-unverifiable.js";
 import { EarlyReads } from "../walk/plan/early-reads.js";
+import { findDoubtedObjects } from "../walk/plan/find-doubted-objects.js";
 import { withNewMatches } from "../walk/plan/find-new-matches.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
@@ -220,6 +222,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   found.addAll(await run.openObjects.close());
   deferUnverifiable(graph, run);
   deferDeletions(run);
+  if (planning.moveTrial === undefined) markConditionalChanges(graph, run, request);
   checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);
   // An invalid move may be the cause of the other errors.
@@ -235,6 +238,19 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   if (request.mode !== "destroy") diags.addAll(unmatched(planning, run));
   await request.inspect?.(inspectionOf(run), diags.items);
   return run.results;
+}
+
+/** Find the changes for which the plan had to assume the worst, so that the apply looks again. */
+function markConditionalChanges({ vertices }: Graph<ConfigVertex>, run: PlanRun, request: PlanRequest): void {
+  const { results } = run;
+  results.doubtedObjects = findDoubtedObjects(results);
+  if (request.mode !== "normal") return;
+  const doubted = new Set(results.doubtedObjects.map(formatObject));
+  if (doubted.size > 0)
+    results.markConditional((each) => each.change.action === "create" && doubted.has(formatObject(each)));
+  if (request.conditionalReplacements === false) return;
+  const replacements = conditionalReplacements(vertices, run);
+  if (replacements.size > 0) results.markConditional((each) => replacements.has(each));
 }
 
 /** Warnings for the patterns and `-replace` addresses that match nothing. */
@@ -270,6 +286,9 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   const refreshes = request.refresh && request.minimalRefresh !== true && !isEmptyState(moves.state);
   const refreshed = refreshes ? await refreshAll(planning, diags) : undefined;
   if (diags.hasErrors) return undefined;
+  // No later apply would destroy what a provider with unknown settings has missed, because those settings go too.
+  if (refreshed !== undefined && refreshed.doubtedObjects.length > 0)
+    restoreObjects(refreshed.refreshed, refreshed.doubtedObjects, refreshed.previousRun.snapshot());
   const state = refreshed?.refreshed.snapshot() ?? moves.state;
   const { config, dialect } = context;
   const index = indexState(state);

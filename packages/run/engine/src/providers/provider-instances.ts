@@ -19,6 +19,8 @@ export interface ConfiguredProvider {
   readonly instances?: ReadonlyMap<InstanceKey, Provider>;
   /** Which of the instances this is. */
   readonly key?: InstanceKey;
+  /** It, or one of its instances, was configured with a value that is not known yet. */
+  readonly hasUnknownSettings?: boolean;
 }
 
 /** The providers that run for one operation. One that was started for its schemas serves the first configuration too. */

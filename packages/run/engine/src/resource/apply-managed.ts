@@ -39,6 +39,8 @@ export interface ApplyTask {
   readonly publish: (value: Value) => void;
   /** Called with the final planned value. The change is made only if it returns true. */
   readonly beforeChange: ((planned: Value) => Promise<boolean>) | undefined;
+  /** Set if the apply has planned this change itself, in place of a conditional one. */
+  readonly decided?: (FinalPlan & { readonly prior: DecodedObject }) | undefined;
 }
 
 /** Carry out the planned change of one instance of a managed resource. */
@@ -49,11 +51,11 @@ export async function applyManaged(
 ): Promise<InstanceFindings> {
   const effects: Effect[] = [];
   if (!(await conditionsHold(instance, "precondition", undefined, "error", effects, diags))) return { effects };
-  const { planned } = task;
+  const { planned, decided } = task;
   if (planned.change.importing !== undefined) reportImport(instance, planned.change.importing);
   if (planned.change.action === "no-op") return checked(instance, planned.change.after, effects, diags);
-  const prior = await priorObject(instance, task, diags);
-  const final = prior && (await finalPlan(instance, planned, prior.object, diags));
+  const prior = decided === undefined ? await priorObject(instance, task, diags) : { object: decided.prior };
+  const final = decided ?? (prior && (await finalPlan(instance, planned, prior.object, diags)));
   if (prior === undefined || final === undefined) return { effects };
   const { address, block } = instance;
   if (block.guard && !(await isAllowed(block.guard, { kind: "change", address }, final.plan.change.after, diags)))
@@ -100,7 +102,7 @@ async function priorObject(
   return object && { object: { ...object, value: concealedLike(object.value, planned.change.before) } };
 }
 
-interface FinalPlan {
+export interface FinalPlan {
   readonly plan: PlannedChange;
   readonly config: Value;
 }
@@ -112,6 +114,20 @@ async function finalPlan(
   prior: DecodedObject | undefined,
   diags: DiagnosticSink,
 ): Promise<FinalPlan | undefined> {
+  const config = await finalConfig(instance, planned, diags);
+  if (config === undefined) return undefined;
+  const replanned = await planChange(instance, prior, config, { plannedPrivate: planned.private }, diags);
+  if (replanned === undefined) return undefined;
+  const plan = asReplacement(replanned, planned.change.action);
+  return isAsPlanned(instance, planned, plan, diags) ? { plan, config } : undefined;
+}
+
+/** The block's arguments, wholly known and validated by the provider. `undefined` after an error. */
+export async function finalConfig(
+  instance: ConfiguredInstance,
+  planned: ResourceInstanceChange,
+  diags: DiagnosticSink,
+): Promise<Value | undefined> {
   const evaluated = await evaluateConfig(instance, diags);
   const config = evaluated && concealedLike(evaluated, planned.change.after);
   if (config === undefined || !(await validateConfig(instance, config, diags))) return undefined;
@@ -120,10 +136,7 @@ async function finalPlan(
     diags.add(errorAt(undefined, "Configuration contains unknown value", detail));
     return undefined;
   }
-  const replanned = await planChange(instance, prior, config, { plannedPrivate: planned.private }, diags);
-  if (replanned === undefined) return undefined;
-  const plan = asReplacement(replanned, planned.change.action);
-  return isAsPlanned(instance, planned, plan, diags) ? { plan, config } : undefined;
+  return config;
 }
 
 /** The object to be replaced is out of the way by now: making the new one is what is left of the replacement. */

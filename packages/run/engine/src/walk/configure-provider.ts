@@ -21,9 +21,9 @@ export async function configureProvider(vertex: ProviderVertex, run: Run): Promi
   if (run.context.test?.mocks.isMocked(vertex.address) === true) return startProvider(vertex, run);
   if (vertex.config?.forEach !== undefined) return configureEach(vertex, vertex.config.forEach, run);
   const diags = new DiagnosticList();
-  const provider = await configureOne(vertex, { data: noInstanceData }, run, diags);
-  if (provider === undefined) return { diagnostics: diags.items, effects: [] };
-  return { diagnostics: diags.items, effects: [configuredEffect(vertex, provider, run)] };
+  const configured = await configureOne(vertex, { data: noInstanceData }, run, diags);
+  if (configured === undefined) return { diagnostics: diags.items, effects: [] };
+  return { diagnostics: diags.items, effects: [configuredEffect(vertex, configured, run)] };
 }
 
 /** Start one provider for each element, all at once. */
@@ -37,26 +37,36 @@ async function configureEach(vertex: ProviderVertex, forEach: Expression, run: R
   const started = (repetition === undefined ? [] : instanceKeys(repetition)).map(async (key) => {
     const found = new DiagnosticList();
     const data = repetition === undefined ? noInstanceData : instanceData(repetition, key);
-    return { key, found, provider: await configureOne(vertex, { key, data }, run, found) };
+    return { key, found, configured: await configureOne(vertex, { key, data }, run, found) };
   });
-  for (const { key, found, provider } of await Promise.all(started)) {
+  let hasUnknownSettings = false;
+  for (const { key, found, configured } of await Promise.all(started)) {
     diags.addAll(found.items);
-    if (provider !== undefined) instances.set(key, provider);
+    if (configured !== undefined) instances.set(key, configured.provider);
+    hasUnknownSettings ||= configured?.hasUnknownSettings === true;
   }
   const [any = await run.providers.any(vertex.address.provider)] = instances.values();
   if (diags.hasErrors || any === undefined) return { diagnostics: diags.items, effects: [] };
-  return { diagnostics: diags.items, effects: [configuredEffect(vertex, any, run, instances)] };
+  return {
+    diagnostics: diags.items,
+    effects: [configuredEffect(vertex, { provider: any, hasUnknownSettings }, run, instances)],
+  };
+}
+
+interface Configured {
+  readonly provider: Provider;
+  readonly hasUnknownSettings: boolean;
 }
 
 function configuredEffect(
   { address }: ProviderVertex,
-  provider: Provider,
+  configured: Configured,
   run: Run,
   instances?: ReadonlyMap<InstanceKey, Provider>,
 ): Effect {
   const schemas = run.schemas.get(address.provider);
   invariant(schemas !== undefined, "a provider that was configured has schemas");
-  return { kind: "providerConfigured", provider: { address, provider, schemas, ...(instances && { instances }) } };
+  return { kind: "providerConfigured", provider: { address, schemas, ...configured, ...(instances && { instances }) } };
 }
 
 interface ConfigInstance {
@@ -70,7 +80,7 @@ async function configureOne(
   { key, data }: ConfigInstance,
   run: Run,
   diags: DiagnosticSink,
-): Promise<Provider | undefined> {
+): Promise<Configured | undefined> {
   const found = new DiagnosticList();
   const schemas = run.schemas.get(vertex.address.provider);
   const marked =
@@ -99,7 +109,7 @@ async function configureOne(
     reportFromProvider(configured.diagnostics, about, found);
   }
   for (const problem of found.hasErrors ? explained(vertex, found) : found.items) diags.add(problem);
-  return found.hasErrors ? undefined : provider;
+  return found.hasErrors ? undefined : { provider, hasUnknownSettings: !isWhollyKnown(config) };
 }
 
 /** Of a configuration that is implied. */

@@ -8,6 +8,7 @@ import { resourceAddressDocument } from "./resource-address.js";
 /** Something that happens to an object during an operation. `id` is how people recognise the object. */
 export type HookEvent = { readonly address: AbsResourceInstance } & (
   | { readonly kind: "refreshStart" | "refreshDone"; readonly id?: HookId }
+  | ({ readonly kind: "decided" } & Decision)
   | { readonly kind: "readStart" }
   | { readonly kind: "readDone"; readonly id?: HookId; readonly elapsedMs: number }
   | { readonly kind: "applyStart"; readonly action: Action; readonly id?: HookId }
@@ -30,6 +31,18 @@ export type HookEvent = { readonly address: AbsResourceInstance } & (
     }
 );
 
+/** What an apply does with an object, after the plan had to assume the worst. */
+export interface Decision {
+  readonly planned: "replace" | "create" | "forget";
+  readonly outcome: "keep" | "update" | "replace";
+}
+
+export function decisionText({ planned, outcome }: Decision): string {
+  if (planned !== "replace") return "Kept: it exists, now that the provider's settings are known";
+  if (outcome === "replace") return "Replacement is needed";
+  return outcome === "keep" ? "Kept: no replacement is needed" : "Updating in place: no replacement is needed";
+}
+
 type EphemeralAction = keyof typeof ephemeralWords;
 
 export interface HookId {
@@ -44,6 +57,8 @@ export function hookLine(event: HookEvent, dialect: Pick<Dialect, "name">): LogL
       return line("refresh_start", event, `Refreshing state...${idText(event.id)}`, idMembers(event.id));
     case "refreshDone":
       return line("refresh_complete", event, `Refresh complete${idText(event.id)}`, idMembers(event.id));
+    case "decided":
+      return line("apply_decision", event, decisionText(event), { planned: event.planned, outcome: event.outcome });
     case "readStart":
       return line("apply_start", event, "Refreshing...", { action: "read" });
     case "readDone":

@@ -43,6 +43,8 @@ export interface ChangeSummaryDocument {
   readonly action_invocation?: number;
   /** How many of those invocations failed. Dialects that have `on_failure` in action triggers. */
   readonly action_fail?: number;
+  /** Only landform, after an apply that has kept or updated objects which it planned to replace. */
+  readonly replacements_avoided?: number;
   readonly operation: "plan" | "apply" | "destroy";
 }
 

@@ -72,6 +72,7 @@ export function changeComments(change: ResourceChangeDocument, options: HeaderOp
   }
   const reason = reasonNote(change);
   if (reason !== undefined) lines.push(`# ${reason}`);
+  if (change.condition !== undefined) lines.push(`# (${escapeLine(change.condition)})`);
   if (change.deposed !== undefined) lines.push("# (left over from a partially-failed replacement of this instance)");
   const isForgotten = isForgottenByTerraform(action, options);
   if (isForgotten) lines.push("# (destroy = false is set in the configuration)");

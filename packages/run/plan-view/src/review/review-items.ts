@@ -121,8 +121,8 @@ function kindOf({ change }: ResourceChangeDocument): ItemKind {
   }
 }
 
-function remarksOn({ change, previous_address: previous }: ResourceChangeDocument): readonly string[] {
-  const remarks: string[] = [];
+function remarksOn({ change, previous_address: previous, condition }: ResourceChangeDocument): readonly string[] {
+  const remarks = condition === undefined ? [] : [escapeLine(condition)];
   const action = resourceAction(change.actions);
   if (action === "create-delete") remarks.push("the new object is created first");
   if (action === "create-forget" || action === "forget-create") remarks.push("the old object is not destroyed");
@@ -137,6 +137,12 @@ function driftItem(change: ResourceChangeDocument, options: ItemOptions): Review
   const action = resourceAction(change.change.actions);
   if (action === "no-op") return { ...objectItem("move", change, options), remarks: remarksOn(change) };
   return objectItem("drift", change, options, action === "delete" ? "deleted outside" : "changed outside");
+}
+
+/** What follows the name of a conditional change, such as " (only if zone changes)". */
+export function conditionOf(item: ReviewItem | undefined): string {
+  const condition = item?.change?.condition;
+  return condition === undefined ? "" : ` (${escapeLine(condition)})`;
 }
 
 export function withoutKeys(address: string): string {

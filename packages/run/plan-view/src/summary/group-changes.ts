@@ -4,7 +4,7 @@ import { attributeName } from "../render/layout.js";
 import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
-import { type ReviewItem, reviewItems } from "../review/review-items.js";
+import { conditionOf, type ReviewItem, reviewItems } from "../review/review-items.js";
 import { firstCauses, firstSettings, mainCauses, upstreamOf } from "./first-causes.js";
 import { leafPhrases, type OutsideCause, outsideCauses, sourcesOf } from "./update-causes.js";
 
@@ -133,7 +133,7 @@ function groupAlike(
     item,
     shared: { kind: item.kind, block: item.block, attributes: isUpdate(item) ? changedAttributes(item, details) : [] },
   }));
-  const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, reasonOf(item)]));
+  const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, conditionOf(item), reasonOf(item)]));
   return [...alike.values()].flatMap((members) =>
     members.slice(0, 1).map(({ shared }) => ({
       ...shared,

@@ -3,7 +3,7 @@ import type { Finding } from "../review/finding.js";
 import { findingsOf } from "../review/findings.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { PlanDetails, ReviewedPlan } from "../review/review.js";
-import { reviewItems } from "../review/review-items.js";
+import { conditionOf, reviewItems } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
 import { besideEqualSources, type ChangeGroup, countItems, groupChanges, sourcesKey } from "./group-changes.js";
 
@@ -87,7 +87,9 @@ export function groupName({ kind, items, block }: ChangeGroup, code: (address: s
   const where = module === "" || others.length > 0 ? "" : ` of ${code(module)}`;
   if (blocks > 1) return `${counted(items.length, "object")} in ${counted(blocks, "block")}${where}`;
   const name = items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
-  return kind === "drift" && items[0]?.change?.change.actions[0] === "delete" ? `${name} (deleted)` : name;
+  return kind === "drift" && items[0]?.change?.change.actions[0] === "delete"
+    ? `${name} (deleted)`
+    : `${name}${conditionOf(items[0])}`;
 }
 
 function blockCount(items: ChangeGroup["items"]): number {
@@ -148,9 +150,10 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
 
 /** The lines that name a destructive group: the first few instances of each block. `code` marks up an address. */
 export function instanceNames({ items }: ChangeGroup, code: (address: string) => string): readonly string[] {
-  return [...groupBy(items, ({ block }) => block)].flatMap(([block, instances]) => {
+  return [...groupBy(items, (item) => item.block + conditionOf(item)).values()].flatMap((instances) => {
+    const [block, condition] = [instances[0]?.block ?? "", conditionOf(instances[0])];
     const { shown, more } = firstFew(instances.map(({ address }) => address));
-    return [...shown.map(code), ...(more === "" ? [] : [`${more} of ${code(block)}`])];
+    return [...shown.map(code), ...(more === "" ? [] : [`${more} of ${code(block)}`])].map((name) => name + condition);
   });
 }
 

@@ -11,6 +11,7 @@ import { notesEntries, readNotes } from "./plan-notes.js";
 import { type PlannedPlace, placeEntries, readPlace } from "./planned-place.js";
 import { readPlanMessage } from "./read-plan-message.js";
 import { type RootRecord, readRootRecord, rootRecordEntries } from "./root-record.js";
+import { conditionEntries, readConditions } from "./stored-conditions.js";
 import type { StoredPlan } from "./stored-plan.js";
 import { readRules, ruleEntries, rulesVersionSuffix } from "./stored-rules.js";
 
@@ -55,6 +56,7 @@ export async function formatPlanFile(
       ...notesEntries(plan),
       ...pendingPolicyEntries(plan),
       ...ruleEntries(plan),
+      ...conditionEntries(plan),
       ...rootRecordEntries(content.rootRecord),
       ...placeEntries(content.place),
       ...(recovery === undefined ? [] : [text(recoveryName, recovery)]),
@@ -132,6 +134,9 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   const terraformVersion = plan.terraformVersion.replace(rulesVersionSuffix, "");
   const rules = readRules(entries, terraformVersion !== plan.terraformVersion);
   if (rules === undefined) return planFileError("read", "the plan's lifecycle rules are damaged or of a later version");
+  const conditions = readConditions(entries, plan);
+  if (conditions === undefined)
+    return planFileError("read", "the plan's list of conditional changes is damaged or of a later version");
   const record = readRootRecord(entries);
   if (record === undefined)
     return planFileError("read", "the plan's record of other roots is damaged or of a later version");
@@ -142,7 +147,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   const recovery = entries.get(recoveryName);
   const marks = entries.get(marksName);
   return {
-    plan: { ...plan, ...readNotes(entries), ...pending, ...rules, terraformVersion },
+    plan: { ...plan, ...readNotes(entries), ...pending, ...rules, ...conditions, terraformVersion },
     priorState,
     previousRunState,
     config: readConfigSnapshot(entries),

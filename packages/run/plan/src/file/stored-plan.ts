@@ -3,7 +3,7 @@ import type { Path, PathMarks, Value } from "@landform/cty";
 import type { CheckResult } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";
 import type { LifecycleRule } from "../lifecycle-rule.js";
-import type { Action, ActionReason, DeferredChange, PlanMode, RelevantAttribute } from "../plan.js";
+import type { Action, ActionReason, DeferredChange, DoubtedObject, PlanMode, RelevantAttribute } from "../plan.js";
 import type { VariableSource } from "../variable-source.js";
 
 /**
@@ -34,6 +34,7 @@ export interface StoredPlan {
   readonly skippedRefresh?: boolean;
   readonly pendingPolicies?: readonly string[];
   readonly confirmedChecks?: readonly string[];
+  readonly doubtedObjects?: readonly DoubtedObject[];
   readonly relevantAttributes: readonly RelevantAttribute[];
   readonly backend: { readonly type: string; readonly config: Value; readonly workspace: string };
 }
@@ -46,6 +47,7 @@ export interface StoredResourceChange {
   readonly change: StoredChange;
   readonly reason?: ActionReason;
   readonly requiredReplace: readonly Path[];
+  readonly isConditional?: boolean;
   readonly private: Uint8Array;
 }
 

@@ -11,6 +11,8 @@ export interface AppliedCounts {
   readonly invoked: number;
   /** Action invocations that failed, if any did. With `on_failure = continue` the apply succeeds all the same. */
   readonly failedInvocations?: number;
+  /** Conditional replacements that were not needed, if there were any. */
+  readonly avoidedReplacements?: number;
 }
 
 export interface AppliedCounter {
@@ -27,6 +29,9 @@ export function countApplied(): AppliedCounter {
       if (event.kind === "invocationDone") counts = { ...counts, invoked: counts.invoked + 1 };
       if (event.kind === "invocationFailed") {
         counts = { ...counts, failedInvocations: (counts.failedInvocations ?? 0) + 1 };
+      }
+      if (event.kind === "decided" && event.planned === "replace" && event.outcome !== "replace") {
+        counts = { ...counts, avoidedReplacements: (counts.avoidedReplacements ?? 0) + 1 };
       }
       if (event.kind !== "applyDone") return;
       if (event.action === "create") counts = { ...counts, added: counts.added + 1 };

@@ -4,7 +4,16 @@ import type { AppliedCounts } from "../run/apply-counts.js";
 
 /** The counts in the format of the JSON log. */
 export function appliedSummary(
-  { imported, added, changed, destroyed, forgotten, invoked, failedInvocations = 0 }: AppliedCounts,
+  {
+    imported,
+    added,
+    changed,
+    destroyed,
+    forgotten,
+    invoked,
+    failedInvocations = 0,
+    avoidedReplacements,
+  }: AppliedCounts,
   destroying: boolean,
   dialect: Pick<Dialect, "name" | "version">,
 ): ChangeSummaryDocument {
@@ -16,6 +25,7 @@ export function appliedSummary(
     ...(hasFeature(dialect, "forgetCounts") && { forget: forgotten }),
     ...(hasFeature(dialect, "actions") && { action_invocation: invoked + failedInvocations }),
     ...(hasFeature(dialect, "triggerFailureModes") && { action_fail: failedInvocations }),
+    ...(avoidedReplacements !== undefined && { replacements_avoided: avoidedReplacements }),
     operation: destroying ? "destroy" : "apply",
   };
 }

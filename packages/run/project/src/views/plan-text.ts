@@ -11,6 +11,7 @@ import {
 import {
   concealSecrets,
   createSecretMasker,
+  formatCondition,
   formatUnread,
   hasEffect,
   hideConcealed,
@@ -32,7 +33,9 @@ export function shownDocument(planned: Plan, schemas: SchemaCatalog, showSensiti
         change,
         schemas.blockOf(change.provider.provider, change.address.resource),
       );
-      return showSensitive ? document : keepConcealed(document, change.change);
+      const shown = showSensitive ? document : keepConcealed(document, change.change);
+      const condition = formatCondition(change);
+      return condition === undefined ? shown : { ...shown, condition };
     });
   // A move without a change is shown as drift only in a refresh-only plan.
   const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");

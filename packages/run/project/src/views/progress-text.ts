@@ -3,6 +3,7 @@ import type { Value } from "@landform/cty";
 import { escapeLine, type TextStyle } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
+import { decisionText } from "@landform/json-output";
 import type { Action } from "@landform/plan";
 import { invocationProgress } from "./invocation-progress.js";
 
@@ -55,6 +56,8 @@ function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | un
       const id = event.action === "delete" ? "" : idSuffix(event.id);
       return { subject, text: `${done(event.action)} complete after ${formatSeconds(event.elapsedMs)}${id}` };
     }
+    case "decided":
+      return { subject, text: decisionText(event) };
     case "provisionStart":
       return { subject, text: `Provisioning with '${event.provisioner}'...` };
     case "provisionOutput":

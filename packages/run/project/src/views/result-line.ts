@@ -9,5 +9,11 @@ export function resultLine(counts: AppliedCounts, destroying: boolean): string {
   const invocations = invoked + failedInvocations;
   const failedPart = failedInvocations > 0 ? `, ${failedInvocations} failed` : "";
   const invokedPart = invocations > 0 ? ` Actions: ${invocations} invoked${failedPart}.` : "";
-  return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}`;
+  return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}${avoidedLine(counts)}`;
+}
+
+/** This has a line of its own, because programs parse the one before it. */
+function avoidedLine({ avoidedReplacements: count }: AppliedCounts): string {
+  if (count === undefined) return "";
+  return count === 1 ? "\n1 planned replacement was not needed." : `\n${count} planned replacements were not needed.`;
 }

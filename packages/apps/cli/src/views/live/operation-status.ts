@@ -30,6 +30,7 @@ export function operationStatus(operation: Operation, now: () => number = Date.n
       counts.events++;
       if ("provisioner" in event && event.provisioner === "local-exec" && event.kind !== "provisionOutput")
         counts.localCommands += event.kind === "provisionStart" ? 1 : -1;
+      if (event.kind === "decided") counts.done += stepsSaved(event);
       const verb = verbOf(event);
       if (verb === undefined) return;
       const text = `${verb} ${escapeLine(formatAbsResourceInstance(event.address))}`;
@@ -79,6 +80,12 @@ function verbOf(event: ResourceEvent): string | undefined {
     default:
       return undefined;
   }
+}
+
+/** The steps that the total counts and the apply does not take. */
+function stepsSaved({ planned, outcome }: Extract<ResourceEvent, { readonly kind: "decided" }>): number {
+  const steps = { replace: 2, create: 1, update: 1, forget: 0, keep: 0 };
+  return steps[planned] - steps[outcome];
 }
 
 function objectsIn(state: State | undefined): number {

@@ -1,7 +1,8 @@
 import { type AbsResourceInstance, formatAbsResourceInstance, type InstanceKey } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { errorAt } from "../../diagnostics.js";
+import type { LiveModule } from "../../evaluate/live-module.js";
 import { hasInstance, instanceData, type Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
@@ -10,6 +11,7 @@ import { applyManaged } from "../../resource/apply-managed.js";
 import { missingSelf } from "../../resource/checks/missing-self.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { referencedValue } from "../../resource/marks.js";
+import type { InPlacePlan } from "../../resource/plan-in-place.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
 import { instanceBlock } from "../instance-block.js";
 import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
@@ -17,36 +19,21 @@ import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
 import { operationAt } from "./planned-operations.js";
 
-/** Make or change one instance as planned, or read it. */
-export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise<Findings> {
+/** Make or change one instance as planned, or as `decided` says, or read it. */
+export async function applyInstance(vertex: ApplyVertex, run: ApplyRun, decided?: InPlacePlan): Promise<Findings> {
   const { resource, change } = vertex;
   const { address } = change;
   const diags = new DiagnosticList();
-  const facts = run.facts.get(resource) ?? noFacts;
-  const block = resourceBlockFor(address.resource, change.provider, run, facts, diags);
-  const module = run.modules.at(address.module);
-  const live = module?.resource(resource.localName);
-  if (block === undefined) return { ...nothingFound, diagnostics: diags.items };
-  if (module === undefined || live === undefined || lacksEachValue(live.repetition, address.key))
-    return { ...nothingFound, diagnostics: [noLongerDeclared(address)] };
-  const data = instanceData(live.repetition, address.key);
-  const scope = run.scopes.in(module, data);
-  const management = { kind: "declared", config: resource.config, module, data } as const;
-  const managed = instanceBlock(block, address, run, management, diags);
-  if (managed === undefined) return { ...nothingFound, diagnostics: diags.items };
-  const instance: ConfiguredInstance = {
-    block: change.change.action === "create-then-delete" ? { ...managed, createBeforeDestroy: true } : managed,
-    address,
-    name: formatAbsResourceInstance(address),
-    config: resource.config,
-    scope,
-  };
+  const declared = declaredInstance(vertex, run, diags);
+  if (declared === undefined) return { ...nothingFound, diagnostics: diags.items };
+  const { instance, module } = declared;
+  const { block } = instance;
   const valueEffect = (value: Value): Effect => ({
     kind: "instanceValue",
     module,
     resource: resource.localName,
     key: address.key,
-    value: referencedValue(value, managed),
+    value: referencedValue(value, block),
   });
   const actions = run.instanceActions.get(instance.name);
   const found = await block.limiter.run(async () => {
@@ -66,6 +53,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
             beforeChange:
               actions && (async (value) => (await invokeInOrder(actions.before, value, run, diags)) === "continue"),
             deposedKey: vertex.deposedKey,
+            decided,
           },
           diags,
         );
@@ -78,6 +66,36 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   if (resource.config.mode === "managed" && !isLost)
     effects.push({ kind: "journalEnd", operation: operationAt(vertex) });
   return { diagnostics: diags.items, effects };
+}
+
+/** The instance that a vertex changes, with the values known by now. `undefined` after an error. */
+export function declaredInstance(
+  { resource, change }: ApplyVertex,
+  run: ApplyRun,
+  diags: DiagnosticSink,
+): { readonly instance: ConfiguredInstance; readonly module: LiveModule } | undefined {
+  const { address } = change;
+  const block = resourceBlockFor(address.resource, change.provider, run, run.facts.get(resource) ?? noFacts, diags);
+  const module = run.modules.at(address.module);
+  const live = module?.resource(resource.localName);
+  if (block === undefined) return undefined;
+  if (module === undefined || live === undefined || lacksEachValue(live.repetition, address.key)) {
+    diags.add(noLongerDeclared(address));
+    return undefined;
+  }
+  const data = instanceData(live.repetition, address.key);
+  const scope = run.scopes.in(module, data);
+  const management = { kind: "declared", config: resource.config, module, data } as const;
+  const managed = instanceBlock(block, address, run, management, diags);
+  if (managed === undefined) return undefined;
+  const instance: ConfiguredInstance = {
+    block: change.change.action === "create-then-delete" ? { ...managed, createBeforeDestroy: true } : managed,
+    address,
+    name: formatAbsResourceInstance(address),
+    config: resource.config,
+    scope,
+  };
+  return { instance, module };
 }
 
 function lacksEachValue(repetition: Repetition, key: InstanceKey): boolean {

@@ -10,6 +10,7 @@ import type { CheckResults } from "../../resource/checks/check-results.js";
 import type { Effect } from "../../resource/findings.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Run } from "../run.js";
+import type { Decisions } from "./decisions.js";
 
 /** What the executors of an apply walk share. */
 export interface ApplyRun extends Run {
@@ -29,6 +30,9 @@ export interface ApplyRun extends Run {
   readonly working: WorkingState;
   readonly invocationsOf: InvocationLookup;
   readonly instanceActions: InstanceActions;
+  readonly decisions: Decisions;
+  /** The plan's doubted objects, by `formatObject`. */
+  readonly doubted: ReadonlySet<string>;
   readonly checks: CheckResults;
   readonly removed: readonly RemovedBlock[];
   /** True after an interrupt, or once changes cannot be recorded. Nothing new starts then. */

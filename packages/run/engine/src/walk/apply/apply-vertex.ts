@@ -1,9 +1,10 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
+import { formatObject } from "@landform/plan";
 import { unknownAsNull } from "@landform/state";
 import type { ApplyGuard } from "../../apply-guard.js";
 import { isProgramCheck } from "../../graph/program-checks.js";
-import { isEphemeral, type Vertex } from "../../graph/vertex.js";
+import { type DestroyVertex, isEphemeral, type Vertex } from "../../graph/vertex.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
@@ -18,9 +19,11 @@ import { invokeAfterChange } from "../invocations/invoke-instance-actions.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { evaluateUnchecked } from "../plan/plan-destroy-vertex.js";
 import { recordValue } from "../walk.js";
+import { applyConditional } from "./apply-conditional.js";
 import { applyInstance } from "./apply-instance.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
+import { destroyDoubted } from "./doubted-objects.js";
 import { expandPlanned } from "./expand-planned.js";
 import { forgetInstance } from "./forget-instance.js";
 import { onlyIfStorable } from "./storable-outputs.js";
@@ -56,9 +59,9 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "check":
       return evaluateCheck(vertex, run, { hasFailed: (config, address) => run.checks.hasFailed(config, address) });
     case "apply":
-      return applyInstance(vertex, run);
+      return vertex.change.isConditional === true ? applyConditional(vertex, run) : applyInstance(vertex, run);
     case "destroy":
-      return destroyInstance(vertex, run);
+      return destroyOrPostpone(vertex, run);
     case "forget":
       return forgetInstance(vertex, run);
     case "resource":
@@ -75,6 +78,16 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "barrier":
       return nothingFound;
   }
+}
+
+function destroyOrPostpone(vertex: DestroyVertex, run: ApplyRun): Findings | Promise<Findings> {
+  const { change } = vertex;
+  if (change.isConditional === true && change.change.action === "delete-then-create") {
+    run.decisions.postpone(vertex);
+    return nothingFound;
+  }
+  const isDoubted = run.doubted.size > 0 && run.doubted.has(formatObject(change));
+  return isDoubted ? destroyDoubted(vertex, run) : destroyInstance(vertex, run);
 }
 
 /** An output that the guard denies does not reach the state. */

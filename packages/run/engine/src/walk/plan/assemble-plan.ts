@@ -62,6 +62,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     forceReplace: request.forceReplace,
     ...(rules.length > 0 && { lifecycleRules: rules }),
     ...(confirmedChecks.length > 0 && { confirmedChecks }),
+    ...(results.doubtedObjects.length > 0 && { doubtedObjects: results.doubtedObjects }),
     ...(request.invoke !== undefined && { invoke: request.invoke }),
     ...(!request.refresh && { skippedRefresh: true }),
     // A destroy plan reads nothing.

@@ -7,7 +7,13 @@ import {
   type ModuleInstance,
 } from "@landform/addrs";
 import { containsMarked, isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
-import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
+import type {
+  ActionInvocation,
+  DeferredChange,
+  DoubtedObject,
+  OutputChange,
+  ResourceInstanceChange,
+} from "@landform/plan";
 import { type ObjectChange, type State, WorkingState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { CheckResults } from "../../resource/checks/check-results.js";
@@ -35,6 +41,9 @@ export class PlanResults {
   readonly programChecks = new Map<string, ProgramCheckStatus>();
   /** The number of objects that a minimal refresh has not read. */
   unreadObjects = 0;
+  /** The provider configurations, by `formatAbsProviderConfig`, that had unknown settings. */
+  readonly unsureProviders = new Set<string>();
+  doubtedObjects: readonly DoubtedObject[] = [];
   readonly checks: CheckResults;
   /** As the last run left it, brought to the present schemas and addresses. */
   readonly previousRun: WorkingState;
@@ -80,6 +89,13 @@ export class PlanResults {
     }
   }
 
+  /** Leave it to the apply whether these changes are needed. */
+  markConditional(isConditional: (change: ResourceInstanceChange) => boolean): void {
+    this.#changes = this.#changes.map((change) =>
+      isConditional(change) ? { ...change, isConditional: true } : change,
+    );
+  }
+
   /** When everything goes away: plan nothing for these resources (by `formatAbsResource`). */
   leaveAlone(resources: ReadonlySet<string>): void {
     this.#changes = this.#changes.filter(({ address }) => !resources.has(formatAbsResource(address)));
@@ -115,6 +131,7 @@ export class PlanResults {
     for (const change of this.changes) combined.addChange(earlier.#withOwnMarks(change));
     for (const deferred of this.deferred) combined.addDeferred(deferred);
     for (const invocation of this.invocations) combined.invocations.push(invocation);
+    combined.doubtedObjects = earlier.doubtedObjects;
     return combined;
   }
 

@@ -1,3 +1,4 @@
+import { formatAbsProviderConfig } from "@landform/addrs";
 import type { OutputState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { isProgramCheck } from "../../graph/program-checks.js";
@@ -67,6 +68,8 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
   ) {
     run.results.moduleOutputs.push(effect);
   }
+  if (effect.kind === "providerConfigured" && effect.provider.hasUnknownSettings === true)
+    run.results.unsureProviders.add(formatAbsProviderConfig(effect.provider.address));
   if (recordValue(effect, run)) {
     if (effect.kind === "providerConfigured") run.earlyReads?.start(effect.provider);
     return;

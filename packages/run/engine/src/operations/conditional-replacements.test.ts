@@ -1,0 +1,206 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatCondition, hasEffect } from "@landform/plan";
+import { emptyState } from "@landform/state";
+import { describe, expect, test } from "vitest";
+import { contextFor, formatDiagnostics, formatState, planRequest } from "../testing/engine-fixture.js";
+import { TestCloud } from "../testing/test-provider.js";
+import { apply } from "./apply.js";
+import { plan } from "./plan.js";
+
+/** Apply `source` with `$V` and `$ZONE` as "1", and then with `$V` as "2" and `$ZONE` as `zone`. */
+async function change(source, { zone = "1", failing = [], request = {}, between = () => {} } = {}) {
+  const cloud = new TestCloud();
+  const sources = typeof source === "string" ? { "main.tf": source } : source;
+  const contextAt = (version, zone) => {
+    const fill = (text) => text.replaceAll("$V", version).replaceAll("$ZONE", zone);
+    const texts = Object.entries(sources).map(([name, text]) => [name, fill(name === "main.tf" ? site + text : text)]);
+    return contextFor(Object.fromEntries(texts), cloud);
+  };
+  const planOf = async (context, priorState, more) => {
+    const { value, diagnostics } = await plan(context, { ...planRequest, priorState, ...more });
+    expect(formatDiagnostics(diagnostics)).toBe("");
+    return value;
+  };
+  const first = await contextAt("1", "1");
+  const before = await apply(first, { plan: await planOf(first, emptyState), variables: new Map() });
+  const context = await contextAt("2", zone);
+  const planned = await planOf(context, before.state, request);
+  cloud.log.length = 0;
+  for (const each of failing) cloud.failing.add(each);
+  between(cloud);
+  const decisions = [];
+  const onEvent = (event) =>
+    event.kind === "decided" && decisions.push(`${event.outcome} ${event.address.resource.name}`);
+  const { state, diagnostics } = await apply({ ...context, onEvent }, { plan: planned, variables: new Map() });
+  const log = cloud.log.join(", ");
+  if (diagnostics.length === 0) {
+    const next = await planOf(context, state);
+    const left = [...next.changes.filter(hasEffect), ...next.outputChanges.filter(({ action }) => action !== "no-op")];
+    expect(left.map((each) => each.name ?? formatAbsResourceInstance(each.address))).toEqual([]);
+  }
+  const conditional = planned.changes.filter((each) => each.isConditional);
+  return {
+    log,
+    decisions,
+    conditional: conditional.map(({ address }) => address.resource.name).join(" "),
+    conditions: conditional.map(formatCondition),
+    errors: diagnostics.map(({ summary }) => summary),
+    state: formatState(state),
+  };
+}
+
+const site = `
+  resource "test_object" "site" {
+    name  = "site"
+    value = { version = "$V", zone = "$ZONE" }
+  }
+`;
+const zone = "test_object.site.result.zone";
+const object = (name, fixed, rest = "") => `
+  resource "test_object" "${name}" {
+    name  = "${name}"
+    fixed = ${fixed}
+    ${rest}
+  }
+`;
+const createFirst = "lifecycle { create_before_destroy = true }";
+const chain = object("a", zone) + object("b", "test_object.a.id") + object("c", "test_object.b.id");
+
+describe("a conditional replacement", () => {
+  test.for([
+    ["keeps the object", object("a", zone), "1", "update site"],
+    ["replaces it if the value changes", object("a", zone), "2", "update site, destroy a, create a"],
+    ["updates it if another argument changes", object("a", zone, 'value = "$V"'), "1", "update site, update a"],
+    ["keeps one that would be created first", object("a", zone, createFirst), "1", "update site"],
+    [
+      "updates one that would be created first",
+      object("a", zone, `value = "$V"\n${createFirst}`),
+      "1",
+      "update site, update a",
+    ],
+    ["creates first", object("a", zone, createFirst), "2", "update site, create a, destroy a"],
+    ["keeps a chain", chain, "1", "update site"],
+    [
+      "replaces a chain in order",
+      chain,
+      "2",
+      "update site, destroy c, destroy b, destroy a, create a, create b, create c",
+    ],
+    [
+      "replaces a child whose parent is replaced under the same name",
+      object("a", zone) + object("b", '"${test_object.a.name}${test_object.site.result.version != ""}"'),
+      "2",
+      "update site, destroy b, destroy a, create a, create b",
+    ],
+    [
+      "destroys a child before its parent's successor is created",
+      object("a", zone, createFirst) + object("b", "test_object.a.id"),
+      "2",
+      "update site, destroy b, create a, create b, destroy a",
+    ],
+    [
+      "replaces only the end of a chain",
+      object("a", 'test_object.site.result.version != ""') + object("b", `"\${test_object.a.id}\${${zone}}"`),
+      "2",
+      "update site, destroy b, create b",
+    ],
+    [
+      "leaves alone what only refers to a kept object",
+      object("a", zone) + object("b", '"b"', "value = test_object.a.id"),
+      "1",
+      "update site",
+    ],
+    [
+      "waits for a delayed read",
+      `data "test_data" "d" {\nname = "d"\ndepends_on = [test_object.site]\n}${object("a", "data.test_data.d.result")}`,
+      "1",
+      "update site, read d",
+    ],
+    [
+      "decides for each instance",
+      object("a", `count.index == 0 ? ${zone} : test_object.site.result.version`, "count = 2"),
+      "1",
+      "update site, destroy a, create a",
+    ],
+    [
+      "keeps the child of one instance",
+      object("a", zone, "count = 2") + object("b", "test_object.a[1].id"),
+      "1",
+      "update site",
+    ],
+    [
+      "keeps an ignored value that nothing reads",
+      object("a", zone, 'count = 1\nvalue = "$V"\nlifecycle { ignore_changes = [value] }') +
+        'output "ids" { value = test_object.a[*].id }',
+      "1",
+      "update site",
+    ],
+    [
+      "replaces an object whose ignored value was promised to a dependent",
+      object("a", zone, 'value = "$V"\nlifecycle { ignore_changes = [value] }') +
+        'locals { a = test_object.a }\noutput "value" { value = local.a.value }',
+      "1",
+      "update site, destroy a, create a",
+    ],
+  ])("%s", async ([, source, zone, log]) => {
+    const result = await change(source, { zone });
+    expect(result).toMatchObject({ log, errors: [] });
+    expect(result.conditional).toContain("a");
+  });
+
+  test("follows locals, variables and outputs", async () => {
+    const result = await change({
+      "main.tf": `locals { zone = ${zone} }\nmodule "m" {\nsource = "./m"\nzone = local.zone\n}${object("b", "module.m.id")}`,
+      "m/main.tf": `variable "zone" {}\noutput "id" { value = test_object.a.id }${object("a", "var.zone")}`,
+    });
+    expect(result).toMatchObject({ log: "update site", decisions: ["keep a", "keep b"] });
+    expect(result.conditions).toEqual(["only if fixed changes", "only if fixed changes"]);
+  });
+
+  test("replaces an object that has vanished since the plan", async () => {
+    const result = await change(object("a", zone), { between: (cloud) => cloud.objects.delete("id2") });
+    expect(result).toMatchObject({ log: "update site, destroy a, create a", decisions: ["replace a"] });
+  });
+
+  test("destroys nothing if the values never become known", async () => {
+    const result = await change(chain, { zone: "2", failing: ["update site"] });
+    expect(result).toMatchObject({ log: "update site", errors: ["Update failed"] });
+  });
+
+  test("destroys nothing if a precondition fails", async () => {
+    const condition = `lifecycle {\nprecondition {\ncondition = ${zone} == "1"\nerror_message = "No."\n}\n}`;
+    const result = await change(object("a", zone, condition), { zone: "2" });
+    expect(result).toMatchObject({ log: "update site", errors: ["Resource precondition failed"] });
+  });
+
+  test("keeps both parents of a child that cannot be destroyed, and says so once", async () => {
+    const source = object("a", zone) + object("b", zone) + object("c", '"${test_object.a.id}${test_object.b.id}"');
+    const result = await change(source, { zone: "2", failing: ["destroy c"] });
+    expect(result).toMatchObject({ log: "update site, destroy c", errors: ["Destruction failed"] });
+  });
+});
+
+describe("a replacement is not conditional", () => {
+  test.for([
+    ["if it is turned off", object("a", zone), { conditionalReplacements: false }],
+    ["with -replace", object("a", zone), { forceReplace: ["test_object.a"] }],
+    ["with replace_triggered_by", object("a", zone, "lifecycle { replace_triggered_by = [test_object.site] }")],
+    ["with a provisioner", object("a", zone, 'provisioner "local-exec" { command = "x" }')],
+    ["if a known value forces it", object("a", '"$V"', `value = ${zone}`)],
+    ["if its known start differs", object("a", `"v$V-\${${zone}}"`)],
+    ["if its parent is replaced", object("p", '"$V"') + object("a", zone, "depends_on = [test_object.p]")],
+    [
+      "if its parent loses an instance",
+      object("p", '"p"', "count = 3 - $V") + object("a", zone, "depends_on = [test_object.p]"),
+    ],
+    [
+      "if the value comes from a new object",
+      object("p", '"p"', "count = $V - 1") + object("a", 'join("", test_object.p[*].id)', `value = ${zone}`),
+    ],
+    ["if that of its parent is not", chain, { forceReplace: ["test_object.a"] }],
+  ])("%s", async ([, source, request]) => {
+    const result = await change(source, { request });
+    expect(result).toMatchObject({ conditional: "", decisions: [], errors: [] });
+    expect(result.log).toMatch(/destroy a.*update site.*create a/);
+  });
+});

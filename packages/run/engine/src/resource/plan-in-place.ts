@@ -1,0 +1,41 @@
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import { assertObjectCompatible } from "@landform/schema";
+import type { DecodedObject } from "@landform/state";
+import { type FinalPlan, finalConfig } from "./apply-managed.js";
+import { concealedLike } from "./marks.js";
+import { planChange } from "./plan-change.js";
+import type { ConfiguredInstance } from "./resource-block.js";
+
+/** The plan that keeps or updates an object which was to make way for a new one. */
+export interface InPlacePlan extends FinalPlan {
+  readonly prior: DecodedObject;
+}
+
+/**
+ * Ask the provider whether `object` can stay, now that all values are known. `isUsed` says whether anything reads an
+ * attribute of the instance. `undefined` after an error in the configuration, which a new object would have too.
+ */
+export async function planInPlace(
+  instance: ConfiguredInstance,
+  planned: ResourceInstanceChange,
+  object: DecodedObject,
+  isUsed: (attribute: string) => boolean,
+  diags: DiagnosticSink,
+): Promise<InPlacePlan | "cannot stay" | undefined> {
+  const found = new DiagnosticList();
+  const config = await finalConfig(instance, planned, found);
+  if (config === undefined) {
+    found.addTo(diags);
+    return undefined;
+  }
+  const prior = { ...object, value: concealedLike(object.value, planned.change.before) };
+  // A provider may refuse an update, and still accept the new object that the plan showed.
+  const plan = await planChange(instance, prior, config, {}, found);
+  if (plan === undefined || found.hasErrors || isReplace(plan.change.action)) return "cannot stay";
+  // Dependents were planned with the known values of a new object, which ignores no changes and has today's defaults.
+  const differences = assertObjectCompatible(instance.block.schema.block, planned.change.after, plan.change.after);
+  if (differences.some(({ path: [step] }) => step?.kind !== "attribute" || isUsed(step.name))) return "cannot stay";
+  found.addTo(diags);
+  return { prior, plan, config };
+}

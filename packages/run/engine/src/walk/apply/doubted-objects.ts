@@ -1,0 +1,71 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import { type DoubtedObject, formatObject } from "@landform/plan";
+import { errorAt } from "../../diagnostics.js";
+import { noFacts } from "../../graph/resource-facts.js";
+import type { DestroyVertex } from "../../graph/vertex.js";
+import type { Findings } from "../../resource/findings.js";
+import { managerOf } from "../../resource/manager-of.js";
+import { readAgain } from "../../resource/read-again.js";
+import { instanceBlock } from "../instance-block.js";
+import { resourceBlockFor } from "../resource-block-for.js";
+import type { ApplyRun } from "./apply-run.js";
+import { destroyInstance } from "./destroy-instance.js";
+
+/** Read again the doubted objects that no change has dealt with. Only those that are really gone leave the state. */
+export async function settleDoubtedObjects(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
+  const { plan, context } = run;
+  if (plan.doubtedObjects === undefined) return;
+  const changed = new Set(plan.changes.filter(({ change }) => change.action !== "no-op").map(formatObject));
+  const settle = async (object: DoubtedObject): Promise<void> => {
+    if ((await lookFor(object, run, diags)) !== "exists") return;
+    const { address } = object;
+    const isOrphan = plan.mode === "normal" && !run.deferred.has(formatAbsResourceInstance(address));
+    if (isOrphan) diags.add(stillExists(formatObject(object), "is no longer declared"));
+    else context.onEvent?.({ kind: "decided", address, planned: "forget", outcome: "keep" });
+  };
+  await Promise.all(plan.doubtedObjects.filter((object) => !changed.has(formatObject(object))).map(settle));
+}
+
+/** Destroy a doubted object if it exists. A provider whose settings are still unknown would only pretend to. */
+export async function destroyDoubted(vertex: DestroyVertex, run: ApplyRun): Promise<Findings> {
+  const diags = new DiagnosticList();
+  const answer = await lookFor(vertex.change, run, diags);
+  if (answer === "exists") return destroyInstance(vertex, run);
+  if (answer === "unknown" && !diags.hasErrors && !run.isStopping())
+    diags.add(cannotLookFor(formatObject(vertex.change)));
+  return { diagnostics: diags.items, effects: [] };
+}
+
+/** Ask a provider that has its real settings, and remove the object from the state if it is gone. */
+async function lookFor(
+  { address, deposedKey }: DoubtedObject,
+  run: ApplyRun,
+  diags: DiagnosticSink,
+): Promise<"exists" | "gone" | "unknown"> {
+  const stored = run.working.getObject(address, deposedKey);
+  const provider = run.working.getResource(address)?.provider;
+  if (stored === undefined || provider === undefined) return "gone";
+  const shared = resourceBlockFor(address.resource, provider, run, noFacts, diags);
+  if (shared === undefined || shared.provider.hasUnknownSettings === true) return "unknown";
+  const management = { kind: "recorded", key: run.working.getInstance(address)?.providerKey, deposedKey } as const;
+  const block = instanceBlock(shared, address, run, management, diags);
+  if (block === undefined) return "unknown";
+  const instance = { block, address, name: formatAbsResourceInstance(address) };
+  const read = await block.limiter.run(async () => (run.isStopping() ? undefined : readAgain(instance, stored, diags)));
+  if (read === undefined) return "unknown";
+  if (read.object !== undefined) return "exists";
+  const key = deposedKey === undefined ? {} : { deposedKey };
+  run.record({ kind: "object", in: "working", address, object: undefined, ...key, ...managerOf(block) });
+  return "gone";
+}
+
+export function stillExists(name: string, problem: string, range?: SourceRange): Diagnostic {
+  const detail = `The plan took ${name} for deleted, because the settings of its provider were not known yet. It exists, and ${problem}. It stays in the state: plan and apply again.`;
+  return errorAt(range, "Object still exists", detail);
+}
+
+function cannotLookFor(name: string): Diagnostic {
+  const detail = `The provider of ${name} does not find it, but some of that provider's settings are unknown, so it may be looking in the wrong place. Apply what those settings depend on, and destroy again. If the object is gone, remove it with "state rm".`;
+  return errorAt(undefined, "Cannot tell whether the object exists", detail);
+}
