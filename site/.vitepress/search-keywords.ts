@@ -23,6 +23,8 @@ export const keywords: Readonly<Record<string, string>> = {
     "rename move delete directory project stack unit reorganize repository state key path",
   "guides/targeting":
     "target exclude skip only single one specific resource module apply destroy all except taint force recreate wildcard glob",
+  "guides/unknown-values":
+    "invalid for_each count argument keys derived resource attributes cannot be determined until apply predict instances two-step first apply target provider configuration depends cluster kubernetes_manifest crd deferred",
   "guides/protecting-resources":
     "lifecycle block module call variable conditional dynamic prevent_destroy protect accidental deletion ignore_changes ignore tags attribute",
   "guides/explaining-plans":

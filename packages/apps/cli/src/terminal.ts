@@ -98,7 +98,14 @@ export async function outputWritten(): Promise<void> {
     if (stream.writableLength > 0 && !stream.destroyed) await new Promise((resolve) => stream.write("", resolve));
 }
 
+/** Lines from a pipe that arrived together with an earlier answer. They answer the next prompts. */
+const pipedLines: string[] = [];
+
 async function readLine(prompt: string, { signal, secret = false }: LineOptions = {}): Promise<string | undefined> {
+  if (pipedLines.length > 0 && signal?.aborted !== true) {
+    process.stdout.write(secret ? `${prompt}\n` : prompt);
+    return pipedLines.shift();
+  }
   const { createInterface } = await import("node:readline");
   const reader = createInterface({
     input: process.stdin,
@@ -118,6 +125,7 @@ async function readLine(prompt: string, { signal, secret = false }: LineOptions 
         const isHandled = process.platform === "win32" && process.emit("SIGINT", "SIGINT");
         if (!isHandled) process.kill(process.pid, "SIGINT");
       });
+      if (process.stdin.isTTY !== true) reader.on("line", (line) => pipedLines.push(line));
       reader.on("close", cancel);
       reader.question(secret ? "" : prompt, resolve);
     });

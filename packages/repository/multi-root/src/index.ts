@@ -54,6 +54,7 @@ export {
   type RootsProgress,
   type RootsResult,
   type RootsReview,
+  reportNoProgress,
 } from "./run/apply-roots.js";
 export { checkPolicies } from "./run/check-roots.js";
 export {

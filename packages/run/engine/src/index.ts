@@ -5,6 +5,7 @@ export { resourceGraph } from "./drawing/resource-graph.js";
 export { shellWord } from "./evaluate/evaluate-count.js";
 export { rangeAtPath } from "./evaluate/range-at-path.js";
 export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
+export { noProgressErrors } from "./explanation/no-progress.js";
 export { suggestsMoves } from "./explanation/suggests-moves.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {

@@ -118,6 +118,7 @@ export {
   selectionProblems,
   validationProblems,
 } from "./providers/check-providers.js";
+export { withDeferringProviders } from "./providers/deferring-providers.js";
 export { devOverrideWarnings } from "./providers/dev-override-warning.js";
 export { inProcessProviders, lacksEmbeddedLocks } from "./providers/embedded-locks.js";
 export { type EmbeddedProviderOptions, embeddedProviders } from "./providers/embedded-providers.js";
@@ -159,7 +160,9 @@ export {
   type Verdict,
 } from "./run/review-plan.js";
 export { runImport } from "./run/run-import.js";
+export { type RoundHooks, runInRounds } from "./run/run-in-rounds.js";
 export { runPlan } from "./run/run-plan.js";
+export { addressesLeftToReplace, remainderOf, runRounds } from "./run/run-rounds.js";
 export {
   applyPlan,
   importIntoState,
@@ -193,6 +196,7 @@ export { unitFileIn } from "./unit-file.js";
 export type { AskVariable, VariableOption } from "./variable-option.js";
 export { appliedSummary } from "./views/applied-summary.js";
 export { causeSteps } from "./views/cause-steps.js";
+export { deferredBlocks, deferredLine, nextRoundLine } from "./views/deferred-note.js";
 export { formatValue } from "./views/format-value.js";
 export { createJsonLog, type JsonLog } from "./views/json-log.js";
 export { concealSecretOutputs, outputLines, outputOrigins } from "./views/output-lines.js";

@@ -17,6 +17,11 @@ export interface PlanningOptions {
   readonly replace?: readonly string[] | undefined;
   /** Invoke this action and change nothing else. Implies the mode `refresh-only`. */
   readonly invoke?: string | undefined;
+  /**
+   * Leave what cannot be planned yet to further rounds, which `apply` plans, reviews and applies in turn. Defaults to
+   * the setting in `landform.hcl`.
+   */
+  readonly rounds?: boolean | undefined;
   /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean | undefined;
 }
@@ -40,7 +45,8 @@ export interface RequestOptions extends PlanningOptions, LimitOptions, ApplyingO
 /** What every caller needs to know about an option. The flags, the library's checks and the refusals derive from it. */
 export interface OptionDeclaration {
   readonly name: keyof RequestOptions;
-  readonly type: "boolean" | "address" | "addresses" | "mode" | "count" | "limits";
+  /** A `setting` is a boolean that is undefined unless it is given, so that `landform.hcl` can decide. */
+  readonly type: "boolean" | "setting" | "address" | "addresses" | "mode" | "count" | "limits";
   /** The step that reads the option. */
   readonly step: "plan" | "apply" | "both";
   readonly flags: readonly FlagDeclaration[];
@@ -148,6 +154,17 @@ const declarations: Declarations = {
     needsOneRoot: "An action is invoked in one root.",
     flags: [
       { name: "invoke", value: "ADDR", help: "Invoke this action and change nothing else (dialect terraform-1.15)." },
+    ],
+  },
+  rounds: {
+    type: "setting",
+    step: "plan",
+    isRemote: true,
+    flags: [
+      {
+        name: "rounds",
+        help: "Leave what depends on an unknown count, for_each or provider setting to further rounds of plan and apply.",
+      },
     ],
   },
   allowDeferral: {

@@ -29,9 +29,12 @@ import { landformSwitch } from "./plan/landform-switch.js";
 import { type ProjectPlan, projectMismatches, stateMismatches, storedVersion } from "./plan/plan-origin.js";
 import { checkDuringApply } from "./plan/policy-checks.js";
 import { checkPlanInputs } from "./plan/saved-plan-inputs.js";
+import { usesRounds } from "./plan/uses-rounds.js";
 import type { Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
+import { withDeferringProviders } from "./providers/deferring-providers.js";
 import { incompleteLockFile } from "./providers/embedded-locks.js";
+import { withRoundsAdvice } from "./providers/rounds-advice.js";
 import { registryMoves, translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
 import type { LimitOptions, PlanningOptions } from "./request-options.js";
@@ -98,7 +101,9 @@ export async function planProject(
   const moves = registryMoves(project, priorState);
   if (hasErrors(moves)) return { value: undefined, diagnostics: moves };
   project.log.info?.("backend/local: plan calling Plan");
-  const context = operationContext(project, options);
+  const hasRounds = usesRounds(project, options);
+  const advising = mode === "refresh-only" ? project : withRoundsAdvice(project);
+  const context = operationContext(hasRounds ? withDeferringProviders(project) : advising, options);
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
   const origin = {
     ...storedVersion(session),
@@ -121,14 +126,15 @@ export async function planProject(
       backend: await backendInPlan(project),
       ...(options.invoke !== undefined && { invoke: options.invoke }),
       ...(options.minimalRefresh === true && { minimalRefresh: true }),
-      ...(options.allowDeferral === true && { allowDeferral: true }),
+      ...((hasRounds || options.allowDeferral === true) && { allowDeferral: true }),
       ...(options.inspect && { inspect: options.inspect }),
       ...(options.generateConfigPath !== undefined && { generateConfigPath: options.generateConfigPath }),
     },
   );
+  const isRound = hasRounds && value !== undefined && value.deferred.length > 0;
   // A copy would compute `relevantAttributes`, which most plans are never asked for.
   return {
-    value: value && Object.assign(value, { origin }),
+    value: value && Object.assign(value, { origin: { ...origin, ...(isRound && { isRound }) } }),
     diagnostics: [...incompleteLockFile(project), ...moves, ...diagnostics],
   };
 }
@@ -187,7 +193,9 @@ async function applyAndSave(
   const timeouts = new DiagnosticList();
   const policies = await checkDuringApply(planned);
   if (hasErrors(policies.diagnostics)) return unchanged(session, policies.diagnostics);
-  const context = { ...operationContext(project, options), guard: policies.value };
+  // The settings of a provider may depend on a deferred change, and then stay unknown during the apply.
+  const applying = planned.deferred.length > 0 ? withDeferringProviders(project) : project;
+  const context = { ...operationContext(applying, options), guard: policies.value };
   const result = await apply(withTimeouts(context, timeouts), {
     plan: planned,
     variables: options.variables,

@@ -7,6 +7,7 @@ export interface RemoteOptions {
   readonly targets: readonly string[];
   readonly replace: readonly string[];
   readonly invoke?: string | undefined;
+  readonly rounds?: boolean | undefined;
 }
 
 export type RunAttribute = {
@@ -15,8 +16,8 @@ export type RunAttribute = {
   readonly flag: string;
   /** The minor version of API 2 that introduced it. An older server would ignore it. */
   readonly since: number;
-} & (
-  | { readonly kind: "boolean"; readonly initial: boolean }
+} /** Without `initial`, the attribute is absent unless the option is given. */ & (
+  | { readonly kind: "boolean"; readonly initial?: boolean }
   /** A boolean that is true if the option has this value. */
   | { readonly kind: "choice"; readonly value: string }
   | { readonly kind: "addresses" }
@@ -33,6 +34,7 @@ const declarations: Readonly<Record<keyof RemoteOptions, readonly RunAttribute[]
   replace: [{ name: "replace-addrs", kind: "addresses", flag: "-replace", since: 4 }],
   targets: [{ name: "target-addrs", kind: "addresses", flag: "-target", since: 3 }],
   invoke: [{ name: "invoke-action-addrs", kind: "address", flag: "-invoke", since: 0 }],
+  rounds: [{ name: "rounds", kind: "boolean", flag: "-rounds", since: 0 }],
 };
 
 export const runAttributes: readonly (RunAttribute & { readonly option: string })[] = Object.entries(
@@ -93,6 +95,7 @@ function decode(attribute: RunAttribute, value: unknown): unknown {
 export const runExtensions = {
   "address-patterns": "patterns in -target and -replace",
   "lifecycle-rules": "the lifecycle rules in landform.hcl",
+  rounds: "rounds (-rounds, or the setting in landform.hcl)",
 } as const;
 export type RunExtension = keyof typeof runExtensions;
 export const runExtensionsHeader = "Landform-Extensions";

@@ -7,9 +7,9 @@ import {
   type RootSet,
   type RootsPlan,
   type RootsResult,
-  rootError,
+  reportNoProgress,
 } from "@landform/multi-root";
-import type { Policies } from "@landform/project";
+import { type Policies, runRounds } from "@landform/project";
 import { toRecordedRoot } from "../compare/compare-changes.js";
 import type { ReportEntry } from "../report/report.js";
 import { type AffectedPlan, initAndPlanRoots, type RecordingRun, reportEntriesOf } from "../roots/plan-affected.js";
@@ -65,28 +65,18 @@ export class RootsApply {
     if (affected === undefined) return;
     this.notes.push(...scopeNotes(affected));
     const applied: RootPlan[] = [];
-    const seen = new Set<string>();
-    for (let plan = affected.first; ; ) {
-      const waiting = await this.#applyRound(plan, affected, policies);
-      if (waiting.length === 0) return;
-      const names = waiting.map(({ name }) => name);
-      const remainder = JSON.stringify([
-        names,
-        waiting.map(({ shown }) => shown?.plan.deferred.map(({ address }) => address)),
-      ]);
-      if (seen.has(remainder)) {
-        const detail =
-          "Another round left the same changes waiting. They depend on a value that is unknown in every plan, such as timestamp(). Use a value that is known once it has been applied.";
-        for (const name of names) {
-          run.report(name, [rootError("Deferred changes make no progress", detail)]);
-          this.held.set(name, "Failed");
-        }
-        return;
-      }
-      seen.add(remainder);
-      applied.push(...waiting.filter(({ name }) => this.#outcomes.get(name)?.counts.length));
-      plan = await affected.replan(names, applied);
-    }
+    const { stalled } = await runRounds<RootsPlan, RootPlan>(affected.first, {
+      apply: async (plan) => ({ waiting: await this.#applyRound(plan, affected, policies) }),
+      next: (waiting) => {
+        applied.push(...waiting.filter(({ name }) => this.#outcomes.get(name)?.counts.length));
+        return affected.replan(
+          waiting.map(({ name }) => name),
+          applied,
+        );
+      },
+    });
+    reportNoProgress(stalled, run);
+    for (const { name } of stalled) this.held.set(name, "Failed");
   }
 
   /**

@@ -18,6 +18,7 @@ import { writePlanBytes } from "@landform/project";
 import { flag } from "../arguments/flags.js";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
+import { laterRounds } from "../operations/approval.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
@@ -70,9 +71,9 @@ export async function planSelected(job: Job, options: PlanRootsOptions) {
 /** Undefined after errors, which have been shown. */
 export async function openSaved({ context, set, selection, run, given }: Job, file: string, use: "show" | "apply") {
   const refuse = (name: string): undefined => refuseWithSavedPlan(context, name);
-  const ignored = [...selectionFlags, ...declaredFlagNames(({ step }) => step === "plan")].filter((name) =>
-    given.has(name),
-  );
+  // A saved plan is one round with or without `-rounds`.
+  const planning = declaredFlagNames(({ name, step }) => step === "plan" && name !== "rounds");
+  const ignored = [...selectionFlags, ...planning].filter((name) => given.has(name));
   // Scripts repeat the plan's selection, which is harmless if it has all of the plan's roots.
   const other = ignored.find((name) => !selectionFlags.includes(name));
   if (other !== undefined) return refuse(other);
@@ -203,9 +204,7 @@ async function approve({ context, run, mayAsk }: Job, { mode, roots }: RootsPlan
     destroy: "really want to destroy all resources",
     "refresh-only": "want to record these changes in the states",
   }[mode];
-  const later = roots.some(isUnfinished)
-    ? "The deferred changes will be planned afterwards, and you will be asked again.\n"
-    : "";
+  const later = roots.some(isUnfinished) ? `${laterRounds}\n` : "";
   const question = {
     query: `Do you ${action} in ${rootList(changing.map(({ name }) => name))}?`,
     description: `${later}Only 'yes' will be accepted to approve.`,

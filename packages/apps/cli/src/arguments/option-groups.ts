@@ -7,7 +7,7 @@ export interface OptionGroup {
 
 /** The heading of each flag that several commands share, in the order of the help. */
 const sharedHeadings: ReadonlyMap<string, RegExp> = new Map([
-  ["Planning modes", /^-(?:destroy|refresh|refresh-only|minimal-refresh|invoke|allow-deferral)$/],
+  ["Planning modes", /^-(?:destroy|refresh|refresh-only|minimal-refresh|invoke|rounds|allow-deferral)$/],
   ["Selecting roots", /^-(?:root|changed-since|with-dependencies|with-dependents|filter)$/],
   ["Selecting resources", /^-(?:target|target-file|exclude|exclude-file|replace)$/],
   ["Variables", /^-(?:var|var-file|input)$/],

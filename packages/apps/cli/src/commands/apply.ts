@@ -8,6 +8,7 @@ import {
   appliedSummary,
   applyRequestFlags,
   currentWorkspace,
+  deferredLine,
   openPlanFile,
   outputLines,
   outputOrigins,
@@ -33,6 +34,7 @@ import { projectOptions } from "../project-options.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { showsText } from "../views/output-mode.js";
 import { report, reportError } from "../views/report.js";
+import { showRoundLine } from "../views/round-line.js";
 import { showHidingNote } from "../views/show-state.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../with-differences.js";
@@ -131,8 +133,13 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
       view: { format: isRefresh ? "none" : parsed.flags.summary ? "summary" : "full" },
       policyPaths: parsed.flags.policy,
       conclude(result) {
-        if (result.kind === "applied" && !interrupts.forced.aborted) showResult(context, command, result);
-        return interrupts.graceful.aborted ? 1 : 0;
+        if (result.kind === "applied" && !interrupts.forced.aborted) {
+          showResult(context, command, result);
+          showRoundLine(context, deferredLine(result.plan, "apply"));
+        }
+        if (interrupts.graceful.aborted) return 1;
+        // Only a saved plan ends while it needs another round.
+        return result.plan.origin.isRound && !isRefresh ? 2 : 0;
       },
     };
     if (planFile !== undefined) return await applySaved(job, planFile);
@@ -228,14 +235,14 @@ async function workspaceProblems(
   return [{ severity: "error", summary: "Plan file is for another workspace", detail }];
 }
 
-function showResult(context: CommandContext, command: CommandName, { project, counts, state }: AppliedRun): void {
+function showResult(context: CommandContext, command: CommandName, { project, plan, counts, state }: AppliedRun): void {
   const { outputs } = state;
   const { jsonLog, terminal } = context;
   const heading = (text: string): string => `\n${terminal.style.bold(terminal.style.green(text))}\n`;
   const destroying = command === "destroy";
   if (command !== "refresh") {
     jsonLog?.line(changeSummaryLine(appliedSummary(counts, destroying, context.dialect)));
-    if (showsText(context)) terminal.out(heading(resultLine(counts, destroying)));
+    if (showsText(context)) terminal.out(heading(resultLine(counts, destroying, !plan.origin.isRound)));
   }
   if (destroying) return;
   jsonLog?.line(outputsLine(outputs));

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { isApplyable } from "@landform/plan";
-import { planRequestFlags } from "@landform/project";
+import { deferredLine, planRequestFlags } from "@landform/project";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { jsonLogOption, summaryOption } from "../arguments/operation-flags.js";
 import { planArguments } from "../arguments/plan-arguments.js";
@@ -12,6 +12,7 @@ import { runWithNewPlan } from "../operations/run-command.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
+import { showRoundLine } from "../views/round-line.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../with-differences.js";
 import { withJsonLog } from "../with-json-log.js";
@@ -92,9 +93,11 @@ export const plan: Command = withDifferences({
         noConfiguration,
         mayRunRemotely: true,
         conclude(run) {
-          if (run.kind !== "paused" || !isApplyable(run.plan)) return 0;
-          if (showsText(context)) context.terminal.out(afterPlanNote(context, out, run.generatedTo));
-          return parsed.flags["detailed-exitcode"] ? 2 : 0;
+          if (run.kind !== "paused") return 0;
+          const hasWork = isApplyable(run.plan) || run.plan.origin.isRound === true;
+          if (hasWork && showsText(context)) context.terminal.out(afterPlanNote(context, out, run.generatedTo));
+          showRoundLine(context, deferredLine(run.plan, "plan"));
+          return hasWork && parsed.flags["detailed-exitcode"] ? 2 : 0;
         },
       });
     } finally {

@@ -9,12 +9,15 @@ import type { ViewContext } from "../views/view-context.js";
 const noAnswer =
   "The input ended without an answer, so nothing was applied. In a script, apply a saved plan or pass -auto-approve.";
 
+export const laterRounds = "The deferred changes will be planned afterwards, and you will be asked again.";
+
 /** The reviewer that asks the user, and approves only for the answer `yes`. */
 export function approvalPrompt(context: CommandContext, signal: AbortSignal): PlanReviewer {
   return async ({ project, plan }) => {
     const { query, description } = approvalQuestion(context, project, plan);
     const owner = await stateOwner(context, project);
-    const answer = await ask({ query, description: owner ? `${owner}\n${description}` : description }, context, signal);
+    const lines = [owner, plan.origin.isRound && laterRounds, description].filter(Boolean);
+    const answer = await ask({ query, description: lines.join("\n") }, context, signal);
     if (answer === undefined) {
       const reason = signal.aborted ? "interrupted" : "EOF";
       const detail = signal.aborted ? "" : noAnswer;

@@ -4,11 +4,12 @@ import {
   findRemoteWorkspace,
   generationProblem,
   guardPendingMoves,
+  nextRoundLine,
   type PausedRun,
   type PlanRequest,
   type PlanReviewer,
   type Project,
-  runPlan,
+  runInRounds,
 } from "@landform/project";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
@@ -19,6 +20,7 @@ import { isEmptyConfiguration, openForOperation, readInputs, stateAccess } from 
 import { showStateOwner } from "../state-owner.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { report } from "../views/report.js";
+import { showRoundLine } from "../views/round-line.js";
 import { loadPolicies } from "./load-policies.js";
 import { withRenameWarning } from "./renamed-root-check.js";
 import { type PlanView, runHooks } from "./run-hooks.js";
@@ -80,7 +82,7 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
   return runJob(job, { project, policies, options, variables: inputs.values }, warnings);
 }
 
-/** Call `runPlan` and show the run. `warnings` are shown with those of the plan. Returns the exit code. */
+/** Call `runPlan` for each round, and show the run. `warnings` are shown with those of the plan. Returns the exit code. */
 export async function runJob(
   job: RunJob,
   loaded: Pick<PlanRequest, "project" | "policies" | "options" | "variables" | "earlierPlan">,
@@ -102,10 +104,11 @@ export async function runJob(
   const beforeUnaskedApply = args.flags.state ? undefined : (project: Project) => showStateOwner(context, project);
   const { hooks, flush } = runHooks({ ...job, beforeUnaskedApply }, request, warnings);
   let code = 1;
-  const { kind } = await runPlan(
+  const { kind } = await runInRounds(
     { ...request, secrets: context.secrets },
     {
       ...hooks,
+      onNextRound: (round) => showRoundLine(context, nextRoundLine(round)),
       async showResult(result) {
         flush();
         if (result.kind === "paused" || result.kind === "applied") code = await job.conclude(result, request.project);

@@ -53,6 +53,7 @@ export async function runOnServer(job: RemoteJob, project: Project, workspace: R
   if (show(diagnostics) || run === undefined) return 1;
   if (!applies && run.hasChanges && showsText(context))
     context.terminal.out(afterPlanNote(context, planPath, run.hasGenerated ? generateConfigPath : undefined));
+  if (applies && run.nextRound !== undefined) return 2;
   return args.used.includes("detailed-exitcode") && run.hasChanges ? 2 : 0;
 }
 

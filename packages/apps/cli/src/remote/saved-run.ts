@@ -30,9 +30,10 @@ export async function applyIfRemotePlan(job: RemoteJob, file: string): Promise<n
   if (workspace === undefined) return 1;
   const view = new RunView(context, runs);
   view.say(runHeading("apply", workspace), context.terminal.style.yellow);
-  const { diagnostics } = await runs.applySavedRun(workspace, bookmark, runControl(job, workspace, view));
+  const { value: run, diagnostics } = await runs.applySavedRun(workspace, bookmark, runControl(job, workspace, view));
   view.resetColors();
-  return report(context, diagnostics) ? 1 : 0;
+  if (report(context, diagnostics)) return 1;
+  return run?.nextRound === undefined ? 0 : 2;
 }
 
 /**

@@ -106,6 +106,7 @@ function isVariableSource(source: unknown): boolean {
 /** The rules for the declared options of a run, by their type. */
 const typeRules: Readonly<Record<OptionDeclaration["type"], Rule>> = {
   boolean,
+  setting: boolean,
   address: string,
   addresses: strings,
   mode: oneOf("normal", "destroy", "refresh-only"),

@@ -4,16 +4,19 @@ import { parsePattern } from "@landform/addrs";
 import { valueToJson, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, escapeLine, hasErrors, plain } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import { planLines } from "@landform/json-output";
+import { type LogLine, planLines } from "@landform/json-output";
 import { hideConcealed, hidingNote } from "@landform/plan";
 import {
   type AppliedRun,
   addressProblems,
   concealSecretOutputs,
   declaredOptions,
+  deferredBlocks,
+  deferredLine,
   guardPendingMoves,
   ignoredEnvironment,
   lacksProviders,
+  nextRoundLine,
   openPlanFile,
   openPolicies,
   operationCanceled,
@@ -32,13 +35,14 @@ import {
   planSchemas,
   progressText,
   projectMismatches,
+  type RoundHooks,
   type RunHooks,
   type RunOptions,
   type RunResult,
   readSavedPlanInputs,
   readVariables,
   resultLine,
-  runPlan,
+  runInRounds,
   unlessAborted,
   type VariableOption,
 } from "@landform/project";
@@ -60,6 +64,8 @@ export interface ApplyOutcome {
   readonly outputs: PlainObject;
   /** What was done. */
   readonly summary: PlanSummary;
+  /** The resources whose changes the plan has deferred. Plan and apply again unless this is empty. */
+  readonly waiting: readonly string[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -180,8 +186,9 @@ async function run(
       );
     }),
   };
-  const allHooks: RunHooks = {
+  const allHooks: RoundHooks = {
     ...hooks,
+    onNextRound: (round) => showLine(call, nextRoundLine(round)),
     report: (diagnostics) => call.recordMasked(diagnostics),
     onUnsavedState: (stateJson) => call.keepUnsaved(stateJson),
     watch: (_, work) => work(progressListener(call, start.project)),
@@ -190,7 +197,7 @@ async function run(
   const others = otherWorkspaces.get(options);
   const ended = others
     ? await (await import("@landform/multi-root")).planWorkspace(request, allHooks, others)
-    : { result: await runPlan(request, allHooks), project: start.project };
+    : { result: await runInRounds(request, allHooks), project: start.project };
   call.check([]);
   return ended;
 }
@@ -262,19 +269,29 @@ function digestOfVariables({ variables }: PlanToReview["plan"]): string {
 }
 
 function outcomeOf(call: Call, result: RunResult): ApplyOutcome {
-  if (result.kind !== "applied")
-    call.fail("Plan not approved", "A reviewer declined the plan, so nothing was changed.");
+  if (result.kind !== "applied") {
+    const hasEarlierRounds = "counts" in result;
+    const effect = hasEarlierRounds ? "only the earlier rounds were applied" : "nothing was changed";
+    call.fail("Plan not approved", `A reviewer declined the plan, so ${effect}.`);
+  }
   call.printDiagnostics();
   call.print?.(resultText(result, call.secrets));
   if (call.jsonLog) for (const line of maskedResultLines(result, call.secrets)) call.jsonLog.line(line);
+  showLine(call, deferredLine(result.plan, "apply"));
   const { added, changed, destroyed, imported, forgotten } = result.counts;
   const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
-  return { outputs: outputsOf(result.state), summary, warnings: call.warnings };
+  return { outputs: outputsOf(result.state), summary, waiting: deferredBlocks(result.plan), warnings: call.warnings };
+}
+
+function showLine(call: Call, line: LogLine | undefined): void {
+  if (line === undefined) return;
+  call.print?.(`\n${escapeLine(line.message)}\n`);
+  call.jsonLog?.line(line);
 }
 
 function resultText({ plan, counts, state }: AppliedRun, secrets: readonly string[]): string {
   const isDestroy = plan.mode === "destroy";
-  const result = `\n${resultLine(counts, isDestroy)}\n`;
+  const result = `\n${resultLine(counts, isDestroy, !plan.origin.isRound)}\n`;
   if (isDestroy || state.outputs.size === 0) return result;
   const outputs = concealSecretOutputs(state.outputs, secrets);
   const note = hidingNote(outputOrigins(outputs));
@@ -299,9 +316,10 @@ async function loadPolicies(runner: Runner, call: Call, options: PolicyOptions):
 }
 
 function ownReviewers(runner: Runner, call: Call, options: ApplySettings): readonly PlanReviewer[] {
-  let plan: LandformPlan | undefined;
+  const plans = new WeakMap<PlanToReview["plan"], LandformPlan>();
   return [runner.settings.options.review ?? [], options.review ?? []].flat().map((reviewer) => async (planned) => {
-    plan ??= new LandformPlan(await contentFor(planned), call.warnings);
+    const plan = plans.get(planned.plan) ?? new LandformPlan(await contentFor(planned), call.warnings);
+    plans.set(planned.plan, plan);
     return reviewer(plan);
   });
 }

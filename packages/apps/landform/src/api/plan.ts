@@ -19,6 +19,7 @@ import {
 } from "@landform/plan";
 import type { MarkdownOptions, ReviewedPlan } from "@landform/plan-view/review";
 import {
+  deferredBlocks,
   encodeProjectPlan,
   hasHiddenKeys,
   hideKeys,
@@ -85,6 +86,8 @@ export class LandformPlan {
   readonly summary: PlanSummary;
   /** The objects that change, move or are imported, in address order. */
   readonly changes: readonly PlannedChange[];
+  /** The resources whose changes are deferred to the next round. */
+  readonly waiting: readonly string[];
   /** After `minimalRefresh`: how many objects were not read. */
   readonly unreadObjects: number | undefined;
   readonly warnings: readonly Diagnostic[];
@@ -95,7 +98,8 @@ export class LandformPlan {
     this.#content = content;
     contents.set(this, content);
     this.mode = content.plan.mode;
-    this.hasChanges = isApplyable(content.plan);
+    this.hasChanges = isApplyable(content.plan) || content.plan.origin.isRound === true;
+    this.waiting = deferredBlocks(content.plan);
     this.changes = changesOf(content);
     this.summary = summaryOf(this.changes);
     this.unreadObjects = content.plan.unreadObjects;

@@ -88,7 +88,7 @@ export class LandformProject {
     });
   }
 
-  /** Plan, review and apply under one lock. */
+  /** Plan, review and apply under one lock. With `rounds`, repeat that until nothing is deferred. */
   apply(options?: PlanSettings & ApplySettings): Promise<ApplyOutcome>;
   /** Review a plan and apply exactly that. It is refused if the state has changed since it was made. */
   apply(plan: PlanSource, options?: ApplySettings): Promise<ApplyOutcome>;
@@ -110,8 +110,8 @@ export class LandformProject {
   }
 
   /** Plan to destroy every managed object, then review and apply that plan. */
-  destroy(options: TargetedSettings = {}): Promise<ApplyOutcome> {
-    return this.#planAndApply(options, ["targets", "excludes"], "destroy");
+  destroy(options: TargetedSettings & Pick<PlanSettings, "rounds"> = {}): Promise<ApplyOutcome> {
+    return this.#planAndApply(options, ["targets", "excludes", "rounds"], "destroy");
   }
 
   /** Update the state and the outputs from the remote objects, through a refresh-only plan. */

@@ -77,6 +77,7 @@ function attributesOf(run: Run, events: readonly RunEvent[]): object {
     "plan-only": kind === "speculative" || kind === "drift",
     "save-plan": kind === "saved",
     ...encodeRunOptions(options),
+    ...(options.round?.remainder && { "needs-next-round": true, "next-round-run-id": options.round.nextRunId }),
   };
 }
 

@@ -32,6 +32,7 @@ import {
   type StoredReach,
   type Task,
 } from "./protocol.js";
+import { remainderOfPlan } from "./remainder.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -131,6 +132,7 @@ function planSettings({ signal, task }: Job, options: RunOptions): PlanSettings 
     needsTextLog: _text,
     isToolOpen: _open,
     mayChangeTool: _may,
+    round: _round,
     targets,
     ...planning
   } = rest;
@@ -177,6 +179,7 @@ async function keepPlan(
   holdReason: string | undefined,
 ): Promise<Outcome> {
   const { secrets } = task;
+  const remainder = remainderOfPlan(plan, task.options);
   const keep = (name: ArtifactName, content: Uint8Array | string): Promise<unknown> =>
     channel.request({ kind: "writeArtifact", name }, typeof content === "string" ? Buffer.from(content) : content);
   await keep(
@@ -210,5 +213,14 @@ async function keepPlan(
   const failed = (content?.plan.checkResults ?? []).filter(({ status }) => status === "fail" || status === "error");
   const changedAddresses = changed.map(({ address }) => address);
   const failedChecks = failed.slice(0, mostAddresses).map(({ configAddress }) => configAddress);
-  return { kind: "planned", hasChanges, summary, changedAddresses, changedOutputs, failedChecks, holdReason };
+  return {
+    kind: "planned",
+    hasChanges,
+    summary,
+    changedAddresses,
+    changedOutputs,
+    failedChecks,
+    holdReason,
+    remainder,
+  };
 }

@@ -26,6 +26,25 @@ export interface RunOptions extends PlanningOptions {
   readonly release?: string | undefined;
   /** The client cannot render a JSON log. */
   readonly needsTextLog?: boolean;
+  readonly round?: RoundRecord | undefined;
+}
+
+/** The place of a run among the rounds of one apply. A run that needs no other round has none. */
+export interface RoundRecord {
+  readonly version: 1;
+  readonly previousRunId?: string;
+  /** The digest of each earlier round's remainder. */
+  readonly earlierDigests?: readonly string[];
+  readonly remainder?: Remainder | undefined;
+  readonly nextRunId?: string;
+}
+
+/** What a plan leaves to the next round. */
+export interface Remainder {
+  /** Identifies the deferred changes. */
+  readonly digest: string;
+  /** The addresses of `-replace` that the plan does not replace. */
+  readonly replace: readonly string[];
 }
 
 export interface TaskVariable {
@@ -148,6 +167,7 @@ export type Outcome =
       readonly holdReason?: string | undefined;
       /** The run's files or variables name a tool. It is set only with `isToolOpen`. */
       readonly namesTool?: boolean | undefined;
+      readonly remainder?: Remainder | undefined;
     }
   /** `stopped`: at the worker's request, with the state saved. `paused`: after the reply `early`. */
   | { readonly kind: "applied" | "failed" | "stopped" | "paused" };

@@ -9,7 +9,7 @@ import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { appendLog } from "../store/run-logs.js";
-import { findRun, type Run, runForUpdate, updateRun } from "../store/runs.js";
+import { findRun, type Run, runForUpdate, unfinishedRuns, updateRun } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, type WorkspaceChanges, workspaceForUpdate } from "../store/workspaces.js";
 import { recordEnd } from "./behind/record.js";
@@ -63,6 +63,10 @@ export class RunChange {
     const matchesState = status === "applied" || (status === "planned_and_finished" && kind === "apply");
     if (this.workspace.lockRunId === id)
       await this.updateWorkspace({ ...unlocked, ...(matchesState && { appliedRunId: id, drift: null }) });
+    // A later round is not in the workspace's line, so the runs in it are waiting for the lock.
+    if (this.run.options.round?.previousRunId !== undefined)
+      for (const other of await unfinishedRuns(this.transaction, this.workspace, ["pending", "confirmed"]))
+        await this.transaction.wake(other.workflowId);
     if (kind === "apply" || kind === "saved") await recordEnd(this.transaction, this.workspace, this.run);
     await this.announce(cause);
   }

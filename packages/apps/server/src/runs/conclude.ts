@@ -8,6 +8,7 @@ import { isOverdue } from "../store/people.js";
 import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
 import { recordEvent } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
+import { findRun } from "../store/runs.js";
 import { publishedSetting, publishedUrl } from "../store/settings.js";
 import { findToken } from "../store/tokens.js";
 import { cautionsOf } from "./behind/cautions.js";
@@ -17,6 +18,7 @@ import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { variablesAddedSince } from "./frozen-variables.js";
 import { unlocked } from "./locks.js";
+import { endRound } from "./next-round.js";
 import { runPath } from "./notify.js";
 import { changesBeyondPreview, missingChanges, unreviewedChanges } from "./reviewed-changes.js";
 import { isStartedByCommit } from "./status.js";
@@ -42,6 +44,8 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   await change.endClaim();
   if (outcome === undefined) return;
   if (outcome.kind === "applied" && status === "applying") {
+    const remainder = change.run.options.round?.remainder;
+    if (remainder !== undefined) return endRound(change, remainder);
     await triggerRuns(change);
     return change.end("applied");
   }
@@ -82,12 +86,20 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   for (const artifact of artifacts) await saveArtifact(change.transaction, artifact);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
   if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
+  if (outcome.remainder ?? options.round) {
+    const round = { version: 1, ...options.round, remainder: outcome.remainder } as const;
+    await change.update({ options: { ...change.run.options, round } });
+  }
   if (hasStartedApply) {
     // The part that is done may have changed outputs, and the rest can wait for days.
     await recordOutputs(change.transaction, change.workspace, plannedStateId, change.run);
     return hold(change, outcome.holdReason ?? "The apply was interrupted.");
   }
-  await change.update({ changedOutputs: outcome.changedOutputs });
+  // Dependent workspaces follow the last round, so it has the outputs that any round has changed.
+  const previous = await findRun(change.transaction, options.round?.previousRunId ?? null);
+  await change.update({
+    changedOutputs: [...new Set([...(previous?.changedOutputs ?? []), ...outcome.changedOutputs])],
+  });
   const member = kind === "apply" ? await memberOfRun(change.transaction, change.run.id) : undefined;
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
     // The review of a dependent workspace may have shown changes only because outputs were unknown.
@@ -95,6 +107,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
     if (missing !== undefined) return hold(change, missing);
     // An apply that changes something leaves its results in the state.
     if (kind === "drift" || kind === "apply") await change.updateWorkspace({ failedChecks });
+    if (previous !== undefined) await triggerRuns(change);
     await change.end("planned_and_finished");
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }

@@ -60,7 +60,7 @@ export async function fixDrift(transaction: Transaction, { name, drift }: Worksp
 }
 
 /** The new run has the same files, options and `-var` values, but the workspace's present settings. It waits for approval. */
-async function repetitionOf(transaction: Transaction, run: Run, token: Token): Promise<RunRequest> {
+export async function repetitionOf(transaction: Transaction, run: Run, token: Token | undefined): Promise<RunRequest> {
   const configuration = await findConfiguration(transaction, run.configurationId);
   if (configuration === undefined) throw new RequestError(409, `The configuration of ${run.id} has been deleted.`);
   return {
@@ -69,7 +69,7 @@ async function repetitionOf(transaction: Transaction, run: Run, token: Token): P
     source: "tfe-api",
     autoApply: false,
     configuration,
-    options: { ...run.options, release: undefined },
+    options: { ...run.options, release: undefined, round: undefined },
     variables: await readRunVariables(transaction, run.id),
     token,
   };

@@ -25,6 +25,10 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
   if (commit === undefined || run.creatorTokenId !== null) return undefined;
   if (!isStartedByCommit(run)) return run.autoApply ? unappliedCommit(change, commit) : undefined;
   if (tag !== undefined) return undefined;
+  const { previousRunId } = run.options.round ?? {};
+  // The pull request or a person has approved the previous round, with the changes that it deferred.
+  if (previousRunId !== undefined)
+    return run.autoApply ? changesBeyondPreview(change, previousRunId, "in the previous round") : undefined;
   const merged = await mergedPlans(transaction, workspace.id, commit);
   const { number, runId = null, isShown, reviewFiles } = merged.find((each) => each.isShown) ?? merged[0] ?? {};
   if (number === undefined) return run.autoApply ? "No pull request has shown these changes." : undefined;
@@ -50,6 +54,7 @@ export async function unreviewedChanges(change: RunChange): Promise<string | und
 export async function changesBeyondPreview(
   { transaction, run }: RunChange,
   previewId: string | null,
+  occasion = "with the group",
 ): Promise<string | undefined> {
   const preview = await findRun(transaction, previewId);
   const read = async ({ id, configurationId }: Run) => ({
@@ -59,12 +64,10 @@ export async function changesBeyondPreview(
   const before = preview && (await read(preview));
   const after = await read(run);
   if (before?.changes?.version !== 3 || after.changes?.version !== 3)
-    return "The plan that was approved with the group is gone or damaged, so the two cannot be compared.";
+    return `The plan that was approved ${occasion} is gone or damaged, so the two cannot be compared.`;
   if (before.files !== after.files) return "The workspace has got another configuration since the group was approved.";
   const differing = differingAddresses(before.changes.root, after.changes.root, before.changes.reviewFiles ?? []);
-  return differing === ""
-    ? undefined
-    : `The changes differ from those that were approved with the group: ${differing}.`;
+  return differing === "" ? undefined : `The changes differ from those that were approved ${occasion}: ${differing}.`;
 }
 
 /** By the rule of `landform ci`, with the `review` blocks in `reviewFiles`. Empty if `shown` covers `planned`. */

@@ -92,9 +92,12 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
 
 /** A drift check must refresh, and a requested replacement is no drift. */
 function withArguments({ run: { kind, options } }: Claim, added: CliArguments): RunOptions {
-  const { targets = [], excludes = [], replace = [], refresh = true, minimalRefresh } = added;
+  const { targets = [], excludes = [], refresh = true, minimalRefresh, rounds } = added;
+  // A later round has those replacements that are left among its own.
+  const replace = options.round?.previousRunId === undefined ? (added.replace ?? []) : [];
   return {
     ...options,
+    rounds: options.rounds ?? rounds,
     targets: [...options.targets, ...targets],
     ...(excludes.length > 0 && { excludes: [...(options.excludes ?? []), ...excludes] }),
     ...(kind !== "drift" && { replace: [...options.replace, ...replace], refresh: options.refresh && refresh }),

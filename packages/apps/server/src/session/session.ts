@@ -57,6 +57,12 @@ const outcome = z.union([
     failedChecks: z.array(z.string().max(10_000)).max(100),
     holdReason: z.string().max(100_000).optional(),
     namesTool: z.boolean().optional(),
+    remainder: z
+      .object({
+        digest: z.string().regex(/^[\da-f]{64}$/),
+        replace: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(10_000),
+      })
+      .optional(),
   }),
 ]);
 

@@ -38,6 +38,13 @@ export const flag = {
     accept: (_, text) => parseBool(text),
     boolean: true,
   }),
+  /** Undefined when absent. */
+  optionalBool: (): FlagSpec<boolean | undefined> => ({
+    takesValue: false,
+    initial: undefined,
+    accept: (_, text) => parseBool(text),
+    boolean: true,
+  }),
   string: (initial = ""): FlagSpec<string> => ({
     takesValue: true,
     initial,

@@ -38,6 +38,8 @@ export interface LandformFile {
   readonly reviewRules: readonly ReviewRule[];
   /** Whether the author of a change may approve a refusal of `ci apply`. False if its value is invalid. */
   readonly selfApproval?: boolean | undefined;
+  /** Whether plans leave what they cannot know to further rounds. */
+  readonly rounds?: boolean | undefined;
   /** Not decoded, since only lint reads them. */
   readonly lintBlocks: readonly Block[];
   /** The decoded text that ranges refer to. */
@@ -50,6 +52,7 @@ const schema: BodySchema = {
     { name: "version" },
     { name: "dialect" },
     { name: "self_approval" },
+    { name: "rounds" },
     { name: "conditional_replacements" },
   ],
   blocks: [
@@ -72,6 +75,7 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
   const lifecycleBlocks = blocks.filter(({ type }) => type === "lifecycle");
   const reviewRules = blocks.flatMap((block) => (block.type === "review" && decodeReviewRule(block, diags)) || []);
   const selfApproval = decodeSwitch(attributes.get("self_approval"), diags);
+  const rounds = decodeSwitch(attributes.get("rounds"), diags);
   const conditionalReplacements = decodeSwitch(attributes.get("conditional_replacements"), diags);
   const lintBlocks = blocks.filter(({ type }) => type === "lint");
   return {
@@ -80,6 +84,7 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
       lifecycleBlocks,
       reviewRules,
       selfApproval,
+      rounds,
       conditionalReplacements,
       lintBlocks,
       ...(dialect && { dialect }),

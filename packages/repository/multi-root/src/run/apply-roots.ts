@@ -1,11 +1,13 @@
 import { dynamicNull, isWhollyKnown, nullValue, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, invariant } from "@landform/diagnostics";
+import { noProgressErrors } from "@landform/engine";
 import {
   type AppliedCounts,
   type PausedRun,
   type Policies,
   type ProjectPlan,
   reviewPlan,
+  runRounds,
   type StateVersion,
   type Verdict,
 } from "@landform/project";
@@ -67,46 +69,55 @@ export interface RootsReview {
 /** Review and apply a plan, and then further rounds until no root waits or one fails. */
 export async function applyRoots(first: RootsPlan, review: RootsReview, run: RootsRun): Promise<RootsResult> {
   const outcomes = new Map<string, RootOutcome>();
-  const result = (status: RootsResult["status"]): RootsResult => ({ status, roots: [...outcomes.values()] });
-  const seen = new Set<string>();
   const applied: RootPlan[] = [];
-  for (let plan = first, round = 1; ; round++) {
-    const approved = await reviewRound(plan, round, review, run);
-    if (approved === undefined) return result("refused");
-    const postponed = new Set<string>();
-    const ended = await applyRound(approved, review, postponed, run);
-    for (const outcome of ended) {
-      const earlier = outcomes.get(outcome.name)?.counts ?? [];
-      outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
-    }
-    const stopped = new Set([...outcomes.values()].filter(hasStopped).map(({ name }) => name));
-    if (stopped.size > 0 && (!run.continuesAfterFailure || run.failsFast || run.signal.aborted))
-      return result("failed");
-    const waiting = plan.roots.filter(
-      (root) =>
-        (isUnfinished(root) || postponed.has(root.name)) &&
-        !stopped.has(root.name) &&
-        !outcomes.get(root.name)?.isIgnored,
-    );
-    if (waiting.length === 0) return result(stopped.size > 0 ? "failed" : "complete");
-    if (review.replan === undefined) return result(stopped.size > 0 ? "failed" : "waiting");
-    const remainder = JSON.stringify(
-      waiting.map(({ name, shown }) => [name, shown?.plan.deferred.map((each) => each.address)]),
-    );
-    // A retry leaves the same roots waiting, and ends with the `max_attempts` of its rule.
-    const hasRetry = ended.some(({ isRetried }) => isRetried);
-    if (seen.has(remainder) && !hasRetry) {
-      const detail = `Another round left the same changes waiting in ${waiting.map(({ name }) => name).join(", ")}. They depend on a value that is unknown in every plan, such as timestamp(). Use a value that is known once it has been applied.`;
-      run.report(undefined, [rootError("Deferred changes make no progress", detail)]);
-      return result("failed");
-    }
-    if (!hasRetry) seen.add(remainder);
-    applied.push(...waiting.filter(({ name }) => !postponed.has(name)));
-    plan = await review.replan(
-      waiting.map(({ name }) => name),
-      applied,
-    );
-  }
+  let status: RootsResult["status"] = "complete";
+  const end = (final: RootsResult["status"]) => {
+    status = final;
+    return { waiting: [] };
+  };
+  const { stalled } = await runRounds<RootsPlan, RootPlan>(first, {
+    async apply(plan, round) {
+      const approved = await reviewRound(plan, round, review, run);
+      if (approved === undefined) return end("refused");
+      const postponed = new Set<string>();
+      const ended = await applyRound(approved, review, postponed, run);
+      for (const outcome of ended) {
+        const earlier = outcomes.get(outcome.name)?.counts ?? [];
+        outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
+      }
+      const stopped = new Set([...outcomes.values()].filter(hasStopped).map(({ name }) => name));
+      if (stopped.size > 0 && (!run.continuesAfterFailure || run.failsFast || run.signal.aborted)) return end("failed");
+      const waiting = plan.roots.filter(
+        (root) =>
+          (isUnfinished(root) || postponed.has(root.name)) &&
+          !stopped.has(root.name) &&
+          !outcomes.get(root.name)?.isIgnored,
+      );
+      if (waiting.length === 0) return end(stopped.size > 0 ? "failed" : "complete");
+      if (review.replan === undefined) return end(stopped.size > 0 ? "failed" : "waiting");
+      applied.push(...waiting.filter(({ name }) => !postponed.has(name)));
+      return { waiting, isRetry: ended.some(({ isRetried }) => isRetried) };
+    },
+    next(waiting) {
+      invariant(review.replan !== undefined, "roots wait only if they can be planned again");
+      return review.replan(
+        waiting.map(({ name }) => name),
+        applied,
+      );
+    },
+  });
+  reportNoProgress(stalled, run);
+  return { status: stalled.length > 0 ? "failed" : status, roots: [...outcomes.values()] };
+}
+
+/** Report why another round has left the `stalled` roots waiting. Those that only wait for another root get no error. */
+export function reportNoProgress(stalled: readonly RootPlan[], run: RootsRun): void {
+  const causes = stalled.flatMap(({ name, content }) => (content?.plan.deferred.length ? { name, ...content } : []));
+  for (const { name, project, plan } of causes) run.report(name, noProgressErrors(project.root, plan), project.lookup);
+  if (causes.length > 0) return;
+  const detail =
+    "Another round left the same changes waiting. They depend on a value that is unknown in every plan, such as timestamp(). Use a value that is known once it has been applied.";
+  for (const { name } of stalled) run.report(name, [rootError("Deferred changes make no progress", detail)]);
 }
 
 /** Check a round's plan with the policies and reviewers. Returns it ready to apply, or undefined if it is rejected. */

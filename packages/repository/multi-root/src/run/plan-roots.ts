@@ -7,8 +7,8 @@ import {
   type ProjectPlan,
   type RunResult,
   runPlan,
+  withDeferringProviders,
 } from "@landform/project";
-import { withDeferringProviders } from "../deferring-providers.js";
 import type { LinkedRoot } from "../link/link-roots.js";
 import { changesObjects } from "../link/lookups.js";
 import { crossRootVariableLinks, dependencyOutputsFromPlan, inputsWithDependencyOutputs } from "../link/upstream.js";

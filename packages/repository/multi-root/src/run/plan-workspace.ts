@@ -8,9 +8,9 @@ import {
   type RunHooks,
   type RunResult,
   runPlan,
+  withDeferringProviders,
 } from "@landform/project";
 import { type RemoteState, readsState, remoteStatesOf, usedOutputs } from "@landform/repository/states";
-import { withDeferringProviders } from "../deferring-providers.js";
 import { changesObjects } from "../link/lookups.js";
 import { decodeDependencyOutputs, encodeOutputs, type PlannedOutput } from "../link/planned-outputs.js";
 import type { DependencyOutputs } from "../link/upstream.js";

@@ -22,7 +22,6 @@ import {
 } from "@landform/project";
 import type { ProcessEnvironment } from "@landform/system";
 import { RootHistory } from "../changes/root-history.js";
-import { withDeferringProviders } from "../deferring-providers.js";
 import { sharedVariableNames } from "../link/load-root.js";
 import { withMovedFromOtherRoots } from "../moves/check-arrivals.js";
 import { openRemovedSourceProject } from "../moves/former-sources.js";
@@ -219,10 +218,7 @@ export async function openSavedRoot(
     const project = withCrossRootSecretsMasked(value.project, links);
     project.otherStates?.marks?.onRead(plan.origin.marks, plan.origin);
     if (inputs === undefined) return { project, plan };
-    return {
-      project: plan.deferred.length > 0 ? withDeferringProviders(project) : project,
-      plan: { ...plan, origin: { ...plan.origin, inputs: inputs.value } },
-    };
+    return { project, plan: { ...plan, origin: { ...plan.origin, inputs: inputs.value } } };
   };
   const { plan, shown: shownText, ...fields } = saved;
   const content = await open(plan, use === "apply");

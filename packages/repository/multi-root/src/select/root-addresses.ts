@@ -1,6 +1,5 @@
-import { matchesPattern, parsePattern } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import { addressProblems, type PlanningOptions, type Project, type ProjectPlan } from "@landform/project";
+import { addressesLeftToReplace, addressProblems, type PlanningOptions, type Project } from "@landform/project";
 import { isOutside, matchesRoot, type NamedRoot } from "@landform/repository/roots";
 import { type Root, type RootSet, rootError, rootNamesInWorkingDirectory } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
@@ -65,10 +64,7 @@ export function optionsWithOwnAddresses<Options extends Addressed>(
     ...options,
     targets: addressesIn(root, options.targets),
     excludes: addressesIn(root, options.excludes),
-    replace: plans.reduce(
-      (texts, plan) => texts.flatMap((text) => addressesLeftToReplace(text, plan)),
-      addressesIn(root, options.replace),
-    ),
+    replace: plans.reduce(addressesLeftToReplace, addressesIn(root, options.replace)),
   };
 }
 
@@ -83,11 +79,4 @@ function addressesIn(root: Root, texts: readonly string[] = []): readonly string
     .flatMap(({ root: pattern, address }) =>
       pattern === undefined || matchesRootPrefix(root, pattern) ? address : [],
     );
-}
-
-/** What remains of a `-replace` address or pattern after `plan` has been applied. */
-function addressesLeftToReplace(text: string, { changes, deferred }: ProjectPlan): readonly string[] {
-  const pattern = parsePattern(text);
-  if (pattern === undefined || !changes.some(({ address }) => matchesPattern(pattern, address))) return [text];
-  return deferred.filter(({ change }) => matchesPattern(pattern, change.address)).map(({ address }) => address);
 }

@@ -1,8 +1,8 @@
 import { isWhollyKnown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
+import { withDeferringProviders } from "@landform/project";
 import { unitOptions, variablesForPlan } from "@landform/repository/units";
-import { withDeferringProviders } from "../deferring-providers.js";
 import { loadRoot, sharedVariableNames } from "../link/load-root.js";
 import type { LoadedRoot } from "../loaded-root.js";
 import { type RootsRun, rootError } from "../root.js";

@@ -60,9 +60,12 @@ function unknownCount(context: RepetitionContext): string {
 
 /** The advice for a `count` or `for_each` that is unknown. */
 export function applyInTwoSteps({ dialect, excludable }: RepetitionContext): string {
-  return dialect.name === "tofu" && excludable !== undefined
-    ? `apply once with -exclude=${shellWord(excludable)} and then again without it`
-    : "first create what it depends on with -target";
+  if (excludable === undefined) return "first create what it depends on with -target";
+  const byHand =
+    dialect.name === "tofu"
+      ? `apply once with -exclude=${shellWord(excludable)} and then again without it`
+      : "first create what it depends on with -target";
+  return `add -rounds to plan them after the value has been applied. You can also ${byHand}`;
 }
 
 /** Quote `text` for a POSIX shell, if it has special characters. */

@@ -25,6 +25,7 @@ export function evaluateEnabled(
   const converted = convert(value, bool);
   if (isConversionError(converted)) return refuse(unsuitable(converted.message));
   if (converted.kind === "known") return asBool(converted) ? single : { kind: "disabled" };
+  if (context.defersUnknown === true) return { kind: "unknown" };
   return context.allowUnknown === true ? single : refuse(unknown, { kind: "expression", causedByUnknown: true });
 }
 
@@ -36,4 +37,4 @@ function unsuitable(why: string): string {
 }
 
 const unknown =
-  '"enabled" depends on a value that is not known until apply, so the object cannot be planned. Use a value that is known when planning.';
+  '"enabled" depends on a value that is not known until apply, so the object cannot be planned. Use a value that is known when planning, or add -rounds to plan the object after the value has been applied.';

@@ -8,6 +8,8 @@ export interface RepetitionContext {
   readonly excludable?: string;
   /** A value that is not known yet is no mistake: the answer is an unknown repetition. */
   readonly allowUnknown?: boolean;
+  /** The plan defers what has an unknown repetition, so an unknown `enabled` must not count as true. */
+  readonly defersUnknown?: boolean;
   /** It was not known when it mattered, whatever it would be now. */
   readonly isLeftUnknown?: boolean;
 }

@@ -49,6 +49,7 @@ export function repetitionContext(run: Run, module: LiveModule, excludable: stri
     dialect: context.dialect,
     excludable,
     allowUnknown: unexpanded === "any",
+    defersUnknown: unexpanded === "any",
     isLeftUnknown: unexpanded !== "any" && unexpanded.has(excludable),
   };
 }

@@ -27,6 +27,8 @@ export interface PlanFileContent {
   readonly marks?: string | undefined;
   readonly rootRecord?: RootRecord | undefined;
   readonly place?: PlannedPlace | undefined;
+  /** The plan leaves its deferred changes to another round. */
+  readonly isRound?: boolean | undefined;
   readonly config: ConfigSnapshot;
   /** The text of the dependency lock file. */
   readonly lockFile: string;
@@ -59,6 +61,7 @@ export async function formatPlanFile(
       ...conditionEntries(plan),
       ...rootRecordEntries(content.rootRecord),
       ...placeEntries(content.place),
+      ...(content.isRound ? [text(roundName, "")] : []),
       ...(recovery === undefined ? [] : [text(recoveryName, recovery)]),
       ...(marks === undefined ? [] : [text(marksName, marks)]),
     ],
@@ -74,6 +77,7 @@ function unstorableText(problems: readonly Diagnostic[]): string {
 const nowhere = { lineage: "", serial: 0 };
 const lockFileName = ".terraform.lock.hcl";
 const recoveryName = "landform-recovery.v1";
+const roundName = "landform-round.v1";
 const marksName = "landform-marks.v1";
 
 /** A plan file that was read. `plan` still needs schemas: see `decodePlan`. */
@@ -91,6 +95,7 @@ export interface PlanFile {
   readonly marks?: string;
   readonly rootRecord?: RootRecord;
   readonly place?: PlannedPlace;
+  readonly isRound?: boolean;
 }
 
 /**
@@ -154,6 +159,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
     lockFile: lockFile && new TextDecoder().decode(lockFile),
     ...record,
     ...place,
+    ...(entries.has(roundName) && { isRound: true }),
     ...(recovery && { recovery: new TextDecoder().decode(recovery) }),
     ...(marks && { marks: new TextDecoder().decode(marks) }),
   };

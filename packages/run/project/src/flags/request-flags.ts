@@ -10,6 +10,7 @@ const specialFlags = {
   destroy: flag.bool(),
   "refresh-only": flag.bool(),
   invoke: flag.list(),
+  rounds: flag.optionalBool(),
   "target-file": flag.list(),
   "exclude-file": flag.list(),
   ...parallelismFlag,
@@ -44,6 +45,7 @@ export function requestOptions(flags: RequestFlagValues): RequestOptions {
     ...Object.fromEntries(plainOptions.map((option) => [option.name, Reflect.get(flags, option.flag.name)])),
     mode: flags.destroy ? "destroy" : onlyRefreshes ? "refresh-only" : "normal",
     invoke,
+    rounds: flags.rounds,
     parallelism: flags.parallelism,
     limits: [...flags["parallelism-for"], ...(flags["retry-for"] ?? []), ...(flags["timeout-for"] ?? [])],
   };

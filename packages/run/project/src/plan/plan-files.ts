@@ -69,6 +69,7 @@ export async function encodeProjectPlan(
     serial: plan.origin.serial,
     recovery: plan.origin.recovery,
     marks: project.otherStates?.marks?.forSavedPlan(plan.origin) ?? plan.origin.marks,
+    isRound: plan.origin.isRound,
     rootRecord: plan.origin.rootRecord,
     place: plan.origin.place ?? placeOfRoot(project),
     config: relocateSnapshot(snapshotOf(project), root),
@@ -256,8 +257,8 @@ async function decodeOpened(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
   const { lineage, serial } = read.priorState;
-  const { recovery, marks, rootRecord, place } = read;
-  const origin = { lineage, serial, recovery, marks, rootRecord, place, sources: opened.value.sources };
+  const { recovery, marks, rootRecord, place, isRound } = read;
+  const origin = { lineage, serial, recovery, marks, rootRecord, place, isRound, sources: opened.value.sources };
   opened.value.otherStates?.marks?.onRead(read.marks, origin);
   const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
   const value: OpenedPlan = {

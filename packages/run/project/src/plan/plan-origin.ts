@@ -24,6 +24,8 @@ export interface PlanOrigin {
   readonly rootRecord?: RootRecord | undefined;
   /** The root that a saved plan was made for, if it says so. */
   readonly place?: PlannedPlace | undefined;
+  /** Set if the plan was made with rounds, and leaves changes to the next one. */
+  readonly isRound?: boolean | undefined;
   /** Why a saved plan can be shown but not applied. */
   readonly problem?: Diagnostic;
 }

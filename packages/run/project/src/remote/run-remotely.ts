@@ -15,6 +15,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from
 import { misplacedRules } from "../dialect-choice/misplaced-rules.js";
 import { writeGeneratedBlocks } from "../plan/generated-config.js";
 import { writePlanBytes } from "../plan/plan-files.js";
+import { usesRounds } from "../plan/uses-rounds.js";
 import { writeGeneratedFiles } from "../programs/generated-files.js";
 import type { Project } from "../project.js";
 import type { PlanningOptions } from "../request-options.js";
@@ -103,7 +104,9 @@ async function prepareRequest(
   const purpose = options.applies ? "apply" : planPath === undefined ? "plan" : "save";
   const generatesConfig = generateConfigPath !== undefined;
   const { mode = "normal", refresh = true, targets = [], replace = options.forceReplace ?? [] } = options;
+  const hasRounds = usesRounds(project, options);
   const extensions = [
+    ...(hasRounds ? (["rounds"] as const) : []),
     ...([...targets, ...replace].some(isPattern) ? (["address-patterns"] as const) : []),
     ...(hasRules ? (["lifecycle-rules"] as const) : []),
   ];
@@ -113,6 +116,8 @@ async function prepareRequest(
     refresh,
     targets,
     replace,
+    // The file with the setting may not be among those that are uploaded.
+    rounds: hasRounds || options.rounds,
     purpose,
     variables,
     generatesConfig,

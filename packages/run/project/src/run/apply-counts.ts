@@ -43,3 +43,18 @@ export function countApplied(): AppliedCounter {
     },
   };
 }
+
+export function addCounts(a: AppliedCounts, b: AppliedCounts): AppliedCounts {
+  const failedInvocations = (a.failedInvocations ?? 0) + (b.failedInvocations ?? 0);
+  const avoidedReplacements = (a.avoidedReplacements ?? 0) + (b.avoidedReplacements ?? 0);
+  return {
+    imported: a.imported + b.imported,
+    added: a.added + b.added,
+    changed: a.changed + b.changed,
+    destroyed: a.destroyed + b.destroyed,
+    forgotten: a.forgotten + b.forgotten,
+    invoked: a.invoked + b.invoked,
+    ...(failedInvocations > 0 && { failedInvocations }),
+    ...(avoidedReplacements > 0 && { avoidedReplacements }),
+  };
+}

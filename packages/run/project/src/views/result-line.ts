@@ -1,15 +1,16 @@
 import type { AppliedCounts } from "../run/apply-counts.js";
 
 /** `Apply complete! Resources: 1 added, 0 changed, 0 destroyed.` */
-export function resultLine(counts: AppliedCounts, destroying: boolean): string {
+export function resultLine(counts: AppliedCounts, destroying: boolean, isComplete = true): string {
+  const outcome = isComplete ? "complete!" : "is not complete.";
   const { imported, added, changed, destroyed, forgotten, invoked, failedInvocations = 0 } = counts;
-  if (destroying) return `Destroy complete! Resources: ${destroyed} destroyed.`;
+  if (destroying) return `Destroy ${outcome} Resources: ${destroyed} destroyed.`;
   const forgottenPart = forgotten > 0 ? `, ${forgotten} forgotten` : "";
   const importedPart = imported > 0 ? `${imported} imported, ` : "";
   const invocations = invoked + failedInvocations;
   const failedPart = failedInvocations > 0 ? `, ${failedInvocations} failed` : "";
   const invokedPart = invocations > 0 ? ` Actions: ${invocations} invoked${failedPart}.` : "";
-  return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}${avoidedLine(counts)}`;
+  return `Apply ${outcome} Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}${avoidedLine(counts)}`;
 }
 
 /** This has a line of its own, because programs parse the one before it. */

@@ -15,6 +15,7 @@ export function landformSettings(): readonly Member[] {
     block("review pattern*", "What an apply does not compare with the reviewed plan.", [
       value("ignore", "The attributes that may differ.", required, constant),
     ]),
+    flag("rounds", "Whether an apply takes further rounds for unknown keys and provider settings.", constant),
     flag("self_approval", "Whether the author of a change may approve a refused apply.", constant),
     block("lint rule*", "The settings of a lint rule, or of `all`.", [flag("enabled", "Whether it runs.", constant)], {
       content: "lint",

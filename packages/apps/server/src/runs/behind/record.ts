@@ -43,7 +43,8 @@ export async function recordReads(
 export async function recordEnd(transaction: Transaction, workspace: Workspace, run: Run): Promise<void> {
   const { mode, targets, excludes = [] } = run.options;
   const hasSucceeded = run.status === "applied" || (run.status === "planned_and_finished" && run.kind === "apply");
-  const isComplete = hasSucceeded && mode !== "refresh-only" && targets.length + excludes.length === 0;
+  const isWhole = targets.length + excludes.length === 0 && run.options.round?.remainder === undefined;
+  const isComplete = hasSucceeded && mode !== "refresh-only" && isWhole;
   if (isComplete) {
     const inputs: readonly InputSource[] | undefined =
       mode === "destroy" ? [] : (await findInputs(transaction, "runs", [run.id])).get(run.id);

@@ -17,6 +17,8 @@ import { lockTimeoutExceeded, lostWorkerNotices, waitForWorker, waitForWorkspace
 export interface RunResult {
   readonly id: string;
   readonly hasChanges: boolean;
+  /** Set if the plan has deferred changes. `id` is the run that the server has started for them. */
+  readonly nextRound?: { readonly id: string | undefined };
 }
 
 type Outcome = WithDiagnostics<RunResult | undefined>;
@@ -41,11 +43,16 @@ export async function startRun(
     return createRun(new RunApi(workspace, control.abandon), request, configurationId, autoApply);
   });
   if (created === undefined) return failed(control.signal.aborted ? [interrupted().diagnostic] : diagnostics);
-  const followed = { api, id: created.id, control, applies };
-  return follow(followed, async () => {
-    const { run, banner } = await followPlan(followed, request);
-    return applies ? confirmAndApply(followed, run, autoApply, banner) : checkNotFailed(run);
-  });
+  const followRound = async (id: string): Promise<Outcome> => {
+    const followed = { api, id, control, applies };
+    const outcome = await follow(followed, async () => {
+      const { run, banner } = await followPlan(followed, request);
+      return applies ? confirmAndApply(followed, run, autoApply, banner) : checkNotFailed(run);
+    });
+    const nextId = outcome.value?.nextRound?.id;
+    return nextId === undefined ? outcome : followRound(nextId);
+  };
+  return followRound(created.id);
 }
 
 /** Confirm the run of a saved plan and follow its apply. */
@@ -73,7 +80,7 @@ async function follow(followed: FollowedRun, work: () => Promise<Run>): Promise<
   const url = runUrl(api.workspace, id);
   control.onEvent({ kind: "started", url });
   const { value: run, diagnostics } = await withoutThrowing(work);
-  if (run !== undefined) return { value: { id, hasChanges: run.hasChanges }, diagnostics };
+  if (run !== undefined) return { value: resultOf(run), diagnostics };
   const stopped = control.signal.aborted
     ? await withoutThrowing(() => stopRun(followed, !control.autoApprove))
     : undefined;
@@ -81,6 +88,11 @@ async function follow(followed: FollowedRun, work: () => Promise<Run>): Promise<
   return failed(
     problems.map((each) => ({ ...each, detail: `${each.detail}\n\nThe run is at:\n  ${url}`.trimStart() })),
   );
+}
+
+function resultOf(run: Run): RunResult {
+  const nextRound = { id: textOf(run, "next-round-run-id") || undefined };
+  return { id: run.id, hasChanges: run.hasChanges, ...(isSet(run, "needs-next-round") && { nextRound }) };
 }
 
 function failed(diagnostics: readonly Diagnostic[]): Outcome {

@@ -1,37 +1,28 @@
 import { asMap, isWhollyKnown, objectValue, unknownValue, type Value } from "@landform/cty";
 import { noBytes } from "@landform/diagnostics";
-import type { Project } from "@landform/project";
 import type { Provider } from "@landform/provider-protocol";
+import type { Project } from "../project.js";
+import { withProviderOverrides } from "./override-providers.js";
 
 /**
  * The project with providers that defer everything while their configuration is unknown. Most providers would treat an
  * unknown argument as unset, and so plan against the wrong account or cluster.
  */
 export function withDeferringProviders(project: Project): Project {
-  const { providers } = project;
-  const get: Project["providers"]["get"] = (address) => {
-    const start = providers.get(address);
-    return start && (async () => withDeferral(await start()));
-  };
-  return { ...project, providers: { ...providers, get } };
+  return withProviderOverrides(project, deferringCalls);
 }
 
 const deferral = { deferred: "provider_config_unknown", diagnostics: [] } as const;
 
-function withDeferral(provider: Provider): Provider {
-  let overrides: Partial<Provider> = {
+function deferringCalls(provider: Provider): Partial<Provider> {
+  const overrides: Partial<Provider> = {
     async configure(request) {
       if (request.deferralAllowed !== true || isWhollyKnown(request.config)) return provider.configure(request);
-      overrides = { ...overrides, ...deferredCalls(provider) };
+      Object.assign(overrides, deferredCalls(provider));
       return { diagnostics: [] };
     },
   };
-  return new Proxy(provider, {
-    get(target, name) {
-      const member: unknown = Reflect.get(overrides, name) ?? Reflect.get(target, name);
-      return typeof member === "function" ? member.bind(target) : member;
-    },
-  });
+  return overrides;
 }
 
 function deferredCalls(provider: Provider): Partial<Provider> {

@@ -1,0 +1,44 @@
+import { isWhollyKnown } from "@landform/cty";
+import { hasErrors } from "@landform/diagnostics";
+import type { DiagnosticsResponse, Provider } from "@landform/provider-protocol";
+import type { Project } from "../project.js";
+import { withProviderOverrides } from "./override-providers.js";
+
+const unknownSettings =
+  "Some settings of this provider are not known until apply. To apply what they depend on first, add -rounds.";
+const missingPrerequisite = "The provider can plan this after other changes have been applied. To do so, add -rounds.";
+
+/** The project with providers whose errors name `-rounds` where that would have avoided them. */
+export function withRoundsAdvice(project: Project): Project {
+  return withProviderOverrides(project, advisingCalls);
+}
+
+function advisingCalls(provider: Provider): Partial<Provider> {
+  let hasUnknownSettings = false;
+  const advised = async <Response extends DiagnosticsResponse>(call: Promise<Response>): Promise<Response> =>
+    hasUnknownSettings ? withAdvice(await call, unknownSettings) : call;
+  return {
+    configure(request) {
+      hasUnknownSettings = !isWhollyKnown(request.config);
+      return advised(provider.configure(request));
+    },
+    readResource: (request) => advised(provider.readResource(request)),
+    readDataSource: (request) => advised(provider.readDataSource(request)),
+    importResourceState: (request) => advised(provider.importResourceState(request)),
+    openEphemeral: (request) => advised(provider.openEphemeral(request)),
+    async planResourceChange(request) {
+      const response = await advised(provider.planResourceChange(request));
+      if (hasUnknownSettings || request.deferralAllowed === true || !hasErrors(response.diagnostics)) return response;
+      // An error does not say whether the provider would have deferred, so ask it again.
+      const { deferred } = await provider.planResourceChange({ ...request, deferralAllowed: true });
+      return deferred === undefined ? response : withAdvice(response, missingPrerequisite);
+    },
+  };
+}
+
+function withAdvice<Response extends DiagnosticsResponse>(response: Response, advice: string): Response {
+  const diagnostics = response.diagnostics.map((each) =>
+    each.severity === "error" ? { ...each, detail: `${each.detail.trimEnd()}\n\n${advice}`.trimStart() } : each,
+  );
+  return { ...response, diagnostics };
+}
