@@ -148,7 +148,9 @@ export function showRootsProgress(
 function outcomeText({ status, counts: rounds, reason, isIgnored }: RootOutcome): string {
   const sum = (key: "added" | "changed" | "destroyed"): string =>
     `${rounds.reduce((total, counts) => total + counts[key], 0)} ${key}`;
-  const counts = [sum("added"), sum("changed"), sum("destroyed")].join(", ");
+  const avoided = rounds.reduce((total, counts) => total + (counts.avoidedReplacements ?? 0), 0);
+  const kept = avoided === 0 ? [] : [`${avoided} not replaced`];
+  const counts = [sum("added"), sum("changed"), sum("destroyed"), ...kept].join(", ");
   return {
     applied: counts,
     waiting: `waits for another round (${counts})`,
