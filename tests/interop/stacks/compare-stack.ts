@@ -1,11 +1,11 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { createRandom } from "../../kit/random.mjs";
 import { ourProgram, realProgram } from "../programs.js";
 import { contradictions, hasPath, orderOfCalls, plannedDependencies, type WaitsFor } from "./call-order.js";
 import { changesIn, comparable, differences, isObject } from "./comparable.js";
-import { type Performance, perform, type Run, setUp } from "./play.js";
+import { type Performance, perform, type Run, replaceAsPlanned, setUp } from "./play.js";
 import { type Edit, randomEdit, unedited } from "./random-edit.js";
 import { randomStack } from "./random-stack.js";
 import { canRead, isUnflaggedSecret, type Reference, withoutNewerSyntax } from "./references.js";
@@ -39,6 +39,7 @@ export async function compareStack(
     const { options, description } = edit;
     const [theirs, ours] = [folder(`theirs-${step}`), folder(`ours-${step}`)];
     for (const copy of [theirs, ours]) cpSync(before, copy, { recursive: true, verbatimSymlinks: true });
+    writeFileSync(path.join(ours, "landform.hcl"), replaceAsPlanned);
     const performances = [perform(realTerraform, theirs, options), perform(ourTerraform, ours, options)] as const;
     const [expected, actual] = await Promise.all(performances);
     const known = stateText(before);

@@ -25,6 +25,9 @@ export interface Run {
   readonly other: string;
 }
 
+/** A `landform.hcl` with which an apply makes the same calls as the other tools'. `oracles/unknowns` tests the default. */
+export const replaceAsPlanned = "conditional_replacements = false\n";
+
 /** Install the provider `executable` in a new folder `stage`, from which stacks take it. */
 export function prepareStage(stage: string, executable: string): void {
   const mirror = path.join(stage, "mirror");

@@ -7,7 +7,7 @@ import { createRandom } from "../../kit/random.mjs";
 import { haveTerraform, haveTofu } from "../../support/sandbox.js";
 import { ourProgram, type Program, realProgram } from "../programs.js";
 import { comparableState, differences, settled } from "./comparable.js";
-import { prepareStage, setUp } from "./play.js";
+import { prepareStage, replaceAsPlanned, setUp } from "./play.js";
 import { type Edit, randomEdit, unedited } from "./random-edit.js";
 import { type Rule, randomRules, withRulesWritten } from "./random-rules.js";
 import { randomStack } from "./random-stack.js";
@@ -57,11 +57,12 @@ async function compareRules(seed: number): Promise<readonly string[]> {
       const folder = path.join(playground, `${seed}-${step}-${name}`);
       cpSync(before, folder, { recursive: true, verbatimSymlinks: true });
       setUp(folder, stage(), { ...edit, stack });
+      writeFileSync(path.join(folder, "landform.hcl"), replaceAsPlanned);
       return folder;
     };
     const written = withRulesWritten(edit.stack, rules);
     const [theirs, ours] = [prepared("theirs", written), prepared("ours")];
-    writeFileSync(path.join(ours, "landform.hcl"), rules.map(({ text }) => text).join(""));
+    writeFileSync(path.join(ours, "landform.hcl"), replaceAsPlanned + rules.map(({ text }) => text).join(""));
     const [expected, actual] = await Promise.all([
       outcome(tofu, theirs, edit.options, false),
       outcome(landform, ours, edit.options, step % 2 === 1),
