@@ -51,6 +51,9 @@ const endings = [
 const ownName =
   /(?:Terraform|OpenTofu|landform)(?= (?:has been successfully|initialized in|encountered an error while|has updated the lock|has already created|will now operate|can copy|state has been|state.* to reflect|without -compact-warnings|has no command named|CLI$))|(?<=built in to )\w+/gm;
 
+/** Only landform says when a change may prove needless. */
+const conditionLine = /^ {2}# \(only if .*\)\n/gm;
+
 const anyOf = (patterns: readonly RegExp[]) => `(?:${patterns.map(({ source }) => source).join("|")})`;
 const opening = new RegExp(`^${anyOf(openings)}`);
 const singleLine = new RegExp(`^${anyOf(lines)}`);
@@ -64,7 +67,7 @@ export function withoutAdvice(output: string): string {
   let part: "other" | "advice" | "gap" | "list" = "other";
   // Colour codes in removed lines still apply to the text after them.
   let escapes = "";
-  for (const line of output.replaceAll(ownName, "TOOL").split("\n")) {
+  for (const line of output.replaceAll(ownName, "TOOL").replaceAll(conditionLine, "").split("\n")) {
     const visible = stripVTControlCharacters(line).replace(/^│ ?/, "");
     if (opening.test(visible)) part = "advice";
     else if (singleLine.test(visible)) part = "list";
