@@ -75,8 +75,10 @@ export class OwnCode {
   }
 
   #findOwnership(filename: string): Ownership {
-    if (isScriptFile(filename)) return { reason: "program" };
     const { directory, dataDirectory, sources } = this.#project;
+    // A template can end in `.js` too, but is not among the files that the configuration is loaded from.
+    const isLoaded = (): boolean => [...sources.keys()].some((each) => path.resolve(each) === path.resolve(filename));
+    if (isScriptFile(filename) && isLoaded()) return { reason: "program" };
     const origin = this.origin(filename);
     const file = filename === "" ? undefined : realPath(origin);
     if (file === undefined) return { reason: "generated" };
