@@ -16,10 +16,15 @@ export function runProgram(program, args, cwd, env) {
   });
 }
 
+/** The lines that a command has printed with `-json`. */
+export function messagesOf(stdout) {
+  return stdout.split("\n").flatMap((line) => (line.startsWith("{") ? [JSON.parse(line)] : []));
+}
+
 /** The `changes` of a plan as `{ address, action, reason }`, without reads. `terraform` runs one command line. */
 export async function planWith(terraform, flags = []) {
   const { code, stdout, stderr } = await terraform(["plan", "-json", "-detailed-exitcode", ...flags]);
-  const messages = stdout.split("\n").flatMap((line) => (line.startsWith("{") ? [JSON.parse(line)] : []));
+  const messages = messagesOf(stdout);
   const changes = messages
     .filter(({ type, change }) => type === "planned_change" && change.action !== "read")
     .map(({ change }) => ({ address: change.resource.addr, action: change.action, reason: change.reason }));

@@ -1,7 +1,8 @@
-"""moto_server for the trials of `adopt` and `drift`, with queues and databases that are reported as AWS reports them."""
+"""moto_server for the oracles, with queues, databases and instances that are reported as AWS reports them."""
 import json
 import uuid
 
+from moto.ec2.models.instances import Instance
 from moto.rds.models import DBInstance, DBParameterGroup
 from moto.server import main
 from moto.sqs.models import Queue
@@ -36,6 +37,8 @@ def update_user_parameters(group, parameters):
 
 DBInstance.__init__ = create_database_with_own_id
 DBParameterGroup.update_parameters = update_user_parameters
+# Without this, no plan of an instance with an `enclave_options` block is empty.
+Instance.enclave_options = {"Enabled": False}
 Queue.attributes = property(compact_attributes)
 # The AWS provider imports no queue with another URL.
 Queue.url = lambda self, _: f"https://sqs.{self.region}.amazonaws.com/{self.account_id}/{self.name}"

@@ -7,8 +7,8 @@ import { freePort } from "./ports.mjs";
 export const haveMoto = isOnPath("moto_server");
 
 /**
- * Amazon's services, played by the Python package `moto[server]`. With `isCorrected`, queues and databases are reported
- * as AWS reports them, which needs the package in `python3`.
+ * Amazon's services, played by the Python package `moto[server]`. With `isCorrected`, queues, databases and instances are
+ * reported as AWS reports them, which needs the package in `python3`.
  */
 export async function startMoto({ port = 0, region = "us-east-1", isCorrected = false, env = {} } = {}) {
   const url = `http://127.0.0.1:${port || (await freePort())}`;
@@ -27,6 +27,7 @@ export async function startMoto({ port = 0, region = "us-east-1", isCorrected = 
   async function post(service, headers, body) {
     const response = await send(service, "/", { method: "POST", headers, body });
     if (!response.ok) throw new Error(await response.text());
+    return response.text();
   }
 
   return {
