@@ -43,13 +43,14 @@ export function expandChecked(vertex: ExpansionVertex, run: Run): Findings {
 
 /** Where `count` and the like of a block or call in `module` are evaluated; `excludable` is its address. */
 export function repetitionContext(run: Run, module: LiveModule, excludable: string): RepetitionContext {
-  const { unexpanded, context } = run;
+  const { unexpanded, deferralAllowed, context } = run;
   return {
     scope: run.scopes.in(module),
     dialect: context.dialect,
     excludable,
-    allowUnknown: unexpanded === "any",
-    defersUnknown: unexpanded === "any",
+    // Also in the apply: a call without resources, or a block within an unexpanded call, has no deferred change of its own.
+    allowUnknown: deferralAllowed,
+    defersUnknown: deferralAllowed,
     isLeftUnknown: unexpanded !== "any" && unexpanded.has(excludable),
   };
 }

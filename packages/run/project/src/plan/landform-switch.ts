@@ -4,7 +4,10 @@ import { attempt, directoriesUpwards, readIfPresent } from "../dialect-choice/ev
 import type { Project } from "../project.js";
 
 /** A setting of the nearest `landform.hcl` that has it, in the root module or above. */
-export function landformSwitch({ directory, env }: Project, name: "conditionalReplacements"): boolean | undefined {
+export function landformSwitch(
+  { directory, env }: Project,
+  name: "conditionalReplacements" | "rounds",
+): boolean | undefined {
   for (const each of directoriesUpwards(directory, env)) {
     const bytes = attempt(() => readIfPresent(path.join(each, landformFileName)));
     const setting = bytes && decodeLandformFile(bytes, landformFileName).value[name];

@@ -30,7 +30,7 @@ export async function runInRounds(first: PlanRequest, hooks: RoundHooks): Promis
         continues(result) ? undefined : hooks.showResult?.(withTotal(result));
       const result = withTotal(await runPlan(request, { ...hooks, report, showResult }));
       last = result;
-      if (!continues(result)) return { waiting: [] };
+      if (result.kind !== "applied" || !continues(result)) return { waiting: [] };
       earlierCounts = result.counts;
       return { waiting: [{ name: "", shown: result, request }] };
     },
@@ -43,9 +43,7 @@ export async function runInRounds(first: PlanRequest, hooks: RoundHooks): Promis
   return { kind: "failed", plan, counts };
 }
 
-function continues(
-  result: RunResult,
-): result is AppliedRun & { readonly plan: { readonly origin: { isRound: true } } } {
+function continues(result: RunResult): boolean {
   return result.kind === "applied" && result.plan.origin.isRound === true;
 }
 

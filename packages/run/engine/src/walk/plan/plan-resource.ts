@@ -11,6 +11,7 @@ import { noFacts } from "../../graph/resource-facts.js";
 import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
 import { undeclaredImport } from "../../refactoring/import-targets.js";
 import type { ResolvedImport } from "../../refactoring/resolved-import.js";
+import { isUnexpanded, mayBeCalled } from "../../resource/deferral/unexpanded.js";
 import { combineFindings, type Findings, nothingFound } from "../../resource/findings.js";
 import { statesByModule } from "../../state-index.js";
 import { checkableInstances } from "../expand-resource.js";
@@ -58,13 +59,22 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
   const block = resourceBlockFor(vertex.address.resource, vertex.provider, run, facts, diags);
   const name = formatConfigResource(vertex.address);
   const hasImports = run.imports.has(name) || run.requestedImports.length > 0;
-  const imports = hasImports ? await importsInto(vertex, run, diags) : noImports;
+  const imports = hasImports && !hasOnlyUnknownKeys(vertex, run) ? await importsInto(vertex, run, diags) : noImports;
   if (block === undefined || diags.hasErrors) return { diagnostics: diags.items, effects: [] };
   diags.addAll(unmatchedReplacements(vertex, run));
   const states = run.state.byConfigResource.get(name) ?? [];
   const planning: BlockPlanning = { vertex, block, facts, imports, stateIn: statesByModule(states), run };
   const tasks = [...planInstances(planning), ...orphanTasks(vertex, block, states, run)];
   return combineFindings([{ diagnostics: diags.items, effects: [] }, await runTasks(tasks, block)]);
+}
+
+/** The imports into such a block wait with it, since their own `for_each` is often the same. */
+function hasOnlyUnknownKeys({ module, localName }: ResourceVertex, { modules }: PlanRun): boolean {
+  const instances = modules.instancesOf(module);
+  return (
+    instances.length > 0 &&
+    instances.every((each) => each.resource(localName)?.repetition.kind === "unknown" || isUnexpanded(each))
+  );
 }
 
 /** Imports to instances that the block does not have. */
@@ -76,6 +86,7 @@ function undeclaredImports(
   return [...imports.values()].flatMap(({ address }) => {
     const repetition = run.modules.at(address.module)?.resource(vertex.localName)?.repetition;
     if (repetition !== undefined && hasInstance(repetition, address.key)) return [];
+    if (repetition?.kind === "unknown" || mayBeCalled(address.module, run.modules)) return [];
     return [undeclaredImport(formatAbsResourceInstance(address))];
   });
 }
