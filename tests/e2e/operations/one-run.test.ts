@@ -144,8 +144,13 @@ const cases = [
     invocations: ["action.act_say.hello"],
   },
   {
-    flags: ["-allow-deferral", "-parallelism=1", "-parallelism-for=terraform_data=1"],
-    options: { allowDeferral: true, parallelism: 1, limits: [{ pattern: "terraform_data", parallelism: 1 }] },
+    flags: ["-rounds", "-allow-deferral", "-parallelism=1", "-parallelism-for=terraform_data=1"],
+    options: {
+      rounds: true,
+      allowDeferral: true,
+      parallelism: 1,
+      limits: [{ pattern: "terraform_data", parallelism: 1 }],
+    },
     want: usual,
   },
 ];

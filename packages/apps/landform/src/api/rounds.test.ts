@@ -1,7 +1,8 @@
 import { attr, Deferral, defineProvider, isUnknown, withClient } from "@landform/provider-sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { temporaryDirectory } from "../../../../../tests/kit/directories.mjs";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
-import { open } from "../index.js";
+import { open, openAll } from "../index.js";
 
 useOwnFolders();
 
@@ -147,6 +148,36 @@ provider "cloud" { region = terraform_data.c[0].output }\n${newKind}`,
     expect([...items]).toEqual(["south/b"]);
     await project.destroy({ rounds: true });
     expect([...items]).toEqual([]);
+  });
+
+  it("destroys through a provider whose lookup waits for a pending change", async () => {
+    const directory = temporaryDirectory({ region: "south" }, onTestFinished);
+    const { project, items, apply } = await projectWith(`${keyed}data "local_file" "region" {
+  filename   = ${JSON.stringify(`${directory}/region`)}
+  depends_on = [terraform_data.a]
+}
+provider "cloud" { region = data.local_file.region.content }
+resource "cloud_item" "b" { name = "b" }`);
+    await apply();
+    await project.destroy({ rounds: true, variables: { owner: "b" } });
+    expect([...items]).toEqual([]);
+  });
+
+  it("checks each round against the policies", async () => {
+    const { project, apply } = await projectWith(keyed);
+    let checks = 0;
+    const check = ({ deny }) => (++checks === 2 ? deny("Not twice.") : undefined);
+    await expect(apply({ policies: [{ name: "once", check }] })).rejects.toThrow('Denied by policy "once"');
+    expect(await project.state.list()).toEqual(["terraform_data.a"]);
+  });
+
+  it("defers a provider within one root of many", async () => {
+    const { items, provider } = cloud();
+    const directory = temporaryDirectory({ "app/main.tf": start + unknownProvider }, onTestFinished);
+    const roots = await openAll({ directory, providers: { "hashicorp/cloud": provider } });
+    await expect(roots.plan()).rejects.toThrow("-rounds");
+    await roots.apply({ rounds: true });
+    expect([...items]).toEqual(["south/b"]);
   });
 
   it("replaces each requested object once", async () => {

@@ -230,10 +230,9 @@ async function applyRound(plan: RootsPlan, review: RootsReview, postponed: Set<s
       // on.
       const hasFailed = (each: RootOutcome): boolean => hasStopped(each) || each.isIgnored === true;
       const followsFailedApply = !isDestroy && ended.some((each) => hasFailed(each) && acting.has(each.name));
-      // Postpone destroying a removed root while a former dependent is unfinished, since that may still use its
-      // objects.
+      // Postpone destroying a root while a dependent is unfinished, since that may still use its objects.
       const hasUnfinishedUser =
-        !isDestroy && root.former !== undefined && before.some(({ status }) => status === "waiting");
+        (isDestroy || root.former !== undefined) && before.some(({ status }) => status === "waiting");
       if (outdated || followsFailedApply || hasUnfinishedUser || before.some((each) => postponed.has(each.name))) {
         if (outdated) run.report(name, [outdated]);
         postponed.add(name);
