@@ -80,7 +80,12 @@ export async function openSaved({ context, set, selection, run, given }: Job, fi
   const plan = await openRootsPlan(file, set, use, run);
   if (plan === undefined || ignored[0] === undefined) return plan;
   const names = await selectNames(set, selection, run);
-  return names && (plan.roots.every(({ name, former }) => former || names.includes(name)) ? plan : refuse(ignored[0]));
+  if (names === undefined) return undefined;
+  const others = plan.roots.flatMap(({ name, former }) => (former || names.includes(name) ? [] : name));
+  if (others.length === 0) return plan;
+  const detail = `-${ignored[0]} cannot change a saved plan, and this one is for roots that it does not select: ${others.join(", ")}. Check that this is the right file, or create a new plan.`;
+  reportError(context, "Plan file is for another environment", detail);
+  return undefined;
 }
 
 export const plan = rootsCommand({

@@ -30,6 +30,9 @@ export interface ChangedRoots {
   readonly searched?: readonly string[];
 }
 
+/** Markdown, and the hidden files of other tools such as workflows. That no root reads those is not worth a warning. */
+const notesAndTooling = /\.md$|(?:^|[\\/])\.\w/i;
+
 export interface ChangeSearch {
   /** Also search the roots of the checkout that are not in the set, for a caller that follows their dependents. */
   readonly searchesOuterRoots?: boolean;
@@ -64,7 +67,7 @@ export async function changedRoots(
       ...listWarning("Roots have been removed", unexplained, (list) => `${list}. ${removalNote}`),
       ...listWarning(
         "Changed files belong to no root",
-        others,
+        others.filter((file) => definesRoot(file) || !notesAndTooling.test(file)),
         (list) => `No root is known to read ${list}. If one does, run without -changed-since.`,
       ),
     ];

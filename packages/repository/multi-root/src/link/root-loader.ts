@@ -1,8 +1,9 @@
 import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
 import { foundIn, Picture, type RootSource, sketchRoot, soleOwner } from "@landform/repository/picture";
+import { withSlashes } from "@landform/system";
 import type { LoadedRoot } from "../loaded-root.js";
-import { type ModuleFetcher, type RootSet, type RootsRun, rootError } from "../root.js";
+import { type ModuleFetcher, type Root, type RootSet, type RootsRun, rootError } from "../root.js";
 import { graphOf, type LinkedRoot, type LinkedRoots, withUpstream } from "./link-roots.js";
 import { loadRoot, type Purpose, sharedVariableNames } from "./load-root.js";
 
@@ -37,12 +38,15 @@ export class RootLoader {
     this.#options = options;
     this.#outer = new Set(outer.map(({ name }) => name).filter((name) => !set.roots.has(name)));
     this.#sharedVariables = sharedVariableNames(set);
-    this.picture = new Picture([...outer, ...drafted, ...set.roots.values()], {
-      scanner: set.scanner,
-      load: (root) => this.#loadOne(root),
-      remote: options.fetchesAllModules ? options.remote : undefined,
-      parallelism: options.rootParallelism,
-    });
+    this.picture = new Picture(
+      [...outer, ...drafted, ...Array.from(set.roots.values(), (root) => this.#withOuterDependencies(root))],
+      {
+        scanner: set.scanner,
+        load: (root) => this.#loadOne(root),
+        remote: options.fetchesAllModules ? options.remote : undefined,
+        parallelism: options.rootParallelism,
+      },
+    );
   }
 
   static async open(set: RootSet, options: LoaderOptions): Promise<RootLoader> {
@@ -110,6 +114,17 @@ export class RootLoader {
           `No root declares a variable "${name}". Correct or remove the value.`,
         ),
       );
+  }
+
+  /** A unit's settings have only the dependencies that the command can run. The picture needs the others too. */
+  #withOuterDependencies(root: Root): RootSource {
+    if (this.#outer.size === 0) return root;
+    const nameOf = (file: string): string => withSlashes(path.relative(this.#set.directory, path.dirname(file)));
+    const outer = (root.unit?.described?.dependencies ?? [])
+      .map(({ file }) => nameOf(file))
+      .filter((name) => this.#outer.has(name));
+    if (outer.length === 0) return root;
+    return { ...root, settings: { ...root.settings, dependsOn: [...root.settings.dependsOn, ...outer] } };
   }
 
   async #upstreamOf(name: string) {

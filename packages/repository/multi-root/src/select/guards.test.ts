@@ -146,6 +146,23 @@ describe("a root that runs a program", () => {
     expect(said).not.toContain("Roots are selected in doubt");
   });
 
+  it("is in doubt, and no reader of every file, if a hook gets the top of the checkout", async () => {
+    const hook =
+      'terraform {\n after_hook "h" {\n commands = ["apply"]\n execute = ["make", "-C", get_repo_root()]\n }\n}';
+    const { write, run, open } = repository({
+      "a/terragrunt.hcl": hook,
+      "a/main.tf": "",
+      "b/terragrunt.hcl": "",
+      "b/main.tf": "",
+    });
+    const selection = { changedSince: "HEAD" };
+    write({ "README.md": "", "b/terragrunt.hcl": "# changed" });
+    expect(await matchNames(await open(), selection, run)).toEqual(["b"]);
+    write({ Makefile: "" });
+    expect(await matchNames(await open(), selection, run)).toEqual(["a", "b"]);
+    expect(await matchNames(await open(), selection, { ...run, options: { mode: "destroy" } })).toEqual(["b"]);
+  });
+
   it("can be a unit, whose block has only reads", async () => {
     const { write, run, open } = repository({
       "landform.roots.hcl": 'root "a" { reads = ["../a.txt"] }',
@@ -187,6 +204,17 @@ describe("the dependents of a changed root", () => {
     expect(said).toEqual(["Affected because of a dependency on shared/office: prod/firewall"]);
     expect(await matchNames(await open("prod"), selection, run)).toEqual(["firewall"]);
     expect((await affectedRoots(await open("prod"), "HEAD", [], run)).names).toEqual(["firewall"]);
+  });
+
+  it("include a unit in the working directory whose dependency is elsewhere", async () => {
+    const { write, run, open } = repository({
+      "db/terragrunt.hcl": "",
+      "app/terragrunt.hcl": 'dependency "db" { config_path = "../db" }',
+      ...Object.fromEntries(["app", "db"].map((name) => [`${name}/main.tf`, ""])),
+    });
+    write({ "db/main.tf": "# changed" });
+    const { selected, roots } = await selectRoots(await open("app"), selection, run, "graph");
+    expect({ selected, dependsOn: roots.get(".").dependsOn }).toEqual({ selected: ["."], dependsOn: [] });
   });
 
   it.each([

@@ -7,8 +7,9 @@ import { isScriptFile } from "@landform/hcl";
 import { dataDirectoryOf, readModuleManifest } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import { collectInputs, functionAccess, openProject, pinFiles } from "@landform/project";
-import { ancestorsOf } from "@landform/system";
+import { ancestorsOf, isWithin, withSlashes } from "@landform/system";
 import { textOfFile } from "../file-reader.js";
+import { repositoryTop } from "../find/working-directory.js";
 import type { RootSource } from "../root-source.js";
 import { evaluateRootModule } from "../root-values.js";
 import { hasFailedProgram } from "../states/sketch-root.js";
@@ -31,6 +32,7 @@ export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Pro
       : { options: { ...root.options, directory }, directories: [directory] };
     if (run !== undefined) await addConfigurationReads(root, run, tree, reads);
   } else reads.markIncomplete(whyNotLoaded);
+  doubtEnclosingDirectories(reads, [directoryOfRoot(root), directory]);
   for (const pattern of settings.reads ?? []) {
     reads.addPath(withHoles(pattern), [directory]);
     reads.addMention(pattern, [directory]);
@@ -40,6 +42,26 @@ export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Pro
   if (settings.reads === undefined && settings.isAppStack && root.modules.length > 0)
     reads.markIncomplete("its app copies a local module");
   return reads;
+}
+
+/**
+ * A hook or a provider is often given a directory above the root, as in `make -C TOP`. That does not show which files it
+ * reads there, so it is a doubt, and not a read of every other root.
+ */
+function doubtEnclosingDirectories(reads: Reads, own: readonly string[]): void {
+  const enclosing = new Map<string, string>();
+  for (const directory of new Set(own)) {
+    const top = repositoryTop(directory);
+    for (const above of ancestorsOf(directory).filter((each) => each !== directory && isWithin(each, top)))
+      enclosing.set(above, withSlashes(path.relative(directory, above)));
+  }
+  for (const texts of [reads.paths, reads.mentions])
+    for (const text of texts) {
+      const name = enclosing.get(path.resolve(text));
+      if (name === undefined) continue;
+      texts.delete(text);
+      reads.doubt ??= `it passes the directory ${name} to a program or a provider`;
+    }
 }
 
 /** The absolute path of the directory in which a command for the root is typed. */

@@ -42,7 +42,7 @@ export async function addUnitReads(root: RootSource, unit: UnitOrigin, reads: Re
   for (const text of [...passed, ...draft.generated.map(({ text }) => text)]) reads.addMention(text, directories);
   // A `git::file://` source may be the repository that has changed, with a branch as its `ref`.
   const repository = source.kind === "remote" ? /^git::file:\/\/([^?]*)/.exec(source.address)?.[1] : undefined;
-  if (repository !== undefined) reads.addMention(repository, directories);
+  if (repository !== undefined) reads.addMention(`${repository}/*`, directories);
 
   const added = extraFilesOf(draft, module, { files: disk, encode: (text) => Buffer.from(text) });
   const automatic = added
