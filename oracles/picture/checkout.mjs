@@ -146,7 +146,9 @@ export class Checkout {
   /** The flags and environment variables that select an environment without the roots file. */
   #byHand({ root, instance, name, workspace, backend }, command, dataFolder) {
     const env = { TF_DATA_DIR: path.join(this.#folder, dataFolder, encodeURIComponent(name)) };
-    if (root.backend === "unit") env.STAGE = instance;
+    // A unit passes the variable on to its dependencies, which need data directories of their own.
+    if (root.backend === "unit")
+      Object.assign(env, { STAGE: instance, TF_DATA_DIR: `.terraform-${dataFolder}-${instance}` });
     else if (workspace !== "default") env.TF_WORKSPACE = workspace;
     if (command !== "init") return { env, flags: variableFilesOf(root, instance).map((file) => `-var-file=${file}`) };
     const settings = {

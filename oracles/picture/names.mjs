@@ -15,7 +15,12 @@ export function environmentsNamed(text, own, { environments, repository }) {
 
   const instance = environments.find((each) => each.instance !== undefined && isMentioned(each.name));
   if (instance !== undefined) return [instance.name];
-  const mentioned = environments.find(({ root }) => isMentioned(root.path)) ?? environments.find(usesMentionedFile);
+  // A variable file that stands alone is one of the root being planned, even if it is also a path from the top.
+  const isOwnFile = (each) => each.root === own.root && variableFilesOf(each.root, each.instance).includes(text);
+  const mentioned =
+    environments.find(isOwnFile) ??
+    environments.find(({ root }) => isMentioned(root.path)) ??
+    environments.find(usesMentionedFile);
   const { root } = mentioned ?? own;
   const ofRoot = environments.filter((each) => each.root === root && each.name !== own.name);
   const singledOut = ofRoot.filter(

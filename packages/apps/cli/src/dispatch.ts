@@ -88,11 +88,14 @@ async function runCommand(
   const unitFile = unitFileFor(name, args, context);
   const run = async (given: CommandContext): Promise<number> => {
     const { environment } = given;
-    if (environment !== undefined)
-      await (await import("./groups/all-roots.js")).showOverridesOfEnvironment(given, environment, name);
-    if (unitFile === undefined && environment !== undefined) {
-      const { runInEnvironment } = await import("./groups/all-roots.js");
-      return runInEnvironment(environment, name, (inner) => command.run(inner, args), given);
+    if (environment !== undefined) {
+      const { isEnvironmentRefused, runInEnvironment, showOverridesOfEnvironment } = await import(
+        "./groups/all-roots.js"
+      );
+      await showOverridesOfEnvironment(given, environment, name);
+      if (await isEnvironmentRefused(environment, name, given)) return 1;
+      if (unitFile === undefined)
+        return runInEnvironment(environment, name, (inner) => command.run(inner, args), given);
     }
     if (unitFile === undefined) return command.run(given, args);
     const { runInUnit } = await import("./groups/unit.js");

@@ -22,6 +22,17 @@ const withoutBackend = /^(?:init|validate|get|fmt|lint|test|version|modules(?:_l
 const onlyReading =
   /^(?:output|show|state_(?:list|show|pull)|workspace_(?:list|show)|console|graph|providers|why|query)$/;
 
+/** Report why `plan -all` refuses the environment of `-root`, unless the command only reads. Returns whether it does. */
+export async function isEnvironmentRefused(
+  environment: SelectedEnvironment,
+  name: string,
+  context: CommandContext,
+): Promise<boolean> {
+  const movesState = context.typedArguments?.some((each) => /^--?(?:migrate-state|force-copy)$/.test(each));
+  const mayWrite = movesState || !(withoutBackend.test(name) || onlyReading.test(name));
+  return mayWrite && report(context, await environmentRefusals(environment));
+}
+
 /** Run a command with the backend and the variables that the roots file gives the environment of `-root`. */
 export async function runInEnvironment(
   environment: SelectedEnvironment,
@@ -30,9 +41,6 @@ export async function runInEnvironment(
   context: CommandContext,
 ): Promise<number> {
   const shared = await projectOptions(context);
-  const movesState = context.typedArguments?.some((each) => /^--?(?:migrate-state|force-copy)$/.test(each));
-  const mayWrite = movesState || !(withoutBackend.test(name) || onlyReading.test(name));
-  if (mayWrite && report(context, await environmentRefusals(environment))) return 1;
   if (!withoutBackend.test(name) && report(context, await backendProblems(environment, shared))) return 1;
   const { value: inputs, diagnostics = [] } = evaluating.test(name)
     ? await environmentInputs(environment, {

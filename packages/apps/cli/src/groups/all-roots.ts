@@ -11,7 +11,7 @@ export {
 } from "@landform/multi-root";
 export { environmentNames } from "@landform/repository";
 export { find, hclValidate, list } from "../all-roots/component-commands.js";
-export { checkSavedPlan, runInEnvironment } from "../all-roots/in-environment.js";
+export { checkSavedPlan, isEnvironmentRefused, runInEnvironment } from "../all-roots/in-environment.js";
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";

@@ -1,4 +1,4 @@
-import type { Diagnostic, DiagnosticList, WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticList, memoize, type WithDiagnostics } from "@landform/diagnostics";
 import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
 import { readOutputs, type StoredOutputs } from "../link/load-root.js";
 import {
@@ -6,6 +6,7 @@ import {
   type DependencyOutputs,
   dependencyOutputsFromState,
 } from "../link/upstream.js";
+import { openProjectForState } from "../moves/read-state.js";
 import type { RootsRun } from "../root.js";
 
 type OutputsResult = WithDiagnostics<DependencyOutputs | undefined>;
@@ -53,16 +54,26 @@ export class UpstreamRoots {
       const other = this.#set.roots.get(name);
       if (other === undefined) continue;
       const planned = root.dependsOn.includes(name) ? this.#planned.get(name) : undefined;
-      const { value, diagnostics } = planned ? { value: planned, diagnostics: [] } : await this.#read(other, offers);
+      const isInput = root.settings.inputs.some((input) => input.root === name);
+      const { value, diagnostics } = planned
+        ? { value: planned, diagnostics: [] }
+        : await this.#read(isInput ? await this.#withWorkingCopy(other) : other, offers);
       if (value !== undefined) found.set(name, value);
       // Report read errors only for input variables. A data source has its own credentials, and reports its own errors.
-      else if (root.settings.inputs.some((input) => input.root === name)) diags?.addAll(diagnostics);
+      else if (isInput) diags?.addAll(diagnostics);
       // A unit that is not selected gets no working copy. The data source then follows the marks beside its state.
       else if (!other.isSketch && root.reads.some((read) => read.root === name))
         diags?.add(unknownSecretsWarning(name));
     }
     return found;
   }
+
+  /** A unit that is not selected has no working copy yet, and its state cannot be read without one. */
+  readonly #withWorkingCopy = memoize(async (root: LinkedRoot): Promise<LinkedRoot> => {
+    if (!root.isSketch) return root;
+    const { value: project, diagnostics } = await openProjectForState(root);
+    return project ? { ...root, project, isLoaded: true } : { ...root, diagnostics };
+  });
 
   /**
    * Read a root's stored outputs. They may pass on the secrets of its own dependencies, so those states are read too

@@ -24,3 +24,26 @@ it.each(["destroy -all", "apply -all -destroy"])("%s keeps a unit that is only i
   expect(code).toBe(0);
   expect(["prod", "preview"].map((name) => JSON.parse(box.read(`${name}.tfstate`)).resources.length)).toEqual([1, 0]);
 });
+
+it("refuses a copied unit under -root alone, but shows its outputs", async () => {
+  const { "prod/terragrunt.hcl": settings } = unit("prod");
+  const box = sandbox({ ".git/HEAD": "", ...unit("prod"), "qa/terragrunt.hcl": settings, "qa/main.tf": "" });
+  const { code, stderr } = await box.run(["-root=qa", "apply", "-auto-approve"]);
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("Two roots share one state") });
+  expect(await box.run(["-root=qa", "output"])).toMatchObject({ code: 0 });
+});
+
+it("gives a root the output of a unit that is not selected", async () => {
+  const box = sandbox({
+    ".git/HEAD": "",
+    ...unit("db"),
+    "db/main.tf": 'output "name" { value = "orders" }',
+    "app/main.tf": 'variable "db" {}\noutput "db" { value = var.db }',
+    "landform.roots.hcl": 'root "app" {\n  input "db" {\n    root   = "db"\n    output = "name"\n  }\n}',
+  });
+  expect(await box.run(["apply", "-all", "-auto-approve", "-root=db"])).toMatchObject({ code: 0 });
+  expect(await box.run(["plan", "-all", "-root=app"])).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining("orders"),
+  });
+});
