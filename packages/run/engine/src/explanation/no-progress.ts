@@ -31,6 +31,10 @@ export function noProgressErrors(root: ModuleNode, plan: Plan): readonly Diagnos
 }
 
 function unknownInEveryPlan(root: ModuleNode, plan: Plan, unknown: UnknownArguments): Diagnostic {
+  if (plan.mode === "destroy") {
+    const detail = `${unknown.name} needs a value that is not in the state, and a destroy creates nothing. First apply what it depends on with -target.`;
+    return { severity: "error", summary, detail, subject: unknown.range };
+  }
   const values = abridge(changingValues(root, plan, unknown), 5).join(", ");
   const cause =
     values === ""

@@ -44,6 +44,7 @@ import { deferUnverifiable } from "../walk/plan/defer-unverifiable.js";
 import { EarlyReads } from "../walk/plan/early-reads.js";
 import { findDoubtedObjects } from "../walk/plan/find-doubted-objects.js";
 import { withNewMatches } from "../walk/plan/find-new-matches.js";
+import { keepStoredReads } from "../walk/plan/keep-stored-reads.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
@@ -289,6 +290,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   // No later apply would destroy what a provider with unknown settings has missed, because those settings go too.
   if (refreshed !== undefined && refreshed.doubtedObjects.length > 0)
     restoreObjects(refreshed.refreshed, refreshed.doubtedObjects, refreshed.previousRun.snapshot());
+  if (refreshed !== undefined && request.allowDeferral === true) keepStoredReads(refreshed);
   const state = refreshed?.refreshed.snapshot() ?? moves.state;
   const { config, dialect } = context;
   const index = indexState(state);
