@@ -1,19 +1,19 @@
 // @module-tag long
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, it } from "vitest";
+import { open } from "landform";
+import { expect, it, onTestFinished } from "vitest";
 import { readArchive, writeArchive } from "../../../packages/run/plan/src/file/archive.js";
 import { sandbox } from "../../support/sandbox.js";
 
+const configuration = `
+  variable "owner" { default = "a" }
+  resource "terraform_data" "site" { input = { zone = "north", owner = var.owner } }
+  resource "terraform_data" "disk" { triggers_replace = terraform_data.site.output.zone }`;
+
 /** A disk whose zone becomes unknown with the next plan, which is saved as `saved`. */
 async function planned(files = {}) {
-  const box = sandbox({
-    ...files,
-    "main.tf": `
-      variable "owner" { default = "a" }
-      resource "terraform_data" "site" { input = { zone = "north", owner = var.owner } }
-      resource "terraform_data" "disk" { triggers_replace = terraform_data.site.output.zone }`,
-  });
+  const box = sandbox({ ...files, "main.tf": configuration });
   const run = async (...argv) => {
     const { code, stdout, stderr } = await box.run(argv, { env: { NO_COLOR: "1" } });
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
@@ -76,4 +76,14 @@ it("refuses conditions of a later version, and applies a plan without any as it 
   });
   await editConditions(box, undefined);
   expect(await run("apply", "-no-color", "saved")).toContain(replaced);
+});
+
+it.for([
+  ["", 0],
+  ["conditional_replacements = false", 1],
+])("follows a landform.hcl in memory with %j", async ([settings, destroy]) => {
+  const project = await open({ files: { "main.tf": configuration, "landform.hcl": settings } });
+  onTestFinished(() => project.close());
+  await project.apply();
+  expect((await project.apply({ variables: { owner: "b" } })).summary).toMatchObject({ change: 1, destroy });
 });

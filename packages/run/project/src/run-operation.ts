@@ -101,7 +101,7 @@ export async function planProject(
   const moves = registryMoves(project, priorState);
   if (hasErrors(moves)) return { value: undefined, diagnostics: moves };
   project.log.info?.("backend/local: plan calling Plan");
-  const hasRounds = usesRounds(project, options);
+  const hasRounds = await usesRounds(project, options);
   const advising = mode === "refresh-only" ? project : withRoundsAdvice(project);
   const context = operationContext(hasRounds ? withDeferringProviders(project) : advising, options);
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
@@ -122,7 +122,7 @@ export async function planProject(
       targets: options.targets ?? [],
       excludes: options.excludes ?? [],
       forceReplace: options.replace ?? options.forceReplace ?? [],
-      conditionalReplacements: landformSwitch(project, "conditionalReplacements") ?? true,
+      conditionalReplacements: (await landformSwitch(project, "conditionalReplacements")) ?? true,
       backend: await backendInPlan(project),
       ...(options.invoke !== undefined && { invoke: options.invoke }),
       ...(options.minimalRefresh === true && { minimalRefresh: true }),

@@ -1,17 +1,18 @@
 import path from "node:path";
+import { cleanPath } from "@landform/addrs";
 import { decodeLandformFile, landformFileName } from "@landform/config";
 import { attempt, directoriesUpwards, readIfPresent } from "../dialect-choice/evidence-files.js";
 import type { Project } from "../project.js";
 
 /** A setting of the nearest `landform.hcl` that has it, in the root module or above. */
-export function landformSwitch(
-  { directory, env }: Project,
+export async function landformSwitch(
+  { directory, env, files }: Project,
   name: "conditionalReplacements" | "rounds",
-): boolean | undefined {
-  for (const each of directoriesUpwards(directory, env)) {
-    const bytes = attempt(() => readIfPresent(path.join(each, landformFileName)));
-    const setting = bytes && decodeLandformFile(bytes, landformFileName).value[name];
-    if (setting !== undefined) return setting;
-  }
-  return undefined;
+): Promise<boolean | undefined> {
+  const settingIn = (bytes: Uint8Array | undefined) => bytes && decodeLandformFile(bytes, landformFileName).value[name];
+  // The root module's own files may be in memory.
+  let setting = settingIn(await files.read(cleanPath(`${directory}/${landformFileName}`)));
+  for (const parent of directoriesUpwards(directory, env).slice(1))
+    setting ??= settingIn(attempt(() => readIfPresent(path.join(parent, landformFileName))));
+  return setting;
 }

@@ -6,7 +6,7 @@ import { landformSwitch } from "./landform-switch.js";
  * Whether a plan leaves to further rounds what it cannot know. The option decides, or else `landform.hcl`. A run that
  * only refreshes has one round, because it makes nothing known.
  */
-export function usesRounds(project: Project, { rounds, mode, invoke }: PlanningOptions): boolean {
+export async function usesRounds(project: Project, { rounds, mode, invoke }: PlanningOptions): Promise<boolean> {
   if (mode === "refresh-only" || invoke !== undefined) return false;
-  return rounds ?? landformSwitch(project, "rounds") ?? false;
+  return rounds ?? (await landformSwitch(project, "rounds")) ?? false;
 }

@@ -104,7 +104,7 @@ async function prepareRequest(
   const purpose = options.applies ? "apply" : planPath === undefined ? "plan" : "save";
   const generatesConfig = generateConfigPath !== undefined;
   const { mode = "normal", refresh = true, targets = [], replace = options.forceReplace ?? [] } = options;
-  const hasRounds = usesRounds(project, options);
+  const hasRounds = await usesRounds(project, options);
   const extensions = [
     ...(hasRounds ? (["rounds"] as const) : []),
     ...([...targets, ...replace].some(isPattern) ? (["address-patterns"] as const) : []),

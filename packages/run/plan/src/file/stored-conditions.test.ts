@@ -1,0 +1,16 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
+import { expect, it } from "vitest";
+import { conditionEntries, readConditions } from "./stored-conditions.js";
+
+const address = parseAbsResourceInstance('module.m["a b"].x_y.z[0]');
+
+it("stores conditional changes and doubted objects", () => {
+  const deposed = { address, deposedKey: "01234567" };
+  const plan = { changes: [{ address, isConditional: true }, deposed], doubtedObjects: [{ address }, deposed] };
+  const entries = new Map(conditionEntries(plan).map(({ name, content }) => [name, content]));
+  expect(readConditions(entries, { changes: [{ address }, deposed] })).toEqual(plan);
+});
+
+it("adds no entry to a plan without either", () => {
+  expect(conditionEntries({ changes: [{ address }] })).toEqual([]);
+});
