@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
-import { useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 
 const main = `resource "terraform_data" "subnet" {}
@@ -39,6 +39,24 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     const second = await nextRound(first);
     expect((await server.settled(second)).status).toBe("errored");
     expect(await server.log(second, "plan")).toContain("It depends on terraform_data.subnet.id");
+  });
+
+  it("lets a dependent workspace of its group wait for the last round", async () => {
+    const network = await server.workspace({ "global-remote-state": true });
+    const app = await server.workspace({ "auto-apply": true });
+    await server.apply(network, 'output "mounts" { value = [] }');
+    await server.apply(
+      app,
+      `data "terraform_remote_state" "network" {
+  backend = "remote"
+  config  = { hostname = "${server.env.TF_CLOUD_HOSTNAME}", organization = "default", workspaces = { name = "${network.name}" } }
+}
+output "mounts" { value = length(data.terraform_remote_state.network.outputs.mounts) }`,
+    );
+    const files = `${main}output "mounts" { value = keys(terraform_data.mount) }`;
+    await server.startRun(network, files, { rounds: true, "auto-apply": true, "include-readers": true });
+    await until(async () => (await server.state(app)).outputs.mounts.value === 1);
+    expect(await server.api("GET", `/workspaces/${app.id}/runs`)).toHaveLength(2);
   });
 
   it("is followed by the command line", async ({ onTestFinished }) => {
