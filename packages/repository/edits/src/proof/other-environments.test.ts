@@ -187,6 +187,18 @@ const cases = [
     edit: ["dev/terragrunt.hcl", "size = 1", "size = 5"],
     want: [],
   },
+  {
+    name: "a unit beside one that does not call get_env",
+    files: { "dev/terragrunt.hcl": staged(1), "dev/main.tf": unitCode, "prod/terragrunt.hcl": "", "prod/main.tf": "" },
+    edit: ["dev/terragrunt.hcl", "size = 1", "size = 5"],
+    want: ["other values of STAGE"],
+  },
+  {
+    name: "a module that only a program calls",
+    files: { "modules/app/main.tf": `variable "stage" {}\n${data(1)}`, "dev/main.tf.ts": program },
+    edit: ["modules/app/main.tf", "1", "5"],
+    want: [],
+  },
 ];
 
 describe.each([

@@ -182,7 +182,7 @@ async function besideUnit(
 ): Promise<Pick<EnvironmentsBeside, "others" | "unreadBy">> {
   if (unitFile === undefined) return { others: [] };
   const { environmentVariablesSelectingState, unitsForOtherValues } = await import("./state-variables.js");
-  const units = (await repository.environments()).filter(({ origin }) => origin === "unit").map(({ name }) => name);
+  const units = (await repository.environments()).filter(({ origin }) => origin === "unit");
   const others: EnvironmentVariant[] = [];
   const unreadBy = new Map<string, readonly string[]>();
   for (const { name, selectedFiles } of await environmentVariablesSelectingState(unitFile, env)) {

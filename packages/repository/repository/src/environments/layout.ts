@@ -36,6 +36,7 @@ export class Layout {
   readonly #runs = new Map<string, readonly Run[]>();
   #callers: ReadonlyMap<string, readonly string[]> | undefined;
   #found: ReadonlySet<string> | undefined;
+  #hasPrograms: boolean | undefined;
   #ties: { readonly byRoot: ReadonlyMap<string, readonly string[]>; readonly untied: readonly string[] } | undefined;
 
   /** `directories` must list every directory at or below `top`. */
@@ -140,9 +141,16 @@ export class Layout {
   #isRoot(module: string): boolean {
     if (this.#listed.has(module)) return true;
     if (!this.#modules.has(module) || this.#units.has(module)) return false;
-    if (this.#callersOf(module).length === 0) return true;
+    if (this.#callersOf(module).length === 0 && !this.#mayBeCalledByProgram(module)) return true;
     this.#found ??= new Set(this.#topScope().paths.map((name) => path.join(this.#top, name)));
     return this.#found.has(module);
+  }
+
+  /** The scan does not see the calls in TypeScript. So where there are programs, it cannot show that nothing calls a module. */
+  #mayBeCalledByProgram(module: string): boolean {
+    this.#hasPrograms ??= [...this.#modules].some((each) => this.#scanner.scan(each).hasPrograms);
+    const scanned = this.#scanner.scan(module);
+    return this.#hasPrograms && !scanned.hasPrograms && !scanned.hasOwnState();
   }
 
   #topScope(): RootsScope {

@@ -1,6 +1,7 @@
 // Detects Terragrunt units that serve several environments, because `get_env` chooses both their state and their
 // inputs.
 
+import type { Environment } from "@landform/analysis";
 import { isSameLocation, type StateLocation } from "@landform/backends";
 import { elementsOf, isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
 import { formatValue } from "@landform/hcl";
@@ -44,31 +45,21 @@ export async function environmentVariablesSelectingState(
 
 /**
  * The units that run with other values of a variable, where the repository has a copy of `unit` for each value: with
- * `prod`, `env/dev/app` beside `env/prod/app` shows that all units in `env/dev` do. All are paths from the repository's top.
+ * `prod`, `env/dev/app` beside `env/prod/app` shows that all units in `env/dev` do. A unit that does not call `get_env`
+ * is no such copy. All names are paths from the repository's top.
  */
 export function unitsForOtherValues(
   unit: string,
   value: string | undefined,
-  units: readonly string[],
+  units: readonly Pick<Environment, "name" | "callsGetEnv">[],
 ): readonly string[] {
-  const steps = unit.split("/");
-  const at = steps.lastIndexOf(value ?? "");
-  if (at < 0) return [];
-  const folderOf = (name: string): string =>
-    name
-      .split("/")
-      .slice(0, at + 1)
-      .join("/");
-  const copies = units.filter(
-    (name) =>
-      name !== unit &&
-      name
-        .split("/")
-        .toSpliced(at, 1, steps[at] ?? "")
-        .join("/") === unit,
-  );
-  const folders = new Set(copies.map(folderOf));
-  return units.filter((name) => folders.has(folderOf(name)));
+  const at = unit.split("/").lastIndexOf(value ?? "");
+  if (value === undefined || at < 0) return [];
+  const folderOf = (name: string): string => name.split("/", at + 1).join("/");
+  const inOwnFolder = (name: string): string => name.split("/").toSpliced(at, 1, value).join("/");
+  const copies = units.filter(({ name, callsGetEnv }) => callsGetEnv && name !== unit && inOwnFolder(name) === unit);
+  const folders = new Set(copies.map(({ name }) => folderOf(name)));
+  return units.map(({ name }) => name).filter((name) => folders.has(folderOf(name)));
 }
 
 async function stateOf(draft: UnitDraft, env: ProcessEnvironment): Promise<StateLocation | undefined> {
