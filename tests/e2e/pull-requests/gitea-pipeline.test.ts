@@ -146,7 +146,8 @@ resource "terraform_data" "second" {
     const TF_CLI_ARGS_init = "-input=false -backend-config=path=../terraform.tfstate";
     const plan = (env) => ci("add", ["plan", `-pull=${pull}`], { env });
     expect((await plan({ TF_CLI_ARGS_plan: "-target=a.b" })).stderr).toContain("TF_CLI_ARGS_plan has -target");
-    expect(await plan({ TF_CLI_ARGS_init })).toMatchObject({ code: 0, stderr: "" });
+    const stderr = "TF_CLI_ARGS_init gives this root another state, with -backend-config.\n";
+    expect(await plan({ TF_CLI_ARGS_init })).toMatchObject({ code: 0, stderr });
     const [{ body }] = await comments(pull);
     const render = { Text: body, Mode: "comment", Context: `/${repository.fullName}` };
     const headers = { authorization: `token ${team.token}`, "content-type": "application/json" };
@@ -161,7 +162,7 @@ resource "terraform_data" "second" {
     expect(existsSync(path.join(box.directory, "killed"))).toBe(true);
     expect(box.read("env")).toContain("STATES=");
     expect(box.read("env")).not.toContain(bot.token);
-    expect(await ci("main", ["apply", `-pull=${pull}`], { env })).toMatchObject({ code: 0, stderr: "" });
+    expect(await ci("main", ["apply", `-pull=${pull}`], { env })).toMatchObject({ code: 0, stderr });
     expect((await comments(pull))[1].body).toContain("## Applied");
   });
 });

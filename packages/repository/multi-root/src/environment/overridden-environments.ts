@@ -52,9 +52,10 @@ export async function findOverrides(
 
 /** One sentence for all environments that are overridden in the same way. */
 export function formatOverrides(overrides: readonly Override[]): readonly string[] {
-  return [...groupBy(overrides, ({ text }) => text.join("\n")).values()].map((group) =>
-    (group[0]?.text ?? []).join(` ${abbreviatedNameList([...new Set(group.map(({ root }) => root))])} `),
-  );
+  return [...groupBy(overrides, ({ text }) => text.join("\n")).values()].map((group) => {
+    const names = new Set(group.map(({ root }) => (root === "." ? "this root" : root)));
+    return (group[0]?.text ?? []).join(` ${abbreviatedNameList([...names])} `);
+  });
 }
 
 type Text = Override["text"] | undefined;
