@@ -32,7 +32,7 @@ export const folderLayers = {
       ["providers"],
       ["evaluate"],
       ["refactoring", "rules"],
-      ["graph"],
+      ["graph", "shared-objects"],
       ["resource"],
       ["walk"],
       ["drawing", "explanation"],

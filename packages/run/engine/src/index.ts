@@ -44,6 +44,7 @@ export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";
 export { identityFromArguments } from "./resource/identity-from-arguments.js";
+export { sharedObjectProblems } from "./shared-objects/report-collisions.js";
 export { type TestRequest, test } from "./test-runs/test.js";
 export type {
   CleanupResult,

@@ -34,6 +34,7 @@ import { describeRemovedRoots } from "./removal-remains.js";
 import { rootHooks, rootSettings } from "./run-root.js";
 import type { OwnPlanSaver } from "./save-own-plans.js";
 import { failOnSharedFiles } from "./shared-files.js";
+import { checkSharedObjects } from "./shared-objects.js";
 import { UpstreamRoots } from "./upstream-roots.js";
 import { walkRoots } from "./walk-roots.js";
 
@@ -143,7 +144,8 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
       };
     },
   );
-  const plans = walked.filter(({ isIgnored }) => !isIgnored);
+  const counted = walked.filter(({ isIgnored }) => !isIgnored);
+  const plans = checkSharedObjects(counted, run);
   const checked =
     mode === "destroy"
       ? failDestroysOfNeededRoots(plans, { ...run, options: merged })

@@ -24,6 +24,7 @@ import { shownImport } from "../resource/shown-import.js";
 import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { checkSurvivors, retainSurvivorProviders } from "../walk/apply/check-survivors.js";
 import { Decisions } from "../walk/apply/decisions.js";
 import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
@@ -103,6 +104,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     instanceActions,
     decisions: new Decisions(graph.vertices, { config, schemas, dialect, plan, facts }),
     doubted: new Set(plan.doubtedObjects?.map(formatObject)),
+    destroyed: [],
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
     isStopping: () => stop.aborted,
@@ -122,6 +124,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   // These providers are also used outside the vertices that count as their uses.
   for (const { provider, isConditional } of plan.changes) if (isConditional === true) providers.retain(provider);
   for (const provider of doubtingProviders(plan)) providers.retain(provider);
+  retainSurvivorProviders(run);
   reportGeneratedImports(plan, context);
   await walk(
     graph,
@@ -136,6 +139,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     diags,
   );
   await settleDoubtedObjects(run, diags);
+  await checkSurvivors(run, diags);
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);

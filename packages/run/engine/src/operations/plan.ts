@@ -32,6 +32,7 @@ import { withPlaceholders } from "../resource/generated-config/placeholders.js";
 import { checkRuleAttributes } from "../rules/check-rule-attributes.js";
 import { type EvaluatedRule, evaluateRules } from "../rules/evaluate-rules.js";
 import { protectedObjects } from "../rules/protected-objects.js";
+import { sharedObjectProblems } from "../shared-objects/report-collisions.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
 import { inspectionOf } from "../walk/inspect.js";
@@ -116,7 +117,17 @@ export function plan(
       diags.addAll(protectedObjects(rules, results.changes, context.dialect));
     if (context.signal?.aborted === true) diags.add(executionHalted);
     const value = results && assemblePlan({ ...planning, context, results, functionResults, errored: diags.hasErrors });
-    if (value !== undefined && moveTrial === undefined) checkApplyOrder(planned.context, value, schemas, diags);
+    if (value === undefined || moveTrial !== undefined) return { value, diagnostics: diags.items };
+    // A partial plan lacks changes, and the mocks of a test give many objects one ID.
+    if (!diags.hasErrors && context.test === undefined) {
+      const problems = sharedObjectProblems(
+        [{ config: planned.context.config, plan: value, schemas }],
+        context.dialect,
+      );
+      diags.addAll(problems.map(({ diagnostic }) => diagnostic));
+      if (diags.hasErrors) return { value: { ...value, errored: true }, diagnostics: diags.items };
+    }
+    checkApplyOrder(planned.context, value, schemas, diags);
     return { value, diagnostics: diags.items };
   });
 }

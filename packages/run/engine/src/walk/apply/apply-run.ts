@@ -1,7 +1,7 @@
 import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
-import type { ProviderOperation, WorkingState } from "@landform/state";
+import type { ProviderOperation, StoredObject, WorkingState } from "@landform/state";
 import type { InstanceActions, InvocationLookup } from "../../graph/index-invocations.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
@@ -33,6 +33,8 @@ export interface ApplyRun extends Run {
   readonly decisions: Decisions;
   /** The plan's doubted objects, by `formatObject`. */
   readonly doubted: ReadonlySet<string>;
+  /** The objects that this apply has destroyed so far. */
+  readonly destroyed: DestroyedObject[];
   readonly checks: CheckResults;
   readonly removed: readonly RemovedBlock[];
   /** True after an interrupt, or once changes cannot be recorded. Nothing new starts then. */
@@ -41,4 +43,10 @@ export interface ApplyRun extends Run {
   readonly begin: (operation: ProviderOperation) => boolean | Promise<boolean>;
   /** Record an effect before its executor returns. The journal cannot wait for provisioners and actions. */
   readonly record: (effect: Effect) => void;
+}
+
+export interface DestroyedObject {
+  readonly change: ResourceInstanceChange;
+  readonly stored: StoredObject;
+  readonly wasDeposed: boolean;
 }

@@ -42,6 +42,7 @@ export async function destroyInstance(vertex: DestroyVertex, run: ApplyRun): Pro
     return (await run.begin(operation)) ? destroyObject(instance, task, diags) : undefined;
   });
   if (effects === undefined) return { ...nothingFound, diagnostics: diags.items };
+  if (!diags.hasErrors) run.destroyed.push({ change, stored, wasDeposed: deposedKey !== undefined });
   const done: readonly Effect[] = [...effects, { kind: "journalEnd", operation }];
   if (actions === undefined || diags.hasErrors) return { diagnostics: diags.items, effects: done };
   // The object is gone, even if the run is killed during an action.

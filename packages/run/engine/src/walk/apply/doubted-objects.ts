@@ -38,7 +38,7 @@ export async function destroyDoubted(vertex: DestroyVertex, run: ApplyRun): Prom
 }
 
 /** Ask a provider that has its real settings, and remove the object from the state if it is gone. */
-async function lookFor(
+export async function lookFor(
   { address, deposedKey }: DoubtedObject,
   run: ApplyRun,
   diags: DiagnosticSink,

@@ -1,0 +1,178 @@
+import { hasErrors } from "@landform/diagnostics";
+import { attr, createProvider, defineProvider, withClient } from "@landform/provider-sdk";
+import { emptyState } from "@landform/state";
+import { describe, expect, test } from "vitest";
+import { contextFor, formatDiagnostics, planRequest, terraform, tofu } from "../testing/engine-fixture.js";
+import { TestCloud } from "../testing/test-provider.js";
+import { apply } from "./apply.js";
+import { plan } from "./plan.js";
+
+const { defineResource } = withClient();
+const computed = () => attr.string({ computed: true, useStateForUnknown: true });
+
+/** A cloud in which a creation overwrites the object of the same type, account and name. */
+function openCloud(dialect = tofu) {
+  const objects = new Set();
+  let serial = 0;
+  const define = (type, results, more = {}) => {
+    const keyOf = ({ name }, account) => `${type} ${account} ${name}`;
+    return defineResource({
+      type,
+      ...more,
+      schema: {
+        name: attr.string({ required: true, onChange: "replace" }),
+        parent: attr.string({ optional: true }),
+        note: attr.string({ optional: true }),
+        skip_destroy: attr.bool({ optional: true }),
+        id: computed(),
+        arn: attr.string({ optional: true, computed: true, useStateForUnknown: true }),
+        self_link: computed(),
+      },
+      create({ planned, config, client: account }) {
+        objects.add(keyOf(planned, account));
+        return { ...planned, arn: config.arn, self_link: null, id: planned.name, ...results(planned, account) };
+      },
+      update: ({ planned }) => planned,
+      read: ({ prior, client }) => (objects.has(keyOf(prior, client)) ? prior : undefined),
+      delete: ({ prior, client }) => void objects.delete(keyOf(prior, client)),
+    });
+  };
+  const withArn = ({ name }, account) => ({ arn: `arn:aws:sns:north:${account}:${name}` });
+  const provider = createProvider(
+    defineProvider({
+      name: "test",
+      version: "1.0.0",
+      schema: { account: attr.string({ optional: true }) },
+      configure: ({ config }) => config.account ?? "1",
+      resources: [
+        define("test_topic", withArn),
+        define("test_topic_v2", withArn),
+        define("test_default_topic", withArn),
+        define("test_network", ({ name }, account) => ({ self_link: `https://cloud.test/${account}/${name}` })),
+        define("test_group", ({ name }, account) => ({ id: `/subscriptions/${account}/resourceGroups/${name}` })),
+        define("test_rule", () => ({}), { identity: { attributes: { name: "required" } } }),
+        define("test_plain", () => ({})),
+        define("test_attachment", () => ({ id: `attachment-${++serial}` })),
+        define("test_version", () => ({ arn: "arn:aws:secrets:north:1:parent" })),
+        define("test_link", ({ parent }) => ({ id: parent })),
+      ],
+    }),
+  );
+  let state = emptyState;
+  async function run(source, request = {}) {
+    const files = { "main.tf": source };
+    const context = { ...(await contextFor(files, new TestCloud(), dialect)), providers: { get: () => provider } };
+    const planned = await plan(context, { ...planRequest, priorState: state, ...request });
+    if (hasErrors(planned.diagnostics)) return planned.diagnostics;
+    const applied = await apply(context, { plan: planned.value, variables: new Map() });
+    state = applied.state;
+    return [...planned.diagnostics, ...applied.diagnostics];
+  }
+  return {
+    objects,
+    addresses: () => [...state.resources.keys()],
+    text: async (...args) => formatDiagnostics(await run(...args)),
+    summaries: async (...args) => (await run(...args)).map(({ summary }) => summary),
+  };
+}
+
+const block = (type, label, rest = "", name = "x") =>
+  `resource "test_${type}" "${label}" {\nname = "${name}"\n${rest}\n}\n`;
+const refused = "Object is still declared at another address";
+const warned = "Two addresses hold one object";
+const lost = "Deletion removed an object that is still declared";
+const otherAccount = 'provider "test" {\nalias = "other"\naccount = "2"\n}\n';
+
+describe("a plan", () => {
+  test.each([
+    ["topic", "topic", tofu],
+    ["topic", "topic_v2", tofu],
+    ["network", "network", tofu],
+    ["group", "group", tofu],
+    ["rule", "rule", tofu],
+    ["rule", "rule", terraform],
+  ])("does not destroy a %s that a %s holds", async (first, second, dialect) => {
+    const cloud = openCloud(dialect);
+    const both = block(first, "a") + block(second, "b");
+    await cloud.text(both);
+    expect(await cloud.text(both)).toBe("");
+    expect(await cloud.summaries(block(second, "b"))).toEqual([refused]);
+    expect(await cloud.summaries(block(first, "a", "", "y") + block(second, "b"))).toEqual([refused]);
+    expect(await cloud.summaries(both, { mode: "destroy", targets: [`test_${first}.a`] })).toContain(refused);
+    expect(await cloud.text(both, { mode: "destroy" })).toBe("");
+    expect(cloud.objects.size).toBe(0);
+  });
+
+  test("prints a removed block that keeps the object", async () => {
+    const cloud = openCloud();
+    await cloud.text(block("topic", "a") + block("topic", "b"));
+    const text = await cloud.text(block("topic", "b"));
+    expect(text).toContain("destroy test_topic.a, but test_topic.b (main.tf line 1) is the same remote object");
+    expect(await cloud.summaries(block("topic", "b") + text.slice(text.indexOf("removed {")))).not.toContain(refused);
+    expect([cloud.addresses(), cloud.objects.size]).toEqual([["test_topic.b"], 1]);
+  });
+
+  test("prints one command for the instances of a block that stays", async () => {
+    const cloud = openCloud();
+    await cloud.text(block("topic", "a", "count = 3"));
+    const text = await cloud.text(block("topic", "a", "count = 1"));
+    expect(text.split("\n").at(-1)).toBe("  landform state rm 'test_topic.a[1]' 'test_topic.a[2]'");
+  });
+
+  test("warns once, with both lines, if it creates or changes one of the two", async () => {
+    const cloud = openCloud();
+    const code = (note) => block("rule", "a", `note = "${note}"`) + block("rule", "b", `note = "${note}"`);
+    expect(await cloud.text(code("one"))).toContain("test_rule.a (main.tf line 1) and test_rule.b (main.tf line 5)");
+    expect(await cloud.summaries(code("two"))).toEqual([warned]);
+    expect(await cloud.summaries(code("two") + block("rule", "c", "", "y"))).toEqual([]);
+  });
+
+  const parent = 'parent = "/subscriptions/1/resourceGroups/parent"';
+  const target = 'arn = "arn:aws:sns:north:1:target"';
+  test.each([
+    ["one name in two accounts", block("rule", "a"), block("rule", "b", "provider = test.other")],
+    ["an equal id", block("plain", "a"), block("plain", "b", "provider = test.other")],
+    ["the ARN of a parent", block("version", "a"), block("version", "b", "", "y")],
+    ["the ID of a parent", block("link", "a", parent), block("link", "b", `${parent}\nprovider = test.other`)],
+    [
+      "an ARN that is an argument",
+      block("plain", "a", target),
+      block("plain", "b", `${target}\nprovider = test.other`),
+    ],
+    ["a default object", block("default_topic", "a"), block("topic", "b")],
+    ["an object that is not deleted", block("topic_v2", "a", "skip_destroy = true"), block("topic", "b")],
+  ])("accepts %s", async (_, first, second) => {
+    const cloud = openCloud();
+    expect(await cloud.text(otherAccount + first + second)).toBe("");
+    expect(await cloud.text(otherAccount + second)).toBe("");
+  });
+
+  test("accepts a moved block and a replacement under the same name", async () => {
+    const cloud = openCloud();
+    await cloud.text(block("rule", "a"));
+    const moved = `${block("rule", "b")}moved {\nfrom = test_rule.a\nto = test_rule.b\n}`;
+    expect(await cloud.text(moved)).toBe("");
+    expect(await cloud.text(moved, { forceReplace: ["test_rule.b"] })).toBe("");
+  });
+});
+
+describe("an apply", () => {
+  test.each(["plain", "attachment"])("finds that a deletion has hit another %s", async (type) => {
+    const cloud = openCloud();
+    await cloud.text(block(type, "a") + block(type, "b"));
+    expect(await cloud.summaries(block(type, "b"))).toEqual([lost]);
+    expect(cloud.addresses()).toEqual([]);
+    expect(await cloud.text(block(type, "b"))).toBe("");
+    expect(cloud.objects.size).toBe(1);
+  });
+
+  test.each(["topic", "attachment"])("finds that an old %s has taken its successor with it", async (type) => {
+    const cloud = openCloud();
+    const code = block(type, "a", "lifecycle { create_before_destroy = true }");
+    await cloud.text(code);
+    expect(await cloud.summaries(code, { forceReplace: [`test_${type}.a`] })).toEqual([lost]);
+    expect(cloud.addresses()).toEqual([]);
+    expect(await cloud.text(code)).toBe("");
+    expect(cloud.objects.size).toBe(1);
+  });
+});

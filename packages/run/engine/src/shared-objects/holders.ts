@@ -1,0 +1,129 @@
+import {
+  type AbsProviderConfig,
+  type AbsResourceInstance,
+  formatAbsProviderInstance,
+  formatAbsResource,
+  formatAbsResourceInstance,
+} from "@landform/addrs";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
+import { attributeStep } from "@landform/cty";
+import { isForgettingReplace, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { moduleAt } from "../config-tree.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
+import { writtenAt } from "../evaluate/written-argument.js";
+import type { SchemaSource } from "../providers/schemas.js";
+import { type Fields, fieldsOfJson, fieldsOfValue } from "./fields.js";
+import { type Proof, proofOf } from "./proof.js";
+import { survivesDestruction } from "./type-facts.js";
+
+export interface PlannedRoot {
+  readonly config: ModuleNode;
+  readonly plan: Plan;
+  /** The root's name, if it is one of many. */
+  readonly name?: string;
+  /** With the schemas, identities are also compared within each provider configuration. */
+  readonly schemas?: SchemaSource;
+}
+
+/** An address with the object that it holds, or is going to hold. */
+export interface Holder extends Proof {
+  readonly root: PlannedRoot;
+  readonly address: AbsResourceInstance;
+  /** The address in the stored state. */
+  readonly previousAddress: AbsResourceInstance;
+  readonly block: ResourceConfig | undefined;
+  /** What the plan does with the object. An import counts as a change. */
+  readonly fate: "destroyed" | "created" | "changed" | "kept";
+}
+
+/** The objects that the plan destroys, creates or changes, and that can be recognized. */
+export function* touchedHolders(root: PlannedRoot): Iterable<Holder> {
+  for (const planned of changesOf(root.plan)) {
+    const { action, importing } = planned.change;
+    if (action === "no-op" && importing === undefined) continue;
+    if (action === "create" || isReplace(action)) yield* holderOfChange(root, planned, "created");
+    if (action === "update" || action === "no-op") yield* holderOfChange(root, planned, "changed");
+    if (action === "delete" || (isReplace(action) && !isForgettingReplace(action)))
+      yield* holderOfChange(root, planned, "destroyed");
+  }
+}
+
+/** The declared objects that stay as they are. Those that the plan leaves out count if their type is wanted. */
+export function* keptHolders(root: PlannedRoot, isWanted: (type: string) => boolean): Iterable<Holder> {
+  const { plan } = root;
+  const changes = changesOf(plan);
+  for (const planned of changes) {
+    const { action, importing } = planned.change;
+    if (action === "no-op" && importing === undefined) yield* holderOfChange(root, planned, "kept");
+  }
+  if (plan.targets.length + plan.excludes.length + plan.deferred.length === 0) return;
+  const covered = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
+  for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
+    if (resource.mode !== "managed" || !isWanted(resource.type)) continue;
+    for (const [key, { current }] of instances) {
+      const address = { module, resource, key };
+      if (current === undefined || covered.has(formatAbsResourceInstance(address))) continue;
+      const object = { attributes: fieldsOfJson(current.attributesJson), identity: fieldsOfJson(current.identityJson) };
+      const holders = holderOf(root, { address, previousAddress: address, provider }, "kept", object);
+      yield* holders.filter(({ block }) => block !== undefined);
+    }
+  }
+}
+
+/** The changes of current managed objects. A deferred deletion is certain, so it counts already. */
+function changesOf({ changes, deferred }: Plan): readonly ResourceInstanceChange[] {
+  const deletions = deferred.map(({ change }) => change).filter(({ change }) => change.action === "delete");
+  return [...changes, ...deletions].filter(
+    ({ address, deposedKey }) => address.resource.mode === "managed" && deposedKey === undefined,
+  );
+}
+
+function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate: Holder["fate"]): readonly Holder[] {
+  const { before, beforeIdentity, after } = planned.change;
+  // The planned identity of a new object has null for what is unknown, so only its arguments count.
+  const attributes = fieldsOfValue(fate === "created" ? after : before);
+  const identity = fieldsOfValue(fate === "created" ? undefined : beforeIdentity);
+  if (fate === "destroyed" && survivesDestruction(planned.address.resource.type, attributes)) return [];
+  return holderOf(root, planned, fate, { attributes, identity });
+}
+
+const arnPath = [attributeStep("arn")];
+
+function holderOf(
+  root: PlannedRoot,
+  { address, previousAddress, provider }: Pick<ResourceInstanceChange, "address" | "previousAddress" | "provider">,
+  fate: Holder["fate"],
+  { attributes, identity }: { readonly attributes: Fields; readonly identity: Fields },
+): readonly Holder[] {
+  const { type } = address.resource;
+  const node = moduleAt(
+    root.config,
+    address.module.map(({ name }) => name),
+  );
+  const block = node && resourceConfig(node.module, address.resource);
+  const identitySchema = root.schemas?.get(provider.provider)?.identities.get(type);
+  const proof = proofOf({
+    type,
+    providerType: provider.provider.type,
+    configuration: identitySchema && configurationOf(root, provider, address, fate),
+    attributes,
+    identity,
+    identitySchema,
+    setsArn: attributes.has("arn") && block !== undefined && writtenAt(block.body, arnPath) !== undefined,
+  });
+  return proof.keys.length === 0 ? [] : [{ ...proof, root, address, previousAddress, block, fate }];
+}
+
+/** A plan does not say which instance of a provider with `for_each` gets a new object. */
+function configurationOf(
+  { config, plan }: PlannedRoot,
+  provider: AbsProviderConfig,
+  address: AbsResourceInstance,
+  fate: Holder["fate"],
+): string | undefined {
+  const blocks = moduleAt(config, provider.module)?.module.providerConfigs.values() ?? [];
+  const isRepeated = [...blocks].some(({ alias, forEach }) => alias === provider.alias && forEach !== undefined);
+  if (!isRepeated) return formatAbsProviderInstance({ config: provider, key: undefined });
+  const key = plan.priorState.resources.get(formatAbsResource(address))?.instances.get(address.key)?.providerKey;
+  return fate === "created" || key === undefined ? undefined : formatAbsProviderInstance({ config: provider, key });
+}

@@ -1,0 +1,100 @@
+import type { IdentitySchema } from "@landform/schema";
+import { type Fields, uidField } from "./fields.js";
+import { hasIncompleteIdentity, isMeantToBeShared } from "./type-facts.js";
+
+/** What is known of one object. */
+export interface Evidence {
+  readonly type: string;
+  /** The type of the provider, such as `aws`. */
+  readonly providerType: string;
+  /** Names the provider configuration, which has one account. Undefined if it is not known. */
+  readonly configuration: string | undefined;
+  readonly attributes: Fields;
+  /** The identity that the provider has reported. Empty if it has not. */
+  readonly identity: Fields;
+  readonly identitySchema: IdentitySchema | undefined;
+  /** Whether the block sets `arn`, which then names something else, such as the target of a rule. */
+  readonly setsArn: boolean;
+}
+
+export interface Proof {
+  /** Two objects are one if they have a key in common, unless their global IDs differ. */
+  readonly keys: readonly string[];
+  readonly globalId: string | undefined;
+}
+
+/** The proof is one globally unique ID, or one type with one identity in one account. */
+export function proofOf(evidence: Evidence): Proof {
+  const { type, attributes } = evidence;
+  if (isMeantToBeShared(type)) return { keys: [], globalId: undefined };
+  const uid = attributes.get(uidField);
+  if (typeof uid === "string" && uuid.test(uid)) return { keys: [uid, ...identityKeys(evidence)], globalId: uid };
+  const globalId = ownGlobalId(evidence);
+  if (globalId === undefined) return { keys: identityKeys(evidence), globalId };
+  // A part can repeat its parent's global ID. It then has an `id` of its own, or another type and not the parent's name.
+  const key = JSON.stringify([globalId, attributes.get("id"), attributes.get("name") ?? type]);
+  return { keys: [key, ...identityKeys(evidence)], globalId };
+}
+
+const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const azureId = /^\/(?:subscriptions\/[^/]+\/|providers\/Microsoft\.)/i;
+const arnWithAccount = /^arn:(?:[^:]*:){3}[^:]+:/;
+const globalIdNames = ["arn", "self_link", "id"];
+
+/** The object's ARN, self link or Azure resource ID. One that another attribute repeats belongs to a parent. */
+function ownGlobalId({ attributes, providerType, setsArn }: Evidence): string | undefined {
+  if (setsArn || (attributes.has("id") && attributes.get("id") === undefined)) return undefined;
+  // Each server that imitates S3 gives out the same ARNs, without an account.
+  const isArn = (text: string): boolean =>
+    text.startsWith("arn:") && (providerType === "aws" || arnWithAccount.test(text));
+  for (const name of globalIdNames) {
+    const text = attributes.get(name);
+    if (typeof text !== "string") continue;
+    if (name === "self_link" ? !text.startsWith("https://") : !isArn(text) && !azureId.test(text)) continue;
+    for (const [other, value] of attributes) if (value === text && !globalIdNames.includes(other)) return undefined;
+    return text;
+  }
+  return undefined;
+}
+
+/** The parts of an identity that say which account has the object. */
+const accountParts = ["account", "account_id", "arn", "project", "project_id", "subscription_id"];
+/** The parts that come from the provider's settings, unless the type has an attribute of that name. */
+const providerParts = ["account", "account_id", "project", "project_id", "region", "subscription_id"];
+
+function identityKeys(evidence: Evidence): readonly string[] {
+  const { type, providerType, configuration, attributes, identity } = evidence;
+  if (hasIncompleteIdentity(type)) return [];
+  const reported = isComplete(identity, evidence.identitySchema) ? identity : undefined;
+  const keys: string[] = [];
+  if (reported && accountParts.some((name) => typeof reported.get(name) === "string"))
+    keys.push(JSON.stringify([providerType, type, sortedParts(reported)]));
+  const parts = configuration === undefined ? undefined : (reported ?? impliedIdentity(evidence));
+  if (parts === undefined) return keys;
+  const own = sortedParts(parts).filter(([name]) => attributes.has(name) || !providerParts.includes(name));
+  return [...keys, JSON.stringify([configuration, type, own])];
+}
+
+/** Providers have stored identities whose parts are all null. */
+function isComplete(identity: Fields, schema: IdentitySchema | undefined): boolean {
+  const parts = [...identity];
+  const isMissing = (name: string): boolean => schema?.attributes.get(name)?.requiredForImport === true;
+  return (
+    parts.some(([, value]) => value !== null) &&
+    parts.every(([name, value]) => value !== undefined && (value !== null || !isMissing(name)))
+  );
+}
+
+/** The identity that the attributes of the same names give, if they settle every part that is not the provider's. */
+function impliedIdentity({ attributes, identitySchema }: Evidence): Fields | undefined {
+  if (identitySchema === undefined) return undefined;
+  const names = [...identitySchema.attributes.keys()].filter(
+    (name) => attributes.has(name) || !providerParts.includes(name),
+  );
+  const identity = new Map(names.map((name) => [name, attributes.get(name)]));
+  return isComplete(identity, identitySchema) ? identity : undefined;
+}
+
+function sortedParts(identity: Fields): readonly (readonly [string, string | null | undefined])[] {
+  return [...identity].toSorted(([a], [b]) => (a < b ? -1 : 1));
+}

@@ -1,0 +1,75 @@
+import { configResourceOf, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import { errorAt, warningAt } from "../diagnostics.js";
+import { shellWord } from "../evaluate/evaluate-count.js";
+import { removalOf, removedBlocks } from "../refactoring/removed-blocks.js";
+import { type Collision, findCollisions } from "./find-collisions.js";
+import type { Holder, PlannedRoot } from "./holders.js";
+
+export interface SharedObjectProblem {
+  readonly root: PlannedRoot;
+  readonly diagnostic: Diagnostic;
+}
+
+/**
+ * An error for each block that would destroy an object which another address goes on holding, or else a warning for each
+ * pair of blocks that create or change one object. With several roots, only pairs from different roots are reported.
+ */
+export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dialect): readonly SharedObjectProblem[] {
+  const all = findCollisions(roots);
+  const losses = all.filter(({ touched }) => touched.fate === "destroyed");
+  return [...groupBy(losses.length > 0 ? losses : all, mistakeOf).values()].flatMap((collisions) => {
+    const [first] = collisions;
+    if (first === undefined) return [];
+    const { root, fate } = first.touched;
+    return [{ root, diagnostic: fate === "destroyed" ? refusal(first, collisions, dialect) : warning(first) }];
+  });
+}
+
+/** All instances of a block share one message, and so do both sides of a pair. */
+function mistakeOf({ touched, other }: Collision): string {
+  const blocks = touched.fate === "destroyed" ? [touched] : [touched, other];
+  return JSON.stringify(blocks.map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
+}
+
+function warning({ touched, other }: Collision): Diagnostic {
+  const advice =
+    touched.fate === "created" || other.fate === "created"
+      ? "The creation will fail or overwrite the other. Give each its own name, or declare the object only once."
+      : "Each can undo the changes of the other. Remove one of them, and the next plan shows how to keep the object.";
+  const detail = `${described(touched)} and ${described(other)} are the same remote object. ${advice}`;
+  return warningAt(touched.block?.range, "Two addresses hold one object", detail);
+}
+
+function refusal({ touched, other }: Collision, all: readonly Collision[], dialect: Dialect): Diagnostic {
+  const rest = all.length > 1 ? ` The same holds for ${all.length - 1} more of its block's instances.` : "";
+  const problem = `This plan would destroy ${described(touched)}, but ${described(other)} is the same remote object and goes on holding it.${rest}`;
+  const place = touched.root.name === undefined ? "" : ` in ${touched.root.name}`;
+  const addresses = all.map((each) => shellWord(formatAbsResourceInstance(each.touched.previousAddress)));
+  const remedy = fitsRemovedBlock(touched, all.length, dialect)
+    ? `add this block to the root module${place}:\n\n  removed {\n    from = ${blockName(touched)}\n    lifecycle {\n      destroy = false\n    }\n  }`
+    : `run this command${place} and plan again:\n\n  landform state rm ${addresses.join(" ")}`;
+  const detail = `${problem}\n\nTo destroy the object, remove both. To keep it, ${remedy}`;
+  const subject = touched.block ?? (other.root === touched.root ? other.block : undefined);
+  return errorAt(subject?.range, "Object is still declared at another address", detail);
+}
+
+/** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared. */
+function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect): boolean {
+  const { config, plan } = holder.root;
+  if (holder.block !== undefined || plan.mode !== "normal") return false;
+  if (removalOf(removedBlocks(config, dialect), configResourceOf(holder.address), dialect) !== undefined) return false;
+  const name = blockName(holder);
+  return plan.changes.filter((change) => blockName(change) === name).length === sharedCount;
+}
+
+function blockName({ address }: Pick<Holder, "address">): string {
+  return formatConfigResource(configResourceOf(address));
+}
+
+/** The ID itself is never shown, because it may be a secret. */
+function described({ root, address, block }: Holder): string {
+  const name = `${formatAbsResourceInstance(address)}${root.name === undefined ? "" : ` of ${root.name}`}`;
+  return block === undefined ? name : `${name} (${block.range.filename} line ${block.range.start.line})`;
+}
