@@ -54,6 +54,14 @@ const ownName =
 /** Only landform says when a change may prove needless. */
 const conditionLine = /^ {2}# \(only if .*\)\n/gm;
 
+/** Only landform says where a failed apply has stopped, in text or in the JSON log. */
+const standingLines =
+  /\n(?:\S*\[1m)?(?:Destroyed and not created again: |The apply has stopped\. ).*\n|^\{.*"type":"(?:not_recreated|apply_stopped)".*\n?/gm;
+
+export function withoutStanding(output: string): string {
+  return output.replaceAll(standingLines, "");
+}
+
 const anyOf = (patterns: readonly RegExp[]) => `(?:${patterns.map(({ source }) => source).join("|")})`;
 const opening = new RegExp(`^${anyOf(openings)}`);
 const singleLine = new RegExp(`^${anyOf(lines)}`);
@@ -67,7 +75,7 @@ export function withoutAdvice(output: string): string {
   let part: "other" | "advice" | "gap" | "list" = "other";
   // Colour codes in removed lines still apply to the text after them.
   let escapes = "";
-  for (const line of output.replaceAll(ownName, "TOOL").replaceAll(conditionLine, "").split("\n")) {
+  for (const line of withoutStanding(output).replaceAll(ownName, "TOOL").replaceAll(conditionLine, "").split("\n")) {
     const visible = stripVTControlCharacters(line).replace(/^│ ?/, "");
     if (opening.test(visible)) part = "advice";
     else if (singleLine.test(visible)) part = "list";

@@ -8,6 +8,8 @@ export {
   type FlagCommand,
   readExtraFlags,
   remainderOf,
+  standingLines,
+  standingLines,
 } from "@landform/project";
 export { failedPlans } from "./api/failed-plan.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";

@@ -36,4 +36,5 @@ export {
 export { normalizeLegacyObject } from "./normalize-legacy.js";
 export { formatProblem, type PathProblem } from "./problem.js";
 export { type ProposalRules, plannedUnknownObject, proposedNew } from "./proposed-new.js";
+export { refinementAllows } from "./refinement-allows.js";
 export { validateSchema } from "./validate-schema.js";

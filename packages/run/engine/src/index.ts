@@ -11,6 +11,7 @@ export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {
   ApplyRequest,
   ApplyResult,
+  ApplyStanding,
   EngineEvent,
   InputValues,
   Inspect,

@@ -135,10 +135,22 @@ export interface ApplyRequest {
   readonly onStart?: (state: State) => ApplyJournal | undefined;
   /** Called after each change. `snapshot` copies the current state, so call it sparingly. */
   readonly onState?: (snapshot: () => State) => void;
+  /** Called before the first change. `standing` can be called at any later time, also if the apply never returns. */
+  readonly onWalk?: ((standing: () => ApplyStanding) => void) | undefined;
   /** A planned change is over, whatever came of it. */
   readonly onChangeEnd?: () => void;
   /** Called when everything has been walked, as far as there were no errors. */
   readonly inspect?: Inspect;
+}
+
+/** What has become of a plan's changes to managed objects, as sorted addresses. A replacement is one change. */
+export interface ApplyStanding {
+  /** The replacements whose old object is destroyed, and that have no new one. Each is also failed or skipped. */
+  readonly notRecreated: readonly string[];
+  readonly done: readonly string[];
+  readonly failed: readonly string[];
+  /** These were not started, or stopped between the two steps of a replacement. */
+  readonly skipped: readonly string[];
 }
 
 export interface ApplyResult {

@@ -206,3 +206,4 @@ export { redactedDocument } from "./views/redacted-document.js";
 export { resultLine } from "./views/result-line.js";
 export { loadReviewViews, type ReviewOptions, type ViewOptions } from "./views/review-views.js";
 export { concealedOutputs, shownOutputs, shownState, stateOrigins } from "./views/shown-state.js";
+export { standingLines } from "./views/standing-lines.js";

@@ -4,6 +4,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from
 import { workingDirectory } from "@landform/diagnostics/node";
 import { hasFeature } from "@landform/dialect";
 import {
+  type ApplyRequest,
   apply,
   type EngineEvent,
   evaluationScope,
@@ -159,7 +160,7 @@ function minimalRefreshConflict(mode: PlanMode): Diagnostic {
   };
 }
 
-export type ApplyPlanOptions = RunOptions & { readonly variables: InputValues };
+export type ApplyPlanOptions = RunOptions & Pick<ApplyRequest, "onWalk"> & { readonly variables: InputValues };
 
 /** Apply a plan, saving the state periodically and at the end. A plan of another state or project is rejected, and so are variables that differ from the plan's. */
 export function applyPlan(
@@ -203,6 +204,7 @@ async function applyAndSave(
       hasStarted = true;
       return session.startApply(state);
     },
+    onWalk: options.onWalk,
     onState: (snapshot) => session.checkpoint(snapshot),
     onChangeEnd: () => session.countChange(),
   }).catch(async (error: unknown) => {

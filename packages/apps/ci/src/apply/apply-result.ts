@@ -1,5 +1,6 @@
 import type { RootOutcome } from "@landform/multi-root";
 import { markdownCode as code } from "@landform/plan-view/review";
+import { standingLines } from "@landform/project";
 import { formatNameList } from "../report/not-planned.js";
 import { renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
@@ -120,8 +121,10 @@ async function setRefusalStatuses(
   for (const short of codes) await setApplyStatus(job, "failure", refusalDescription(short, full), root);
 }
 
-/** A sentence with the number of objects that a failed apply added, changed and destroyed before it stopped. */
-function partialApplyNote({ name, counts }: RootOutcome): string {
+/** Where a root stands whose apply has stopped, during a round or between two. */
+function partialApplyNote({ name, counts, standing }: RootOutcome): string {
+  const sentences = standingLines(standing, code).map(({ message }) => message);
+  if (sentences.length > 0) return `${code(name)}: ${sentences.join(" ")}`;
   const sums = (["added", "changed", "destroyed"] as const).map(
     (verb) => `${counts.reduce((sum, each) => sum + each[verb], 0)} ${verb}`,
   );

@@ -24,7 +24,7 @@ describe("the result of an apply", () => {
     await repo.apply();
     const first = repo.result(1);
     expect(first).toMatch(
-      /`db` has stopped after 1 added, 0 changed, 1 destroyed[\s\S]*Replace.*terraform_data.database/,
+      /`db`: The apply has stopped. Changes: 1 done, 1 failed, 0 skipped[\s\S]*Replace.*terraform_data.database/,
     );
     await merge(repo, schema("exit 0"));
     await repo.apply();

@@ -3,7 +3,7 @@ import { formatJson } from "@landform/json-output";
 import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/multi-root";
 import { adviceOnMissingBlocks, hasChanges, reviewedRoots, rootsDocument } from "@landform/multi-root";
 import type { ReviewedPlan } from "@landform/plan-view/review";
-import { loadReviewViews, planSchemas } from "@landform/project";
+import { loadReviewViews, planSchemas, standingLines } from "@landform/project";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import { stepLines } from "../views/explanation.js";
@@ -100,7 +100,11 @@ export function showRootsResult(job: Job, { status, roots }: RootsResult, isDest
   const failed = roots.filter((root) => root.status === "failed");
   const active = [...roots.filter((root) => root.status !== "failed" && !isIdle(root)), ...failed];
   const textOf = (root: RootOutcome): string =>
-    [outcomeText(root), ...errorLines(root.status === "failed" ? run.errors.get(root.name) : [])].join("\n");
+    [
+      outcomeText(root),
+      ...errorLines(root.status === "failed" ? run.errors.get(root.name) : []),
+      ...standingLines(root.standing).map(({ message }) => `      ${escapeLine(message)}`),
+    ].join("\n");
   const alike = groupBy(active, (root) => (active.length > 10 ? textOf(root) : root));
   const idle = roots.length - active.length;
   const lines = [

@@ -10,6 +10,7 @@ import {
   type PlanReviewer,
   type Project,
   runInRounds,
+  standingLines,
 } from "@landform/project";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
@@ -112,6 +113,7 @@ export async function runJob(
       async showResult(result) {
         flush();
         if (result.kind === "paused" || result.kind === "applied") code = await job.conclude(result, request.project);
+        else for (const line of standingLines(result.standing)) showRoundLine(context, line);
       },
     },
   );

@@ -16,6 +16,7 @@ import {
   withoutRepeats,
 } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import type { ApplyStanding } from "@landform/engine";
 import { createSecretMasker, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import {
   createJsonLog,
@@ -53,6 +54,9 @@ export class Call {
   sources: SourceLookup | undefined;
   /** The plan that has been made, if its policies have found errors. */
   deniedPlan: PlanContent | undefined;
+  /** These two are set when an apply stops. */
+  standing: ApplyStanding | undefined;
+  standingOfRoots: Readonly<Record<string, ApplyStanding>> | undefined;
   /** Undefined if nobody reads the output as text, which then need not be formatted. */
   readonly print: ((text: string) => void) | undefined;
   /** Takes the place of `print` if the output is JSON. */
@@ -188,6 +192,8 @@ export class Call {
     const failure = new LandformError(withoutRepeats(this.#diagnostics), {
       sources: this.sources && fromDirectory(this.sources, this.#directory),
       unsavedState: this.#unsavedState,
+      standing: this.standing,
+      standingOfRoots: this.standingOfRoots,
       cause: isExpected ? undefined : error,
     });
     if (this.deniedPlan) failedPlans.set(failure, { content: this.deniedPlan, secrets: this.secrets });

@@ -1,4 +1,5 @@
 import { type Diagnostic, plain, renderDiagnostic, type SourceLookup } from "@landform/diagnostics";
+import type { ApplyStanding } from "@landform/engine";
 
 /** Diagnostics beyond this many are counted in the message. `diagnostics` has them all. */
 const mostInMessage = 20;
@@ -7,6 +8,8 @@ export interface ErrorDetails {
   /** The texts of the files that the diagnostics point into. */
   readonly sources?: SourceLookup | undefined;
   readonly unsavedState?: string | undefined;
+  readonly standing?: ApplyStanding | undefined;
+  readonly standingOfRoots?: Readonly<Record<string, ApplyStanding>> | undefined;
   readonly cause?: unknown;
 }
 
@@ -16,11 +19,26 @@ export class LandformError extends Error {
   /** The errors and the warnings of the operation. */
   readonly diagnostics: readonly Diagnostic[];
   readonly #unsavedState: string | undefined;
+  readonly #standing: ApplyStanding | undefined;
+  readonly #standingOfRoots: Readonly<Record<string, ApplyStanding>>;
 
-  constructor(diagnostics: readonly Diagnostic[], { sources, unsavedState, cause }: ErrorDetails = {}) {
+  constructor(diagnostics: readonly Diagnostic[], details: ErrorDetails = {}) {
+    const { sources, unsavedState, standing, standingOfRoots = {}, cause } = details;
     super(formatErrors(diagnostics, sources), cause === undefined ? {} : { cause });
     this.diagnostics = diagnostics;
     this.#unsavedState = unsavedState;
+    this.#standing = standing;
+    this.#standingOfRoots = standingOfRoots;
+  }
+
+  /** What has become of the planned changes, if a project's apply has failed or was interrupted after it had started. */
+  get standing(): ApplyStanding | undefined {
+    return this.#standing;
+  }
+
+  /** The same for each such root of `openAll`, by its name. */
+  get standingOfRoots(): Readonly<Record<string, ApplyStanding>> {
+    return this.#standingOfRoots;
   }
 
   /** The state as JSON, if it could be saved neither to the backend nor to `errored.tfstate`. Keep it: no other copy exists. */

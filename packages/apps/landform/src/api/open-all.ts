@@ -278,6 +278,9 @@ export class LandformRoots {
       .flat()
       .map((reviewer) => async (each: RootsPlan, round: number) => reviewer(await this.#publish(each, call), round));
     const { status, roots } = await applyRoots(plan, { ...rounds, reviewers }, run);
+    call.standingOfRoots = Object.fromEntries(
+      roots.flatMap(({ name, standing }) => (standing ? [[name, standing]] : [])),
+    );
     const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
     if (status !== "complete" && status !== "waiting" && remaining.length > 0)
       call.record([rootError("Some roots are not complete", `Apply again to complete ${remaining.join(", ")}.`)]);

@@ -43,6 +43,7 @@ import {
   readVariables,
   resultLine,
   runInRounds,
+  standingLines,
   unlessAborted,
   type VariableOption,
 } from "@landform/project";
@@ -198,6 +199,11 @@ async function run(
   const ended = others
     ? await (await import("@landform/multi-root")).planWorkspace(request, allHooks, others)
     : { result: await runInRounds(request, allHooks), project: start.project };
+  if (ended.result.kind === "failed" && ended.result.standing !== undefined) {
+    call.standing = ended.result.standing;
+    call.printDiagnostics();
+    for (const line of standingLines(call.standing)) showLine(call, line);
+  }
   call.check([]);
   return ended;
 }

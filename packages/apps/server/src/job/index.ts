@@ -2,8 +2,9 @@ import type { Readable, Writable } from "node:stream";
 import { messageOf } from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
 import { LandformError } from "landform";
+import { standingLines } from "landform/internal";
 import { executeTask } from "./execute-task.js";
-import type { Outcome } from "./protocol.js";
+import type { Outcome, StoredStanding } from "./protocol.js";
 import { variableAdvice } from "./variable-advice.js";
 import { WorkerChannel } from "./worker-channel.js";
 
@@ -23,7 +24,21 @@ export async function runJob(directory: string, input: Readable, output: Writabl
       const review = Buffer.from(JSON.stringify(await storeFailure(error, task.secrets)));
       await channel.request({ kind: "writeArtifact", name: "review" }, review);
     }
+    if (error instanceof LandformError) await keepStanding(error, task.secrets, channel);
     return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };
   });
   await channel.request({ kind: "finish", outcome });
+}
+
+async function keepStanding(error: LandformError, secrets: readonly string[], channel: WorkerChannel): Promise<void> {
+  if (error.standing === undefined) return;
+  const { maskMessage } = createSecretMasker(secrets);
+  const stored: StoredStanding = {
+    version: 1,
+    lines: standingLines(error.standing, maskMessage).map(({ message }) => message),
+  };
+  // The log has the same lines, so the outcome is reported even if these cannot be stored.
+  await channel
+    .request({ kind: "writeArtifact", name: "standing" }, Buffer.from(JSON.stringify(stored)))
+    .catch(() => undefined);
 }

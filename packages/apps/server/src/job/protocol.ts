@@ -123,8 +123,15 @@ export const artifactNames = [
   "changes",
   "reach",
   "outputs",
+  "standing",
 ] as const;
 export type ArtifactName = (typeof artifactNames)[number];
+
+/** The artifact `standing`: the sentences that end the log of a failed or interrupted apply. */
+export interface StoredStanding {
+  readonly version: 1;
+  readonly lines: readonly string[];
+}
 
 /** The artifact `reach`: whether the modules that a run has downloaded may read files outside of its working directory. */
 export interface StoredReach {

@@ -49,6 +49,9 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
     await triggerRuns(change);
     return change.end("applied");
   }
+  if (status === "applying" && (cancellation !== null || outcome.kind === "failed"))
+    for (const artifact of result.artifacts.filter(({ name }) => name === "standing"))
+      await saveArtifact(change.transaction, artifact);
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":

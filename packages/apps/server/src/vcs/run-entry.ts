@@ -10,6 +10,7 @@ import {
 import type { Store } from "../database/database.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents } from "../store/run-events.js";
+import { readStanding } from "../store/run-standing.js";
 import type { Run } from "../store/runs.js";
 
 type RunEntry = Omit<ReportEntry, "name" | "url">;
@@ -27,12 +28,19 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
     diagnostics,
     notes: [...notes, ...(review?.plan?.notes ?? [])],
   });
-  if (status === "canceled" || status === "discarded") return entry("skipped", `The run has been ${status}.`);
+  const hasStopped = run.hasStartedApply && (status === "canceled" || status === "errored");
+  const standing = hasStopped ? (await readStanding(store, id)).map((line) => textWithoutInstanceKeys(line)) : [];
+  if (status === "canceled" || status === "discarded")
+    return entry("skipped", `The run has been ${status}.`, ...standing);
   if (status === "errored") {
     const errors = diagnostics.filter(({ severity }) => severity === "error");
     const reason = (await listEvents(store, id)).findLast(({ action }) => action === "errored")?.comment;
     const note = failureNote(run, plan !== undefined);
-    return entry(errors.length > 0 && errors.every(isPolicyResult) ? "denied" : "failed", reason ? `${reason}.` : note);
+    return entry(
+      errors.length > 0 && errors.every(isPolicyResult) ? "denied" : "failed",
+      reason ? `${reason}.` : note,
+      ...standing,
+    );
   }
   if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");
   if (status === "planned") return entry("pending", "This run waits for a person.", ...holdNotes(holdReason));

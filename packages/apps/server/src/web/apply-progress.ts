@@ -2,9 +2,10 @@ import { html } from "hono/html";
 import type { Store } from "../database/database.js";
 import type { ObjectAction } from "../job/protocol.js";
 import { countProgress, listProgress, type ProgressCounts, type StoredProgress } from "../store/run-progress.js";
+import { readStanding } from "../store/run-standing.js";
 import type { Run } from "../store/runs.js";
 import { objectCount } from "./describe.js";
-import { badge, type Html, type Tone, table } from "./layout.js";
+import { badge, type Html, notice, type Tone, table } from "./layout.js";
 
 const mostRows = 200;
 
@@ -36,7 +37,9 @@ export async function progressSection(store: Store, run: Run): Promise<Html | fa
     counts &&
     html`${progressBar(counts)}${table(["Object", "Action", "Status", "Time"], rows, "", "objects")}
       ${left > 0 && html`<p class="help">And ${objectCount(left)} more. The log has all of them.</p>`}`;
-  return html`<section id="progress" aria-label="Progress" ${isLive && "data-live"}>${content}</section>`;
+  const standing = run.endedAt === null ? [] : await readStanding(store, run.id);
+  const stopped = standing.length > 0 && notice("bad", standing.join(" "));
+  return html`<section id="progress" aria-label="Progress" ${isLive && "data-live"}>${stopped}${content}</section>`;
 }
 
 export function progressBar(counts: ProgressCounts, length?: "short"): Html {

@@ -1,6 +1,6 @@
 import { dynamicNull, isWhollyKnown, nullValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, invariant } from "@landform/diagnostics";
-import { noProgressErrors } from "@landform/engine";
+import { type ApplyStanding, noProgressErrors } from "@landform/engine";
 import {
   type AppliedCounts,
   type PausedRun,
@@ -34,6 +34,8 @@ export interface RootOutcome {
   readonly isRetried?: boolean;
   /** The counts of changed objects, one entry for each round in which the root was applied. */
   readonly counts: readonly AppliedCounts[];
+  /** What has become of the changes of an apply that has failed or was interrupted. */
+  readonly standing?: ApplyStanding;
   readonly state?: State;
 }
 
@@ -282,10 +284,12 @@ async function applyRoot(
       : await applyPlainRoot();
   run.report(name, diags.items, root.content?.project.lookup);
   const result = applied?.value;
-  if (applied?.rule === "ignore") return { name, status: "failed", counts: [], isIgnored: !diags.hasErrors };
+  const stopped = result?.kind === "failed" && result.standing ? { standing: result.standing } : {};
+  if (applied?.rule === "ignore")
+    return { name, status: "failed", counts: [], ...stopped, isIgnored: !diags.hasErrors };
   const counts = result && result.kind !== "paused" && result.counts ? [result.counts] : [];
-  if (applied?.rule === "retry") return { name, status: "waiting", counts, isRetried: true };
-  if (result?.kind !== "applied" || diags.hasErrors) return { name, status: "failed", counts };
+  if (applied?.rule === "retry") return { name, status: "waiting", counts, ...stopped, isRetried: true };
+  if (result?.kind !== "applied" || diags.hasErrors) return { name, status: "failed", counts, ...stopped };
   return { name, status: isUnfinished(root) ? "waiting" : "applied", counts, state: result.state };
 }
 

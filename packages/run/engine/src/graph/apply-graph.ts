@@ -10,6 +10,7 @@ import { connectProgramChecks } from "./ordering/connect-program-checks.js";
 import { connectReads } from "./ordering/connect-reads.js";
 import { connectTriggers } from "./ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "./ordering/drop-edges-between-providers.js";
+import { hastenDeletions } from "./ordering/hasten-deletions.js";
 import { narrowInstanceReferences } from "./ordering/narrow-instance-references.js";
 import { addChanges } from "./transforms/add-changes.js";
 import { dropIdleProviders } from "./transforms/drop-idle-providers.js";
@@ -27,6 +28,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectDestroys,
       connectChecks,
       dropEdgesBetweenProviders,
+      hastenDeletions,
       connectReads,
       connectTriggers,
       connectInstanceActions,

@@ -9,7 +9,7 @@ import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
-import type { Vertex } from "../graph/vertex.js";
+import type { ChangeVertex } from "../graph/vertex.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -23,7 +23,8 @@ import { changesWithoutConfig } from "../resource/generated-config/changes-witho
 import { shownImport } from "../resource/shown-import.js";
 import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
-import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { applyVertex, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { ChangeTally, isChange } from "../walk/apply/change-tally.js";
 import { checkSurvivors, retainSurvivorProviders } from "../walk/apply/check-survivors.js";
 import { Decisions } from "../walk/apply/decisions.js";
 import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
@@ -79,6 +80,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const journal = request.onStart?.(storable(start));
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
   const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
+  const tally = new ChangeTally(graph.vertices, working);
+  request.onWalk?.(() => tally.standing());
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -103,12 +106,16 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     invocationsOf: indexInvocations(plan.invocations),
     instanceActions,
     decisions: new Decisions(graph.vertices, { config, schemas, dialect, plan, facts }),
+    tally,
     doubted: new Set(plan.doubtedObjects?.map(formatObject)),
     destroyed: [],
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
     isStopping: () => stop.aborted,
-    begin: (operation) => journal === undefined || beginOperation(operation, journal, stop),
+    begin: (operation) => {
+      tally.begin(operation);
+      return journal === undefined || beginOperation(operation, journal, stop);
+    },
     record: (effect) => {
       recordApplyEffect(effect, run);
       if (effect.kind === "providerConfigured") unchecked.allow(effect.provider.address);
@@ -180,8 +187,9 @@ function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   );
 }
 
-async function act(vertex: Vertex, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
+async function act(vertex: ChangeVertex, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
   const findings = await applyVertex(vertex, run);
+  run.tally.end(vertex, findings);
   onChangeEnd?.();
   return findings;
 }

@@ -33,10 +33,15 @@ export interface Outcome {
   readonly failed: boolean;
 }
 
+interface ChangeToApply extends Pick<PlannedChange, "change" | "private"> {
+  /** This creates an object while the one that it replaces still exists. */
+  readonly hasPredecessor?: boolean;
+}
+
 /** Have the provider carry out a planned change. `config` is wholly known; null to destroy. */
 export async function applyResourceChange(
   instance: ResourceInstance,
-  { change, private: plannedPrivate }: Pick<PlannedChange, "change" | "private">,
+  { change, private: plannedPrivate, hasPredecessor = false }: ChangeToApply,
   config: Value,
   context: ProviderDiagnosticContext,
   diags: DiagnosticSink,
@@ -62,7 +67,7 @@ export async function applyResourceChange(
   const value = acceptedValue(instance, change.action, change.after, response, found);
   const mayExist = change.action === "create" && isResultLost(response, value, block.signal?.aborted === true);
   const wasRefused = change.action === "create" && !mayExist && value?.kind === "null";
-  const advised = wasRefused ? await withAdoptAdvice(found.items, instance, change.after) : found.items;
+  const advised = wasRefused ? await withAdoptAdvice(found.items, instance, change.after, hasPredecessor) : found.items;
   for (const diagnostic of mayExist ? withAdvice(advised, instance) : advised) diags.add(diagnostic);
   return {
     value: value && withCopiesConcealed(withConfigMarks(value, paths, block), instance, config),

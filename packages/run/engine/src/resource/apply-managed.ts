@@ -119,7 +119,7 @@ async function finalPlan(
   const replanned = await planChange(instance, prior, config, { plannedPrivate: planned.private }, diags);
   if (replanned === undefined) return undefined;
   const plan = asReplacement(replanned, planned.change.action);
-  return isAsPlanned(instance, planned, plan, diags) ? { plan, config } : undefined;
+  return isAsPlanned(instance, planned, plan, config, diags) ? { plan, config } : undefined;
 }
 
 /** The block's arguments, wholly known and validated by the provider. `undefined` after an error. */
@@ -172,7 +172,7 @@ async function change(
   const outcome = await withProgress(instance, making, undefined, async () => {
     const made = await applyResourceChange(
       instance,
-      { ...plan, change: making },
+      { ...plan, change: making, hasPredecessor: task.deposedKey !== undefined },
       config,
       { body: written.body, address: name },
       found,

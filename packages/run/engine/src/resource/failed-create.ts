@@ -4,20 +4,36 @@ import type { Provider } from "@landform/provider-protocol";
 import { identityFromArguments } from "./identity-from-arguments.js";
 import type { ResourceInstance } from "./resource-block.js";
 
-/** The diagnostics of a create that made no object. If an object of that identity exists, the last error says what to do. */
+/** How services say that a name is taken, as in "EntityAlreadyExists", "InvalidGroup.Duplicate" or "has already been taken". */
+const nameIsTaken =
+  /already[\s_]?(?:exist|owned|in[\s_]?use|(?:been )?taken)|exists already|\.Duplicate\b|\bDuplicate\w*Name|name that is still in use/i;
+
+/**
+ * The diagnostics of a create that made no object. If an error says that the object exists, or the provider finds one of
+ * its identity, the last error says what to do.
+ */
 export async function withAdoptAdvice(
   diagnostics: readonly Diagnostic[],
-  { block, name }: ResourceInstance,
+  instance: ResourceInstance,
   planned: Value,
+  hasPredecessor: boolean,
 ): Promise<readonly Diagnostic[]> {
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  const isReported = errors.some(({ summary, detail }) => nameIsTaken.test(`${summary} ${detail}`));
+  if (!isReported && !(await hasIdentityOfExisting(instance, planned))) return diagnostics;
+  const holder = hasPredecessor
+    ? "the object that it replaces, which create_before_destroy keeps until then"
+    : "the object of another block or instance";
+  const note = `The object that ${instance.name} describes seems to exist already. If that is ${holder}, give the new one another name. If no state has it, run "landform adopt -write", which writes its import block.`;
+  return diagnostics.map((diagnostic) => (diagnostic === errors.at(-1) ? { ...diagnostic, note } : diagnostic));
+}
+
+async function hasIdentityOfExisting({ block }: ResourceInstance, planned: Value): Promise<boolean> {
   const { typeName, provider } = block;
   // Not `block.identity`, which some dialects lack.
   const schema = provider.schemas.identities.get(typeName);
   const identity = schema && identityFromArguments(schema, withoutMarksDeep(planned).value);
-  if (identity === undefined || !(await exists(provider.provider, typeName, identity))) return diagnostics;
-  const note = `The object that ${name} describes exists already. To manage it here, run "landform adopt -write", which writes its import block.`;
-  const last = diagnostics.findLast(({ severity }) => severity === "error");
-  return diagnostics.map((diagnostic) => (diagnostic === last ? { ...diagnostic, note } : diagnostic));
+  return identity !== undefined && (await exists(provider.provider, typeName, identity));
 }
 
 /** Most imports only parse the identity, so the object is read too. */

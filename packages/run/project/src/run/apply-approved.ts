@@ -1,5 +1,6 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
+import type { ApplyStanding } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import { operationCanceled, unlessAborted } from "../cancellation.js";
 import { guardPrograms } from "../programs/lazy-programs.js";
@@ -8,6 +9,7 @@ import { type ApplyPlanOptions, applyPlan } from "../run-operation.js";
 import type { AppliedPlan } from "../state/change-state.js";
 import type { StateSession } from "../state/state-session.js";
 import { type AppliedCounts, countApplied } from "./apply-counts.js";
+import { shownStanding } from "./apply-standing.js";
 import type { ApprovedPlan } from "./review-plan.js";
 
 export interface ApplyApprovedOptions extends ApplyPlanOptions, ApplyingOptions {
@@ -15,16 +17,26 @@ export interface ApplyApprovedOptions extends ApplyPlanOptions, ApplyingOptions 
   readonly abandon?: AbortSignal | undefined;
 }
 
+export interface CountedApply extends AppliedPlan {
+  readonly counts: AppliedCounts;
+  /** Set if the apply of a plan with changes has started, and has failed or was interrupted. */
+  readonly standing?: ApplyStanding;
+}
+
 /** Apply a plan that has passed `reviewPlan`, and count its changes. */
 export async function applyApproved(
   { project, plan }: ApprovedPlan,
   session: StateSession,
   { abandon, allowForgotten = false, onEvent, ...options }: ApplyApprovedOptions,
-): Promise<AppliedPlan & { readonly counts: AppliedCounts }> {
+): Promise<CountedApply> {
   const unguarded = await guardPrograms(project, "refresh");
   const counter = countApplied();
+  let standingNow: (() => ApplyStanding) | undefined;
   const applying = applyPlan(project, session, plan, {
     ...options,
+    onWalk: (standing) => {
+      standingNow = standing;
+    },
     onEvent: (event) => {
       counter.add(event);
       onEvent?.(event);
@@ -32,7 +44,9 @@ export async function applyApproved(
   });
   const result = (await unlessAborted(applying, abandon)) ?? (await saveAbandoned(session));
   const forgotten = hasErrors(result.diagnostics) || allowForgotten ? [] : forgottenInstances(plan, project.dialect);
-  return { ...result, counts: counter.counts, diagnostics: [...unguarded, ...result.diagnostics, ...forgotten] };
+  const standing = hasErrors(result.diagnostics) && standingNow && shownStanding(standingNow(), project);
+  const diagnostics = [...unguarded, ...result.diagnostics, ...forgotten];
+  return { ...result, counts: counter.counts, ...(standing && { standing }), diagnostics };
 }
 
 async function saveAbandoned(session: StateSession): Promise<AppliedPlan> {

@@ -4,28 +4,25 @@ import type { InputValues } from "@landform/engine";
 import type { AppliedState } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { saveRefreshed } from "../run-operation.js";
-import type { AppliedPlan } from "../state/change-state.js";
 import type { StateSession } from "../state/state-session.js";
-import { applyApproved } from "./apply-approved.js";
-import { type AppliedCounts, countApplied } from "./apply-counts.js";
+import { applyApproved, type CountedApply } from "./apply-approved.js";
+import { countApplied } from "./apply-counts.js";
 import type { PlanRequest, RunHooks } from "./plan-request.js";
 import type { ApprovedPlan } from "./review-plan.js";
-
-type Applied = AppliedPlan & { readonly counts: AppliedCounts };
 
 export function applyStep(
   approved: ApprovedPlan,
   session: StateSession,
   { options, variables, signal, abandon, originalDirectory }: PlanRequest,
   hooks: RunHooks,
-): Promise<Applied> {
+): Promise<CountedApply> {
   return hooks.watch({ kind: "apply", plan: approved.plan }, (onEvent) =>
     applyApproved(approved, session, { ...options, variables, signal, abandon, originalDirectory, onEvent }),
   );
 }
 
 /** Save the objects and outputs that the plan has read. */
-export async function refreshStep({ plan }: ApprovedPlan, session: StateSession): Promise<Applied> {
+export async function refreshStep({ plan }: ApprovedPlan, session: StateSession): Promise<CountedApply> {
   const hasObjects = [...session.manager.state.resources.values()].some(({ resource }) => resource.mode === "managed");
   const saved = await saveRefreshed(session, plan);
   const diagnostics = hasObjects ? saved.diagnostics : [nothingToRefresh, ...saved.diagnostics];

@@ -1,6 +1,6 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import type { EngineEvent, InputValues, OperationContext } from "@landform/engine";
+import type { ApplyStanding, EngineEvent, InputValues, OperationContext } from "@landform/engine";
 import type { State } from "@landform/state";
 import type { StateAccess } from "../operations/state-access.js";
 import type { ProjectPlan, StateVersion } from "../plan/plan-origin.js";
@@ -111,4 +111,6 @@ export interface StoppedRun {
   readonly plan?: ProjectPlan | undefined;
   /** Set if the apply had started. */
   readonly counts?: AppliedCounts;
+  /** What has become of the plan's changes, if it has any and the apply had started. */
+  readonly standing?: ApplyStanding;
 }

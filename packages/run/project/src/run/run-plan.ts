@@ -84,11 +84,11 @@ async function reviewAndApply(
   if (approved === undefined) return { kind: "declined", plan };
   const step =
     request.goal === "refresh" ? refreshStep(approved, session) : applyStep(approved, session, request, hooks);
-  const { state, counts, stateJson, diagnostics: found } = await step;
+  const { state, counts, standing, stateJson, diagnostics: found } = await step;
   if (stateJson !== undefined) hooks.onUnsavedState(stateJson);
   hooks.report(found, "apply");
   await saveMarks(request, hooks, session, { plan, state, hasFailed: hasErrors(found) });
   return hasErrors(found)
-    ? { kind: "failed", plan, counts }
+    ? { kind: "failed", plan, counts, ...(standing && { standing }) }
     : { kind: "applied", project: request.project, plan, state, counts };
 }

@@ -1,8 +1,8 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
 import { findCycles, type GraphDraft } from "@landform/dag";
-import { addToGroup } from "@landform/diagnostics";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
 import type { Vertex } from "../vertex.js";
+import { breakCycle } from "./break-cycle.js";
 
 /**
  * Do not wait for the destruction of another provider's object where that closes a cycle. A cluster cannot wait for
@@ -13,26 +13,8 @@ export function dropEdgesBetweenProviders(draft: GraphDraft<Vertex>, { plan }: A
   if (plan.mode === "destroy") return;
   const kinds = Array.from(draft.vertices(), ({ kind }) => kind);
   if (!kinds.includes("destroy") || kinds.indexOf("provider") === kinds.lastIndexOf("provider")) return;
-  for (const cycle of findCycles(draft.finish())) breakCycle(draft, new Set(cycle));
-}
-
-/** Starting without any edge between providers, keep each one that closes no cycle. */
-function breakCycle(draft: GraphDraft<Vertex>, members: ReadonlySet<Vertex>): void {
-  const optional = new Map<Vertex, Vertex[]>();
-  const dependents = new Map<Vertex, Vertex[]>();
-  for (const vertex of members) {
-    for (const waitsFor of draft.dependenciesOf(vertex)) {
-      if (!members.has(waitsFor)) continue;
-      if (isBetweenProviders(vertex, waitsFor)) addToGroup(optional, vertex, waitsFor);
-      else addToGroup(dependents, waitsFor, vertex);
-    }
-  }
-  for (const [vertex, dependencies] of optional) {
-    const later = new Set([vertex]);
-    for (const each of later) for (const dependent of dependents.get(each) ?? []) later.add(dependent);
-    draft.disconnect(vertex, (waitsFor) => later.has(waitsFor) && isBetweenProviders(vertex, waitsFor));
-    for (const waitsFor of dependencies) if (!later.has(waitsFor)) addToGroup(dependents, waitsFor, vertex);
-  }
+  for (const cycle of findCycles(draft.finish()))
+    breakCycle(draft, new Set(cycle), (vertex, waitsFor) => (isBetweenProviders(vertex, waitsFor) ? 0 : undefined));
 }
 
 function isBetweenProviders(vertex: Vertex, waitsFor: Vertex): boolean {

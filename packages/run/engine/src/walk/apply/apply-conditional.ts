@@ -144,6 +144,7 @@ function makeWay(vertex: ApplyVertex, run: ApplyRun): Promise<Findings> {
     const destruction = decisions.postponedFor(vertex);
     if (destruction === undefined || hasErrors(diagnostics)) return { diagnostics, effects: [] };
     const destroyed = await destroyInstance(destruction, run);
+    run.tally.endPostponed(destruction, destroyed);
     for (const effect of destroyed.effects) run.record(effect);
     return { diagnostics: [...diagnostics, ...destroyed.diagnostics], effects: [] };
   });

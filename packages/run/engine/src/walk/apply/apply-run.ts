@@ -10,6 +10,7 @@ import type { CheckResults } from "../../resource/checks/check-results.js";
 import type { Effect } from "../../resource/findings.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Run } from "../run.js";
+import type { ChangeTally } from "./change-tally.js";
 import type { Decisions } from "./decisions.js";
 
 /** What the executors of an apply walk share. */
@@ -31,6 +32,7 @@ export interface ApplyRun extends Run {
   readonly invocationsOf: InvocationLookup;
   readonly instanceActions: InstanceActions;
   readonly decisions: Decisions;
+  readonly tally: ChangeTally;
   /** The plan's doubted objects, by `formatObject`. */
   readonly doubted: ReadonlySet<string>;
   /** The objects that this apply has destroyed so far. */

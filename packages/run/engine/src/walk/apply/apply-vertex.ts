@@ -100,12 +100,6 @@ async function guardOutput(evaluated: Findings | Promise<Findings>, guard: Apply
   return { diagnostics: [...findings.diagnostics, ...found], effects };
 }
 
-/** Is it for what a plan says is to be done to an object? */
-export function isChange(vertex: Vertex): boolean {
-  if (vertex.kind === "apply") return vertex.change.change.action !== "no-op";
-  return vertex.kind === "destroy" || vertex.kind === "forget";
-}
-
 export function recordApplyEffect(effect: Effect, run: ApplyRun): void {
   if (recordValue(effect, run)) return;
   switch (effect.kind) {

@@ -1,5 +1,5 @@
 import { formatAbsActionInstance, isDestroyEvent } from "@landform/addrs";
-import { formatPath, isWhollyKnown, pathsEqual, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
+import { formatPath, isWhollyKnown, type Path, pathsEqual, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import {
   DiagnosticList,
   type DiagnosticSink,
@@ -17,7 +17,9 @@ import {
 } from "@landform/schema";
 import { isAllowed } from "../../apply-guard.js";
 import { errorAt } from "../../diagnostics.js";
+import { writtenAt } from "../../evaluate/written-argument.js";
 import type { DirectInvocationVertex, TriggerVertex } from "../../graph/vertex.js";
+import { argumentChanged, argumentChangedAdvice } from "../../resource/changed-arguments.js";
 import type { Findings } from "../../resource/findings.js";
 import { messageMasker, withoutSecrets } from "../../resource/provider-diagnostics.js";
 import type { ApplyRun } from "../apply/apply-run.js";
@@ -91,15 +93,21 @@ async function finalConfig(
     return undefined;
   }
   const found = differences(cause.action.schema, planned, withoutEphemeral(config));
-  for (const difference of found) {
-    const detail = `The configuration of ${name} differs from the plan: ${difference}.\n\nThis is a bug in landform: please report it.`;
-    diags.add(errorAt(rangeOf(cause), "Provider produced inconsistent final plan", detail));
+  for (const { path, difference } of found) {
+    const detail = `The configuration of ${name} differs from the plan: ${difference}.\n\n${argumentChangedAdvice}`;
+    const { body } = cause.action.config;
+    diags.add(errorAt((body && writtenAt(body, path)?.range) ?? rangeOf(cause), argumentChanged, detail));
   }
   return found.length === 0 ? config : undefined;
 }
 
+interface Difference {
+  readonly path: Path;
+  readonly difference: string;
+}
+
 /** Values are left out for arguments that have sensitive or write-only parts. */
-function differences(schema: BlockSchema, planned: Value, final: Value): readonly string[] {
+function differences(schema: BlockSchema, planned: Value, final: Value): readonly Difference[] {
   const before = withoutMarksDeepWithPaths(planned);
   const after = withoutMarksDeepWithPaths(final);
   return assertObjectCompatible(schema, before.value, after.value).map((problem) => {
@@ -109,7 +117,8 @@ function differences(schema: BlockSchema, planned: Value, final: Value): readonl
       ...writeOnlyPaths(after.value, schema),
     ];
     const isSecret = secrets.some((path) => pathsEqual(path.slice(0, 1), argument));
-    return isSecret ? `${formatPath(argument)}: ${sensitiveDifference}` : formatProblem(problem);
+    const difference = isSecret ? `${formatPath(argument)}: ${sensitiveDifference}` : formatProblem(problem);
+    return { path: problem.path, difference };
   });
 }
 
