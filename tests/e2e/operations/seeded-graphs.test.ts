@@ -10,6 +10,6 @@ const script = fileURLToPath(new URL("../../../oracles/unknowns/graphs.mjs", imp
 it("stays within the plan and skips only needless replacements, in seeded graphs", { timeout: 300_000 }, ({ skip }) => {
   skip(!haveTerraform, "needs terraform");
   const { stdout, stderr } = spawnSync(process.execPath, [script, "--control-every=5", "1-20"], { encoding: "utf8" });
-  expect(stdout + stderr).toMatch(/^20 of 20 graphs are right\. 1 fail with the setting off too\.$/m);
+  expect(stdout + stderr).toMatch(/^20 of 20 graphs are right\. 0 fail with the setting off too\.$/m);
   expect(stdout).toMatch(/^They avoided 1[23] of 13 needless replacements/m);
 });

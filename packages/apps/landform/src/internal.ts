@@ -9,7 +9,6 @@ export {
   readExtraFlags,
   remainderOf,
   standingLines,
-  standingLines,
 } from "@landform/project";
 export { failedPlans } from "./api/failed-plan.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";

@@ -51,3 +51,18 @@ it("does not force the lock of a local state", async () => {
   writeFileSync("main.tf", "");
   await expect((await open({ env })).state.forceUnlock("id")).rejects.toThrow("ends with the process that holds it");
 });
+
+it("says where an aborted apply stands", async () => {
+  const main = (version) => `resource "terraform_data" "a" { triggers_replace = ${version} }`;
+  mkdirSync("infra");
+  writeFileSync("infra/main.tf", main(1));
+  await (await open({ directory: "infra", env })).apply();
+  writeFileSync("infra/main.tf", main(2));
+  const controller = new AbortController();
+  let output = "";
+  const project = await open({ directory: "infra", env, onOutput: (text) => (output += text) });
+  const onEvent = ({ kind }) => kind === "applyDone" && controller.abort();
+  const { standing } = await project.apply({ signal: controller.signal, onEvent }).catch((error) => error);
+  expect(standing).toEqual({ notRecreated: ["terraform_data.a"], done: [], failed: [], skipped: ["terraform_data.a"] });
+  expect(output).toMatch(/Error: .*not created again: terraform_data\.a\.\n.*0 done, 0 failed, 1 skipped\.\n$/s);
+});

@@ -9,7 +9,6 @@ import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
-import type { ChangeVertex } from "../graph/vertex.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -24,7 +23,7 @@ import { shownImport } from "../resource/shown-import.js";
 import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, recordApplyEffect } from "../walk/apply/apply-vertex.js";
-import { ChangeTally, isChange } from "../walk/apply/change-tally.js";
+import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
 import { checkSurvivors, retainSurvivorProviders } from "../walk/apply/check-survivors.js";
 import { Decisions } from "../walk/apply/decisions.js";
 import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
@@ -187,7 +186,7 @@ function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   );
 }
 
-async function act(vertex: ChangeVertex, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
+async function act(vertex: ChangeStep, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
   const findings = await applyVertex(vertex, run);
   run.tally.end(vertex, findings);
   onChangeEnd?.();

@@ -1,9 +1,11 @@
 import { type Diagnostic, groupBy } from "@landform/diagnostics";
 import { formatObject, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { ProviderOperation, WorkingState } from "@landform/state";
-import type { ChangeVertex, Vertex } from "../../graph/vertex.js";
+import type { ApplyVertex, DestroyVertex, ForgetVertex, Vertex } from "../../graph/vertex.js";
 import type { ApplyStanding } from "../../operation.js";
 import type { Findings } from "../../resource/findings.js";
+
+export type ChangeStep = ApplyVertex | DestroyVertex | ForgetVertex;
 
 type Outcome = "done" | "failed" | "skipped";
 
@@ -29,7 +31,7 @@ export class ChangeTally {
     if (operation.action === "delete") this.#deleting.add(name);
   }
 
-  end(vertex: ChangeVertex, { diagnostics, effects }: Findings): void {
+  end(vertex: ChangeStep, { diagnostics, effects }: Findings): void {
     this.#running.delete(objectAt(vertex));
     if (diagnostics.some((each) => each.severity === "error" && !this.#postponedErrors.has(each)))
       this.#failed.add(vertex.change);
@@ -38,7 +40,7 @@ export class ChangeTally {
   }
 
   /** The changes that have waited for a postponed destruction repeat its errors, but have not failed themselves. */
-  endPostponed(vertex: ChangeVertex, findings: Findings): void {
+  endPostponed(vertex: ChangeStep, findings: Findings): void {
     this.end(vertex, findings);
     for (const diagnostic of findings.diagnostics) this.#postponedErrors.add(diagnostic);
   }
@@ -58,7 +60,7 @@ export class ChangeTally {
     return found;
   }
 
-  #outcomeOf(change: ResourceInstanceChange, steps: readonly ChangeVertex[]): Outcome {
+  #outcomeOf(change: ResourceInstanceChange, steps: readonly ChangeStep[]): Outcome {
     if (this.#failed.has(change) || steps.some((step) => this.#running.has(objectAt(step)))) return "failed";
     const { address, deposedKey } = change;
     const object = this.#working.getObject(address, deposedKey);
@@ -73,13 +75,13 @@ export class ChangeTally {
 }
 
 /** Whether a vertex carries out what a plan says is to be done to an object. */
-export function isChange(vertex: Vertex): vertex is ChangeVertex {
+export function isChange(vertex: Vertex): vertex is ChangeStep {
   if (vertex.kind === "apply") return vertex.change.change.action !== "no-op";
   return vertex.kind === "destroy" || vertex.kind === "forget";
 }
 
 /** The object for which a step calls the provider. */
-function objectAt(vertex: ChangeVertex): string {
+function objectAt(vertex: ChangeStep): string {
   const { address } = vertex.change;
   const deposedKey = vertex.kind === "destroy" ? vertex.deposedKey : undefined;
   return formatObject({ address, ...(deposedKey !== undefined && { deposedKey }) });
