@@ -10,6 +10,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { removeDirectory } from "../kit/directories.mjs";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../newer-terraform.js";
 import { landform, normalized, sandbox } from "../support/sandbox.js";
+import { withoutStanding } from "../support/without-advice.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 
 const fixture = fileURLToPath(new URL("actions", import.meta.url));
@@ -58,7 +59,7 @@ async function transcript(planner: string, other: string): Promise<string> {
       program: command.startsWith("plan") ? planner : other,
       env,
     });
-    text += `$ ${command}\n${stdout}${stderr}exit ${code}\n`;
+    text += `$ ${command}\n${withoutStanding(stdout)}${stderr}exit ${code}\n`;
   }
   return normalized(text).replaceAll(/,"@?timestamp":"[^"]*"|,"elapsed_seconds":\d+|.*ing state lock.*\n/g, "");
 }

@@ -39,7 +39,7 @@ it("shows what fifty roots share once, and ends with what needs attention", asyn
   expect(full.lines.slice(-4, -2)).toEqual(["All that is destroyed or replaced", "-/+ terraform_data.db in eu/a"]);
 
   const failed = await run("apply", "-auto-approve", "-var=disk=2", "-var=mode=exit 3");
-  expect(failed.lines.slice(-7).join("\n")).toMatch(
+  expect(failed.lines.slice(-10).join("\n")).toMatch(
     /No object changed in 50 roots.\n {2}eu\/a: failed .*\n.*local-exec provisioner error\n.*exit 3/,
   );
 });

@@ -33,6 +33,16 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await namesIn(workspace)).toEqual(["mount", "newer", "subnet"]);
   });
 
+  it("shows where a failed apply has stopped", async () => {
+    const workspace = await server.workspace();
+    const failing = 'resource "terraform_data" "a" {\n provisioner "local-exec" { command = "exit 1" }\n}';
+    const run = await server.startRun(workspace, failing, { "auto-apply": true });
+    expect((await server.settled(run)).status).toBe("errored");
+    const headers = { Cookie: await server.signIn(server.token) };
+    const page = await server.send("GET", `/app/default/${workspace.name}/runs/${run}`, { headers });
+    expect(page.text).toContain("The apply has stopped. Changes: 0 done, 1 failed, 0 skipped.");
+  });
+
   it("fails the round that makes no progress", async () => {
     const stuck = main.replace("{}", "{ triggers_replace = timestamp() }");
     const first = await server.startRun(await server.workspace(), stuck, { rounds: true, "auto-apply": true });
