@@ -138,6 +138,7 @@ function runInput(
   const config = modules.get(run) ?? context.config;
   return {
     context: { ...context, config },
+    mainModule: context.config,
     file,
     run,
     given: givenTo(name),

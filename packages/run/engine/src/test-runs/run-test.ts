@@ -23,6 +23,8 @@ import { type TestVariables, testVariables } from "./test-scope.js";
 export interface RunInput {
   /** Its `config` is that of the module which the run is about. */
   readonly context: OperationContext;
+  /** The module in whose directory the tests run. */
+  readonly mainModule: ModuleNode;
   readonly file: TestFile;
   readonly run: TestRun;
   /** Given for variables from outside the test file. */
@@ -100,7 +102,11 @@ function prepare(input: RunInput, diags: DiagnosticList, ofFile = diags): Prepar
   const declared = config.module.variables;
   const variables = testVariables({ file, run, given, declared, outputs, functions, dialect }, diags, ofFile);
   if (diags.hasErrors || ofFile.hasErrors) return undefined;
-  const tested = testConfig(config, { file, run, scope: variables.scope, dialect, state, shared }, diags);
+  const tested = testConfig(
+    config,
+    { mainModule: input.mainModule, file, run, scope: variables.scope, dialect, state, shared },
+    diags,
+  );
   if (diags.hasErrors) return undefined;
   return {
     ...input,

@@ -2,7 +2,9 @@ import {
   formatAbsProviderConfig,
   formatLocalProviderConfig,
   formatModuleInstance,
+  formatProvider,
   type LocalProviderConfig,
+  type Provider,
 } from "@landform/addrs";
 import { expressionsInBody } from "@landform/analysis";
 import {
@@ -23,11 +25,10 @@ import { type Scope, traversalsIn } from "@landform/hcl";
 import type { State } from "@landform/state";
 import { errorAt, warningAt } from "../diagnostics.js";
 import type { TestSetting } from "../operation.js";
-import { usedProviders } from "../providers/load-schemas.js";
 import { Mocks } from "../providers/mocks/mocks.js";
-import { providerNamed } from "../providers/provider-for.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
 import { outputsGivenTo, withOverriddenModules } from "./override-modules.js";
+import { providersByName } from "./provider-names.js";
 import type { RunConfig, SharedWork } from "./shared-work.js";
 
 /** A configuration as a run wants it. */
@@ -36,6 +37,7 @@ export interface TestConfig extends Pick<RunConfig, "config" | "declared"> {
 }
 
 interface TestConfigInput {
+  readonly mainModule: ModuleNode;
   readonly file: TestFile;
   readonly run: TestRun;
   /** For the provider configurations of the file. */
@@ -48,7 +50,7 @@ interface TestConfigInput {
 /** The module under test with the providers of the test file, without what is overridden. */
 export function testConfig(
   root: ModuleNode,
-  { file, run, scope, dialect, state, shared }: TestConfigInput,
+  { mainModule, file, run, scope, dialect, state, shared }: TestConfigInput,
   diags: DiagnosticSink,
 ): TestConfig {
   const providers = testProviders(file, run, diags);
@@ -64,21 +66,22 @@ export function testConfig(
   if (hasFeature(dialect, "overrideTargetsMustExist")) checkOverrides(root, modules, resources, diags);
   else for (const warning of idleOverrides([root], run.overrides)) diags.add(warning);
   // The file may also configure providers for the modules of other runs. Those would not resolve in this module.
-  const used = new Set(Array.from(usedProviders({ config: root, dialect }, state).values(), ({ type }) => type));
-  const configs = [...providers.configs].filter(([, { name }]) =>
-    used.has(providerNamed(root.module, name, dialect).type),
-  );
+  const localNames = Array.from(providers.configs.values(), ({ name }) => name);
+  const named = providersByName(localNames, { config: root, mainModule, dialect }, state);
+  const configs = [...providers.configs].filter(([, { name }]) => named.has(name));
   const changes = JSON.stringify([
     configs.map(([name]) => name),
+    Array.from(named.values(), formatProvider),
     run.providers.map(({ inChild, inParent }) => [inChild, inParent].map(formatLocalProviderConfig)),
     run.overrides.modules.length > 0 ? file.runs.indexOf(run) : null,
   ]);
   const { config, declared, ownProviders } = shared.config(root, changes, () =>
-    runConfig(root, new Map(configs), modules, dialect),
+    runConfig(root, new Map(configs), named, modules, dialect),
   );
   const mocks = new Map<string, MockProvider>();
   for (const [{ localName, alias }, mock] of providers.mocks) {
-    const provider = providerNamed(root.module, localName, dialect);
+    const provider = named.get(localName);
+    if (provider === undefined) continue;
     mocks.set(formatAbsProviderConfig({ module: [], provider, ...(alias !== undefined && { alias }) }), mock);
   }
   const setting: TestSetting = {
@@ -94,10 +97,15 @@ export function testConfig(
 function runConfig(
   root: ModuleNode,
   providers: ReadonlyMap<string, ProviderConfig>,
+  named: ReadonlyMap<string, Provider>,
   overrides: readonly OverrideModule[],
   dialect: Dialect,
 ): RunConfig {
-  const module: Module = { ...root.module, providerConfigs: new Map([...root.module.providerConfigs, ...providers]) };
+  const module: Module = {
+    ...root.module,
+    providerConfigs: new Map([...root.module.providerConfigs, ...providers]),
+    providerLocalNames: new Map([...root.module.providerLocalNames, ...named]),
+  };
   const declared = { ...root, module };
   const config = withOverriddenModules(declared, overrides, dialect);
   return { config, declared, ownProviders: new Set(providers.values()) };

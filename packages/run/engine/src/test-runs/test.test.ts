@@ -2,7 +2,7 @@ import { loadTestFiles } from "@landform/config";
 import { asString, getAttribute } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
-import { contextFor, filesIn } from "../testing/engine-fixture.js";
+import { contextFor, filesIn, loadFiles } from "../testing/engine-fixture.js";
 import { TestCloud, testProvider } from "../testing/test-provider.js";
 import { test } from "./test.js";
 
@@ -154,5 +154,37 @@ describe("what the runs of a test share", () => {
       "a.tftest.hcl": mock + runs.join(""),
     };
     expect((await tested(files)).runs).toEqual(Array(4).fill("pass"));
+  });
+});
+
+describe("a provider outside the hashicorp namespace", () => {
+  const requires = (name) => `terraform {\nrequired_providers {\n${name} = { source = "acme/test" }\n}\n}\n`;
+  const configured = (name) => `provider "${name}" { region = "x" }\n`;
+  const mocked = (name) => `mock_provider "${name}" {}\n`;
+
+  it.each([
+    { inMain: "test", inLeaf: "test", block: mocked("test"), log: [] },
+    { inMain: "test", inLeaf: "test", block: configured("test"), log: ["configure x"] },
+    { inMain: "acme", inLeaf: "test", block: mocked("acme"), log: [] },
+    { inMain: undefined, inLeaf: "acme", block: configured("acme"), log: ["configure x"] },
+    { inMain: undefined, inLeaf: "acme", block: mocked("test"), log: [] },
+  ])("reaches a module through one that does not name it: $block", async ({ inMain, inLeaf, block, log }) => {
+    const dialect = dialects.terraform;
+    const host = {
+      "main.tf": 'module "leaf" { source = "./leaf" }',
+      "leaf/main.tf": `${requires(inLeaf)}resource "test_object" "a" {\nprovider = ${inLeaf}\nname = "a"\n}`,
+    };
+    const tests = filesIn({ "a.tftest.hcl": block + planRun("host", 'module { source = "./host" }') });
+    const { files } = (await loadTestFiles(".", { dialect, files: tests })).value;
+    const modules = new Map([[files.get("a.tftest.hcl").runs[0], await loadFiles(host, dialect)]]);
+    const cloud = new TestCloud();
+    const start = testProvider(cloud);
+    const context = {
+      ...(await contextFor({ "main.tf": inMain ? requires(inMain) : "" }, cloud, dialect)),
+      providers: { get: ({ namespace }) => (namespace === "acme" ? start : undefined) },
+    };
+    const result = await test(context, { files, modules, givenTo: () => new Map() });
+    expect(result.files[0].runs).toMatchObject([{ status: "pass", diagnostics: [] }]);
+    expect(cloud.log).toEqual(log);
   });
 });
