@@ -3,10 +3,11 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { idleTrigger } from "../../packages/language/lint/src/rules/evaluated/idle-trigger.js";
 import { impossibleComparison } from "../../packages/language/lint/src/rules/evaluated/impossible-comparison.js";
 import { unknownInstances } from "../../packages/language/lint/src/rules/evaluated/unknown-instances.js";
 import { findingsOf } from "../../packages/language/lint/src/testdata/lint-text.js";
-import { removeDirectory } from "../kit/directories.mjs";
+import { removeDirectory, temporaryDirectory } from "../kit/directories.mjs";
 import { cleanEnvironment, haveTerraform } from "../support/sandbox.js";
 
 /** Plan each text as a module of one root. Returns the errors of each. */
@@ -143,5 +144,30 @@ describe.skipIf(!haveTerraform)("lint and Terraform's plan (skipped where terraf
     const textOf = (source: string) =>
       `${variables.join("")}resource "terraform_data" "subject" {\nlifecycle {\nprecondition {\ncondition = ${source}\nerror_message = "False."\n}\n}\n}\n`;
     expect(await compare(impossibleComparison, cases, textOf, /^Resource precondition failed$/)).toBe(14);
+  });
+
+  it("agree on the triggers that never fire", async () => {
+    const watched = `
+      variable "release" { type = string }
+      resource "terraform_data" "object" { input = { a = var.release, inner = tomap({ b = var.release }) } }
+      resource "terraform_data" "map" { triggers_replace = tomap({ a = var.release }) }
+      resource "terraform_data" "list" { input = tolist([{ a = var.release }]) }\n`;
+    const steps = [
+      ...["input", "output"].flatMap((name) =>
+        ["", ".a", '["a"]', "[each.key]", ".b", ".inner.b", '.inner["b"]'].map((step) => `object.${name}${step}`),
+      ),
+      ...[".a", '["a"]', "[each.key]"].map((step) => `map.triggers_replace${step}`),
+      ...["[0].a", '[0]["a"]'].map((step) => `list.input${step}`),
+      "object.ouput",
+    ];
+    const watcher = (step, at) =>
+      `resource "terraform_data" "w${at}" {\nfor_each = toset(["a"])\nlifecycle { replace_triggered_by = [terraform_data.${step}] }\n}\n`;
+    const cwd = temporaryDirectory({ "main.tf": watched + steps.map(watcher).join("") }, onTestFinished);
+    const terraform = (...argv) => spawnSync("terraform", argv, { cwd, env: cleanEnvironment(), encoding: "utf8" });
+    expect(terraform("apply", "-auto-approve", "-var=release=one").stderr).toBe("");
+    const { stdout } = terraform("plan", "-no-color", "-var=release=two");
+    const findings = await Promise.all(steps.map((step, at) => findingsOf(idleTrigger, watched + watcher(step, at))));
+    const idle = steps.filter((_, at) => !stdout.includes(`terraform_data.w${at}["a"] will be replaced`));
+    expect(steps.filter((_, at) => findings[at]?.length)).toEqual(idle);
   });
 });

@@ -12,6 +12,7 @@ export { valueFiles } from "./context/runs.js";
 export { fixModule } from "./fix-module.js";
 export { acceptFindings, lintModule } from "./lint-module.js";
 export type { Finding, Rule } from "./rule.js";
+export { droppedAttribute } from "./rules/evaluated/dropped-attribute.js";
 export { missingValue } from "./rules/evaluated/missing-value.js";
 export { hasSecretFormat, isSecretName, mayShowSecret } from "./rules/evaluated/unmarked-secret.js";
 export { rules } from "./rules/index.js";

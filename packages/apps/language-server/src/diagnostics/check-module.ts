@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import type { AnalyzedModule, Environment, SourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
-import { hasAllDeclarations, lintModule, loadContext, readLintSettings } from "@landform/lint";
+import { type Diagnostic, formatRange } from "@landform/diagnostics";
+import { droppedAttribute, hasAllDeclarations, lintModule, loadContext, readLintSettings } from "@landform/lint";
 import { analyzeDirectory } from "@landform/project";
 import { withSlashes } from "@landform/system";
 import type { Workspace } from "../workspace/workspace.js";
@@ -89,7 +89,13 @@ async function check(
     { files, analyze },
   );
   const isShared = (path: string): boolean => workspace.environments.isShared(path);
-  const findings = lintModule(module, settings.value, { ...context, isFragment, isShared });
+  // OpenTofu's dialects warn of a dropped attribute by themselves.
+  const places = new Set(found.map(({ subject }) => subject && formatRange(subject)));
+  const isRepeated = ({ code, subject }: Diagnostic): boolean =>
+    code === droppedAttribute.id && places.has(subject && formatRange(subject));
+  const findings = lintModule(module, settings.value, { ...context, isFragment, isShared }).filter(
+    (finding) => !isRepeated(finding),
+  );
   return [...found, ...settings.diagnostics, ...findings].filter(
     (problem) => !isDoubtful(problem) && !isInExtraFile(problem),
   );

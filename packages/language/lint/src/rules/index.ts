@@ -3,7 +3,9 @@ import { countInsteadEnabled } from "./declarations/count-instead-enabled.js";
 import { noTypeVariable, typedVariables } from "./declarations/typed-variables.js";
 import { unusedDeclarations, unusedLocal, unusedVariable } from "./declarations/unused-declarations.js";
 import { changingValue } from "./evaluated/changing-value.js";
+import { droppedAttribute } from "./evaluated/dropped-attribute.js";
 import { failingExpression } from "./evaluated/failing-expression.js";
+import { idleTrigger } from "./evaluated/idle-trigger.js";
 import { impossibleComparison } from "./evaluated/impossible-comparison.js";
 import { missingValue } from "./evaluated/missing-value.js";
 import { quotedReference } from "./evaluated/quoted-reference.js";
@@ -38,6 +40,8 @@ export const rules: readonly Rule[] = [
   quotedReference,
   rejectedValue,
   unusableValue,
+  droppedAttribute,
+  idleTrigger,
   missingValue,
   failingExpression,
   unmarkedSecret,
