@@ -27,8 +27,8 @@ it("accepts later syntax only by rows of the table", () => {
 
 describe("the differences between the products", () => {
   it("hold in every release", () => {
-    expect(hasFeature({ name: "tofu", version: "1.6.0" }, "createFiresTriggers")).toBe(true);
-    expect(hasFeature({ name: "terraform", version: "1.16.0" }, "createFiresTriggers")).toBe(false);
+    expect(hasFeature({ name: "tofu", version: "1.6.0" }, "forgetEvents")).toBe(true);
+    expect(hasFeature({ name: "terraform", version: "1.16.0" }, "forgetEvents")).toBe(false);
   });
 
   it("do not replace each other or a feature of a release", () => {

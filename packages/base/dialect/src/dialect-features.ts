@@ -101,6 +101,8 @@ export const featureReleases = {
   /** `output -raw` prints no warning for a state without outputs. */
   quietRawOutput: { terraform: "1.15" },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
+  /** The summaries about a protected and a forgotten object were reworded. */
+  rewordedLifecycleSummaries: { tofu: "1.12" },
   /** A `TF_VAR_` value that differs from the one in a saved plan is an error, not a warning. */
   savedInputsMustMatch: { tofu: "1.11" },
   /** The plan to destroy an object that is no longer configured shows it as the last run left it, not as refreshed. */
@@ -122,7 +124,7 @@ export const featureReleases = {
   /** Paths in `relevant_attributes` follow the schema, and end at a dynamically typed attribute. */
   typedRelevantAttributes: { terraform: "1.15" },
   /** References to resources have their types during validation. */
-  typedValidation: { terraform: "1.15", tofu: "1.6" },
+  typedValidation: { terraform: "1.15", tofu: "1.12" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */
   uiVersion13: { terraform: "1.15" },
   /** An assertion may not refer to a resource that targeting left out of the run. */

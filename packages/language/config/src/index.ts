@@ -1,6 +1,7 @@
 export type { ActionConfig, ActionTrigger, TriggeredAction } from "./action.js";
 export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
+export { discardedAttributeWarnings } from "./decode/discarded-attribute-warnings.js";
 export { moduleCallSchema } from "./decode/module-call-schema.js";
 export { withFeatureNotes } from "./decode/unsupported-features.js";
 export type {

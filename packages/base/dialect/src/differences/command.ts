@@ -9,7 +9,7 @@ export const commandDifferences = {
   /** The JSON form of a configuration has ephemeral resources, deprecations, and the types of variables. */
   detailedConfigurationJson: { tofu: "1.11" },
   /** `test` warns if `-filter` selects no file. */
-  emptyFilterWarning: onlyTofu,
+  emptyFilterWarning: { tofu: "1.10" },
   /** JSON summaries count the forgotten objects. */
   forgetCounts: { tofu: "1.10" },
   /** `init` prompts for the variables that it needs. */
@@ -17,7 +17,7 @@ export const commandDifferences = {
   /** The messages of `init -json` have a `message_code`. */
   initJsonMessageCodes: { terraform: "1.9" },
   /** Commands such as `taint` and `workspace new` take `-json`. */
-  jsonForAllCommands: onlyTofu,
+  jsonForAllCommands: { tofu: "1.12" },
   /** `-test-directory` must be inside the configuration's directory. */
   localTestDirectory: onlyTerraform,
   /** `login` and `logout` have no default host. */

@@ -1,4 +1,4 @@
-import { onlyTerraform, onlyTofu } from "../feature-releases.js";
+import { always, before, onlyTerraform, onlyTofu } from "../feature-releases.js";
 
 /** How the two products differ in reading configurations and test files. */
 export const configurationDifferences = {
@@ -8,7 +8,7 @@ export const configurationDifferences = {
   blankDeprecationErrors: { tofu: "1.10" },
   /** A `const` variable may be sensitive or ephemeral. */
   constMayBeConfidential: { tofu: "1.12" },
-  /** An attribute of a default value that the variable's type lacks gets a warning. */
+  /** An attribute that is written in a default or a module's argument, and that the variable's type lacks, gets a warning. */
   discardedAttributeWarnings: { tofu: "1.11" },
   /** `count`, `for_each` and `enabled` are checked against each other after `lifecycle` is decoded, in one error. */
   enabledCountsAsRepetition: { tofu: "1.11" },
@@ -25,7 +25,7 @@ export const configurationDifferences = {
   /** `init` installs called modules although the root module has errors. */
   installsDespiteRootErrors: onlyTerraform,
   /** `language` and `experiments` in the `terraform` block are checked. */
-  languageEditions: onlyTerraform,
+  languageEditions: { terraform: always, tofu: before("1.12") },
   /** A constant argument that fails to evaluate is not also checked for its type. */
   literalsStopAtErrors: onlyTofu,
   /** An operation loads the other modules although the source of one cannot be evaluated. */

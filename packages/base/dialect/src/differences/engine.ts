@@ -7,7 +7,7 @@ export const engineDifferences = {
   /** Provider functions are called on the configured provider, which may have more than its schema lists. */
   configuredProviderFunctions: { tofu: "1.7" },
   /** Creating an object fires `replace_triggered_by`. */
-  createFiresTriggers: onlyTofu,
+  createFiresTriggers: { tofu: "1.12" },
   /** An output of the root module may be deprecated. */
   deprecatedRootOutputs: { tofu: "1.10" },
   /** A deprecated value is reported at each use with its origin, and is followed through resource attributes. */
@@ -64,7 +64,7 @@ export const engineDifferences = {
   importsValidatedEarly: onlyTerraform,
   /** An identity that cannot be decoded or has unknown parts is an error. */
   invalidIdentityErrors: onlyTerraform,
-  /** A run evaluates only those variables of its test file that it uses. */
+  /** A run evaluates only those variables of its test file that it uses. Otherwise only those of its module must succeed. */
   lazyTestVariables: onlyTerraform,
   /** An applied object with a write-only value is not stored. Otherwise it is stored without the value. */
   leakedWriteOnlyDropsObject: onlyTerraform,

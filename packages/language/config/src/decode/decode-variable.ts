@@ -1,13 +1,6 @@
 import { parseReference } from "@landform/addrs";
-import {
-  conversionErrorMessage,
-  dynamic,
-  dynamicUnknown,
-  formatPath,
-  isConversionError,
-  type Value,
-} from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
+import { conversionErrorMessage, dynamic, dynamicUnknown, isConversionError, type Value } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
@@ -16,15 +9,14 @@ import {
   contentOf,
   type Expression,
   evaluate,
-  nearbyName,
   traversalsIn,
 } from "@landform/hcl";
-import { discardedAttributes } from "@landform/lang";
 import type { CheckRule } from "../check-rule.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import { decodeRuleParts } from "./decode-check-rule.js";
 import type { DecodeContext } from "./decode-context.js";
 import { decodeVariableType, type VariableType } from "./decode-variable-type.js";
+import { discardedAttributeWarnings } from "./discarded-attribute-warnings.js";
 import { decodeBool, decodeString } from "./literal.js";
 import { isModuleMetaName } from "./module-call-schema.js";
 import { checkName } from "./names.js";
@@ -145,7 +137,8 @@ function decodeDefault(
   const summary = "Invalid default value for variable";
   const subject = attribute.expression.range;
   if (hasFeature(context.dialect, "discardedAttributeWarnings") && type !== undefined)
-    warnAboutDiscarded(attribute, type, diags);
+    for (const warning of discardedAttributeWarnings(attribute.expression, type.constraint, "this variable"))
+      diags.add(warning);
   if (isConversionError(converted)) {
     const detail = `The default does not fit the declared type: ${conversionErrorMessage(converted)}.`;
     diags.add({ severity: "error", summary, detail, subject });
@@ -157,21 +150,6 @@ function decodeDefault(
     diags.add({ severity: "error", summary, detail, subject });
   }
   return converted;
-}
-
-function warnAboutDiscarded(attribute: Attribute, { constraint }: VariableType, diags: DiagnosticSink): void {
-  for (const { name, path, nameRange, objectRange, type } of discardedAttributes(attribute.expression, constraint)) {
-    const suggested = nearbyName(name, type.attributes);
-    const suggestion = suggested === undefined ? "" : ` Did you mean ${quoted(suggested)}?`;
-    const object = path.length === 0 ? "The object type for this variable" : `The object type for ${formatPath(path)}`;
-    diags.add({
-      severity: "warning",
-      summary: "Object attribute is ignored",
-      detail: `${object} has no attribute ${quoted(name)}, so this value is dropped.${suggestion}`,
-      subject: nameRange,
-      context: objectRange,
-    });
-  }
 }
 
 function decodeValidation(

@@ -57,7 +57,8 @@ function nothingLeft(instance: ResourceInstance, { previousAddress, deposedKey }
   return { kind: "change", change: placed(instance, previousAddress, planned, deposedKey) };
 }
 
-function willBeForgotten({ address }: ResourceInstance) {
+function willBeForgotten({ address, block }: ResourceInstance) {
   const detail = `${formatAbsResourceInstance(address)} will be removed from the state, but will continue to exist. To manage it again later, import it.`;
-  return warningAt(undefined, "Resource will be removed from the state", detail);
+  const verb = hasFeature(block.dialect, "rewordedLifecycleSummaries") ? "will" : "going to";
+  return warningAt(undefined, `Resource ${verb} be removed from the state`, detail);
 }

@@ -9,6 +9,7 @@ import {
   type Value,
 } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { type Action, isForgettingReplace, isReplace } from "@landform/plan";
@@ -39,7 +40,9 @@ function cannotDestroy({ block, address, name, config }: ProtectedInstance) {
   const detail = `This plan would destroy ${name}, which prevent_destroy protects. Undo the change that removes or replaces it, leave it out of the plan with ${option}, or turn prevent_destroy off if the object should go.`;
   return errorAt(
     config.range,
-    isTofu ? "Resource instance cannot be destroyed" : "Instance cannot be destroyed",
+    hasFeature(block.dialect, "rewordedLifecycleSummaries")
+      ? "Resource instance cannot be destroyed"
+      : "Instance cannot be destroyed",
     detail,
   );
 }

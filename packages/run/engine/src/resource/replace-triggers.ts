@@ -89,7 +89,7 @@ function referredChanges(
 }
 
 /**
- * A whole object fires when it is changed or replaced, in OpenTofu also when it is made again; an attribute of it when its
+ * A whole object fires when it is changed or replaced, since OpenTofu 1.12 also when it is made again; an attribute of it when its
  * value differs then, too.
  */
 function fires({ change }: ResourceInstanceChange, reference: Reference, dialect: Dialect): boolean {

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { isForgettingReplace, isReplace, type ResourceInstanceChange, ruleMatches } from "@landform/plan";
 import { errorAt, warningAt } from "../diagnostics.js";
 import type { EvaluatedRule } from "./evaluate-rules.js";
@@ -16,7 +16,9 @@ export function protectedObjects(
 ): readonly Diagnostic[] {
   const protecting = rules.filter(({ preventDestroy }) => preventDestroy);
   if (protecting.length === 0) return [];
-  const summary = dialect.name === "tofu" ? "Resource instance cannot be destroyed" : "Instance cannot be destroyed";
+  const summary = hasFeature(dialect, "rewordedLifecycleSummaries")
+    ? "Resource instance cannot be destroyed"
+    : "Instance cannot be destroyed";
   return changes.flatMap(({ address, previousAddress, deposedKey, change: { action } }) => {
     if (deposedKey !== undefined) return [];
     const now = protecting.find((rule) => ruleMatches(rule, address));

@@ -108,7 +108,7 @@ interface VariablesOfRun {
 interface VariableStage {
   readonly place: VariablePlace["place"];
   readonly variables: Iterable<readonly [string, Expression]>;
-  /** Only `provider` blocks refer to them, which this run may not use: one that cannot be evaluated is left out. */
+  /** This run may not need them, so one that cannot be evaluated is left out. */
   readonly isOptional?: boolean;
 }
 
@@ -116,7 +116,14 @@ interface VariableStage {
 export function variableStages(input: VariablesOfRun): readonly VariableStage[] {
   const { file, run, dialect } = input;
   const last: VariableStage = { place: "run", variables: run.variables };
-  if (!hasFeature(dialect, "lazyTestVariables")) return [{ place: "file", variables: file.variables }, last];
+  if (!hasFeature(dialect, "lazyTestVariables")) {
+    const isInput = ([name]: readonly [string, Expression]) => input.declared.has(name) && !run.variables.has(name);
+    return [
+      { place: "file", variables: [...file.variables].filter(isInput) },
+      { place: "file", variables: [...file.variables].filter((each) => !isInput(each)), isOptional: true },
+      last,
+    ];
+  }
   if (hasFeature(dialect, "testFileVariables")) return [...inDependencyOrder(input), last];
   const needed = namesNeeded(input);
   const ofProviders = new Set(variableNamesIn(providerExpressions(file), dialect).filter((name) => !needed.has(name)));

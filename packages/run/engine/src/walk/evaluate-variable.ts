@@ -1,8 +1,14 @@
 import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { receivedOrigin } from "@landform/analysis";
-import { type InputValue, markForValidation, markInput, prepareInputValue } from "@landform/config";
+import {
+  discardedAttributeWarnings,
+  type InputValue,
+  markForValidation,
+  markInput,
+  prepareInputValue,
+} from "@landform/config";
 import { conceal, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
@@ -17,7 +23,14 @@ import type { Run } from "./run.js";
 export function evaluateVariableWithAdvice(vertex: VariableVertex, run: Run): Findings {
   const advice = deprecation(vertex, run);
   const found = evaluateVariable(vertex, run);
-  return advice === undefined ? found : combineFindings([{ diagnostics: [advice], effects: [] }, found]);
+  const discarded = hasErrors(found.diagnostics) ? [] : discardedIn(vertex, run.context.dialect);
+  const diagnostics = advice === undefined ? discarded : [advice, ...discarded];
+  return diagnostics.length === 0 ? found : combineFindings([{ diagnostics, effects: [] }, found]);
+}
+
+function discardedIn({ config, input }: VariableVertex, dialect: Dialect): readonly Diagnostic[] {
+  if (input === undefined || !hasFeature(dialect, "discardedAttributeWarnings")) return [];
+  return discardedAttributeWarnings(input, config.constraint, `var.${config.name}`);
 }
 
 /** Told once for each call that gives the variable, however many instances the module has. */

@@ -109,7 +109,7 @@ async function validateArguments(
   reportFromProvider(response.diagnostics, withSent({ body: config.body, address: name }, instance, value), diags);
 }
 
-/** What references to the resource see. Terraform 1.11 takes nothing for granted, not even the type. */
+/** What references to the resource see. Older releases take nothing for granted, not even the type. */
 function valueOfAny({ dialect, schema, type }: ResourceBlock, { config, module }: ResourceVertex): Value {
   if (!hasFeature(dialect, "typedValidation")) return dynamicUnknown;
   const value = markSensitive(unknownValue(type), schema.block);
