@@ -1,5 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
+import { findCandidates } from "./candidates.js";
 import { type Holder, keptHolders, type PlannedRoot, touchedHolders } from "./holders.js";
 
 /** The plan destroys, creates or changes the object of `touched`, which `other` holds too. */
@@ -13,7 +14,9 @@ export interface Collision {
  * as they are are read only if a touched one can be recognized.
  */
 export function findCollisions(roots: readonly PlannedRoot[]): readonly Collision[] {
-  const touched = roots.flatMap((root) => [...touchedHolders(root)]);
+  const candidates = findCandidates(roots);
+  if (candidates.size === 0) return [];
+  const touched = roots.flatMap((root) => [...touchedHolders(root, candidates)]);
   if (touched.length === 0) return [];
   const keys = new Set(touched.flatMap((holder) => holder.keys));
   const types = new Set(touched.map(({ address }) => address.resource.type));
@@ -24,7 +27,7 @@ export function findCollisions(roots: readonly PlannedRoot[]): readonly Collisio
   const add = (holder: Holder): void => {
     for (const key of holder.keys) if (keys.has(key)) addToGroup(staying, key, holder);
   };
-  for (const root of roots) for (const holder of keptHolders(root, isWanted)) add(holder);
+  for (const root of roots) for (const holder of keptHolders(root, candidates, isWanted)) add(holder);
   for (const holder of touched) if (holder.fate !== "destroyed") add(holder);
   const collides = (holder: Holder, other: Holder): boolean =>
     (roots.length === 1 || holder.root !== other.root) && isConflict(holder, other);

@@ -37,10 +37,10 @@ export interface Holder extends Proof {
 }
 
 /** The objects that the plan destroys, creates or changes, and that can be recognized. */
-export function* touchedHolders(root: PlannedRoot): Iterable<Holder> {
+export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<ResourceInstanceChange>): Iterable<Holder> {
   for (const planned of changesOf(root.plan)) {
-    const { action, importing } = planned.change;
-    if (action === "no-op" && importing === undefined) continue;
+    if (!candidates.has(planned) || isUntouched(planned)) continue;
+    const { action } = planned.change;
     if (action === "create" || isReplace(action)) yield* holderOfChange(root, planned, "created");
     if (action === "update" || action === "no-op") yield* holderOfChange(root, planned, "changed");
     if (action === "delete" || (isReplace(action) && !isForgettingReplace(action)))
@@ -49,14 +49,16 @@ export function* touchedHolders(root: PlannedRoot): Iterable<Holder> {
 }
 
 /** The declared objects that stay as they are. Those that the plan leaves out count if their type is wanted. */
-export function* keptHolders(root: PlannedRoot, isWanted: (type: string) => boolean): Iterable<Holder> {
+export function* keptHolders(
+  root: PlannedRoot,
+  candidates: ReadonlySet<ResourceInstanceChange>,
+  isWanted: (type: string) => boolean,
+): Iterable<Holder> {
   const { plan } = root;
   const changes = changesOf(plan);
-  for (const planned of changes) {
-    const { action, importing } = planned.change;
-    if (action === "no-op" && importing === undefined) yield* holderOfChange(root, planned, "kept");
-  }
-  if (plan.targets.length + plan.excludes.length + plan.deferred.length === 0) return;
+  for (const planned of changes)
+    if (candidates.has(planned) && isUntouched(planned)) yield* holderOfChange(root, planned, "kept");
+  if (!isPartial(plan)) return;
   const covered = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
   for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
     if (resource.mode !== "managed" || !isWanted(resource.type)) continue;
@@ -70,8 +72,17 @@ export function* keptHolders(root: PlannedRoot, isWanted: (type: string) => bool
   }
 }
 
+export function isUntouched({ change }: ResourceInstanceChange): boolean {
+  return change.action === "no-op" && change.importing === undefined;
+}
+
+/** Whether the state can have objects for which the plan has no change. */
+export function isPartial({ targets, excludes, deferred }: Plan): boolean {
+  return targets.length + excludes.length + deferred.length > 0;
+}
+
 /** The changes of current managed objects. A deferred deletion is certain, so it counts already. */
-function changesOf({ changes, deferred }: Plan): readonly ResourceInstanceChange[] {
+export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanceChange[] {
   const deletions = deferred.map(({ change }) => change).filter(({ change }) => change.action === "delete");
   return [...changes, ...deletions].filter(
     ({ address, deposedKey }) => address.resource.mode === "managed" && deposedKey === undefined,

@@ -60,7 +60,7 @@ function ownGlobalId({ attributes, providerType, setsArn }: Evidence): string | 
 /** The parts of an identity that say which account has the object. */
 const accountParts = ["account", "account_id", "arn", "project", "project_id", "subscription_id"];
 /** The parts that come from the provider's settings, unless the type has an attribute of that name. */
-const providerParts = ["account", "account_id", "project", "project_id", "region", "subscription_id"];
+export const providerParts = ["account", "account_id", "project", "project_id", "region", "subscription_id"];
 
 function identityKeys(evidence: Evidence): readonly string[] {
   const { type, providerType, configuration, attributes, identity } = evidence;

@@ -1,0 +1,71 @@
+import type { Value } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import type { IdentitySchema } from "@landform/schema";
+import { changesOf, isPartial, isUntouched, type PlannedRoot } from "./holders.js";
+import { providerParts } from "./proof.js";
+
+/**
+ * The changes that may collide, because they share their ID or the texts of their identity with another. A proof costs
+ * far more than this test, and most plans have no candidate.
+ */
+export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<ResourceInstanceChange> {
+  const candidates = new Set<ResourceInstanceChange>();
+  if (roots.every(({ plan }) => changesOf(plan).every(isUntouched))) return candidates;
+  // An object that a plan leaves out has no change to compare with.
+  if (roots.some(({ plan }) => isPartial(plan))) return new Set(roots.flatMap(({ plan }) => changesOf(plan)));
+  const seen = new Map<string, ResourceInstanceChange>();
+  const note = (text: string | undefined, planned: ResourceInstanceChange): void => {
+    if (text === undefined) return;
+    const earlier = seen.get(text);
+    if (earlier === undefined) seen.set(text, planned);
+    else if (earlier !== planned) candidates.add(earlier).add(planned);
+  };
+  for (const root of roots) {
+    const schemaOf = identitySchemas(root);
+    for (const planned of changesOf(root.plan)) {
+      const { action, before, beforeIdentity, after } = planned.change;
+      const schema = schemaOf(planned);
+      note(idOf(before), planned);
+      note(identityText(before, beforeIdentity, schema), planned);
+      if (action !== "create" && !isReplace(action)) continue;
+      note(idOf(after), planned);
+      note(identityText(after, undefined, schema), planned);
+    }
+  }
+  return candidates;
+}
+
+/** Changes are sorted by address, so that most have the schema of the one before. */
+function identitySchemas({ schemas }: PlannedRoot): (planned: ResourceInstanceChange) => IdentitySchema | undefined {
+  let last: ResourceInstanceChange | undefined;
+  let schema: IdentitySchema | undefined;
+  return (planned) => {
+    const { provider, address } = planned;
+    if (last?.provider !== provider || last.address.resource.type !== address.resource.type)
+      schema = schemas?.get(provider.provider)?.identities.get(address.resource.type);
+    last = planned;
+    return schema;
+  };
+}
+
+function idOf(object: Value): string | undefined {
+  return textAt(object, "id") ?? textAt(object, "arn") ?? textAt(object, "self_link");
+}
+
+function identityText(object: Value, identity: Value | undefined, schema?: IdentitySchema): string | undefined {
+  const parts = schema?.attributes ?? (identity?.type.kind === "object" ? identity.type.attributes : undefined);
+  if (parts === undefined || object.kind !== "known") return undefined;
+  const texts = ownParts(parts).map((name) => textAt(identity, name) ?? textAt(object, name) ?? "");
+  return texts.join("\n");
+}
+
+const ownParts = memoize((parts: ReadonlyMap<string, unknown>): readonly string[] =>
+  [...parts.keys()].filter((name) => !providerParts.includes(name)).toSorted(),
+);
+
+function textAt(object: Value | undefined, name: string): string | undefined {
+  if (object?.kind !== "known" || !(object.raw instanceof Map)) return undefined;
+  const attribute: Value | undefined = object.raw.get(name);
+  return attribute?.kind === "known" && typeof attribute.raw === "string" ? attribute.raw : undefined;
+}
