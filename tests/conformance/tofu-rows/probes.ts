@@ -114,8 +114,9 @@ const validations = [
   plans("ephemeralCount", variable("default = 1", "ephemeral = true"), data("a", "count = var.v")),
   validates("ephemeralProvisionerBlocks", block('ephemeral "terraform_data" "a"', block("connection"))),
   validates("languageBlock", block("language")),
-  validates("languageEditions", block("terraform", "language = TF2030")),
-  validates("lifecycleDestroy", data("a", lifecycle("destroy = false"))),
+  // Releases of landform have accepted these two, so it goes on accepting them.
+  withOtherOutcome(validates("languageEditions", block("terraform", "language = TF2030"))),
+  withOtherOutcome(validates("lifecycleDestroy", data("a", lifecycle("destroy = false")))),
   validates("literalsStopAtErrors", variable("sensitive = var.a")),
   validates("movedEndpointModes", block("moved", "from = data.a_b.c", "to = data.a_b.d")),
   validates("outputTypes", output(1, "type = number")),
@@ -343,7 +344,8 @@ const commands = [
   prints("versionFormatVersion", ["version -json"], /"format_version"/g),
   prints("quietRawOutput", ["output -raw none"]),
   withOtherWords(prints("loginNeedsHost", ["logout"])),
-  withOtherWords(prints("jsonForAllCommands", [apply, "taint -json terraform_data.a"], /"@level"/g)),
+  // Releases of landform have accepted the option, so it goes on accepting it.
+  withOtherOutcome(prints("jsonForAllCommands", [apply, "taint -json terraform_data.a"], /"@level"/g)),
   withOtherWords(prints("jsonDocuments", ["workspace list -json"], /"format_version"/g)),
   probe("initWithOnlyTests", [tests(run("a")), "init"], /empty directory/g),
 ];

@@ -52,7 +52,7 @@ async function outcomes({ steps, shows, differs }: Probe, run) {
 }
 
 /** A mistake in one of these rows refuses a valid configuration, or changes a plan. */
-const alwaysCompared = ["typedValidation", "createFiresTriggers", "lazyTestVariables", "lifecycleDestroy"];
+const alwaysCompared = ["typedValidation", "createFiresTriggers", "lazyTestVariables"];
 
 describe.skipIf(!haveTofu)("the dialect table and OpenTofu (skipped where tofu is not installed)", () => {
   for (const [index, probe] of probes.entries()) {

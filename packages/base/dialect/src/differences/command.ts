@@ -17,7 +17,7 @@ export const commandDifferences = {
   /** The messages of `init -json` have a `message_code`. */
   initJsonMessageCodes: { terraform: "1.9" },
   /** Commands such as `taint` and `workspace new` take `-json`. */
-  jsonForAllCommands: { tofu: "1.12" },
+  jsonForAllCommands: onlyTofu,
   /** `-test-directory` must be inside the configuration's directory. */
   localTestDirectory: onlyTerraform,
   /** `login` and `logout` have no default host. */

@@ -1,4 +1,4 @@
-import { always, before, onlyTerraform, onlyTofu } from "../feature-releases.js";
+import { onlyTerraform, onlyTofu } from "../feature-releases.js";
 
 /** How the two products differ in reading configurations and test files. */
 export const configurationDifferences = {
@@ -25,7 +25,7 @@ export const configurationDifferences = {
   /** `init` installs called modules although the root module has errors. */
   installsDespiteRootErrors: onlyTerraform,
   /** `language` and `experiments` in the `terraform` block are checked. */
-  languageEditions: { terraform: always, tofu: before("1.12") },
+  languageEditions: onlyTerraform,
   /** A constant argument that fails to evaluate is not also checked for its type. */
   literalsStopAtErrors: onlyTofu,
   /** An operation loads the other modules although the source of one cannot be evaluated. */

@@ -10,7 +10,7 @@ import { decodeIgnoreChanges } from "./decode-ignore-changes.js";
 import { decodeReplaceTriggeredBy } from "./decode-replace-triggered-by.js";
 import { decodeBool } from "./literal.js";
 import type { LifecycleBlock } from "./resource-block.js";
-import { schemaForDialect, withFeatureNotes } from "./unsupported-features.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 export interface Lifecycle {
   readonly block: LifecycleBlock;
@@ -38,7 +38,7 @@ const schemaWithDestroy: BodySchema = {
 };
 
 function lifecycleSchema(context: DecodeContext): BodySchema {
-  if (hasFeature(context.dialect, "enabledArgument")) return schemaForDialect("lifecycle", tofuSchema, context);
+  if (hasFeature(context.dialect, "enabledArgument")) return tofuSchema;
   if (hasFeature(context.dialect, "lifecycleDestroy")) return schemaWithDestroy;
   return hasFeature(context.dialect, "actions") ? schemaWithTriggers : terraformSchema;
 }
