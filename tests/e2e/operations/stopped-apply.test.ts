@@ -1,6 +1,9 @@
 // @module-tag long
+import { spawnSync } from "node:child_process";
+import process from "node:process";
+import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
 
 const main = `
 variable "v" { default = 1 }
@@ -53,4 +56,11 @@ it("counts what a failed destroy has left", async () => {
   const stdout = await afterApply({ "main.tf": failing }, "", "destroy");
   expect(stdout).toMatch(/\nThe apply has stopped\. Changes: 3 done, 1 failed, 0 skipped\.\n$/);
   expect(stdout).not.toContain("not created again");
+});
+
+it("reports the remainder that Terraform plans next, in seeded failures", { timeout: 300_000 }, ({ skip }) => {
+  skip(!haveTerraform, "needs terraform");
+  const script = fileURLToPath(new URL("../../../oracles/unknowns/failures.mjs", import.meta.url));
+  const { stdout, stderr } = spawnSync(process.execPath, [script, "12"], { encoding: "utf8" });
+  expect(stdout + stderr).toMatch(/^0 of 12 reports are wrong\.\n.* and fails in 0\.$/m);
 });
