@@ -10,7 +10,7 @@ import { cleanEnvironment, landform } from "../drift/servers.mjs";
 import { cases } from "./cases.mjs";
 
 const servers = {
-  none: async () => ({ env: {}, close() {} }),
+  none: async () => ({ env: {}, async close() {} }),
   moto: () => startMoto(),
   async kubernetes() {
     const { url, certificate, close } = await startKubernetes();

@@ -28,7 +28,7 @@ function repository(files) {
     signal: new AbortController().signal,
     rootParallelism: 2,
   };
-  const open = async (below = ".", patterns = undefined, command = "graph") => {
+  const open = async (below = ".", patterns?, command = "graph") => {
     const options = { directory: path.join(directory, below), env, variables: [], offline: true, project: () => ({}) };
     const units = { command, args: [], print() {} };
     const { value, diagnostics } = await openRoots({ ...options, units, onDemand: { report() {}, patterns } });
