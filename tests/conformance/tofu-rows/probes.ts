@@ -344,9 +344,9 @@ const commands = [
   prints("versionFormatVersion", ["version -json"], /"format_version"/g),
   prints("quietRawOutput", ["output -raw none"]),
   withOtherWords(prints("loginNeedsHost", ["logout"])),
-  // Releases of landform have accepted the option, so it goes on accepting it.
+  // Releases of landform have accepted -json in these two, so it goes on accepting it.
   withOtherOutcome(prints("jsonForAllCommands", [apply, "taint -json terraform_data.a"], /"@level"/g)),
-  withOtherWords(prints("jsonDocuments", ["workspace list -json"], /"format_version"/g)),
+  withOtherOutcome(prints("jsonDocuments", ["workspace list -json"], /"format_version"/g)),
   probe("initWithOnlyTests", [tests(run("a")), "init"], /empty directory/g),
 ];
 

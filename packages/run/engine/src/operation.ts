@@ -145,7 +145,7 @@ export interface ApplyRequest {
 
 /** What has become of a plan's changes to managed objects, as sorted addresses. A replacement is one change. */
 export interface ApplyStanding {
-  /** The replacements whose old object is destroyed, and that have no new one. Each is also failed or skipped. */
+  /** The failed or skipped replacements that have left no object, and the objects that another's deletion has removed. */
   readonly notRecreated: readonly string[];
   readonly done: readonly string[];
   readonly failed: readonly string[];

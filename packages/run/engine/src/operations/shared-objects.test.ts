@@ -59,17 +59,20 @@ function openCloud(dialect = tofu) {
     }),
   );
   let state = emptyState;
+  const standings = [];
   async function run(source, request = {}) {
-    const files = { "main.tf": source };
+    const files = { "main.tf": source, "m/main.tf": block("topic", "a") + block("plain", "a") };
     const context = { ...(await contextFor(files, new TestCloud(), dialect)), providers: { get: () => provider } };
     const planned = await plan(context, { ...planRequest, priorState: state, ...request });
     if (hasErrors(planned.diagnostics)) return planned.diagnostics;
-    const applied = await apply(context, { plan: planned.value, variables: new Map() });
+    const onWalk = (standing) => standings.push(standing);
+    const applied = await apply(context, { plan: planned.value, variables: new Map(), onWalk });
     state = applied.state;
     return [...planned.diagnostics, ...applied.diagnostics];
   }
   return {
     objects,
+    standing: () => standings.at(-1)(),
     addresses: () => [...state.resources.keys()],
     text: async (...args) => formatDiagnostics(await run(...args)),
     summaries: async (...args) => (await run(...args)).map(({ summary }) => summary),
@@ -110,6 +113,17 @@ describe("a plan", () => {
     expect(text).toContain("destroy test_topic.a, but test_topic.b (main.tf line 1) is the same remote object");
     expect(await cloud.summaries(block("topic", "b") + text.slice(text.indexOf("removed {")))).not.toContain(refused);
     expect([cloud.addresses(), cloud.objects.size]).toEqual([["test_topic.b"], 1]);
+  });
+
+  test("prints a removed block that keeps all of a deleted module", async () => {
+    const cloud = openCloud();
+    const call = (name) => `module "${name}" { source = "./m" }\n`;
+    await cloud.text(call("first") + call("copy"));
+    const text = await cloud.text(call("first"));
+    expect(text).toContain("from = module.copy\n");
+    const summaries = await cloud.summaries(call("first") + text.slice(text.indexOf("removed {")));
+    expect(summaries.filter((summary) => [refused, lost].includes(summary))).toEqual([]);
+    expect([cloud.addresses().length, cloud.objects.size]).toEqual([2, 2]);
   });
 
   test("prints one command for the instances of a block that stays", async () => {
@@ -161,6 +175,7 @@ describe("an apply", () => {
     const cloud = openCloud();
     await cloud.text(block(type, "a") + block(type, "b"));
     expect(await cloud.summaries(block(type, "b"))).toEqual([lost]);
+    expect(cloud.standing().notRecreated).toEqual([`test_${type}.b`]);
     expect(cloud.addresses()).toEqual([]);
     expect(await cloud.text(block(type, "b"))).toBe("");
     expect(cloud.objects.size).toBe(1);

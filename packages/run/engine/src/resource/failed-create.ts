@@ -24,7 +24,7 @@ export async function withAdoptAdvice(
   const holder = hasPredecessor
     ? "the object that it replaces, which create_before_destroy keeps until then"
     : "the object of another block or instance";
-  const note = `The object that ${instance.name} describes seems to exist already. If that is ${holder}, give the new one another name. If no state has it, run "landform adopt -write", which writes its import block.`;
+  const note = `The object that ${instance.name} describes seems to exist already. If that is ${holder}, give the new one another name. If no state has it, run "landform adopt -write", which prepares its import block.`;
   return diagnostics.map((diagnostic) => (diagnostic === errors.at(-1) ? { ...diagnostic, note } : diagnostic));
 }
 

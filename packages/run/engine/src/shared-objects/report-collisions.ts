@@ -1,6 +1,13 @@
-import { configResourceOf, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import {
+  configResourceOf,
+  formatAbsResourceInstance,
+  formatConfigResource,
+  formatModule,
+  moduleOf,
+} from "@landform/addrs";
 import { type Diagnostic, groupBy } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { moduleAt } from "../config-tree.js";
 import { errorAt, warningAt } from "../diagnostics.js";
 import { shellWord } from "../evaluate/evaluate-count.js";
 import { removalOf, removedBlocks } from "../refactoring/removed-blocks.js";
@@ -27,10 +34,10 @@ export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dia
   });
 }
 
-/** All instances of a block share one message, and so do both sides of a pair. */
+/** All instances of a block share one message, as do all objects of a deleted module, and both sides of a pair. */
 function mistakeOf({ touched, other }: Collision): string {
-  const blocks = touched.fate === "destroyed" ? [touched] : [touched, other];
-  return JSON.stringify(blocks.map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
+  if (touched.fate === "destroyed") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
+  return JSON.stringify([touched, other].map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
 }
 
 function warning({ touched, other }: Collision): Diagnostic {
@@ -43,25 +50,40 @@ function warning({ touched, other }: Collision): Diagnostic {
 }
 
 function refusal({ touched, other }: Collision, all: readonly Collision[], dialect: Dialect): Diagnostic {
-  const rest = all.length > 1 ? ` The same holds for ${all.length - 1} more of its block's instances.` : "";
+  const module = deletedModuleOf(touched);
+  const group = module === undefined ? "its block's instances" : `the objects in ${module}`;
+  const rest = all.length > 1 ? ` The same holds for ${all.length - 1} more of ${group}.` : "";
   const problem = `This plan would destroy ${described(touched)}, but ${described(other)} is the same remote object and goes on holding it.${rest}`;
   const place = touched.root.name === undefined ? "" : ` in ${touched.root.name}`;
   const addresses = all.map((each) => shellWord(formatAbsResourceInstance(each.touched.previousAddress)));
+  const kept = module === undefined ? "it" : "it and the module's other objects, which may be shared too";
   const remedy = fitsRemovedBlock(touched, all.length, dialect)
-    ? `add this block to the root module${place}:\n\n  removed {\n    from = ${blockName(touched)}\n    lifecycle {\n      destroy = false\n    }\n  }`
-    : `run this command${place} and plan again:\n\n  landform state rm ${addresses.join(" ")}`;
-  const detail = `${problem}\n\nTo destroy the object, remove both. To keep it, ${remedy}`;
+    ? `${kept}, add this block to the root module${place}:\n\n  removed {\n    from = ${module ?? blockName(touched)}\n    lifecycle {\n      destroy = false\n    }\n  }`
+    : `it, run this command${place} and plan again:\n\n  landform state rm ${addresses.join(" ")}`;
+  const detail = `${problem}\n\nTo destroy the object, remove both. To keep ${remedy}`;
   const subject = touched.block ?? (other.root === touched.root ? other.block : undefined);
   return errorAt(subject?.range, "Object is still declared at another address", detail);
 }
 
-/** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared. */
+/** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared, or their module is deleted. */
 function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect): boolean {
   const { config, plan } = holder.root;
   if (holder.block !== undefined || plan.mode !== "normal") return false;
   if (removalOf(removedBlocks(config, dialect), configResourceOf(holder.address), dialect) !== undefined) return false;
+  if (deletedModuleOf(holder) !== undefined) return true;
   const name = blockName(holder);
   return plan.changes.filter((change) => blockName(change) === name).length === sharedCount;
+}
+
+/**
+ * The outermost module around an object that is no longer called. A copied module also shares objects for which there is
+ * no proof, such as the policy of a bucket, so the advice keeps all of it.
+ */
+function deletedModuleOf({ root, address }: Holder): string | undefined {
+  const names = moduleOf(address.module);
+  const paths = names.map((_, index) => names.slice(0, index + 1));
+  const deleted = paths.find((path) => moduleAt(root.config, path) === undefined);
+  return deleted && formatModule(deleted);
 }
 
 function blockName({ address }: Pick<Holder, "address">): string {

@@ -13,9 +13,10 @@ type Outcome = "done" | "failed" | "skipped";
 export class ChangeTally {
   readonly #vertices: readonly Vertex[];
   readonly #working: WorkingState;
-  /** These two name objects by `formatObject`. */
+  /** These three name objects by `formatObject`. */
   readonly #running = new Set<string>();
   readonly #deleting = new Set<string>();
+  readonly #lost = new Set<string>();
   readonly #made = new Set<ResourceInstanceChange>();
   readonly #failed = new Set<ResourceInstanceChange>();
   readonly #postponedErrors = new Set<Diagnostic>();
@@ -45,6 +46,11 @@ export class ChangeTally {
     for (const diagnostic of findings.diagnostics) this.#postponedErrors.add(diagnostic);
   }
 
+  /** Record an object that is still declared, and that the deletion of another has removed. */
+  lose(name: string): void {
+    this.#lost.add(name);
+  }
+
   /** Where things stand now. A provider call that is still running counts as failed. */
   standing(): ApplyStanding {
     const steps = this.#vertices.filter(isChange).filter(({ change }) => change.address.resource.mode === "managed");
@@ -56,6 +62,7 @@ export class ChangeTally {
       if (isReplace(change.change.action) && wasDestroyed && this.#working.getObject(change.address) === undefined)
         found.notRecreated.push(name);
     }
+    found.notRecreated = [...new Set([...found.notRecreated, ...this.#lost])];
     for (const names of Object.values(found)) names.sort();
     return found;
   }

@@ -97,6 +97,7 @@ async function check({ address, cause }: Suspect, run: ApplyRun): Promise<readon
   const causeName = formatAbsResourceInstance(cause.change.address);
   const destroyed = cause.wasDeposed ? `the old object of ${causeName}` : causeName;
   if (answer === "gone") {
+    run.tally.lose(name);
     const advice =
       causeName === name
         ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
