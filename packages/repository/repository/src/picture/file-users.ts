@@ -83,9 +83,7 @@ export async function findFileUsers<Root extends RootSource>(
   return {
     users,
     // Units are left out: their modules resolve relative paths in the working copy, not in the repository.
-    uninstalled: namesWhere(
-      ({ root, reads }) => reads.lacksModules && !root.unit && files.some((file) => couldRead(reads, file)),
-    ),
+    uninstalled: namesWhere(({ root, reads }) => hasOtherFiles && reads.lacksModules && !root.unit),
     withBuiltFiles: namesWhere(({ reads }) => builtIndex !== undefined && builtIndex.readBy(reads, []).length > 0),
     searched: namesWhere(() => true),
   };
