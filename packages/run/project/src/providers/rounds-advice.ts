@@ -1,5 +1,4 @@
 import { isWhollyKnown } from "@landform/cty";
-import { hasErrors } from "@landform/diagnostics";
 import type { DiagnosticsResponse, Provider } from "@landform/provider-protocol";
 import type { Project } from "../project.js";
 import { withProviderOverrides } from "./override-providers.js";
@@ -28,12 +27,20 @@ function advisingCalls(provider: Provider): Partial<Provider> {
     openEphemeral: (request) => advised(provider.openEphemeral(request)),
     async planResourceChange(request) {
       const response = await advised(provider.planResourceChange(request));
-      if (hasUnknownSettings || request.deferralAllowed === true || !hasErrors(response.diagnostics)) return response;
-      // An error does not say whether the provider would have deferred, so ask it again.
+      if (hasUnknownSettings || request.deferralAllowed === true || !reportsMissingKind(response)) return response;
+      // The error does not say whether the provider would have deferred, so ask it again.
       const { deferred } = await provider.planResourceChange({ ...request, deferralAllowed: true });
       return deferred === undefined ? response : withAdvice(response, missingPrerequisite);
     },
   };
+}
+
+/** Only such an error is worth a second call. After any other, the provider gets the calls that Terraform makes. */
+function reportsMissingKind({ diagnostics }: DiagnosticsResponse): boolean {
+  const wording = /\bCRD\b|not (?:be )?installed|no matches for kind/;
+  return diagnostics.some(
+    ({ severity, summary, detail }) => severity === "error" && wording.test(`${summary} ${detail}`),
+  );
 }
 
 function withAdvice<Response extends DiagnosticsResponse>(response: Response, advice: string): Response {

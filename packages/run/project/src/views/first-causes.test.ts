@@ -105,7 +105,7 @@ it("puts what leads to a destruction first, and folds only what follows", async 
     - \`main.tf:1  variable "round"\`
       - \`terraform_data.source\`: \`input 1 → 2\`
         - causes 2 more changes:
-          - Replace \`terraform_data.follower\`
+          - Replace \`terraform_data.follower\` (only if triggers_replace changes)
           - Update \`terraform_data.last\`: \`input\`
       - \`terraform_data.alone\`: \`input 1 → 2\`
 
