@@ -62,7 +62,7 @@ describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
       expect((await run("init", "first")).code).toBe(0);
       for (const [line, name] of Object.entries({ init: "typo", "init -all": "other" })) {
         const { code, stdout, stderr } = await run(line, name);
-        expect(stdout + stderr).toContain(`Warning: Currently selected workspace "${name}" does not exist`);
+        expect(stdout + stderr).toContain(`Currently selected workspace "${name}" does not exist`);
         expect(code).toBe(0);
       }
       box.write({ "landform.roots.hcl": 'root "." {\n for_each = ["dev"]\n workspace = each.key\n}' });

@@ -24,7 +24,7 @@ export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Pro
   const directory = tree.follow(directoryOfRoot(root)).target;
   for (const module of [directory, ...root.modules]) reads.modules.add(module);
   for (const above of ancestorsOf(directory)) for (const name of pinFiles) reads.paths.add(path.join(above, name));
-  for (const file of [...settingsFiles(root), ...(unit?.paths ?? [])]) reads.paths.add(file);
+  for (const file of unit?.paths ?? []) reads.paths.add(file);
   if (whyNotLoaded === undefined) {
     await root.chooseDialect?.();
     const run = unit
@@ -33,6 +33,8 @@ export async function findPathsReadByRoot(root: RootSource, tree: FileTree): Pro
     if (run !== undefined) await addConfigurationReads(root, run, tree, reads);
   } else reads.markIncomplete(whyNotLoaded);
   doubtEnclosingDirectories(reads, [directoryOfRoot(root), directory]);
+  // These are no doubt even if they enclose the root, as the directory of an app does.
+  for (const file of settingsFiles(root)) reads.paths.add(file);
   for (const pattern of settings.reads ?? []) {
     reads.addPath(withHoles(pattern), [directory]);
     reads.addMention(pattern, [directory]);
