@@ -1,4 +1,5 @@
 // @module-tag long
+import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import process from "node:process";
 import { newLockInfo } from "@landform/backends";
