@@ -77,6 +77,12 @@ it.each([
   expect(await run(line)).toMatchObject({ code: 0, output: expect.stringContaining(want) });
 });
 
+it("draws a dependency dashed if it is not selected", async () => {
+  const { run } = repository({ ...unit("a"), ...unit("b", 'dependencies { paths = ["../a"] }') });
+  expect((await run("graph -all -root=b")).stdout).toContain('  "b";\n  "b" -> "a";\n  "a" [style=dashed];\n');
+  expect((await run("graph -all")).stdout).not.toContain("dashed");
+});
+
 describe("--queue-ignore-errors", () => {
   const database = (rest) => `output "name" { value = "stored" }\n${rest}`;
   const reader = unit(

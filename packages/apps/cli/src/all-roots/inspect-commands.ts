@@ -144,6 +144,9 @@ export const graph = rootsCommand({
       `  ${JSON.stringify(name)}${excluded ? " [style=dashed]" : ""};\n`,
       ...depends_on.map((other) => `  ${JSON.stringify(name)} -> ${JSON.stringify(other)};\n`),
     ]);
+    const selected = new Set(linked.selected);
+    const unselected = new Set(roots.flatMap(({ depends_on }) => depends_on).filter((name) => !selected.has(name)));
+    for (const name of unselected) lines.push(`  ${JSON.stringify(name)} [style=dashed];\n`);
     const dot = `digraph G {\n  rankdir = "RL";\n${lines.join("")}}\n`;
     context.terminal.out(flags.json ? `${formatJson({ format_version: "1.0", roots }, "indented")}\n` : dot);
     return 0;
