@@ -24,6 +24,14 @@ const hook = (kind, command, text) =>
   `${kind}_hook "${command}" {\ncommands = ["${command}"]\nexecute = ["sh", "-c", "echo ${text} >> \${get_terragrunt_dir()}/../log"]\n}\n`;
 
 describe("Terragrunt units", () => {
+  it.each(["plan -all", "-chdir=a plan"])("%s advises the typed command in a unit that names a tool", async (line) => {
+    const { run } = units({
+      "a/terragrunt.hcl": 'terraform_binary = "tofu"',
+      "a/main.tf": 'module "m" { source = "git::file:///missing" }',
+    });
+    expect(await run(line, 1, { TG_NO_AUTO_INIT: "true" })).toContain('Run "landform init"');
+  });
+
   it("keeps a dependency's sensitive output from known, also in one unit", async () => {
     const program = (name) => `import { known, output, t, variable } from "landform/config";
       const all = { name: variable("name", { type: t.string }), token: variable("token", { type: t.string }) };

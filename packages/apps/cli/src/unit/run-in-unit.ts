@@ -100,13 +100,8 @@ async function runAsUnit(
   // The extra arguments of these commands may end in a saved plan.
   const allArguments = /^(?:apply|show)$/.test(name) && extra.rest.length > 0 ? operandsLast(merged) : merged;
   let printed = "";
-  // A unit that names its tool chooses the dialect as that command would.
   const { commandOptions } = context.dialect;
-  const own = {
-    ...dialect,
-    ...(program === "landform" && { command: program }),
-    ...(commandOptions && { commandOptions }),
-  };
+  const own = { ...dialect, ...(commandOptions && { commandOptions }) };
   const inner: CommandContext = {
     ...context,
     dialect: own,

@@ -2,10 +2,10 @@ import type { Module as ModulePath } from "@landform/addrs";
 import { childModule, cleanPath, formatModule, rootModule } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
-import { featureNote, hasFeature } from "@landform/dialect";
+import { commandOf, featureNote, hasFeature } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { joinablePath, withSlashes } from "@landform/system";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { StaticContext } from "../evaluate/static-context.js";
 import type { CallEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-module.js";
 import { type AskForInputs, retryWithInputs } from "../inputs/ask-for-inputs.js";
@@ -280,7 +280,7 @@ class TreeLoader {
     const download = isLocal ? parent.download : { source: call.source, range: call.sourceRange };
     const draft = await this.#loadDirectory(resolved.directory, download, diags);
     if (draft === undefined) {
-      const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
+      const command = `${commandOf(this.context.dialect)} init`;
       const advice =
         download || namesDownload(call) ? `Run "${command}" to install it.` : 'Correct the path in "source".';
       const detail = `Cannot list this module's files in ${resolved.directory}. ${advice}`;

@@ -14,7 +14,8 @@ export function chooseUnitDialect(
 ): Promise<DialectChoice> {
   return chooseDialect({
     asked: options.askedDialect,
-    program: unit.tool ?? options.program,
+    program: options.program,
+    tool: unit.tool,
     directory: unit.source.workingDirectory,
     env,
     constraint: settings.versionConstraint,

@@ -17,6 +17,8 @@ export interface ChooseDialectOptions {
   readonly asked?: string | undefined;
   /** The name that the executable was started under. */
   readonly program?: string;
+  /** Choose as if the executable had this name. Advice in messages still follows `program`. */
+  readonly tool?: Tool | undefined;
   /** The directory of the root module. */
   readonly directory: string;
   readonly env: ProcessEnvironment;
@@ -50,7 +52,7 @@ export interface DialectChoice extends RootChoice {
  * other roots of the repository.
  */
 export async function chooseDialect(options: ChooseDialectOptions): Promise<DialectChoice> {
-  const choice = await chooseByNameOrEvidence(options);
+  const choice = await chooseByNameOrEvidence(options.tool ? { ...options, program: options.tool } : options);
   // Whoever types "landform" may not have the other tool, so messages must not tell them to run it.
   if (!/^landform/i.test(options.program ?? "")) return choice;
   return { ...choice, dialect: interned({ ...choice.dialect, command: "landform" }) };
