@@ -31,6 +31,10 @@ describe("an attribute that a variable's type drops", () => {
     [pool, "{ size = 1, (path.module) = 2 }", 0],
     [`map(list(${pool}))`, '{ for n in ["a"] : n => { size = 1 }... }', 0],
     [pool, "merge([{ size = 1 }]...)", 0],
+    [pool, "each.value\nfor_each = { a = { sopt = true }, b = local.typo, c = { region = 1 } }", 2],
+    [pool, "each.value.pool\nfor_each = { a = { pool = { sopt = true }, pools = 1, sise = 1 } }", 1],
+    [pool, "each.value[0]\nfor_each = { a = { sopt = true } }", 0],
+    [pool, "each.value\nfor_each = each.value", 0],
     ["map(any)", "{ a = { sopt = true } }", 0],
     ["any", "{ sopt = true }", 0],
   ])("%s given %s", async (type, value, count) => {
