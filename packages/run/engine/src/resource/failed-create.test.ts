@@ -24,6 +24,10 @@ it("says nothing after another error", async () => {
   expect(await noteFor("AccessDenied: the role does not exist")).toBeUndefined();
 });
 
+it("advises a move before an import, because a renamed block has its object in the state", async () => {
+  expect(await noteFor("EntityAlreadyExists")).toMatch(/landform moves.*landform adopt/);
+});
+
 it("names the old object of a replacement that creates first", async () => {
   expect(await noteFor("EntityAlreadyExists", true)).toContain("create_before_destroy");
 });

@@ -8,6 +8,11 @@ import type { ResourceInstance } from "./resource-block.js";
 const nameIsTaken =
   /already[\s_]?(?:exist|owned|in[\s_]?use|(?:been )?taken)|exists already|\.Duplicate\b|\bDuplicate\w*Name|name that is still in use/i;
 
+const predecessorAdvice =
+  "If that is the object that it replaces, which create_before_destroy keeps until then, give the new one another name.";
+const otherAddressAdvice =
+  'If you have changed its address, run "landform moves -write" to keep it, or apply again if the old address is destroyed by now. If another block or instance declares it, give the new one another name.';
+
 /**
  * The diagnostics of a create that made no object. If an error says that the object exists, or the provider finds one of
  * its identity, the last error says what to do.
@@ -21,10 +26,8 @@ export async function withAdoptAdvice(
   const errors = diagnostics.filter(({ severity }) => severity === "error");
   const isReported = errors.some(({ summary, detail }) => nameIsTaken.test(`${summary} ${detail}`));
   if (!isReported && !(await hasIdentityOfExisting(instance, planned))) return diagnostics;
-  const holder = hasPredecessor
-    ? "the object that it replaces, which create_before_destroy keeps until then"
-    : "the object of another block or instance";
-  const note = `The object that ${instance.name} describes seems to exist already. If that is ${holder}, give the new one another name. If no state has it, run "landform adopt -write", which prepares its import block.`;
+  const advice = hasPredecessor ? predecessorAdvice : otherAddressAdvice;
+  const note = `The object that ${instance.name} describes seems to exist already. ${advice} If no state has it, run "landform adopt -write", which prepares its import block.`;
   return diagnostics.map((diagnostic) => (diagnostic === errors.at(-1) ? { ...diagnostic, note } : diagnostic));
 }
 
