@@ -2,8 +2,8 @@
 //
 // One root has all modules, and each of two applies makes one change for each. The control is Terraform on a second moto,
 // with the upstream changes applied first by -target: a replacement that its plan then drops was needless.
-// The run fails if landform skips another one, something planted is lost, Terraform's next plan is not empty, or fewer than
-// nine in ten needless replacements are avoided.
+// The run fails if landform skips another one, something planted is lost, Terraform's next plan is not empty, fewer than
+// nine in ten needless replacements are avoided, or two addresses are taken for one object.
 //
 // Usage: node oracles/unknowns/public-modules.mjs [--first-apply] MODULES
 //   MODULES        A directory with the releases that module-cases.mjs names, such as MODULES/vpc for terraform-aws-vpc.
@@ -68,6 +68,8 @@ function succeeded({ code, stdout, stderr }) {
 /** Returns the addresses that were planned to be replaced, but not created again. */
 async function applyWithLandform() {
   const messages = messagesOf(succeeded(await subject.landform(["apply", "-json", "-auto-approve"])));
+  for (const { diagnostic } of messages)
+    if (diagnostic?.summary === "Two addresses hold one object") faults.push(diagnostic.detail);
   const created = messages
     .filter(({ type, hook }) => type === "apply_start" && ["create", "replace"].includes(hook.action))
     .map(({ hook }) => hook.resource.addr);
@@ -111,8 +113,10 @@ try {
   subject.write(0);
   succeeded(await subject.landform(["init", `-plugin-dir=${process.env.LANDFORM_TEST_MIRROR}`]));
   cpSync(subject.directory, control.directory, { recursive: true, verbatimSymlinks: true });
-  const firstApplies = [subject.landform, ...(options["first-apply"] ? [] : [control.terraform])];
-  (await Promise.all(firstApplies.map((run) => run(["apply", "-json", "-auto-approve"])))).forEach(succeeded);
+  await Promise.all([
+    applyWithLandform(),
+    options["first-apply"] ? undefined : control.terraform(["apply", "-json", "-auto-approve"]).then(succeeded),
+  ]);
   for (const { plant } of cases) await plant?.(subject.moto);
   const [fault] = await checkSubject(0);
   if (fault !== undefined) throw new Error(`Before any change: ${fault}`);
