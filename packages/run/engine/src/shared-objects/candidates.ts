@@ -12,8 +12,7 @@ import { providerParts } from "./proof.js";
 export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<ResourceInstanceChange> {
   const candidates = new Set<ResourceInstanceChange>();
   if (roots.every(({ plan }) => changesOf(plan).every(isUntouched))) return candidates;
-  // An object that a plan leaves out has no change to compare with.
-  if (roots.some(({ plan }) => isPartial(plan))) return new Set(roots.flatMap(({ plan }) => changesOf(plan)));
+  const leavesObjectsOut = roots.some(({ plan }) => isPartial(plan));
   const seen = new Map<string, ResourceInstanceChange>();
   const note = (text: string | undefined, planned: ResourceInstanceChange): void => {
     if (text === undefined) return;
@@ -24,6 +23,8 @@ export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<Resou
   for (const root of roots) {
     const schemaOf = identitySchemas(root);
     for (const planned of changesOf(root.plan)) {
+      // An object that a plan leaves out has no change to compare with.
+      if (leavesObjectsOut && !isUntouched(planned)) candidates.add(planned);
       const { action, before, beforeIdentity, after } = planned.change;
       const schema = schemaOf(planned);
       note(idOf(before), planned);

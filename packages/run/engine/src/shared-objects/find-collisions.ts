@@ -2,6 +2,7 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import { findCandidates } from "./candidates.js";
 import { type Holder, keptHolders, type PlannedRoot, touchedHolders } from "./holders.js";
+import { storedCandidateTest } from "./stored-candidates.js";
 
 /** The plan destroys, creates or changes the object of `touched`, which `other` holds too. */
 export interface Collision {
@@ -19,10 +20,7 @@ export function findCollisions(roots: readonly PlannedRoot[]): readonly Collisio
   const touched = roots.flatMap((root) => [...touchedHolders(root, candidates)]);
   if (touched.length === 0) return [];
   const keys = new Set(touched.flatMap((holder) => holder.keys));
-  const types = new Set(touched.map(({ address }) => address.resource.type));
-  // It is costly to parse what a targeted plan leaves out, so other types are searched only to prevent a loss.
-  const destroys = touched.some(({ fate }) => fate === "destroyed");
-  const isWanted = (type: string): boolean => destroys || types.has(type);
+  const isWanted = storedCandidateTest(touched);
   const staying = new Map<string, Holder[]>();
   const add = (holder: Holder): void => {
     for (const key of holder.keys) if (keys.has(key)) addToGroup(staying, key, holder);

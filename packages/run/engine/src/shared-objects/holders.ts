@@ -4,10 +4,12 @@ import {
   formatAbsProviderInstance,
   formatAbsResource,
   formatAbsResourceInstance,
+  type InstanceKey,
 } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { attributeStep } from "@landform/cty";
 import { isForgettingReplace, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import type { InstanceState, StoredObject } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import { writtenAt } from "../evaluate/written-argument.js";
@@ -48,28 +50,41 @@ export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<Resou
   }
 }
 
-/** The declared objects that stay as they are. Those that the plan leaves out count if their type is wanted. */
+export type StoredObjectTest = (type: string, object: StoredObject) => boolean;
+
+/** The declared objects that stay as they are. Those that the plan leaves out count if they are wanted. */
 export function* keptHolders(
   root: PlannedRoot,
   candidates: ReadonlySet<ResourceInstanceChange>,
-  isWanted: (type: string) => boolean,
+  isWanted: StoredObjectTest,
 ): Iterable<Holder> {
   const { plan } = root;
-  const changes = changesOf(plan);
-  for (const planned of changes)
-    if (candidates.has(planned) && isUntouched(planned)) yield* holderOfChange(root, planned, "kept");
+  const changes = changesOf(plan).filter((planned) => candidates.has(planned));
+  for (const planned of changes) if (isUntouched(planned)) yield* holderOfChange(root, planned, "kept");
   if (!isPartial(plan)) return;
   const covered = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
   for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
-    if (resource.mode !== "managed" || !isWanted(resource.type)) continue;
-    for (const [key, { current }] of instances) {
+    if (resource.mode !== "managed") continue;
+    for (const [key, current] of wantedObjects(resource.type, instances, isWanted)) {
       const address = { module, resource, key };
-      if (current === undefined || covered.has(formatAbsResourceInstance(address))) continue;
+      if (covered.has(formatAbsResourceInstance(address))) continue;
       const object = { attributes: fieldsOfJson(current.attributesJson), identity: fieldsOfJson(current.identityJson) };
       const holders = holderOf(root, { address, previousAddress: address, provider }, "kept", object);
       yield* holders.filter(({ block }) => block !== undefined);
     }
   }
+}
+
+function wantedObjects(
+  type: string,
+  instances: ReadonlyMap<InstanceKey, InstanceState>,
+  isWanted: StoredObjectTest,
+): ReadonlyMap<InstanceKey, StoredObject> {
+  const wanted = new Map<InstanceKey, StoredObject>();
+  instances.forEach(({ current }, key) => {
+    if (current !== undefined && isWanted(type, current)) wanted.set(key, current);
+  });
+  return wanted;
 }
 
 export function isUntouched({ change }: ResourceInstanceChange): boolean {

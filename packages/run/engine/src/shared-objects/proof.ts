@@ -21,25 +21,28 @@ export interface Proof {
   /** Two objects are one if they have a key in common, unless their global IDs differ. */
   readonly keys: readonly string[];
   readonly globalId: string | undefined;
+  /** The reported or implied identity, if it is usable. */
+  readonly identity: Fields | undefined;
 }
 
 /** The proof is one globally unique ID, or one type with one identity in one account. */
 export function proofOf(evidence: Evidence): Proof {
   const { type, attributes } = evidence;
-  if (isMeantToBeShared(type)) return { keys: [], globalId: undefined };
+  if (isMeantToBeShared(type)) return { keys: [], globalId: undefined, identity: undefined };
+  const { keys, identity } = identityProof(evidence);
   const uid = attributes.get(uidField);
-  if (typeof uid === "string" && uuid.test(uid)) return { keys: [uid, ...identityKeys(evidence)], globalId: uid };
+  if (typeof uid === "string" && uuid.test(uid)) return { keys: [uid, ...keys], globalId: uid, identity };
   const globalId = ownGlobalId(evidence);
-  if (globalId === undefined) return { keys: identityKeys(evidence), globalId };
+  if (globalId === undefined) return { keys, globalId, identity };
   // A part can repeat its parent's global ID. It then has an `id` of its own, or another type and not the parent's name.
   const key = JSON.stringify([globalId, attributes.get("id"), attributes.get("name") ?? type]);
-  return { keys: [key, ...identityKeys(evidence)], globalId };
+  return { keys: [key, ...keys], globalId, identity };
 }
 
 const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const azureId = /^\/(?:subscriptions\/[^/]+\/|providers\/Microsoft\.)/i;
 const arnWithAccount = /^arn:(?:[^:]*:){3}[^:]+:/;
-const globalIdNames = ["arn", "self_link", "id"];
+export const globalIdNames = ["arn", "self_link", "id"];
 
 /** The object's ARN, self link or Azure resource ID. One that another attribute repeats belongs to a parent. */
 function ownGlobalId({ attributes, providerType, setsArn }: Evidence): string | undefined {
@@ -62,17 +65,17 @@ const accountParts = ["account", "account_id", "arn", "project", "project_id", "
 /** The parts that come from the provider's settings, unless the type has an attribute of that name. */
 export const providerParts = ["account", "account_id", "project", "project_id", "region", "subscription_id"];
 
-function identityKeys(evidence: Evidence): readonly string[] {
+function identityProof(evidence: Evidence): Pick<Proof, "keys" | "identity"> {
   const { type, providerType, configuration, attributes, identity } = evidence;
-  if (hasIncompleteIdentity(type)) return [];
+  if (hasIncompleteIdentity(type)) return { keys: [], identity: undefined };
   const reported = isComplete(identity, evidence.identitySchema) ? identity : undefined;
   const keys: string[] = [];
   if (reported && accountParts.some((name) => typeof reported.get(name) === "string"))
     keys.push(JSON.stringify([providerType, type, sortedParts(reported)]));
   const parts = configuration === undefined ? undefined : (reported ?? impliedIdentity(evidence));
-  if (parts === undefined) return keys;
+  if (parts === undefined) return { keys, identity: reported };
   const own = sortedParts(parts).filter(([name]) => attributes.has(name) || !providerParts.includes(name));
-  return [...keys, JSON.stringify([configuration, type, own])];
+  return { keys: [...keys, JSON.stringify([configuration, type, own])], identity: parts };
 }
 
 /** Providers have stored identities whose parts are all null. */
