@@ -7,6 +7,7 @@ import { migration6 } from "./migration-6.js";
 import { migration7 } from "./migration-7.js";
 import { migration8 } from "./migration-8.js";
 import { migration9 } from "./migration-9.js";
+import { migration10 } from "./migration-10.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -22,4 +23,5 @@ export const migrations: readonly string[] = [
   migration7,
   migration8,
   migration9,
+  migration10,
 ];

@@ -294,10 +294,19 @@ export interface Tables {
     changedOutputs: Generated<readonly string[]>;
     inputs: object | null;
     groupId: string | null;
+    poolNames: Generated<readonly string[]>;
+    workerIds: Generated<readonly string[]>;
   };
   settings: {
     name: string;
     value: string;
+  };
+  sharedScopes: {
+    organization: string;
+    allowsAll: Generated<boolean>;
+    allowedWorkspaces: Generated<readonly string[]>;
+    allowedProjects: Generated<readonly string[]>;
+    excludedWorkspaces: Generated<readonly string[]>;
   };
   sshKeys: {
     id: string;
