@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -67,3 +67,39 @@ it.each([
     ).toEqual(want);
   },
 );
+
+it.each([
+  { name: "its own files", names: ["qa/a", "qa/b"], want: ["all qa/a qa/b"] },
+  { name: "doubt if one is missing", names: ["qa/a"], want: ["all prod/a prod/b?", "all?"] },
+  { name: "doubt if they are links to the run's", names: [], isLinked: true, want: ["all prod/a prod/b?", "all?"] },
+])("gives a workspace whose variable files lie below another module $name", async ({ names, isLinked, want }) => {
+  const top = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-beside-")));
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const write = (name, text) => {
+    const file = path.join(top, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, text);
+    return file;
+  };
+  const writeValues = (name) => write(`vars/${name}.tfvars`, 'stage = "a"\n');
+  for (const name of ["app", "vars"]) write(`${name}/main.tf`, module["main.tf"]);
+  for (const name of names) writeValues(name);
+  const variableFiles = ["all", "prod/a", "prod/b"].map(writeValues);
+  if (isLinked) symlinkSync("prod", path.join(top, "vars/qa"));
+  const directory = path.join(top, "app");
+  const { others } = await findSiblingEnvironments(
+    {
+      directory,
+      workspace: "prod",
+      instance: undefined,
+      variableFiles,
+      variablesWithoutFile: [],
+      unitFile: undefined,
+      env: {},
+    },
+    { otherWorkspaces: ["qa"], isChosenAtInit: false },
+    openRepository({ directory: top, env: {} }),
+  );
+  const nameOf = (file) => path.relative(path.join(top, "vars"), file).replace(".tfvars", "");
+  expect(others.map(({ files = [], doubt }) => files.map(nameOf).join(" ") + (doubt ? "?" : ""))).toEqual(want);
+});

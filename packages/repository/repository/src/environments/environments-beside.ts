@@ -255,6 +255,25 @@ function isNamedAfter(directory: string, file: string, workspace: string): boole
     .includes(workspace);
 }
 
+/**
+ * The run's variable files with `workspace` in place of its own in their paths, as `staging/app.tfvars` is to
+ * `prod/app.tfvars`. Undefined if none is named after the run's workspace, or one of those has no separate counterpart.
+ */
+function counterpartFiles(invocation: Invocation, workspace: string): readonly string[] | undefined {
+  const { directory, workspace: current, variableFiles: own } = invocation;
+  const files = own.map((file) => {
+    const renamed = path
+      .relative(directory, file)
+      .replace(/[^\\/.]+/g, (word) => (word === current ? workspace : word));
+    return path.resolve(directory, renamed);
+  });
+  const targetOf = (file: string) => undefinedOnError(() => realpathSync(file));
+  const ownTargets = own.map(targetOf);
+  const targets = files.filter((file) => !own.includes(file)).map(targetOf);
+  const areSeparate = targets.every((target) => target !== undefined && !ownTargets.includes(target));
+  return targets.length > 0 && areSeparate ? files : undefined;
+}
+
 function workspaceName(workspace: string): string {
   return `workspace ${workspace}`;
 }
@@ -298,8 +317,16 @@ async function inferEnvironments(
       workspaces.length === 0 ? onlyWorkspace : workspaces.find((each) => isNamedAfter(directory, file, each));
     return { ...common, name: nameIn(directory, file), workspace, files: withFile(file, workspace) };
   });
-  const unnamed = workspaces.filter((workspace) => !byFile.some((run) => run.workspace === workspace));
-  const named = workspaces.flatMap((workspace) => byFile.findLast((run) => run.workspace === workspace) ?? []);
+  // The search ties no file to this root that lies below another module, but the run's own files show where to look.
+  const byCounterpart = workspaces
+    .filter((workspace) => !byFile.some((run) => run.workspace === workspace))
+    .flatMap((workspace) => {
+      const counterparts = counterpartFiles(invocation, workspace);
+      return counterparts ? { ...common, name: workspaceName(workspace), workspace, files: counterparts } : [];
+    });
+  const known = [...byFile, ...byCounterpart];
+  const unnamed = workspaces.filter((workspace) => !known.some((run) => run.workspace === workspace));
+  const named = workspaces.flatMap((workspace) => known.findLast((run) => run.workspace === workspace) ?? []);
   // An unnamed workspace gets the present files, which protects it until the user corrects them.
   const assumed = [current, ...unnamed].map((workspace) => ({ workspace, files: own }));
   const doubt = own.length + files.length > 0 && {
@@ -312,5 +339,5 @@ async function inferEnvironments(
     const variant = { ...common, ...doubt, name: workspaceName(workspace), workspace };
     return Array.from(distinct.values(), (each) => ({ ...variant, files: each }));
   });
-  return [...byFile, ...byWorkspace];
+  return [...known, ...byWorkspace];
 }
