@@ -196,6 +196,17 @@ ${tables.join("")}}
     }
   });
 
+  it("keeps an old failure that is not repaired, and the other runs of its group", async () => {
+    server.query(`
+      INSERT INTO run_groups (id, organization, kind, message, created_by, auto_apply) VALUES ('grp', 'org', 'apply', '', '', false);
+      INSERT INTO runs (id, workspace_id, configuration_id, kind, status, options, variables, auto_apply, message, created_by, workflow_id, ended_at, group_id)
+        SELECT id, 'ws', 'applied', 'apply', status, '{}', '', false, '', '', id, now() - days * interval '1 day', group_id
+        FROM (VALUES ('repaired', 'errored', 40, NULL), ('failed', 'errored', 20, 'grp'), ('sibling', 'discarded', 20, 'grp')) given (id, status, days, group_id)`);
+    await publishSetting(database, "kept-run-days", "10");
+    await cleanUp(database);
+    expect(server.query("SELECT string_agg(id, ' ' ORDER BY id) FROM runs")).toBe("applied failed sibling waiting\n");
+  });
+
   it("deletes old states and audit entries only on request, and never a current state", async () => {
     server.query(`
       INSERT INTO workspaces (id, organization, name, state_version_id, project_id) SELECT 'kept', 'org', 'kept', 'current', id FROM projects WHERE organization = 'org';

@@ -3,6 +3,7 @@ import { anyOf, secondsAgo } from "../database/expressions.js";
 import type { Log } from "../errors.js";
 import { archiveUnused } from "../store/configurations.js";
 import { summarizeOldStates } from "../store/dependencies.js";
+import { expiredRuns } from "../store/expired-runs.js";
 import { deleteEmptyGroups } from "../store/run-groups.js";
 import { publishedSetting } from "../store/settings.js";
 
@@ -69,19 +70,10 @@ async function deleteOldAuditEvents({ query }: Database, days: number): Promise<
   return Number((await old.executeTakeFirst()).numDeletedRows);
 }
 
-/** Deletes one batch with its logs and plans, and resolves to its size. The runs that a workspace points to stay. */
+/** Deletes one batch with its logs and plans, and resolves to its size. */
 function deleteOldRuns(database: Database, days: number): Promise<number> {
   return database.retryTransaction(async ({ query }) => {
-    const old = await query
-      .selectFrom("runs")
-      .innerJoin("workspaces", "workspaces.id", "workspaceId")
-      .select(["runs.id", "workspaceId"])
-      .where("endedAt", "<", secondsAgo(days * daySeconds))
-      .where("kind", "<>", "drift")
-      .whereRef("runs.id", "is distinct from", "appliedRunId")
-      .whereRef("runs.id", "is distinct from", "latestRunId")
-      .limit(200)
-      .execute();
+    const old = await expiredRuns({ query }, days * daySeconds, 200);
     const ids = anyOf(old.map(({ id }) => id));
     await query
       .updateTable("stateVersions")
