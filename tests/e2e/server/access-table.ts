@@ -65,6 +65,7 @@ const table = `
   read   member        GET /ssh-keys/:key
   read   member        GET /organizations/:organization/agent-pools
   read   member        GET /agent-pools/:pool
+  read   member        GET /organizations/:organization/shared-workers
   read   member        GET /app/:organization/@pools
   read   member        GET /app/:organization/@pools/:pool
   read   member        GET /app/:organization/@modules
@@ -223,6 +224,7 @@ const table = `
   admin  organization  DELETE /ssh-keys/:key
   admin  organization  POST /organizations/:organization/agent-pools
   admin  organization  PATCH /agent-pools/:pool
+  admin  organization  PATCH /organizations/:organization/shared-workers
   admin  organization  DELETE /agent-pools/:pool
   admin  organization  GET /agent-pools/:pool/authentication-tokens
   admin  organization  POST /agent-pools/:pool/authentication-tokens

@@ -1,8 +1,9 @@
 // @module-tag long
 // Checks of a repository without a worker: each test ends the runs itself.
+import { sql } from "kysely";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { restoreReason } from "../../../packages/apps/server/src/database/notice-restore.js";
 import { openDatabase } from "../../../packages/apps/server/src/database/open-database.js";
+import { restoreReason } from "../../../packages/apps/server/src/database/restore-hold.js";
 import { cautionsOf } from "../../../packages/apps/server/src/runs/behind/cautions.js";
 import { RunChange } from "../../../packages/apps/server/src/runs/change-run.js";
 import { claimRun } from "../../../packages/apps/server/src/runs/claim.js";
@@ -23,6 +24,7 @@ import { registerWorker } from "../../../packages/apps/server/src/store/workers.
 import { createWorkspace, findWorkspace, findWorkspaces } from "../../../packages/apps/server/src/store/workspaces.js";
 import { checkRepository } from "../../../packages/apps/server/src/vcs/check-repository.js";
 import { newestCommit, saveWithLink } from "../../../packages/apps/server/src/vcs/connect-workspace.js";
+import { deleteExpired } from "../../../packages/apps/server/src/worker/clean-up.js";
 import { havePostgres, type PostgresServer, startPostgres } from "../../kit/servers/postgres.mjs";
 import { startGitLabStandIn } from "../../support/forges/gitlab-stand-in.js";
 
@@ -168,7 +170,7 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
           .select("name")
           .where("isRestored", "=", true)
           .execute();
-        return marked.map((workspace) => workspace.name);
+        return marked.map((workspace) => workspace.name).sort();
       },
     };
     await site.check();
@@ -298,7 +300,7 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
     expect(await cautionsOf(site.database(), all)).toEqual(new Map());
   });
 
-  it("does not undo a rollback by itself", async () => {
+  it("does not undo a rollback by itself, however long ago it was", async () => {
     const site = await createSite();
     const database = site.database();
     const applyLastRun = async () =>
@@ -320,6 +322,10 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
     const token = await tokenOfPerson(database);
     await database.transaction(async (store) => retryRun(store, await findRun(store, first.id), undefined, token));
     await applyLastRun();
+    await sql`UPDATE runs SET ended_at = ended_at - interval '40 days'`.execute(database.query);
+    await publishSetting(database, "kept-run-days", "30");
+    await deleteExpired(database);
+    expect((await site.runs()).map(({ id }) => id)).not.toContain(first.id);
     expect([await releaseNext("v3"), await releaseNext("v4")]).toEqual([
       "release has gone back to an older commit, and a newer one undoes that.",
       "confirmed",
@@ -336,16 +342,16 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without
   });
 
   it.each([
-    ["commit", push, "a"],
-    ["tag", tag, "release"],
-  ])("notices a snapshot that lacks the run of a %s", async (_, act, workspace) => {
+    ["commit", push],
+    ["tag", tag],
+  ])("notices a snapshot that lacks the run of a %s", async (_, act) => {
     const site = await createSite();
     const restore = await site.takeSnapshot();
     await act(site.model);
     await site.check();
     await restore();
     await site.check();
-    expect(await site.restoredWorkspaces()).toEqual([workspace]);
+    expect(await site.restoredWorkspaces()).toEqual(["a", "b", "release"]);
     const { items } = await listAuditEvents(site.database(), "org", { number: 1, size: 10 });
     expect(items).toMatchObject([{ request: "restore" }]);
   });

@@ -1,4 +1,4 @@
-import { getConnInfo } from "@hono/node-server/conninfo";
+import type { BlockList } from "node:net";
 import { codeOf, messageOf } from "@landform/diagnostics";
 import { runExtensions, runExtensionsHeader } from "@landform/http";
 import { type Context, Hono } from "hono";
@@ -11,6 +11,7 @@ import { type Database, isTransient } from "./database/database.js";
 import { type Log, RequestError } from "./errors.js";
 import { accessLog } from "./http/access-log.js";
 import { emptyTrail } from "./http/audit-trail.js";
+import { clientAddress } from "./http/client-address.js";
 import { createMetrics } from "./http/metrics.js";
 import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
@@ -35,6 +36,7 @@ export interface AppSettings {
   readonly singleSignOn?: SingleSignOnSettings | undefined;
   /** Log each request. */
   readonly logsAccess?: boolean;
+  readonly trustedProxies?: BlockList | undefined;
 }
 
 type Authenticate = (request: IncomingRequest) => Promise<Token | undefined>;
@@ -60,7 +62,7 @@ const unknownPoolToken =
 
 /** All routes, each behind the one kind of credential that it accepts. */
 export function createApp(database: Database, settings: AppSettings, offers: JobOffers, log: Log): Hono {
-  const { url, requestsPerSecond, singleSignOn } = settings;
+  const { url, requestsPerSecond, singleSignOn, trustedProxies } = settings;
   const app = new Hono();
   const identityProvider = singleSignOn && new IdentityProvider(singleSignOn, url + callbackPath);
   const requestOf = (http: Context): IncomingRequest => ({
@@ -72,7 +74,7 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
     log,
   });
   const holders = new WeakMap<Request, string>();
-  if (settings.logsAccess) app.use(accessLog((request) => holders.get(request), log));
+  if (settings.logsAccess) app.use(accessLog((request) => holders.get(request), log, trustedProxies));
   const forwarded = new WeakMap<Request, Token>();
   const callApi: CallApi = async ({ http, token }, endpoint, body) => {
     const [method = "", path] = endpoint.split(" ");
@@ -82,9 +84,9 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
   };
   const metrics = createMetrics(database);
   const limit = rateLimit(requestsPerSecond);
-  // Behind a proxy all clients have one address, so a flood on one route must not close the others.
+  // Behind a proxy that is not trusted all clients have one address, so a flood on one route must not close the others.
   const limitAddress = (request: IncomingRequest, endpoint: string): Promise<void> =>
-    limit(request, `${getConnInfo(request.http).remote.address} ${endpoint}`);
+    limit(request, `${clientAddress(request.http, trustedProxies)} ${endpoint}`);
 
   const withoutToken = ({ endpoint, answer }: Route<IncomingRequest>): Route<IncomingRequest> => ({
     endpoint,

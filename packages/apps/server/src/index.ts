@@ -1,8 +1,10 @@
 export { createAdminToken } from "./create-token.js";
 export { type DatabaseSettings, openDatabase } from "./database/open-database.js";
+export { beginRestoreHold, endRestoreHold } from "./database/restore-hold.js";
 export { startDevServer } from "./dev/start-dev-server.js";
 export { workerReady } from "./dev/supervise-worker.js";
 export { type Log, SetupError } from "./errors.js";
+export { parseProxies } from "./http/client-address.js";
 export { defaultLeaseMs as tokenWorkerLeaseMs } from "./pools/protocol.js";
 export { retireKeys } from "./retire-keys.js";
 export { type ServerSettings, serve } from "./serve.js";

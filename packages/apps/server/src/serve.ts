@@ -1,13 +1,16 @@
 import { once } from "node:events";
 import { createServer as createHttpServer, type Server } from "node:http";
 import { createServer as createHttpsServer, Server as HttpsServer } from "node:https";
+import type { BlockList } from "node:net";
 import { createSecureContext } from "node:tls";
 import { getRequestListener } from "@hono/node-server";
 import { messageOf } from "@landform/diagnostics";
 import { createApp } from "./create-app.js";
 import type { Database } from "./database/database.js";
+import { restoreDetectionWarning } from "./database/notice-restore.js";
 import { type Log, SetupError } from "./errors.js";
 import { expireJobs } from "./pools/expire-jobs.js";
+import { followPoolChanges } from "./pools/follow-pool-changes.js";
 import { JobOffers } from "./pools/job-offers.js";
 import type { SingleSignOnSettings } from "./sso/identity-provider.js";
 import { type MailServer, publishMailServer } from "./store/mail-server.js";
@@ -36,6 +39,8 @@ export interface ServerSettings {
   /** The same for the entries of the audit log. */
   readonly keptAuditDays?: number;
   readonly logsAccess?: boolean;
+  /** The proxies whose `X-Forwarded-For` is believed. */
+  readonly trustedProxies?: BlockList | undefined;
   readonly singleSignOn?: SingleSignOnSettings | undefined;
   /** Without one, no e-mail is sent. */
   readonly mailServer?: MailServer | undefined;
@@ -53,6 +58,8 @@ const stopGraceMs = 5000;
 
 /** Answer the API and the web pages. Throws a `SetupError` if the address or the certificate cannot be used. */
 export async function serve(database: Database, settings: ServerSettings, log: Log): Promise<RunningServer> {
+  const warning = await restoreDetectionWarning(database);
+  if (warning !== undefined) log(warning);
   const { host, port, tls } = settings;
   const server = createListener(tls);
   // Clients and proxies keep idle connections for up to 90 seconds, and do not repeat a request that meets a closing one.
@@ -70,6 +77,7 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   const stopping = new AbortController();
   const offers = new JobOffers(database, stopping.signal, log);
   void expireJobs(database, stopping.signal, log);
+  void followPoolChanges(database, stopping.signal, log);
   server.on("request", getRequestListener(createApp(database, { ...settings, url }, offers, log).fetch));
   await publishSetting(database, "url", url);
   await publishSetting(database, "kept-run-days", String(settings.keptRunDays ?? 0));

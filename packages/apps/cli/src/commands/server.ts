@@ -1,7 +1,10 @@
 import path from "node:path";
 import {
+  beginRestoreHold,
   createAdminToken,
+  endRestoreHold,
   openDatabase,
+  parseProxies,
   retireKeys,
   type ServerSettings,
   SetupError,
@@ -31,7 +34,10 @@ const serverFlags = {
   "keep-states": flag.integer(0),
   "keep-audit": flag.integer(0),
   "access-log": flag.bool(),
+  "trusted-proxies": flag.string(),
   "retire-keys": flag.bool(),
+  "declare-restore": flag.bool(),
+  "end-restore": flag.bool(),
   "rate-limit": flag.integer(100),
   "tls-cert": flag.string(),
   "tls-key": flag.string(),
@@ -66,11 +72,23 @@ export const server: Command = {
       { flag: "-keep-states=DAYS", text: "The same for state versions, after a newer one has replaced them." },
       { flag: "-keep-audit=DAYS", text: "The same for the entries of the audit log." },
       { flag: "-access-log", text: "Write a line for each request to standard error." },
+      {
+        flag: "-trusted-proxies=LIST",
+        text: "Addresses or CIDR ranges, separated by commas. Behind these, X-Forwarded-For names the client.",
+      },
       ...signOnOptions,
       ...mailOptions,
       {
         flag: "-retire-keys",
         text: "Encrypt all data with the first key, so that the others can be dropped, and exit.",
+      },
+      {
+        flag: "-declare-restore",
+        text: "Make the next apply of each workspace wait for a person, as after a restore that the server notices, and exit.",
+      },
+      {
+        flag: "-end-restore",
+        text: "Let all workspaces apply by themselves again after a restore or a failover, and exit.",
       },
       { flag: "-create-token=NAME", text: "Print an administrator's token for this holder, and exit." },
       { flag: "-organization=NAME", text: "Limit that token to an organization, which is created if necessary." },
@@ -88,6 +106,8 @@ export const server: Command = {
     return runService(context, (service) => {
       if (flags["create-token"] !== "") return printToken(service, flags);
       if (flags["retire-keys"]) return retireOldKeys(service);
+      if (flags["declare-restore"]) return declareRestore(service);
+      if (flags["end-restore"]) return endRestore(service);
       return flags.dev ? serveForDevelopment(service, flags, workerArguments) : serveAlone(service, flags);
     });
   },
@@ -96,8 +116,9 @@ export const server: Command = {
 function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
   if (/^(tls-|create-token|retire-keys)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
-  if (name !== "retire-keys" && flags["retire-keys"]) return `-${name} cannot be used with -retire-keys.`;
-  if (/^(oidc-|smtp-|keep-|access-log)/.test(name) && flags["create-token"] !== "")
+  const task = (["retire-keys", "declare-restore", "end-restore"] as const).find((each) => flags[each]);
+  if (task !== undefined && name !== task) return `-${name} cannot be used with -${task}.`;
+  if (/^(oidc-|smtp-|keep-|access-log|trusted-proxies)/.test(name) && flags["create-token"] !== "")
     return `-${name} cannot be used with -create-token.`;
   if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
   if (name === "smtp-from" && flags["smtp-url"] === "") return "-smtp-from needs -smtp-url.";
@@ -113,6 +134,22 @@ async function retireOldKeys(service: Service): Promise<number> {
   const count = await retireKeys(databaseSettings(service), service.note);
   service.terminal.out(
     `${count} values were encrypted again. Only the first key is needed now, and the others for older backups.\n`,
+  );
+  return 0;
+}
+
+async function declareRestore(service: Service): Promise<number> {
+  const database = await openDatabase(databaseSettings(service), service.note);
+  await database.transaction(beginRestoreHold).finally(() => database.close());
+  service.terminal.out('The next apply of each workspace waits for a person, until "landform server -end-restore".\n');
+  return 0;
+}
+
+async function endRestore(service: Service): Promise<number> {
+  const database = await openDatabase(databaseSettings(service), service.note);
+  const count = await database.transaction(endRestoreHold).finally(() => database.close());
+  service.terminal.out(
+    `Workspaces that may apply by themselves again: ${count}. Runs that are already waiting still need an approval.\n`,
   );
   return 0;
 }
@@ -197,6 +234,7 @@ function addressOf(flags: Flags): Omit<ServerSettings, "tls"> {
     keptStateDays: keptDays(flags, "keep-states"),
     keptAuditDays: keptDays(flags, "keep-audit"),
     logsAccess: flags["access-log"],
+    trustedProxies: flags["trusted-proxies"] === "" ? undefined : parseProxies(flags["trusted-proxies"]),
   };
 }
 

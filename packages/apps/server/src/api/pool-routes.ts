@@ -13,22 +13,26 @@ import {
   type Pool,
   type PoolSettings,
   updatePool,
+  type WorkerScope,
 } from "../store/pools.js";
 import { listProjects } from "../store/projects.js";
+import { findSharedScope, updateSharedScope } from "../store/shared-scopes.js";
 import { findWorkspaceByName, selectWorkspaces } from "../store/workspaces.js";
 import { displayName, linkedIds, named, readResource, switchable } from "./read-document.js";
-import { link, links, type Resource } from "./resource.js";
+import { link, links, type Relationship, type Resource } from "./resource.js";
 import { send, sendList, sendNothing } from "./send.js";
 import { workspaceResources } from "./workspace-resources.js";
 
-const shape = {
-  attributes: { name: displayName.optional(), "organization-scoped": switchable },
+const scopeShape = {
+  attributes: { "organization-scoped": switchable },
   relationships: {
     "allowed-workspaces": linkedIds.optional(),
     "allowed-projects": linkedIds.optional(),
     "excluded-workspaces": linkedIds.optional(),
   },
 };
+
+const shape = { ...scopeShape, attributes: { ...scopeShape.attributes, name: displayName.optional() } };
 
 const listParameters = "q&sort&filter[allowed_workspaces][name]&filter[allowed_projects][name]";
 
@@ -67,6 +71,16 @@ export const poolRoutes: readonly Route[] = [
   route("DELETE /agent-pools/:pool", "manage-pools", ofPool, (request) =>
     deletePool(request.database, request.pool).then(() => sendNothing(request)),
   ),
+  // Not in HCP Terraform.
+  route("GET /organizations/:organization/shared-workers", "read", organizationMember, async (request) => {
+    const { database, organization } = request;
+    return send(request, sharedResource(organization, await findSharedScope(database, organization)));
+  }),
+  route("PATCH /organizations/:organization/shared-workers", "manage-pools", wholeOrganization, async (request) => {
+    const { database, organization } = request;
+    const changes = scopeChanges(await readResource(request, scopeShape));
+    return send(request, sharedResource(organization, await updateSharedScope(database, organization, changes)));
+  }),
 ];
 
 /** A filter that names a workspace or a project which the token may not see selects nothing. */
@@ -91,8 +105,13 @@ async function selectedPools(request: AuthenticatedRequest & { readonly organiza
 
 async function readSettings(request: AuthenticatedRequest): Promise<Changes<PoolSettings>> {
   const given = await readResource(request, shape);
+  return { name: given.name, ...scopeChanges(given) };
+}
+
+function scopeChanges(
+  given: z.infer<z.ZodObject<typeof scopeShape.attributes & typeof scopeShape.relationships>>,
+): Changes<WorkerScope> {
   return {
-    name: given.name,
     allowsAll: given["organization-scoped"],
     allowedWorkspaces: given["allowed-workspaces"],
     allowedProjects: given["allowed-projects"],
@@ -108,9 +127,7 @@ function poolResource(request: AuthenticatedRequest, pool: Pool): Resource {
     attributes: { name, "organization-scoped": allowsAll, "agent-count": workerCount, "created-at": createdAt },
     relationships: {
       organization: link("organizations", pool.organization),
-      "allowed-workspaces": links("workspaces", pool.allowedWorkspaces),
-      "allowed-projects": links("projects", pool.allowedProjects),
-      "excluded-workspaces": links("workspaces", pool.excludedWorkspaces),
+      ...scopeRelationships(pool),
     },
     onRequest: {
       async workspaces() {
@@ -121,5 +138,18 @@ function poolResource(request: AuthenticatedRequest, pool: Pool): Resource {
         );
       },
     },
+  };
+}
+
+function sharedResource(organization: string, scope: WorkerScope): Resource {
+  const attributes = { "organization-scoped": scope.allowsAll };
+  return { type: "shared-workers", id: organization, attributes, relationships: scopeRelationships(scope) };
+}
+
+function scopeRelationships(scope: WorkerScope): Readonly<Record<string, Relationship>> {
+  return {
+    "allowed-workspaces": links("workspaces", scope.allowedWorkspaces),
+    "allowed-projects": links("projects", scope.allowedProjects),
+    "excluded-workspaces": links("workspaces", scope.excludedWorkspaces),
   };
 }

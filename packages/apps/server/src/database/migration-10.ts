@@ -3,7 +3,7 @@ export const migration10: string = `
   ALTER TABLE runs ADD pool_names text[] NOT NULL DEFAULT '{}', ADD worker_ids text[] NOT NULL DEFAULT '{}';
 
   CREATE TABLE shared_scopes (
-    organization text PRIMARY KEY REFERENCES organizations ON UPDATE CASCADE ON DELETE CASCADE,
+    organization text COLLATE "C" PRIMARY KEY REFERENCES organizations ON UPDATE CASCADE ON DELETE CASCADE,
     allows_all boolean NOT NULL DEFAULT true,
     allowed_workspaces text[] NOT NULL DEFAULT '{}',
     allowed_projects text[] NOT NULL DEFAULT '{}',

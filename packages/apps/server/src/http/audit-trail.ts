@@ -57,8 +57,17 @@ const encrypted = ["value", "url", "token", "email-addresses"];
 /** The old and new values of the members that the request has changed. */
 export function changesOf({ members, before, after }: AuditTrail): SettingChanges {
   if (before === undefined || after === undefined) return {};
-  const changed = members.filter((name) => !encrypted.includes(name) && !isDeepStrictEqual(before[name], after[name]));
-  return Object.fromEntries(changed.map((name) => [name, { from: before[name] ?? null, to: after[name] ?? null }]));
+  const changes = members
+    .filter((name) => !encrypted.includes(name))
+    .map((name) => [name, { from: memberOf(before, name), to: memberOf(after, name) }] as const);
+  return Object.fromEntries(changes.filter(([, { from, to }]) => !isDeepStrictEqual(from, to)));
+}
+
+/** A request's attribute `agent-pool-id` is the relationship `agent-pool` in an answer. */
+function memberOf(answer: Readonly<Record<string, unknown>>, name: string): unknown {
+  if (Object.hasOwn(answer, name)) return answer[name] ?? null;
+  const relationship = answer[name.replace(/-id$/, "")];
+  return isRecord(relationship) && isRecord(relationship.data) ? relationship.data.id : null;
 }
 
 /** These say what an object is, and are never secret. */

@@ -25,6 +25,11 @@ const totals: readonly {
       countRows(query.selectFrom("runs").where("endedAt", "is", null).where("holdReason", "is not", null)),
   },
   {
+    name: "restored_workspaces",
+    help: "Workspaces whose next apply needs a person, because the database has been restored",
+    read: ({ query }) => countRows(query.selectFrom("workspaces").where("isRestored", "=", true)),
+  },
+  {
     name: "silent_runs",
     help: "Runs whose worker has stopped answering, and that no other has taken over",
     read: (store) => countRows(selectSilentJobs(store)),

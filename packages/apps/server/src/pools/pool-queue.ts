@@ -4,16 +4,19 @@ import { announceActivity, type Database } from "../database/database.js";
 import { jobQueue, topics } from "../database/workflows.js";
 import { runningJobs } from "../store/jobs.js";
 import type { Pool } from "../store/pools.js";
-import { findRuns } from "../store/runs.js";
+import { findRuns, poolsOfRuns } from "../store/runs.js";
 
 // Token workers take their jobs from the same queue of DBOS as the pool's other workers. They execute no workflows, so a
 // server removes the job from the queue for them.
 
-export interface QueuedJob {
+export interface JobWorkflow {
   readonly workflowId: string;
-  readonly poolId: string;
   readonly runId: string;
   readonly runWorkflowId: string;
+}
+
+export interface QueuedJob extends JobWorkflow {
+  readonly poolId: string;
 }
 
 /** What an autoscaler needs to know about a pool. */
@@ -32,7 +35,23 @@ export async function queuedJobs(database: Database, poolIds: readonly string[])
   const queueName = [...poolOfQueue.keys()];
   return (await database.workflows.listQueuedWorkflows({ queueName, status: "ENQUEUED", loadOutput: false }))
     .sort((a, b) => a.priority - b.priority || a.createdAt - b.createdAt)
-    .map((each) => jobOf(each, poolOfQueue.get(each.queueName ?? "") ?? ""));
+    .map((each) => ({ ...jobOf(each), poolId: poolOfQueue.get(each.queueName ?? "") ?? "" }));
+}
+
+/** The jobs that wait for other workers than those which their workspace has now. */
+export async function misplacedJobs(database: Database): Promise<readonly JobWorkflow[]> {
+  const queued = await database.workflows.listQueuedWorkflows({
+    workflowName: "job",
+    status: "ENQUEUED",
+    loadOutput: false,
+  });
+  if (queued.length === 0) return [];
+  const jobs = queued.map((each) => ({ ...jobOf(each), queue: each.queueName }));
+  const pools = await poolsOfRuns(
+    database,
+    jobs.map(({ runId }) => runId),
+  );
+  return jobs.filter(({ runId, queue }) => pools.has(runId) && queue !== jobQueue(pools.get(runId)));
 }
 
 /** Undefined unless the job is waiting in this pool's queue. */
@@ -42,11 +61,11 @@ export async function findQueuedJob(
   workflowId: string,
 ): Promise<QueuedJob | undefined> {
   const found = await database.workflows.getWorkflow(workflowId);
-  return found?.status === "ENQUEUED" && found.queueName === jobQueue(poolId) ? jobOf(found, poolId) : undefined;
+  return found?.status === "ENQUEUED" && found.queueName === jobQueue(poolId) ? { ...jobOf(found), poolId } : undefined;
 }
 
 /** End the job's workflow as it would itself: its last step wakes the run's. Repeating the call wakes that only once. */
-export async function removeFromQueue(database: Database, job: QueuedJob): Promise<void> {
+export async function removeFromQueue(database: Database, job: JobWorkflow): Promise<void> {
   const { workflows } = database;
   // The workflow of a run that was canceled long ago has been deleted.
   if ((await workflows.getWorkflow(job.runWorkflowId)) !== undefined)
@@ -69,7 +88,7 @@ export async function loadOfPools(database: Database, pools: readonly Pool[]): P
   }));
 }
 
-function jobOf({ workflowID, input }: WorkflowStatus, poolId: string): QueuedJob {
+function jobOf({ workflowID, input }: WorkflowStatus): JobWorkflow {
   const [runId, runWorkflowId] = jobArguments.parse(input);
-  return { workflowId: workflowID, poolId, runId, runWorkflowId };
+  return { workflowId: workflowID, runId, runWorkflowId };
 }

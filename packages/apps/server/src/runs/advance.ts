@@ -1,7 +1,7 @@
 import type { Transaction } from "../database/database.js";
-import { allowsWorkspace, findPool } from "../store/pools.js";
 import { memberOfRun } from "../store/run-groups.js";
 import { RunChange } from "./change-run.js";
+import { chosenWorkers } from "./chosen-workers.js";
 import { isWithTokenWorker } from "./claim.js";
 import { recordDrift } from "./drift.js";
 
@@ -19,17 +19,15 @@ export async function advanceRun(transaction: Transaction, runId: string, workfl
     return { kind: "end" };
   if (status === "planned" || (await isWithTokenWorker(change))) return { kind: "wait" };
   if (status === "pending" && (await memberOfRun(transaction, runId))?.pausedRunId === runId) return { kind: "wait" };
-  const pool = await findPool(transaction, change.workspace.poolId ?? "");
+  const { pool, refusal } = await chosenWorkers(transaction, change.workspace);
   if (status === "pending" || status === "confirmed") {
     const needsLock = kind === "apply" || status === "confirmed";
     if (needsLock && !(await change.takeLock())) return { kind: "wait" };
     await change.moveTo(status === "pending" ? "plan_queued" : "apply_queued");
     if (pool?.workerCount === 0) await change.log(`Waiting for a worker of the pool ${pool.name}. None is running.\n`);
   }
-  if (pool === undefined || allowsWorkspace(pool, change.workspace))
-    return { kind: "job", isUrgent: kind !== "drift", ...(pool && { poolId: pool.id }) };
-  const detail = `${pool.name} does not allow ${change.workspace.name}. Add it to the pool's allowed workspaces, or choose other workers.`;
-  await change.fail("The workspace may not use its pool", detail);
+  if (refusal === undefined) return { kind: "job", isUrgent: kind !== "drift", ...(pool && { poolId: pool.id }) };
+  await change.fail(refusal.summary, refusal.detail);
   if (kind === "drift") await recordDrift(change, undefined);
   return { kind: "end" };
 }

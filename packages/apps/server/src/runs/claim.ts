@@ -8,6 +8,7 @@ import type { Run } from "../store/runs.js";
 import { holdsLease } from "../store/workers.js";
 import { findWorkspace, type Workspace } from "../store/workspaces.js";
 import type { RunChange } from "./change-run.js";
+import { chosenWorkers } from "./chosen-workers.js";
 import { hold } from "./conclude.js";
 import { endCanceled } from "./decisions.js";
 import { cancelDriftChecks, recordDrift } from "./drift.js";
@@ -40,13 +41,21 @@ export async function claimRun(change: RunChange, claimant: Claimant): Promise<J
   // The workspace has chosen other workers since the job was queued, and they get the next one.
   if (change.workspace.poolId !== poolId) return undefined;
   if (await isWithTokenWorker(change)) return undefined;
+  // The workers have been limited since the job was queued. The run's workflow reports that.
+  const { pool, refusal } = await chosenWorkers(transaction, change.workspace);
+  if (refusal !== undefined) return undefined;
   // The forge may show that the database is a restored snapshot, and that this apply has happened before.
   const isApply = change.run.status === "apply_queued" || change.run.status === "applying";
   if (isApply && (await awaitsRestoreCheck(transaction, change.workspace.id))) return undefined;
   const action = isExecuting(change.run) ? await resume(change) : await start(change);
   if (action === undefined) return undefined;
   await change.endClaim();
-  await change.update({ workerId: terms.workerId, attempt: change.run.attempt + 1 });
+  await change.update({
+    workerId: terms.workerId,
+    attempt: change.run.attempt + 1,
+    workerIds: [...new Set([...change.run.workerIds, terms.workerId])],
+    poolNames: pool && [...new Set([...change.run.poolNames, pool.name])],
+  });
   const { id: runId, workspaceId, attempt } = change.run;
   if (action === "plan") await saveInputs(transaction, "runs", runId, undefined);
   return insertJob(transaction, { ...terms, id, runId, workspaceId, attempt, action });

@@ -1,5 +1,5 @@
 import { unreachable } from "@landform/diagnostics";
-import { restoreReason } from "../database/notice-restore.js";
+import { restoreReason } from "../database/restore-hold.js";
 import type { Outcome } from "../job/protocol.js";
 import { may } from "../security/access.js";
 import { recordAutomaticApply } from "../store/audit-events.js";
@@ -116,7 +116,9 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
   if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
-  if (change.workspace.isRestored && !member?.approvedBy) return hold(change, restoreReason);
+  // Any other run waits anyway, and `decide` asks for its approval on the page.
+  const isUnattended = autoApply || creatorTokenId === null;
+  if (change.workspace.isRestored && isUnattended && !member?.approvedBy) return hold(change, restoreReason);
   const holdReason = await unreviewedChanges(change);
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);

@@ -6,6 +6,7 @@ import { type Run, unfinishedRuns } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
+import { checkRestoreSeen } from "./check-restore-seen.js";
 import { checkDestroyAllowed } from "./create-run.js";
 import { unlockWorkspace } from "./locks.js";
 import { isCancelable, isConfirmable, isDiscardable, isExecuting, isForceCancelable } from "./status.js";
@@ -58,6 +59,7 @@ export async function decideIn(transaction: Transaction, runId: string, request:
   if (!isPossible(decision, run)) throw impossible(decision, run);
   if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
     throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
+  if (decision === "apply" && seenAttempt === undefined) await checkRestoreSeen(change);
   if (decision === "apply") checkDestroyAllowed(workspace, run.options);
   await rules[decision].perform(change, { actor: token, comment });
   // A saved plan has no workflow while it waits.

@@ -2,7 +2,7 @@ import { sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 
-const tables = ["workspaces", "projects", "teams", "variableSets"] as const;
+const tables = ["workspaces", "projects", "teams", "variableSets", "workerPools"] as const;
 
 /** A run's `name` is its message, or else its ID. */
 export interface NamedObject {
@@ -12,7 +12,7 @@ export interface NamedObject {
   readonly workspace?: string;
 }
 
-/** Those of the IDs that belong to a workspace, project, team, variable set or run of the organization. */
+/** Those of the IDs that belong to a workspace, project, team, variable set, pool or run of the organization. */
 export async function findNames(
   store: Store,
   organization: string,
@@ -30,7 +30,7 @@ export async function findNames(
   ];
 }
 
-/** The IDs of the workspaces, projects, teams and variable sets that have this name now. */
+/** The IDs of the workspaces, projects, teams, variable sets and pools that have this name now. */
 export async function idsNamed(store: Store, organization: string, name: string): Promise<readonly string[]> {
   return (await selectNamed(store, organization).where("name", "=", name).execute()).map(({ id }) => id);
 }

@@ -7,14 +7,18 @@ import { newId } from "../ids.js";
 import type { Changes } from "./changes.js";
 import { silenceSeconds } from "./workers.js";
 
-export interface PoolSettings {
-  readonly name: string;
-  /** Otherwise only the allowed workspaces, and those of the allowed projects, can run in it. */
+/** The workspaces that may use some workers. */
+export interface WorkerScope {
+  /** Otherwise only the allowed workspaces, and those of the allowed projects, can. */
   readonly allowsAll: boolean;
   readonly allowedWorkspaces: readonly string[];
   readonly allowedProjects: readonly string[];
   /** These never can. */
   readonly excludedWorkspaces: readonly string[];
+}
+
+export interface PoolSettings extends WorkerScope {
+  readonly name: string;
 }
 
 /** The workers that were started with its name or with one of its tokens. The API calls it an agent pool. */
@@ -89,11 +93,11 @@ export async function deletePool(store: Store, { id, name }: Pool): Promise<void
 }
 
 export function allowsWorkspace(
-  pool: PoolSettings,
+  scope: WorkerScope,
   { id, projectId }: { readonly id: string; readonly projectId: string },
 ): boolean {
-  if (pool.excludedWorkspaces.includes(id)) return false;
-  return pool.allowsAll || pool.allowedWorkspaces.includes(id) || pool.allowedProjects.includes(projectId);
+  if (scope.excludedWorkspaces.includes(id)) return false;
+  return scope.allowsAll || scope.allowedWorkspaces.includes(id) || scope.allowedProjects.includes(projectId);
 }
 
 function selectPools(store: Store) {

@@ -28,6 +28,9 @@ export interface Run {
   readonly workflowId: string;
   /** With `attempt`, the only job that may write for the run. */
   readonly workerId: string | null;
+  /** The workers of all its jobs, and the names that their pools had then. */
+  readonly workerIds: readonly string[];
+  readonly poolNames: readonly string[];
   /** How many jobs have started. */
   readonly attempt: number;
   /** How many jobs have ended without a result since the last that had one. */
@@ -81,6 +84,8 @@ const selected = [
   "creatorTokenId",
   "workflowId",
   "workerId",
+  "workerIds",
+  "poolNames",
   "attempt",
   "interruptions",
   "cancellation",
@@ -108,6 +113,17 @@ export async function endedRunsOfPool(store: Store, poolId: string, ids: readonl
   const workspaces = store.query.selectFrom("workspaces").select("id").where("poolId", "=", poolId);
   const ended = selectRuns(store).where("endedAt", "is not", null).where("workspaceId", "in", workspaces);
   return (await ended.where("id", "=", anyOf(ids)).execute()).map(({ id }) => id);
+}
+
+/** The ID of the pool that each run's workspace has now, by the run's ID. */
+export async function poolsOfRuns(store: Store, ids: readonly string[]): Promise<ReadonlyMap<string, string | null>> {
+  const rows = await store.query
+    .selectFrom("runs")
+    .innerJoin("workspaces", "workspaces.id", "workspaceId")
+    .select(["runs.id", "poolId"])
+    .where("runs.id", "=", anyOf(ids))
+    .execute();
+  return new Map(rows.map(({ id, poolId }) => [id, poolId]));
 }
 
 /** The first or the last run of a configuration, apart from drift checks. */

@@ -1,6 +1,7 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
 import { anyOf, columnOf, rowsOf } from "../database/expressions.js";
+import { hasRestoreHold } from "../database/restore-hold.js";
 import type { Behind, Drift, ExecutionMode, Notes, Schema, Tags } from "../database/schema.js";
 import type { DialectName } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
@@ -70,7 +71,7 @@ export interface Workspace extends WorkspaceSettings {
   readonly drift: Drift | null;
   /** Null if it has applied all that it should. `runs/behind/compare.ts` keeps it up to date. */
   readonly behind: Behind | null;
-  /** Its runs may repeat what was done after a backup, so each waits for a person until the workspace has caught up. */
+  /** Its runs may repeat what was done after a backup, so they wait for a person until one has applied all of its changes. */
   readonly isRestored: boolean;
   /** The addresses of the checks that failed in the last apply or drift check. */
   readonly failedChecks: readonly string[];
@@ -208,6 +209,16 @@ export async function markRestored({ query }: Store, ids: readonly string[]): Pr
   await query.updateTable("workspaces").set({ isRestored: true }).where("id", "=", anyOf(ids)).execute();
 }
 
+/** A workspace that is behind stays marked, because its next run may be a repeat too. */
+export async function clearRestored({ query }: Store, id: string): Promise<void> {
+  await query
+    .updateTable("workspaces")
+    .set({ isRestored: false })
+    .where("id", "=", id)
+    .where("behind", "is", null)
+    .execute();
+}
+
 export function findWorkspace(store: Store, id: string): Promise<Workspace | undefined> {
   return selectWorkspaces(store).where("id", "=", id).executeTakeFirst();
 }
@@ -257,6 +268,7 @@ export function createWorkspace(
     inheritsExecutionMode,
     ...(inheritsExecutionMode && inheritedFrom(project)),
     nextDriftAt: firstDriftCheck(settings),
+    isRestored: hasRestoreHold,
   };
   return store.query.insertInto("workspaces").values(row).returning(selected).executeTakeFirstOrThrow();
 }

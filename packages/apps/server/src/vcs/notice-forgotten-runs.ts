@@ -1,4 +1,4 @@
-import { withdrawApprovals } from "../database/notice-restore.js";
+import { beginRestoreHold } from "../database/restore-hold.js";
 import { runsOfCommit, startedByCommit, unfinishedCommits } from "../store/commit-runs.js";
 import { hintRepository, needsRestoreCheck, recordRestoreCheck } from "../store/repositories.js";
 import type { Check } from "./check.js";
@@ -24,7 +24,7 @@ export async function noticeForgottenRuns(check: Check): Promise<boolean> {
   await check.write(async (transaction) => {
     await recordRestoreCheck(transaction, repository.id);
     if (!isRestored) return;
-    await withdrawApprovals(transaction);
+    await beginRestoreHold(transaction);
     await hintRepository(transaction, repository.id);
   });
   return isRestored;

@@ -4,7 +4,7 @@ import type { ObjectAction } from "../job/protocol.js";
 import { countProgress, listProgress, type ProgressCounts, type StoredProgress } from "../store/run-progress.js";
 import { readStanding } from "../store/run-standing.js";
 import type { Run } from "../store/runs.js";
-import { objectCount } from "./describe.js";
+import { formatDuration, objectCount } from "./describe.js";
 import { badge, type Html, notice, type Tone, table } from "./layout.js";
 
 const mostRows = 200;
@@ -80,9 +80,4 @@ function stateBadge({ action, state, doneSteps }: StoredProgress, isLive: boolea
   // Half of a replacement has happened, so the object is not as it was.
   const half = action === "delete-then-create" ? "The old one is destroyed" : "The new one is created";
   return html`${state === "waiting" && !isLive ? badge("attention", "Half done") : badge(tone, text)} <span class="help">${half}</span>`;
-}
-
-function formatDuration(milliseconds: number): string {
-  const seconds = Math.floor(milliseconds / 1000);
-  return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m ${seconds % 60}s`;
 }

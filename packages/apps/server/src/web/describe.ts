@@ -100,3 +100,8 @@ export function tagLinks({ organization, tags: own, tagNames }: Workspace, ofPro
     .sort()
     .map((tag) => html`<a class="tag" href="/app/${organization}?tag=${encodeURIComponent(tag)}">${tag}</a>`);
 }
+
+export function formatDuration(milliseconds: number): string {
+  const seconds = Math.floor(milliseconds / 1000);
+  return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m ${seconds % 60}s`;
+}

@@ -4,6 +4,9 @@ import { z } from "zod";
 import { RequestError } from "../errors.js";
 import { readBody, validated } from "../http/input.js";
 import type { AuthenticatedRequest, Route } from "../http/route.js";
+import { isId } from "../ids.js";
+import { may } from "../security/access.js";
+import { workspacesNamed } from "../store/dependencies.js";
 import { parseJson } from "../store/state-file.js";
 import { expiryAfter } from "../store/tokens.js";
 import { findWorkspaceByName } from "../store/workspaces.js";
@@ -52,7 +55,8 @@ export function formRoute(callApi: CallApi): Route {
 }
 
 /** A field's path starts in the document's `data`, or after a `/` at its top. Of fields with the same name, the last counts. */
-async function documentOf({ database }: AuthenticatedRequest, fields: URLSearchParams): Promise<object> {
+async function documentOf(request: AuthenticatedRequest, fields: URLSearchParams): Promise<object> {
+  const organization = fields.get("organization") ?? "";
   const kinds = new Map<string, (text: string, name: string) => unknown>([
     ["text", (text) => text.replaceAll("\r\n", "\n")],
     ["lines", linesOf],
@@ -64,10 +68,12 @@ async function documentOf({ database }: AuthenticatedRequest, fields: URLSearchP
     ["item", (_, name) => fields.getAll(name)],
     ["tags", tagRelationships],
     ["link", (id) => ({ id })],
+    ["links", (_, name) => fields.getAll(name).flatMap((id) => (id === "" ? [] : { id }))],
+    ["workspaces", (text) => workspaceLinks(request, organization, linesOf(text))],
     [
       "workspace",
       async (name) => ({
-        id: (await findWorkspaceByName(database, fields.get("organization") ?? "", name.trim()))?.id ?? name,
+        id: (await findWorkspaceByName(request.database, organization, name.trim()))?.id ?? name,
       }),
     ],
   ]);
@@ -82,6 +88,25 @@ async function documentOf({ database }: AuthenticatedRequest, fields: URLSearchP
     document = withValue(document, [...(top ? [] : ["data"]), ...path.split(".")], value);
   }
   return document;
+}
+
+/** An ID stands for a workspace that the visitor may not see. */
+async function workspaceLinks(
+  { database, token }: AuthenticatedRequest,
+  organization: string,
+  names: readonly string[],
+): Promise<readonly { readonly id: string }[]> {
+  const found = await workspacesNamed(
+    database,
+    organization,
+    names.map((name) => name.toLowerCase()),
+  );
+  return names.map((name) => {
+    const workspace = found.find((each) => each.name === name);
+    if (workspace !== undefined && may(token, "see", { workspace })) return { id: workspace.id };
+    if (name.startsWith("ws-") && isId(name)) return { id: name };
+    throw new RequestError(422, `${organization} has no workspace named ${name}. Write one name on each line.`);
+  });
 }
 
 function withValue(holder: object, [step = "", ...rest]: readonly string[], value: unknown): object {

@@ -1,17 +1,20 @@
 import { html } from "hono/html";
 import { withPool } from "../api/pool-routes.js";
 import { type AuthenticatedRequest, existing, param, type Route, route } from "../http/route.js";
-import { loadOfPools } from "../pools/pool-queue.js";
+import { loadOfPools, queuedJobs } from "../pools/pool-queue.js";
 import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import { runningJobs } from "../store/jobs.js";
 import { listPoolTokens } from "../store/pool-tokens.js";
-import type { Pool } from "../store/pools.js";
+import { allowsWorkspace, type Pool } from "../store/pools.js";
+import { findRuns } from "../store/runs.js";
 import { runningWorkers } from "../store/workers.js";
-import { findWorkspaces } from "../store/workspaces.js";
+import { findWorkspaces, selectWorkspaces, type Workspace } from "../store/workspaces.js";
 import { apiForm, textField } from "./api-forms.js";
-import { ago, type Html, table, time } from "./layout.js";
+import { runTitle, statusBadge, workspacePath } from "./describe.js";
+import { ago, badge, type Html, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading } from "./organization-frame.js";
+import { describeScope, scopeFields } from "./scope-fields.js";
 
 type PoolPageRequest = AuthenticatedRequest & { readonly pool: Pool };
 
@@ -23,9 +26,17 @@ async function inOrganization(request: AuthenticatedRequest) {
 export const poolPage: Route = route("GET /app/:organization/@pools/:pool", "read", inOrganization, async (request) => {
   const { database, organization, pool, token } = request;
   const { waiting, running } = existing((await loadOfPools(database, [pool]))[0]);
+  const mayManage = may(token, "manage-pools", { organization });
+  const form = { opener: "Limit", heading: `Who may use ${pool.name}`, button: "Save" };
+  const limit = mayManage && apiForm(request, `PATCH /agent-pools/${pool.id}`, form, await scopeFields(request, pool));
+  const users = await selectWorkspaces(database).where("poolId", "=", pool.id).orderBy("name").execute();
+  const visible = users.filter((workspace) => may(token, "read", { workspace }));
   const body = html`${tabHeading(pool.name, `Jobs: ${running} running, ${waiting} waiting for a worker.`)}
+    <div class="row"><span>Open to: <b>${describeScope(pool)}</b></span>${limit}</div>
     <h2>Workers</h2>${await workerTable(request)}
-    ${may(token, "manage-pools", { organization }) && (await tokenSection(request))}`;
+    <h2>Queue</h2>${await queueTable(request, visible)}
+    <h2>Used by</h2>${userTable(pool, visible, users.length)}
+    ${mayManage && (await tokenSection(request))}`;
   return sendOrganizationTab(request, "Pools", body);
 });
 
@@ -52,6 +63,32 @@ async function workerTable({ database, pool, token }: PoolPageRequest): Promise<
   });
   const whenEmpty = `No worker is running.${jobs.length > 0 ? " Start one, which takes over the jobs of those that have gone." : ""}`;
   return table(["Worker", "Version", "Holds", "Jobs", "Last seen"], rows, whenEmpty);
+}
+
+const mostRows = 100;
+
+async function queueTable({ database, pool }: PoolPageRequest, visible: readonly Workspace[]): Promise<Html> {
+  const ids = (await queuedJobs(database, [pool.id])).map(({ runId }) => runId);
+  const runs = new Map((await findRuns(database, ids)).map((run) => [run.id, run]));
+  const waiting = ids.flatMap((id) => runs.get(id) ?? []).filter(({ endedAt }) => endedAt === null);
+  const rows = waiting.slice(0, mostRows).map((run) => {
+    const workspace = visible.find(({ id }) => id === run.workspaceId);
+    if (workspace === undefined) return ["A run of another workspace", "", "", ago(run.createdAt)];
+    const title = html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`;
+    return [title, workspace.name, statusBadge(run), ago(run.createdAt)];
+  });
+  return table(["Run", "Workspace", "Status", "Created"], rows, "No run is waiting for a worker.");
+}
+
+function userTable(pool: Pool, visible: readonly Workspace[], total: number): Html {
+  const rows = visible
+    .slice(0, mostRows)
+    .map((workspace) => [
+      html`<a class="name" href="${workspacePath(workspace)}">${workspace.name}</a>`,
+      allowsWorkspace(pool, workspace) ? badge("good", "Allowed") : badge("bad", "Not allowed"),
+    ]);
+  const rest = total > rows.length ? [[`Other workspaces: ${total - rows.length}`, ""]] : [];
+  return table(["Workspace", "Access"], [...rows, ...rest], "No workspace has chosen this pool.");
 }
 
 async function tokenSection(request: PoolPageRequest): Promise<Html> {

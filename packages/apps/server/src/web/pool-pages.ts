@@ -2,11 +2,13 @@ import { html } from "hono/html";
 import { organizationMember } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
 import { may } from "../security/access.js";
-import { allowsWorkspace, listPools, type Pool } from "../store/pools.js";
+import { allowsWorkspace, listPools, type WorkerScope } from "../store/pools.js";
+import { findSharedScope } from "../store/shared-scopes.js";
 import { apiForm, type Choice, choiceField, deleteButton, textField } from "./api-forms.js";
 import { badge, type Html, table } from "./layout.js";
-import { sendOrganizationTab, tabPath } from "./organization-frame.js";
+import { type OrganizationPageRequest, sendOrganizationTab, tabPath } from "./organization-frame.js";
 import { poolPage } from "./pool-page.js";
+import { describeScope, scopeFields } from "./scope-fields.js";
 import type { WorkspacePageRequest } from "./workspace-frame.js";
 
 const poolsPage: Route = route("GET /app/:organization/@pools", "read", organizationMember, async (request) => {
@@ -15,13 +17,12 @@ const poolsPage: Route = route("GET /app/:organization/@pools", "read", organiza
   const rows = (await listPools(database, organization)).map((pool) => [
     html`<a class="name" href="${tabPath(organization, "Pools")}/${pool.id}">${pool.name}</a>`,
     badge(pool.workerCount > 0 ? "good" : "attention", `${pool.workerCount} running`),
-    usersOf(pool),
+    describeScope(pool),
     mayManage && deleteButton(request, `/agent-pools/${pool.id}`, pool.name),
   ]);
   const empty = "There are no pools. A pool keeps a workspace's runs on the workers that reach its network.";
-  const form = { opener: "New pool", heading: "New pool", button: "Create" };
-  const body = html`${table(["Name", "Workers", "Open to", ""], rows, empty)}
-    ${mayManage && html`<div class="row below">${apiForm(request, `POST /organizations/${organization}/agent-pools`, form, textField("Name", "name"))}</div>`}`;
+  const body = html`${table(["Name", "Workers", "Open to", ""], rows, empty)}${mayManage && (await newPoolForm(request))}
+    ${await sharedWorkersSection(request, mayManage)}`;
   return sendOrganizationTab(request, "Pools", body);
 });
 
@@ -44,9 +45,21 @@ export async function poolForm(request: WorkspacePageRequest): Promise<Html | fa
   );
 }
 
-function usersOf({ allowsAll, allowedWorkspaces, allowedProjects, excludedWorkspaces }: Pool): string {
-  const allowed = allowsAll
-    ? "All workspaces"
-    : `Workspaces: ${allowedWorkspaces.length}, projects: ${allowedProjects.length}`;
-  return excludedWorkspaces.length === 0 ? allowed : `${allowed}, excluded: ${excludedWorkspaces.length}`;
+const nobody: WorkerScope = { allowsAll: false, allowedWorkspaces: [], allowedProjects: [], excludedWorkspaces: [] };
+
+async function newPoolForm(request: OrganizationPageRequest): Promise<Html> {
+  const form = { opener: "New pool", heading: "New pool", button: "Create" };
+  const fields = html`${textField("Name", "name")}${await scopeFields(request, nobody)}`;
+  return html`<div class="row below">${apiForm(request, `POST /organizations/${request.organization}/agent-pools`, form, fields)}</div>`;
+}
+
+async function sharedWorkersSection(request: OrganizationPageRequest, mayManage: boolean): Promise<Html> {
+  const { database, organization } = request;
+  const scope = await findSharedScope(database, organization);
+  const form = { opener: "Limit", heading: "Who may use the workers without a pool", button: "Save" };
+  const endpoint = `PATCH /organizations/${organization}/shared-workers` as const;
+  return html`<h2>Workers without a pool</h2>
+    <p class="muted">They run beside the database, and execute the runs of the workspaces that choose no pool.</p>
+    <div class="row"><span>Open to: <b>${describeScope(scope)}</b></span>
+      ${mayManage && apiForm(request, endpoint, form, await scopeFields(request, scope))}</div>`;
 }

@@ -27,6 +27,7 @@ import { groupNotice } from "./group/group-links.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
+import { runFacts } from "./run-facts.js";
 import { fixDriftButton, type WorkspacePageRequest } from "./workspace-frame.js";
 
 type RunPageRequest = WorkspacePageRequest & { readonly run: Run };
@@ -81,7 +82,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
   const events = (await listEvents(database, run.id)).filter(({ action }) => !action.endsWith("_queued"));
   const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
       <div><h1>${runTitle(run)} ${statusBadge(run)}</h1>
-        <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}</p></div>
+        <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
     ${await commitLine(request)}${await groupNotice(request)}

@@ -135,6 +135,7 @@ button.quiet { padding: 0; border: 0; background: none; color: var(--accent); }
 fieldset { min-width: 0; margin: 0; padding: 0; border: 0; }
 fieldset > :last-child { margin-bottom: 0; }
 fieldset:disabled button { display: none; }
+legend { padding: 0; font-weight: 600; }
 label { display: flex; flex-direction: column; gap: 3px; font-weight: 600; }
 label > *, label.check { font-weight: 400; }
 label.check { flex-direction: row; gap: 6px; align-items: baseline; padding-block: 2px; }

@@ -12,6 +12,7 @@ import { apiForm, type Form, field, fixedLink, hidden, select, switchField, text
 import { configurationField } from "./configuration-field.js";
 import { objectCount, runTitle, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
 import { ago, type Html, navigation, notice, sendPage } from "./layout.js";
+import { workspaceFacts } from "./workspace-facts.js";
 
 export type WorkspacePageRequest = AuthenticatedRequest & InWorkspace;
 
@@ -51,10 +52,10 @@ export async function sendTab(
   const isSetting = tab in settingsTabs;
   const noDrift = drift?.status === "none" && html` · No drift, checked ${ago(new Date(drift.checkedAt))}`;
   const body = html`<div class="heading">
-      <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}</p></div>
+      <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}<br>${await workspaceFacts(request.database, workspace)}</p></div>
       <div class="row">${await actions(request)}</div>
     </div>
-    ${await lockNotice(request)}${await behindNotice(request)}${driftNotice(request)}
+    ${await lockNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
     ${isSetting ? html`<div class="split">${navigation("side", links(settingsTabs), tab)}<div>${content}</div></div>` : content}`;
@@ -142,6 +143,13 @@ async function behindNotice(request: WorkspacePageRequest): Promise<Html | false
   const button =
     may(token, "plan", request) && apiForm(request, `POST /workspaces/${workspace.id}/actions/catch-up`, form);
   return notice("attention", html`<b>Behind.</b> ${reason}`, button);
+}
+
+function restoreNotice({ workspace }: WorkspacePageRequest): Html | false {
+  const advice =
+    workspace.executionMode === "local" ? "Check the plan before you apply." : "Its next apply needs a person.";
+  const text = html`<b>The database has been restored,</b> so this state may lack objects. ${advice}`;
+  return workspace.isRestored && notice("attention", text);
 }
 
 function driftNotice(request: WorkspacePageRequest): Html | false {

@@ -1,4 +1,5 @@
 import type { Store } from "../../database/database.js";
+import { restoreReason } from "../../database/restore-hold.js";
 import { isSharedWithRuns } from "../../security/access.js";
 import { type Dependency, findDependencies } from "../../store/dependencies.js";
 import { failedWorkspaces, rolledBackWorkspaces } from "../../store/last-applies.js";
@@ -6,7 +7,7 @@ import type { Workspace } from "../../store/workspaces.js";
 
 /**
  * Why a person must approve the next apply of a workspace, even if a pull request has shown its changes: a workspace that it
- * depends on has failed, or it has been rolled back. The result has a reason for each such workspace, by its ID.
+ * depends on has failed, it has been rolled back, or the database has been restored. The result has the reasons by the workspaces' IDs.
  *
  * These workspaces are taken to be applied in order, so a failure among them does not count: their change may repair it.
  */
@@ -20,7 +21,7 @@ export async function cautionsOf(store: Store, workspaces: readonly Workspace[])
   for (const id of blocked) for (const { source, dependent } of edges) if (source.id === id) blocked.add(dependent.id);
   const rolledBack = await rolledBackWorkspaces(store, ids);
   const cautions = new Map<string, string>();
-  for (const { id, name } of workspaces) {
+  for (const { id, name, isRestored } of workspaces) {
     // Only direct dependencies are named, because the workspace's code names those anyway.
     const sources = edges.filter(({ source, dependent }) => dependent.id === id && blocked.has(source.id));
     const sentences = sources.map(({ source }) =>
@@ -30,6 +31,7 @@ export async function cautionsOf(store: Store, workspaces: readonly Workspace[])
     );
     if (rolledBack.includes(id))
       sentences.push(`${name} has gone back to an older commit, and a newer one undoes that.`);
+    if (isRestored) sentences.push(restoreReason);
     if (sentences.length > 0) cautions.set(id, sentences.join(" "));
   }
   return cautions;

@@ -30,9 +30,8 @@ export async function compareWorkspaces(transaction: Transaction, ids: readonly 
     };
     const differs = difference.commit !== null || difference.outputs.length > 0;
     const behind = differs && before.executionMode !== "local" ? difference : null;
-    const isRestored = before.isRestored && (behind !== null || difference.isCatchingUp);
-    if (isDeepStrictEqual(behind, before.behind) && isRestored === before.isRestored) continue;
-    const workspace = await updateWorkspace(transaction, before, { behind, isRestored });
+    if (isDeepStrictEqual(behind, before.behind)) continue;
+    const workspace = await updateWorkspace(transaction, before, { behind });
     // Schedule a check of the repository, because the status of the branch's head names the workspaces that are behind.
     if (link?.tagsRegex === "") await hintRepository(transaction, link.repositoryId, link.seenCommit);
     if (staysBehind(workspace) && !staysBehind(before)) {

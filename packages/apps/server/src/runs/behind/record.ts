@@ -8,7 +8,7 @@ import { findDependents, workspacesNamed } from "../../store/dependencies.js";
 import { digestsOfState, findInputs, findOutputDigests, saveInputs, saveOutputDigests } from "../../store/inputs.js";
 import { findLink, recordSeen } from "../../store/repository-links.js";
 import type { Run } from "../../store/runs.js";
-import { lockWorkspaces, markRestored, type Workspace } from "../../store/workspaces.js";
+import { clearRestored, lockWorkspaces, markRestored, type Workspace } from "../../store/workspaces.js";
 import { compareWorkspaces } from "./compare.js";
 
 // The facts that `compareWorkspaces` compares: what a run has read, what it has applied, and what the outputs are now.
@@ -60,6 +60,7 @@ export async function recordEnd(transaction: Transaction, workspace: Workspace, 
   }
   await compareWorkspaces(transaction, [workspace.id]);
   if (run.hasStartedApply) await recordOutputs(transaction, workspace, run.plannedStateId, run);
+  if (workspace.isRestored && isComplete && run.status === "applied") await clearRestored(transaction, workspace.id);
 }
 
 /**

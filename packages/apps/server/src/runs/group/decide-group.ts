@@ -48,7 +48,14 @@ export function decideGroup(database: Database, id: string, request: GroupDecisi
         if (kind === "waiting")
           await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });
     }
-    for (const run of waiting) await decideIn(transaction, run.id, { decision, token, comment });
+    // The group's version covers the attempts of its runs.
+    for (const { id, attempt } of waiting)
+      await decideIn(transaction, id, {
+        decision,
+        token,
+        comment,
+        seenAttempt: seenVersion === undefined ? undefined : attempt,
+      });
     return membersAwaitingApproval(loaded).map(({ member }) => member.workspaceId);
   });
 }

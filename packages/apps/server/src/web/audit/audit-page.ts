@@ -1,3 +1,4 @@
+import { isRecord } from "@landform/diagnostics";
 import { html } from "hono/html";
 import { z } from "zod";
 import { wholeOrganization } from "../../http/finders.js";
@@ -41,7 +42,7 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
   const objects = await findNames(
     database,
     organization,
-    items.flatMap((event) => [event.actor, ...idsIn(event)]),
+    items.flatMap((event) => [event.actor, ...idsIn(event), ...changedIds(event)]),
   );
   const names = new Map(objects.map(({ id, name }) => [id, name]));
   const rows = items.map((event) => {
@@ -49,7 +50,7 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
     const actor = { name: event.actor, id: event.tokenId === "" ? event.actor : undefined };
     const parts = [actor, " ", ...describeEvent(event, names)];
     const sentence = parts.map((part) => (typeof part === "string" ? part : shownName(part, organization, objects)));
-    return [time(event.createdAt), html`<div>${sentence}</div>${details(event)}`, outcomeBadge(event)];
+    return [time(event.createdAt), html`<div>${sentence}</div>${details(event, names)}`, outcomeBadge(event)];
   });
   const help =
     "Each request to change something, each apply without an approval, and each repository that a run has fetched.";
@@ -100,12 +101,28 @@ function shownName({ name, id }: Name, organization: string, objects: readonly N
 }
 
 /** The entry as it is stored, since a sentence omits IDs and has some present names. */
-function details({ request, subject, members, changes }: AuditEvent): Html {
+function details({ request, subject, members, changes }: AuditEvent, names: ReadonlyMap<string, string>): Html {
+  const shown = (value: unknown): string =>
+    JSON.stringify(value, (_, part: unknown) => {
+      const plain = withoutLinkage(part);
+      return isId(plain) ? (names.get(plain) ?? plain) : plain;
+    });
   const texts = members.map((name) => {
     const change = Object.hasOwn(changes, name) ? changes[name] : undefined;
-    return change ? `${name}: ${JSON.stringify(change.from)} → ${JSON.stringify(change.to)}` : name;
+    return change ? `${name}: ${shown(change.from)} → ${shown(change.to)}` : name;
   });
   return html`<div class="help">${texts.length > 0 && `${texts.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
+}
+
+function changedIds({ changes }: AuditEvent): readonly string[] {
+  return JSON.stringify(changes).split('"').filter(isId);
+}
+
+/** A relationship stands for its `data`, and a link for its ID. */
+function withoutLinkage(value: unknown): unknown {
+  if (!isRecord(value)) return value;
+  if (Object.hasOwn(value, "data")) return withoutLinkage(value.data);
+  return isId(value.id) ? value.id : value;
 }
 
 function outcomeBadge({ status }: AuditEvent): Html {

@@ -124,6 +124,7 @@ const modules: Sentences = {
 
 const settings: Sentences = {
   restore: "notice that its database was restored or moved, so entries before this one may be missing",
+  "server -end-restore": "allow automatic applies again after a restore",
   "POST /organizations": "create {organization:scope}",
   "PATCH /organizations/*": "change the organization's settings",
   "DELETE /organizations/*": "delete {organization:pathEnd}",
@@ -142,6 +143,7 @@ const settings: Sentences = {
   "POST /organizations/*/agent-pools": "create {pool:result}",
   "PATCH /agent-pools/*": "change {pool:scope}[, and named it {:result}]",
   "POST /agent-pools/*/authentication-tokens": "issue a token for the workers of {pool:scope}",
+  "PATCH /organizations/*/shared-workers": "change which workspaces may use the workers without a pool",
   "DELETE /agent-pools/*": "delete {pool:scope}",
 };
 

@@ -1,4 +1,5 @@
 import { html } from "hono/html";
+import { restoreReason } from "../../database/restore-hold.js";
 import type { RunStatus } from "../../database/schema.js";
 import { inGroup } from "../../http/finders.js";
 import { type AuthenticatedRequest, type Route, route } from "../../http/route.js";
@@ -43,7 +44,7 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
         <p class="muted">${group.id} · ${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
       <div class="row" id="totals" ${live}>${totalCounts(members)}</div>
     </div>
-    ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}${decisionForm(request)}
+    ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}${restoreNotice(view)}${decisionForm(request)}
     <section id="members" ${live}>${groupGraph(view, progress)}
       ${table(["Workspace", "Status", "Changes", "Cause"], rows, "", "members")}</section>
     ${status !== "running" && plans(members)}`;
@@ -54,6 +55,11 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
   ];
   return sendPage(request, { title: `${title} · Group`, trail, body });
 });
+
+function restoreNotice({ status, members }: GroupView): Html | false {
+  const isRestored = members.some(({ workspace }) => workspace.isRestored);
+  return status === "needs_approval" && isRestored && notice("attention", restoreReason);
+}
 
 /** A group that a person has stopped has not failed. */
 export function groupBadge({ status, members }: GroupView): Html {

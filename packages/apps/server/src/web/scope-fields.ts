@@ -1,0 +1,57 @@
+import { html } from "hono/html";
+import { may } from "../security/access.js";
+import type { WorkerScope } from "../store/pools.js";
+import { listProjects } from "../store/projects.js";
+import { findWorkspaces } from "../store/workspaces.js";
+import { field, hidden, switchField, textArea } from "./api-forms.js";
+import type { Html } from "./layout.js";
+import type { OrganizationPageRequest } from "./organization-frame.js";
+
+/** The fields of a form that says which workspaces may use some workers. */
+export async function scopeFields(request: OrganizationPageRequest, scope: WorkerScope): Promise<Html> {
+  return html`${hidden("organization", request.organization)}${await projectsField(request, scope.allowedProjects)}
+    ${await workspacesField(request, "Allowed workspaces", "allowed-workspaces", scope.allowedWorkspaces)}
+    ${switchField("Allow all workspaces of the organization", "organization-scoped", scope.allowsAll)}
+    ${await workspacesField(request, "Excluded workspaces", "excluded-workspaces", scope.excludedWorkspaces)}`;
+}
+
+export function describeScope({
+  allowsAll,
+  allowedWorkspaces,
+  allowedProjects,
+  excludedWorkspaces,
+}: WorkerScope): string {
+  const allowed = allowsAll
+    ? "All workspaces"
+    : `Workspaces: ${allowedWorkspaces.length}, projects: ${allowedProjects.length}`;
+  return excludedWorkspaces.length === 0 ? allowed : `${allowed}, excluded: ${excludedWorkspaces.length}`;
+}
+
+/** A project that the visitor may not see stays as it is. */
+async function projectsField(
+  { database, organization, token }: OrganizationPageRequest,
+  ids: readonly string[],
+): Promise<Html> {
+  const name = "links:relationships.allowed-projects.data";
+  const boxes = (await listProjects(database, organization)).map((project) => {
+    const isChosen = ids.includes(project.id);
+    if (!may(token, "read-project", { project })) return isChosen && hidden(name, project.id);
+    return html`<label class="check"><input type="checkbox" name="${name}" value="${project.id}" ${isChosen && "checked"}> ${project.name}</label>`;
+  });
+  return html`<fieldset><legend>Allowed projects</legend>${hidden(name)}${boxes}</fieldset>`;
+}
+
+async function workspacesField(
+  { database, token }: OrganizationPageRequest,
+  label: string,
+  relationship: string,
+  ids: readonly string[],
+): Promise<Html> {
+  const workspaces = await findWorkspaces(database, ids);
+  const names = workspaces.map((workspace) => (may(token, "see", { workspace }) ? workspace.name : workspace.id));
+  return field(
+    label,
+    textArea(`workspaces:relationships.${relationship}.data`, names.join("\n"), 2),
+    "One name a line.",
+  );
+}

@@ -1,0 +1,86 @@
+// @module-tag long
+import { describe, expect, it, onTestFinished } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
+import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { sandbox } from "../../support/sandbox.js";
+
+describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => {
+  const server = useRunServer("-access-log", "-trusted-proxies=127.0.0.1");
+  const code = (name) => `resource "terraform_data" "${name}" {}`;
+  const operate = (flag) => sandbox().run(["server", flag], { env: server.readEnvironment("server.env") });
+  const browser = async () => ({ Cookie: await server.signIn(server.token), Origin: server.url });
+  const page = async (path) => (await server.send("GET", `/app/default/${path}`, { headers: await browser() })).text;
+  const submit = async (fields) =>
+    server.send("POST", "/forms", { body: new URLSearchParams(fields).toString(), headers: await browser() });
+  const untilApplied = (id) => until(async () => (await server.run(id)).status === "applied");
+
+  it("holds the first apply of each workspace after a restore, however it starts", async () => {
+    const [pipeline, saving] = [await server.workspace(), await server.workspace()];
+    await server.apply(pipeline, code("a"));
+    expect(await operate("-declare-restore")).toMatchObject({ code: 0 });
+
+    const unchanged = await server.startRun(pipeline, code("a"), { "auto-apply": true });
+    expect(await server.settled(unchanged)).toMatchObject({ status: "planned_and_finished" });
+    const held = await server.startRun(pipeline, code("b"), { "auto-apply": true });
+    expect(await server.settled(held)).toMatchObject({ status: "planned" });
+    expect(await server.log(held, "apply")).toContain("restored from a backup");
+    await server.api("POST", `/runs/${held}/actions/apply`);
+    await untilApplied(held);
+    await server.apply(pipeline, code("c"));
+
+    const forgotten = await server.workspace();
+    const saved = await server.startRun(saving, code("a"), { "save-plan": true });
+    const manual = await server.startRun(forgotten, code("a"));
+    for (const id of [saved, manual]) {
+      await server.settled(id);
+      await expect(server.api("POST", `/runs/${id}/actions/apply`)).rejects.toThrow(/409.*A person must approve/);
+    }
+    expect(await page(`${saving.name}/runs/${saved}`)).toContain("restored from a backup");
+    await submit({ endpoint: `POST /runs/${saved}/actions/apply`, "number:/attempt": "1" });
+    await untilApplied(saved);
+
+    expect((await operate("-end-restore")).stdout).toContain("by themselves again: 1.");
+    await server.api("POST", `/runs/${manual}/actions/apply`);
+    await untilApplied(manual);
+    expect(await page((await server.workspace()).name)).not.toContain("restored");
+  });
+
+  it("moves a queued run with its workspace, and says where it ran", async () => {
+    const create = (name) => server.api("POST", "/organizations/default/agent-pools", resource({ name }));
+    const [empty, staffed] = [await create("empty"), await create("staffed")];
+    const worker = await server.startWorker("-pool=default/staffed");
+    onTestFinished(() => void worker.kill("SIGKILL"));
+    const workspace = await server.workspace({ "agent-pool-id": empty.id });
+    const id = await server.startRun(workspace, code("a"), { "auto-apply": true });
+    await until(async () => (await page(`@pools/${empty.id}`)).includes(`/runs/${id}`));
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ "agent-pool-id": staffed.id }));
+    await untilApplied(id);
+
+    expect(await server.events(id)).not.toContain("interrupted");
+    expect(await page(`${workspace.name}/runs/${id}`)).toMatch(/Pool: staffed · Worker: \S+ · Plan: \d.* · Apply: \d/);
+    expect(await page(workspace.name)).toMatch(/Release: latest · Pool: <a [^>]+>staffed/);
+    expect(await page(`@pools/${staffed.id}`)).toContain(`>${workspace.name}</a>`);
+    expect(await page("@audit")).toContain("agent-pool-id: &quot;empty&quot; → &quot;staffed&quot;");
+  });
+
+  it("limits the workers without a pool from a form", async () => {
+    const [allowed, other] = [await server.workspace(), await server.workspace()];
+    const limit = (names) =>
+      submit({
+        endpoint: "PATCH /organizations/default/shared-workers",
+        organization: "default",
+        "switch:attributes.organization-scoped": "",
+        "links:relationships.allowed-projects.data": "",
+        "workspaces:relationships.allowed-workspaces.data": names,
+      });
+    expect((await limit("misspelt")).text).toContain("has no workspace named misspelt");
+    expect(await limit(allowed.name)).toMatchObject({ status: 303 });
+    await server.apply(allowed, code("a"));
+    await expect(server.apply(other, code("a"))).rejects.toThrow("The workspace needs a pool");
+  });
+
+  it("logs the client behind a trusted proxy", async () => {
+    await server.send("GET", "/healthz", { headers: { "X-Forwarded-For": "192.0.2.7" } });
+    await expect.poll(() => server.output).toContain("access 192.0.2.7 - GET /healthz 200");
+  });
+});
