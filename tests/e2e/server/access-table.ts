@@ -246,6 +246,8 @@ const table = `
   admin  server        GET /audit-events
   worker pool          GET /api/worker/queue
   worker pool          POST /api/worker/register
+  worker pool          POST /api/worker/check
+  worker pool          POST /api/worker/jobs/:job/pieces
   worker pool          POST /api/worker/leave
   worker pool          POST /api/worker/ended-runs
   worker pool          POST /api/worker/wait

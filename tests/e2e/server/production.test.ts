@@ -1,10 +1,12 @@
 // @module-tag long
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { isOnPath } from "../../kit/servers/loopback.mjs";
+import { haveNginx, startNginx } from "../../kit/servers/nginx.mjs";
 import { freePort } from "../../kit/servers/ports.mjs";
 import { havePostgres, startPostgres } from "../../kit/servers/postgres.mjs";
 import { codeBlocks } from "../../manual/repository.js";
@@ -13,8 +15,8 @@ import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
 
 const bouncer = ["pgbouncer", "/usr/sbin/pgbouncer"].find((name) => spawnSync(name, ["--version"]).status === 0);
 
-it.skipIf(!havePostgres || bouncer === undefined || !isOnPath("openssl"))(
-  "the production guide works behind PgBouncer with a private CA (needs PostgreSQL, PgBouncer and OpenSSL)",
+it.skipIf(!havePostgres || bouncer === undefined || !haveNginx || !isOnPath("openssl"))(
+  "the production guides work with nginx, PgBouncer and a private CA (needs PostgreSQL, nginx, PgBouncer and OpenSSL)",
   async () => {
     const postgres = await startPostgres();
     onTestFinished(() => postgres.close());
@@ -108,5 +110,18 @@ client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_fil
     expect(await client.log(waiting, "plan")).toContain("kept");
     const [{ attributes }] = await client.api("GET", `/workspaces/${workspace.id}/notification-configurations`);
     expect(attributes.url).toBe(hook.url);
+
+    const [front, back] = [await freePort(), await freePort()];
+    client.url = `https://127.0.0.1:${front}`;
+    start(`landform server -listen=127.0.0.1:${back} -url=${client.url}`);
+    await until(() => fetch(`http://127.0.0.1:${back}/readyz`).catch(() => undefined), "the server behind nginx");
+    const site = codeBlocks("docs/guides/server-workers.md", "nginx")[0]
+      .replaceAll(/10\.0\.0\.\d+:8080/g, `127.0.0.1:${back}`)
+      .replace("listen 443", `listen 127.0.0.1:${front}`)
+      .replace("chain.pem", "tls.crt")
+      .replaceAll("/etc/landform", box.directory);
+    onTestFinished((await startNginx(site, { port: front })).close);
+    const large = await client.startRun(workspace, { "main.tf": main, noise: randomBytes(2e6).toString("hex") });
+    expect(await client.settled(large)).toMatchObject({ status: "planned_and_finished" });
   },
 );

@@ -192,6 +192,26 @@ describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgre
       expect(await own.ask([3, { kind: "writeJournal", name: "batch" }])).toEqual(refusal);
     });
 
+    it("joins the pieces of one upload, whatever arrives late or twice", async () => {
+      const { send, job, ask } = await claimedJob();
+      const frame = encodeFrame({ id: 1, request: { kind: "writeState" } }, Buffer.from(state(1)));
+      const post = async (route, upload, position, body) =>
+        (await send("POST", `/jobs/${job}/${route}?upload=${upload}&position=${position}`, body, "2")).status;
+      expect([
+        await post("pieces", 1, 1, Buffer.from("old")),
+        await post("pieces", 2, 0, frame.subarray(0, 10)),
+        await post("requests", 2, 2, frame.subarray(20)),
+        await post("pieces", 2, 1, frame.subarray(10, 20)),
+        await post("pieces", 1, 0, Buffer.from("late")),
+        await post("requests", 2, 2, frame.subarray(20)),
+        await post("requests", 2, 2, frame.subarray(20)),
+        await post("pieces", 3, 139, frame),
+      ]).toEqual([200, 200, 409, 200, 200, 200, 200, 422]);
+      expect(await ask([2, { kind: "readState" }])).toEqual([state(1)]);
+      await send("POST", `/jobs/${job}/end`, { outcome: { kind: "failed" }, log: "" });
+      expect(server.sql("SELECT count(*) FROM job_pieces")).toBe("0");
+    });
+
     it("limits the size and the form of each request", async () => {
       const { send, job, worker, pool } = await claimedJob();
       const announce = async (method, route, bytes) => {
@@ -221,7 +241,7 @@ describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgre
 
     it.each([
       ["0", /worker is too old.*Upgrade the worker/],
-      ["2", /worker is too new.*Upgrade the servers/],
+      ["3", /worker is too new.*Upgrade the servers/],
     ])("tells a worker of protocol %s what to upgrade", async (version, message) => {
       const { send, worker } = pretendWorker((await newPool()).token);
       const { status, text } = await send("POST", "/register", { worker }, version);
@@ -368,6 +388,43 @@ describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgre
       await until(() => worker.output.includes(`${run}: interrupted`));
       expect(created()).toEqual(["a", "b"]);
       expect((await server.state(pool.workspace)).resources.map(({ name }) => name)).toContain("a");
+    });
+
+    function useFirewall(rule) {
+      network.firewall = rule;
+      onTestFinished(() => {
+        network.firewall = undefined;
+      });
+    }
+
+    it.each([
+      ["refuses this worker's requests", (body) => body.length > 8192 && 413],
+      ["does not wait for the server's replies", (_, url) => url.endsWith("/wait") && 504],
+    ])("takes no job behind a proxy that %s", async (fault, rule) => {
+      const pool = await newPool();
+      await server.startRun(pool.workspace, oneObject);
+      await until(async () => (await queueOf(pool)).waiting === 1);
+      useFirewall(rule);
+      const worker = spawnWorker(pool.token);
+      expect([await worker.exitCode, worker.output]).toEqual([1, expect.stringContaining(fault)]);
+      expect(await queueOf(pool)).toMatchObject({ waiting: 1, workers: 0 });
+    });
+
+    it("ends a run whose state is refused, and the next run stores its objects in pieces", async () => {
+      const pool = await newPool();
+      useFirewall((body) => body.includes('"writeState"') && 413);
+      spawnWorker(pool.token);
+      const run = await server.startRun(pool.workspace, oneObject, { "auto-apply": true });
+      expect(await server.settled(run)).toMatchObject({ status: "errored" });
+      expect(await server.log(run, "apply")).toMatch(/writeState.* is refused.* 413.*\n.*proxy or firewall/);
+      expect(await server.events(run)).not.toContain("interrupted");
+
+      network.firewall = undefined;
+      const large = `resource "terraform_data" "b" { input = [for n in range(1000) : "${"x".repeat(1200)}"] }`;
+      const next = await server.startRun(pool.workspace, `${oneObject}\n${large}`, { "auto-apply": true });
+      expect(await server.settled(next)).toMatchObject({ status: "applied" });
+      expect(await server.log(next, "apply")).toContain("1 added");
+      expect((await server.state(pool.workspace)).resources).toHaveLength(2);
     });
 
     it.each([

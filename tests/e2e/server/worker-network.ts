@@ -24,6 +24,8 @@ export async function startWorkerNetwork(server) {
     /** Lose the first reply to each request. */
     losesReplies: false,
     lostReplies: 0,
+    /** Gets a request's body and URL, and returns the status with which to refuse it, if any. */
+    firewall: undefined,
   };
 
   const balancer = createServer({ cert, key }, async (request, response) => {
@@ -32,6 +34,8 @@ export async function startWorkerNetwork(server) {
     try {
       const body = await buffer(request);
       if (network.cut.has(token)) return response.destroy();
+      const refusal = body.length > 2 ** 20 ? 413 : network.firewall?.(body, url);
+      if (refusal) return response.writeHead(refusal).end();
       const upstream = forward(server.url + url, { method, headers, ca, servername: "localhost", agent: false });
       response.on("close", () => upstream.on("error", () => {}).destroy());
       const [answer] = await once(upstream.end(body), "response");

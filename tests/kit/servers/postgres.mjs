@@ -25,15 +25,20 @@ export function postgresProgram(name) {
 /**
  * PostgreSQL with a database of its own, which everybody on this machine may use. It waits for the disk only if
  * `isDurable`. `creation` has further arguments of `initdb`, and its messages are appended to `logFile`.
+ * With `primary`, it is a standby of that server.
  */
-export async function startPostgres({ isDurable = false, creation = [], logFile = "" } = {}) {
+export async function startPostgres({ isDurable = false, creation = [], logFile = "", primary = undefined } = {}) {
   const directory = temporaryDirectory();
   const data = path.join(directory, "data");
   if (isRoot) chownSync(directory, Number(user), Number(user));
   const stdio = ["ignore", "ignore", logFile === "" ? "ignore" : openSync(logFile, "a")];
   const options = { ...(isRoot && { uid: Number(user) }), stdio, cwd: directory };
   const access = ["-A", "trust", "-U", "tester"];
-  execFileSync(postgresProgram("initdb"), ["-D", data, ...access, "--no-sync", ...creation], options);
+  const [creator, ...flags] =
+    primary === undefined
+      ? ["initdb", ...access, ...creation]
+      : ["pg_basebackup", "-d", primary.url, "--write-recovery-conf", "--checkpoint=fast"];
+  await promisify(execFile)(postgresProgram(creator), ["-D", data, "--no-sync", ...flags], options);
   const port = await freePort();
   const address = ["-h", "127.0.0.1", "-p", String(port)];
   const client = [...address, "-U", "tester", "-d", "postgres"];
@@ -51,6 +56,7 @@ export async function startPostgres({ isDurable = false, creation = [], logFile 
 
   return {
     url: `postgres://tester@127.0.0.1:${port}/postgres?sslmode=disable`,
+    port,
     get pid() {
       return child.pid;
     },

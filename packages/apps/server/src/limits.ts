@@ -17,6 +17,8 @@ export const limits = {
   /** The messages of a job that its worker passes on in one request. Only one of them can be large. */
   batchMessages: 100,
   batchBytes: 132 * mebibyte,
+  /** A token worker sends no larger body, so that it passes a proxy with a limit of one megabyte. */
+  pieceBytes: 1_000_000,
   /** A job's outcome, and each of its messages without the body. */
   reportBytes: 4 * mebibyte,
   pageSize: 100,

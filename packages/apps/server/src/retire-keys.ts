@@ -10,6 +10,7 @@ export const sealedColumns = {
   "forge_connections.token": "'forge ' || id",
   "group_files.archive": "'group files ' || id",
   "job_artifacts.content": "'artifact ' || run_id || ' ' || name",
+  "job_pieces.content": "'piece ' || job_id || ' ' || upload || ' ' || position",
   "jobs.task": "'task ' || id",
   "journal_entries.content": "'journal ' || workspace_id || ' ' || name",
   "module_versions.archive": "'module ' || id",

@@ -62,8 +62,8 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   if (warning !== undefined) log(warning);
   const { host, port, tls } = settings;
   const server = createListener(tls);
-  // Clients and proxies keep idle connections for up to 90 seconds, and do not repeat a request that meets a closing one.
-  server.keepAliveTimeout = 120_000;
+  // Proxies keep idle connections for up to 900 seconds (Cloudflare), and do not repeat a request that meets a closing one.
+  server.keepAliveTimeout = 920_000;
   const authority = host.includes(":") ? `[${host}]` : host;
   await once(server.listen(port, host), "listening").catch((error: unknown) => {
     throw new SetupError(

@@ -67,8 +67,7 @@ async function work(service: Service, flags: Flags): Promise<number> {
   const { note, signals } = service;
   const settings = { ...(await workerSettings(flags, service)), pool: flags.pool || undefined, isOnce: flags.once };
   let running: RunningWorker | undefined;
-  if (flags.health !== "")
-    await serveHealth(parseAddress("health", flags.health), async () => (await running?.isConnected()) ?? false);
+  if (flags.health !== "") await serveHealth(parseAddress("health", flags.health), () => running);
   // A token worker waits for its server, and must not ignore a signal meanwhile.
   running = await (flags.server === ""
     ? startWorker(databaseSettings(service), settings, note)

@@ -1,10 +1,10 @@
 import { messageOf } from "@landform/diagnostics";
 import { z } from "zod";
 import { RequestError } from "../errors.js";
-import { readBody, validated } from "../http/input.js";
+import { readBody, validated, wholeNumber } from "../http/input.js";
 import { type Endpoint, existing, type IncomingRequest, param, type Route } from "../http/route.js";
 import { decodeFrames, encodeFrame } from "../job/frames.js";
-import { limits } from "../limits.js";
+import { formatSize, limits } from "../limits.js";
 import { claimOffer } from "../pools/claim-offer.js";
 import type { JobOffers } from "../pools/job-offers.js";
 import { loadOfPools } from "../pools/pool-queue.js";
@@ -21,10 +21,12 @@ import {
 import { describeJob } from "../runs/claim.js";
 import { JobSession } from "../session/job-session.js";
 import { ClaimLost, jobReport, parseRequest, type Request } from "../session/session.js";
+import { piecesBefore, savePiece } from "../store/job-pieces.js";
 import { type Job, renewJob } from "../store/jobs.js";
 import type { PoolToken } from "../store/pool-tokens.js";
 import { findPool } from "../store/pools.js";
 import { endedRunsOfPool } from "../store/runs.js";
+import { parseJson } from "../store/state-file.js";
 import { recordTokenWorker, removeTokenWorker, renewLease } from "../store/workers.js";
 import { readDocument } from "./read-document.js";
 
@@ -35,6 +37,10 @@ export interface WorkerRequest extends IncomingRequest {
 }
 
 const fromWorker = z.object({ worker: workerDescription });
+const pieceAddress = z.object({
+  upload: wholeNumber,
+  position: wholeNumber.max(Math.floor(limits.batchBytes / limits.pieceBytes)),
+});
 
 /** These take only a pool's token. Their paths are below `workerPath`, and pools/protocol.ts explains their order. */
 export const workerRoutes: readonly Route<WorkerRequest>[] = [
@@ -52,6 +58,7 @@ export const workerRoutes: readonly Route<WorkerRequest>[] = [
     const { organization, name } = existing(await findPool(request.database, request.poolToken.poolId));
     return request.http.json({ pool: `${organization}/${name}` });
   }),
+  protocolRoute("POST /check", async (request) => request.http.json({ bytes: (await readBody(request)).length })),
   protocolRoute("POST /leave", async (request) => {
     const { worker } = await readDocument(request, fromWorker);
     await removeTokenWorker(request.database, worker.id, request.poolToken);
@@ -85,8 +92,13 @@ export const workerRoutes: readonly Route<WorkerRequest>[] = [
     return http.json({ job: job && { runId: job.runId, description: await describeJob(database, job) } });
   }),
   jobRoute("GET /jobs/:job/task", async ({ http }, session) => http.json<object>(await session.task())),
-  jobRoute("POST /jobs/:job/requests", async (request, session) => {
-    const replies = await session.answer(parseBatch(await readBody(request, limits.batchBytes)));
+  jobRoute("POST /jobs/:job/pieces", async (request, _, job) => {
+    const address = validated(pieceAddress, request.http.req.query());
+    await savePiece(request.database, job, address, await readBody(request));
+    return request.http.json({});
+  }),
+  jobRoute("POST /jobs/:job/requests", async (request, session, job) => {
+    const replies = await session.answer(parseBatch(await readWholeBody(request, job, limits.batchBytes)));
     const frames = replies.map(({ body, ...header }) => encodeFrame(header, body));
     return request.http.body(Buffer.concat(frames), 200, { "Content-Type": "application/octet-stream" });
   }),
@@ -94,8 +106,8 @@ export const workerRoutes: readonly Route<WorkerRequest>[] = [
     await renewLease(database, job.workerId);
     return http.json({ order: await session.heartbeat() });
   }),
-  jobRoute("POST /jobs/:job/end", async (request, session) => {
-    await session.end(await readDocument(request, jobReport, limits.reportBytes));
+  jobRoute("POST /jobs/:job/end", async (request, session, job) => {
+    await session.end(validated(jobReport, parseJson(await readWholeBody(request, job, limits.reportBytes))));
     return request.http.json({});
   }),
 ];
@@ -137,6 +149,18 @@ function jobRoute(
 async function recordWorker({ database, poolToken }: WorkerRequest, worker: WorkerDescription): Promise<void> {
   if (!(await recordTokenWorker(database, worker, poolToken)))
     throw new RequestError(409, `A worker with another token is named ${worker.id}.`);
+}
+
+/** The request's body, after the pieces that were sent ahead of it. */
+async function readWholeBody(request: WorkerRequest, job: Job, mostBytes: number): Promise<Buffer> {
+  const query = request.http.req.query();
+  const body = await readBody(request, mostBytes);
+  if (query.upload === undefined) return body;
+  const pieces = await piecesBefore(request.database, job, validated(pieceAddress, query));
+  if (pieces === undefined) throw new RequestError(409, "A piece of this request is missing. Send them all again.");
+  const whole = Buffer.concat([...pieces, body]);
+  if (whole.length <= mostBytes) return whole;
+  throw new RequestError(413, `The request's pieces are larger than the limit of ${formatSize(mostBytes)}.`);
 }
 
 function parseBatch(bytes: Buffer): readonly Request[] {

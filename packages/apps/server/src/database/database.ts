@@ -1,10 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import type { DBOSClient } from "@dbos-inc/dbos-sdk";
-import { codeOf, messageOf } from "@landform/diagnostics";
 import type { Pool, PoolClient } from "pg";
 import type { Keyring } from "../security/keyring.js";
+import type { Connector } from "./connector.js";
 import { connectQueries, type Queries } from "./queries.js";
-import { activityChannel, application, idleTransactionMs, queueOf, topics, type Workflows } from "./workflows.js";
+import { isTransient } from "./transient-errors.js";
+import { activityChannel, application, queueOf, topics, type Workflows } from "./workflows.js";
 
 /** Queries, inside or outside of a transaction, with the keys for the values that are stored encrypted. */
 export interface Store {
@@ -25,6 +26,8 @@ interface EnqueueOptions {
   readonly queuePartitionKey?: string;
 }
 
+type Pools = Readonly<Record<"main" | "reserved" | "workflows", Pool>>;
+
 const retryDelayMs = 500;
 
 /** The connections of one server or worker. */
@@ -34,24 +37,23 @@ export class Database implements Store {
   readonly workflows: DBOSClient;
   /** A connection for a worker's lease, which stays free when all others wait for locks. It opens on first use. */
   readonly reserved: Store;
-  readonly #pool: Pool;
-  readonly #reservedPool: Pool;
+  readonly connector: Connector;
+  readonly #pools: Pools;
 
   /** Use `openDatabase`. */
-  constructor(pool: Pool, reservedPool: Pool, workflows: DBOSClient, keys: Keyring) {
+  constructor(connector: Connector, pools: Pools, workflows: DBOSClient, keys: Keyring) {
     this.keys = keys;
-    this.query = connectQueries(pool);
+    this.query = connectQueries(pools.main);
     this.workflows = workflows;
-    this.reserved = { keys, query: connectQueries(reservedPool) };
-    this.#pool = pool;
-    this.#reservedPool = reservedPool;
+    this.reserved = { keys, query: connectQueries(pools.reserved) };
+    this.connector = connector;
+    this.#pools = pools;
   }
 
   async transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
-    const client = await this.#pool.connect();
+    const client = await this.#pools.main.connect();
     try {
-      // Not a parameter of the connection, which PgBouncer would refuse.
-      await client.query(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${idleTransactionMs}`);
+      await client.query("BEGIN");
       const result = await work(this.#transactionOf(client));
       await client.query("COMMIT");
       return result;
@@ -70,11 +72,12 @@ export class Database implements Store {
 
   /** Rejects if the database does not answer. */
   async ping(): Promise<void> {
-    await this.#pool.query("SELECT 1");
+    await this.#pools.main.query("SELECT 1");
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#pool.end(), this.#reservedPool.end(), this.workflows.destroy()]);
+    await this.workflows.destroy();
+    await Promise.all(Object.values(this.#pools).map((pool) => pool.end()));
   }
 
   #transactionOf(client: PoolClient): Transaction {
@@ -122,11 +125,4 @@ export async function retryTransient<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Lost connections, rollbacks, exhausted resources, shutdowns and a standby that has not been promoted yet. */
-const transientCodes = /^(08|40|53|57P|25P03|25006|ECONN|EPIPE|ETIMEDOUT|EHOST|ENET|ENOTFOUND|EAI_AGAIN)/;
-
-/** Whether the same request can succeed later. The driver's own connection errors have no code. */
-export function isTransient(error: unknown): boolean {
-  const code = codeOf(error);
-  return code === "" ? /connect|timeout/i.test(messageOf(error)) : transientCodes.test(code);
-}
+export { isTransient };

@@ -2,6 +2,15 @@
 export const migration10: string = `
   ALTER TABLE runs ADD pool_names text[] NOT NULL DEFAULT '{}', ADD worker_ids text[] NOT NULL DEFAULT '{}';
 
+  -- The pieces of a token worker's large request.
+  CREATE TABLE job_pieces (
+    job_id text NOT NULL REFERENCES jobs (id) ON DELETE CASCADE,
+    position integer NOT NULL,
+    upload integer NOT NULL,
+    content bytea NOT NULL,
+    PRIMARY KEY (job_id, position)
+  );
+
   CREATE TABLE shared_scopes (
     organization text COLLATE "C" PRIMARY KEY REFERENCES organizations ON UPDATE CASCADE ON DELETE CASCADE,
     allows_all boolean NOT NULL DEFAULT true,

@@ -1,13 +1,17 @@
+import { once } from "node:events";
+import process from "node:process";
 import { DBOS, DBOSClient } from "@dbos-inc/dbos-sdk";
 import { messageOf } from "@landform/diagnostics";
 import pg from "pg";
 import { type Log, SetupError } from "../errors.js";
 import { Keyring } from "../security/keyring.js";
+import { Connector } from "./connector.js";
 import { Database } from "./database.js";
+import { parseDatabaseUrl } from "./database-url.js";
 import { migrations } from "./migrations.js";
 import { noticeRestore, restoreNotice } from "./notice-restore.js";
 import { connectQueries, type Queries } from "./queries.js";
-import { application, dbosLogger, idleTransactionMs } from "./workflows.js";
+import { application, dbosLogger } from "./workflows.js";
 
 export interface DatabaseSettings {
   /** `postgres://USER:PASSWORD@HOST/DATABASE` */
@@ -17,6 +21,7 @@ export interface DatabaseSettings {
 }
 
 const migrationLock = 0x6c616e64;
+const longestMigrationSeconds = 24 * 3600;
 
 /**
  * Connect, bring the schema up to date, and check the keys. Throws a `SetupError` if any of that fails.
@@ -24,31 +29,33 @@ const migrationLock = 0x6c616e64;
  */
 export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log: Log): Promise<Database> {
   const keys = new Keyring(keyText);
-  if (!/^postgres(ql)?:\/\//.test(url) || !URL.canParse(url))
-    throw new SetupError(
-      "Invalid database URL",
-      "LANDFORM_DATABASE_URL must look like postgres://USER:PASSWORD@HOST/DATABASE.",
-    );
-  const pool = createPool(url, keys, 10);
+  // The driver reads the process's other PG variables by itself.
+  const address = parseDatabaseUrl(url, process.env);
+  const explain = (error: unknown): never => {
+    if (error instanceof SetupError) throw error;
+    throw new SetupError("Failed to open the database", `${address.name} cannot be used: ${messageOf(error)}`);
+  };
+  const connector = await Connector.open(address, log).catch(explain);
+  const pools = {
+    main: createPool(connector, keys, 10),
+    reserved: createPool(connector, keys, 1),
+    workflows: connector.createPool({ max: 2 }),
+  };
   try {
-    await migrate(pool, url);
-    await checkKeys(connectQueries(pool), keys);
+    await migrate(connector);
+    await checkKeys(connectQueries(pools.main), keys);
     const workflows = await DBOSClient.create({
-      systemDatabaseUrl: url,
-      systemDatabasePoolSize: 2,
-      systemDatabaseIdleTransactionTimeoutMs: idleTransactionMs,
+      systemDatabaseUrl: connector.url,
+      systemDatabasePool: pools.workflows,
       applicationName: application.name,
       logger: dbosLogger(log),
     });
-    const database = new Database(pool, createPool(url, keys, 1), workflows, keys);
+    const database = new Database(connector, pools, workflows, keys);
     if (await noticeRestore(database)) log(restoreNotice);
     return database;
   } catch (error) {
-    await pool.end();
-    if (error instanceof SetupError) throw error;
-    const { host, pathname } = new URL(url);
-    const cause = error instanceof AggregateError ? error.errors[0] : error;
-    throw new SetupError("Failed to open the database", `${host}${pathname} cannot be used: ${messageOf(cause)}`);
+    await Promise.all(Object.values(pools).map((pool) => pool.end()));
+    return explain(error);
   }
 }
 
@@ -57,26 +64,15 @@ export function applicationName(keyId: string): string {
   return `landform key ${keyId}`;
 }
 
-function createPool(url: string, { ids: [keyId = ""] }: Keyring, max: number): pg.Pool {
+function createPool(connector: Connector, { ids: [keyId = ""] }: Keyring, max: number): pg.Pool {
   const types = new pg.TypeOverrides();
   types.setTypeParser(pg.types.builtins.INT8, Number);
-  const pool = new pg.Pool({
-    connectionString: url,
-    max,
-    types,
-    keepAlive: true,
-    connectionTimeoutMillis: 10_000,
-    min: 1,
-    application_name: applicationName(keyId),
-  });
-  // A broken connection fails its next query, and the pool replaces it.
-  const ignore = (): void => undefined;
-  return pool.on("error", ignore).on("connect", (client) => client.on("error", ignore));
+  return connector.createPool({ max, min: 1, types, application_name: applicationName(keyId) });
 }
 
 /** Processes that start together take turns. */
-async function migrate(pool: pg.Pool, url: string): Promise<void> {
-  const client = await pool.connect();
+async function migrate(connector: Connector): Promise<void> {
+  const client = await connector.createPool({ max: 1 }, longestMigrationSeconds).connect();
   try {
     await lockForMigration(client);
     await client.query("CREATE TABLE IF NOT EXISTS schema_migrations (version integer PRIMARY KEY)");
@@ -88,7 +84,9 @@ async function migrate(pool: pg.Pool, url: string): Promise<void> {
     for (const [index, statements] of migrations.entries())
       if (index >= applied)
         await client.query(`BEGIN; ${statements}; INSERT INTO schema_migrations VALUES (${index + 1}); COMMIT`);
-    await DBOS.migrate(url);
+    // DBOS uses a connection of its own, which nothing watches. A failover silences ours too.
+    const broken = once(client, "error").then(([error]) => Promise.reject(error));
+    await Promise.race([DBOS.migrate(connector.url), broken]);
   } finally {
     // Closing the connection releases the lock, and rolls back a failed migration.
     client.release(true);

@@ -68,6 +68,12 @@ export interface Tables {
     name: string;
     content: Buffer;
   };
+  jobPieces: {
+    jobId: string;
+    position: number;
+    upload: number;
+    content: Buffer;
+  };
   jobs: {
     runId: string;
     id: string;

@@ -1,3 +1,4 @@
+import { isLongOutage } from "../health.js";
 import { identityDiscovery, identityKeySet } from "../store/identity-key.js";
 import type { Metrics } from "./metrics.js";
 import type { IncomingRequest, Route } from "./route.js";
@@ -44,7 +45,13 @@ export function publicRoutes({ registry }: Metrics): readonly Route<IncomingRequ
       answer: ({ http }) =>
         http.body(null, 204, http.req.header("X-Terraform-Integration") === "cloud" ? rendersPlans : {}),
     },
-    { endpoint: "GET /healthz", answer: ({ http }) => http.text("ok\n") },
+    {
+      endpoint: "GET /healthz",
+      answer: ({ http, database }) =>
+        isLongOutage(database.connector.silenceMs)
+          ? http.text("The database does not answer.\n", 503)
+          : http.text("ok\n"),
+    },
     {
       endpoint: "GET /readyz",
       answer: ({ http, database }) => database.ping().then(() => http.text("ok\n")),

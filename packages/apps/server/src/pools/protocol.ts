@@ -4,14 +4,18 @@ import { isId } from "../ids.js";
 // A token worker calls the routes of api/worker-routes.ts, and nothing calls it:
 //
 //   register   once, to check the token and the version
+//   check      once, with the largest body that the worker will send
 //   wait       a long poll, until the pool's queue has a job to offer
 //   claim      takes the offer, under an ID that the worker chooses, so that the request can be repeated
 //   task, requests, heartbeat, end   the four methods of the job's `Session`
+//   pieces     all but the last piece of a large body, which `requests` or `end` then completes
+//
+// Version 1 has neither `check` nor `pieces`.
 
 export const protocolHeader = "Landform-Worker-Protocol";
 
 /** Raise it when a worker of the last release would misread or ignore something, also in a `Task`. */
-export const protocolVersion = 1;
+export const protocolVersion = 2;
 
 /** The servers go on answering this version, so that upgrading them ends no job. */
 export const oldestProtocolVersion = 1;
@@ -41,7 +45,7 @@ export const workerDescription = z.object({
 });
 export type WorkerDescription = z.infer<typeof workerDescription>;
 
-/** How long the server holds a long poll. Many proxies close a connection after a minute of silence. */
+/** How long the server holds a long poll. Some proxies wait only 30 seconds for a reply. */
 export function waitMs({ leaseMs }: Pick<WorkerDescription, "leaseMs">): number {
-  return Math.min(leaseMs / 2, 45_000);
+  return Math.min(leaseMs / 2, 20_000);
 }

@@ -22,7 +22,15 @@ export interface CallOptions {
   /** For each attempt. By default it grows, until even a large state on a slow link has time. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
+  /** Take a few failures for a refusal, because a mistake costs little. */
+  readonly isImpatient?: boolean;
 }
+
+/** Repeating the request cannot help. The message is the answer that it got. */
+export class RequestRefused extends Error {}
+
+/** The server has answered 409. */
+export class RequestConflict extends Error {}
 
 interface Answer extends Pick<HttpAnswer, "status" | "statusLine"> {
   readonly content: Buffer;
@@ -31,6 +39,10 @@ interface Answer extends Pick<HttpAnswer, "status" | "statusLine"> {
 }
 
 const firstTimeoutMs = 15_000;
+const longestTimeoutMs = 240_000;
+const slowFailureMs = 1000;
+/** How often in a row a request must fail while another one passes, to count as refused. */
+const mostRefusals = { patient: 8, impatient: 3 };
 const firstPauseMs = 100;
 const longestPauseMs = 2000;
 /** The status 500 is a bug, which repeating seldom gets around. An outage has other statuses. */
@@ -46,7 +58,7 @@ export class ServerConnection {
   readonly #http: HttpClient;
   readonly #log: Log;
   #refuse = (_: SetupError): void => undefined;
-  #isInOutage = false;
+  #outageSince: number | undefined;
   #hasConnected = false;
 
   constructor(address: ServerAddress, log: Log) {
@@ -59,7 +71,12 @@ export class ServerConnection {
   }
 
   get isConnected(): boolean {
-    return this.#hasConnected && !this.#isInOutage;
+    return this.#hasConnected && this.#outageSince === undefined;
+  }
+
+  /** For how long the server has not answered. */
+  get outageMs(): number {
+    return this.#outageSince === undefined ? 0 : performance.now() - this.#outageSince;
   }
 
   /** Send and receive JSON. */
@@ -67,18 +84,29 @@ export class ServerConnection {
     return reply.parse(parseJson(await this.send(endpoint, body && JSON.stringify(body), options)));
   }
 
-  /** Resolves to the body of the answer. Throws `ClaimLost` if the request's job has ended. */
+  /** Resolves to the body of the answer. Throws `ClaimLost` if the request's job has ended, and `RequestRefused`. */
   async send(endpoint: Endpoint, body: string | Buffer | undefined, options: CallOptions = {}): Promise<Buffer> {
     let timeoutMs = options.timeoutMs ?? firstTimeoutMs;
     let serverErrors = 0;
+    let refusals = 0;
     for (let attempt = 0; ; attempt++) {
       const started = performance.now();
       const answer = await this.#exchange(endpoint, body, { ...options, timeoutMs });
+      const durationMs = performance.now() - started;
       options.signal?.throwIfAborted();
       if (isHttpProblem(answer) || !answer.isFromServer || answer.status === 503) {
-        const outage = this.#explainOutage(answer);
-        // A single failure is no outage: a proxy may have closed a connection just as it was reused.
-        if (attempt > 0) this.#setOutage(outage);
+        const problem = this.#explainOutage(answer);
+        const isDatabaseAway = !isHttpProblem(answer) && answer.isFromServer;
+        const isThrottled = answer.status === 429;
+        // A single quick failure is no outage: a proxy may have closed a connection just as it was reused. Later ones are
+        // examined at random, or a balancer could send each attempt to a dead server, and each comparison to a live one.
+        if (durationMs > slowFailureMs || (attempt > 0 && Math.random() < 0.5)) {
+          const isOutage = isDatabaseAway || isThrottled || !(await this.#answersOtherRequest(timeoutMs));
+          this.#setOutage(isOutage ? problem : undefined);
+          refusals = isOutage ? 0 : refusals + 1;
+          if (refusals === mostRefusals[options.isImpatient ? "impatient" : "patient"])
+            throw new RequestRefused(problem);
+        }
       } else {
         this.#hasConnected = true;
         this.#setOutage(undefined);
@@ -86,10 +114,16 @@ export class ServerConnection {
         const isRepeated = answer.status === 429 || (answer.status === 500 && ++serverErrors < mostServerErrors);
         if (!isRepeated) throw this.#errorOf(answer);
       }
-      if (options.timeoutMs === undefined && performance.now() - started > timeoutMs / 2) timeoutMs *= 2;
+      if (options.timeoutMs === undefined && durationMs > timeoutMs / 2)
+        timeoutMs = Math.min(2 * timeoutMs, longestTimeoutMs);
       // The workers of a pool must not all return at the same moment.
       await sleep(Math.min(firstPauseMs * 2 ** attempt, longestPauseMs) * (0.5 + Math.random() / 2));
     }
+  }
+
+  async #answersOtherRequest(timeoutMs: number): Promise<boolean> {
+    const answer = await this.#exchange("GET /queue", undefined, { timeoutMs: Math.min(timeoutMs, firstTimeoutMs) });
+    return !isHttpProblem(answer) && answer.isFromServer && answer.status === 200;
   }
 
   async #exchange(
@@ -115,6 +149,8 @@ export class ServerConnection {
 
   #errorOf(answer: Answer): Error {
     if (answer.status === 410) return new ClaimLost();
+    if (answer.status === 409) return new RequestConflict(detailOf(answer));
+    if (answer.status === 413) return new RequestRefused(detailOf(answer));
     if (answer.status !== 401 && answer.status !== 426) return new Error(detailOf(answer));
     const summary = answer.status === 401 ? "The server refuses this worker's token" : "Incompatible server";
     const refusal = new SetupError(summary, detailOf(answer));
@@ -127,8 +163,8 @@ export class ServerConnection {
     if (isHttpProblem(answer)) return answer.isTemporary ? answer.message : this.#unlessMistake(answer.message);
     const { status, statusLine, isFromServer } = answer;
     if (isFromServer) return detailOf(answer);
-    if (status === 413) throw new Error("A proxy in front of the server refuses a request of this size.");
     const problem = `${this.#address.url.origin} answers ${statusLine}.`;
+    if (status === 413) throw new RequestRefused(problem);
     if (status === 404)
       return this.#unlessMistake(`${problem} It may be no landform server, or too old for this worker.`);
     return status >= 500 || status === 429 ? problem : this.#unlessMistake(problem);
@@ -141,11 +177,12 @@ export class ServerConnection {
   }
 
   #setOutage(problem: string | undefined): void {
-    if (this.#isInOutage === (problem !== undefined)) return;
-    this.#isInOutage = problem !== undefined;
-    this.#log(this.#isInOutage ? `The server does not answer, trying again: ${problem}` : "The server answers again.");
+    const isOutage = problem !== undefined;
+    if (isOutage === (this.#outageSince !== undefined)) return;
+    this.#outageSince = isOutage ? performance.now() : undefined;
+    this.#log(isOutage ? `The server does not answer, trying again: ${problem}` : "The server answers again.");
     // A long poll would show the end of the outage only with its own end.
-    if (this.#isInOutage) this.send("GET /queue", undefined, { timeoutMs: firstTimeoutMs }).catch(() => undefined);
+    if (isOutage) this.send("GET /queue", undefined, { timeoutMs: firstTimeoutMs }).catch(() => undefined);
   }
 }
 

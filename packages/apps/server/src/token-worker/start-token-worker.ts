@@ -3,14 +3,31 @@ import { messageOf } from "@landform/diagnostics";
 import { landformVersion } from "@landform/system";
 import { z } from "zod";
 import { type Log, SetupError } from "../errors.js";
+import { Health } from "../health.js";
 import { newId } from "../ids.js";
-import { longestJobTimeoutMs, longestLeaseMs, runId, type WorkerDescription, waitMs } from "../pools/protocol.js";
+import { limits } from "../limits.js";
+import {
+  longestJobTimeoutMs,
+  longestLeaseMs,
+  runId,
+  type WorkerDescription,
+  waitMs,
+  workerPath,
+} from "../pools/protocol.js";
 import { type ClaimedJob, JobRunner } from "../worker/job-runner.js";
 import { keepTidy, openMachine } from "../worker/open-machine.js";
 import { newWorkerId, type RunningWorker } from "../worker/running-worker.js";
 import type { WorkerSettings } from "../worker/settings.js";
 import { RemoteSession } from "./remote-session.js";
-import { type ServerAddress, ServerConnection } from "./server-connection.js";
+import { RequestRefused, type ServerAddress, ServerConnection } from "./server-connection.js";
+
+interface TokenWorkerParts {
+  readonly server: ServerConnection;
+  readonly worker: WorkerDescription;
+  readonly jobs: JobRunner;
+  readonly health: Health;
+  readonly log: Log;
+}
 
 /** For a request with a small body and answer, beyond the time for which the server holds it. */
 const answerTimeoutMs = 10_000;
@@ -27,7 +44,12 @@ export async function startTokenWorker(
   const machine = await openMachine(settings, log);
   const server = new ServerConnection(address, log);
   const options = { timeoutMs: answerTimeoutMs };
-  const { pool } = await server.call("POST /register", { worker }, z.object({ pool: z.string() }), options);
+  const retire = () => server.call("POST /leave", { worker }, z.unknown(), options).catch(() => undefined);
+  const pool = await register(server, worker).catch(async (error: unknown) => {
+    if (!(error instanceof RequestRefused)) throw error;
+    await retire();
+    throw narrowPath("refuses this worker's requests", error);
+  });
   log(`Taking the jobs of the pool ${pool} from ${address.url.origin}`);
   keepTidy(machine, async (runIds) => {
     const ended = await server.call("POST /ended-runs", { runIds }, z.object({ runIds: z.array(runId) }), options);
@@ -39,15 +61,37 @@ export async function startTokenWorker(
     draining.abort();
     return jobs.drain(demand);
   };
-  void takeJobs(server, worker, jobs, draining.signal, log);
+  const health = new Health(() => server.outageMs);
+  const givenUp = new Promise<SetupError>((resolve) => {
+    takeJobs({ server, worker, jobs, health, log }, draining.signal).catch(async (error: unknown) => {
+      await drain("finish");
+      resolve(narrowPath("does not wait for the server's replies", error));
+    });
+  });
   return {
     id: worker.id,
     finished: jobs.finished,
-    expelled: server.refused,
+    expelled: Promise.race([server.refused, givenUp]),
+    health,
     isConnected: async () => server.isConnected,
     drain,
-    retire: () => server.call("POST /leave", { worker }, z.unknown(), options).catch(() => undefined),
+    retire,
   };
+}
+
+/** Resolves to the name of the pool, once the largest body of a job has reached the server. */
+async function register(server: ServerConnection, worker: WorkerDescription): Promise<string> {
+  const reply = z.object({ pool: z.string() });
+  const { pool } = await server.call("POST /register", { worker }, reply, { timeoutMs: answerTimeoutMs });
+  await server.send("POST /check", Buffer.alloc(limits.pieceBytes, "x"), { isImpatient: true });
+  return pool;
+}
+
+function narrowPath(fault: string, refusal: unknown): SetupError {
+  return new SetupError(
+    `A proxy or firewall ${fault}`,
+    `${messageOf(refusal)}\nBelow ${workerPath}/, it must allow bodies of 1 MiB, and wait 30 seconds for a reply.`,
+  );
 }
 
 function describeWorker({ leaseMs, jobTimeoutMs }: WorkerSettings): WorkerDescription {
@@ -63,25 +107,21 @@ function describeWorker({ leaseMs, jobTimeoutMs }: WorkerSettings): WorkerDescri
   };
 }
 
-async function takeJobs(
-  server: ServerConnection,
-  worker: WorkerDescription,
-  jobs: JobRunner,
-  draining: AbortSignal,
-  log: Log,
-): Promise<void> {
+/** Rejects if the first long poll is cut off each time. A separate check of that would delay every start by its length. */
+async function takeJobs({ server, worker, jobs, health, log }: TokenWorkerParts, draining: AbortSignal): Promise<void> {
+  let hasWaitedInFull = false;
   const options = { timeoutMs: Math.round(waitMs(worker)) + answerTimeoutMs, signal: draining };
   while (await jobs.untilRoom()) {
     try {
-      const { offer } = await server.call(
-        "POST /wait",
-        { worker },
-        z.object({ offer: z.string().optional() }),
-        options,
-      );
-      if (offer !== undefined) void jobs.run(() => claim(server, worker, offer));
+      const { offer } = await server.call("POST /wait", { worker }, z.object({ offer: z.string().optional() }), {
+        ...options,
+        isImpatient: !hasWaitedInFull,
+      });
+      if (offer === undefined) hasWaitedInFull = true;
+      else void health.protect(jobs.run(() => claim(server, worker, offer)));
     } catch (error) {
       if (draining.aborted || error instanceof SetupError) return;
+      if (error instanceof RequestRefused && !hasWaitedInFull) throw error;
       log(`Failed to wait for a job: ${messageOf(error)}`);
       await sleep(answerTimeoutMs);
     }

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
-import { activityChannel, idleTransactionMs } from "../database/workflows.js";
+import type { Connector } from "../database/connector.js";
+import { activityChannel } from "../database/workflows.js";
 
 // DBOS finds work only by polling, which costs a worker 5% of a core. So its pool hands out no connections while nothing
 // happens, and every process announces when it gives DBOS work. To DBOS, that looks like a slow database.
@@ -20,15 +21,11 @@ export class IdlePool extends pg.Pool {
   #openUntil = 0;
   #waiting: (() => void)[] = [];
 
-  constructor(url: string) {
-    const connection = { connectionString: url, connectionTimeoutMillis: 10_000 };
-    super({ ...connection, idleTimeoutMillis: 6 * glanceIntervalMs });
-    // A broken connection fails its next query, and the pool replaces it.
-    this.on("error", ignore).on("connect", (client) => {
-      client.query(`SET idle_in_transaction_session_timeout = ${idleTransactionMs}`).catch(ignore);
-    });
+  constructor(connector: Connector) {
+    super({ ...connector.poolConfig(), idleTimeoutMillis: 6 * glanceIntervalMs });
+    this.on("error", ignore);
     setInterval(() => this.#open(glanceMs), glanceIntervalMs).unref();
-    void this.#listen(connection);
+    void this.#listen(connector.createPool({ max: 1 }));
   }
 
   override connect(): Promise<pg.PoolClient>;
@@ -50,13 +47,13 @@ export class IdlePool extends pg.Pool {
   }
 
   /** While announcements could be missed, the pool stays open. Never resolves. */
-  async #listen(connection: pg.ClientConfig): Promise<void> {
+  async #listen(pool: pg.Pool): Promise<void> {
     for (; ; await sleep(reconnectDelayMs)) {
-      const client = new pg.Client({ ...connection, keepAlive: true, keepAliveInitialDelayMillis: glanceIntervalMs });
+      const client = await pool.connect().catch(() => undefined);
+      if (client === undefined) continue;
       const broken = new Promise((resolve) => client.on("error", resolve).on("end", () => resolve(undefined)));
       client.on("notification", () => this.#open(activeMs));
       try {
-        await client.connect();
         await client.query(`LISTEN ${activityChannel}`);
         this.#open(activeMs);
         this.#isListening = true;
@@ -66,7 +63,7 @@ export class IdlePool extends pg.Pool {
       }
       this.#isListening = false;
       this.#open(activeMs);
-      client.end().catch(ignore);
+      client.release(true);
     }
   }
 }

@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import type { SetupError } from "../errors.js";
+import type { Health } from "../health.js";
 import { newId } from "../ids.js";
 import type { JobRunner } from "./job-runner.js";
 
@@ -10,6 +11,7 @@ export interface RunningWorker {
   readonly finished: Promise<void>;
   /** Resolves to the reason if the worker may not go on. Its jobs can then write nothing, and should be killed. */
   readonly expelled: Promise<SetupError>;
+  readonly health: Health;
   /** Whether the database or the server answers. */
   isConnected(): Promise<boolean>;
   readonly drain: JobRunner["drain"];

@@ -3,6 +3,7 @@ import { landformVersion } from "@landform/system";
 import { type Database, isTransient } from "../database/database.js";
 import { type DatabaseSettings, openDatabase } from "../database/open-database.js";
 import { type Log, SetupError } from "../errors.js";
+import { Health } from "../health.js";
 import { listPools } from "../store/pools.js";
 import { findRuns } from "../store/runs.js";
 import { declareDead, registerWorker } from "../store/workers.js";
@@ -33,13 +34,15 @@ export async function startWorker(
   keepTidy(machine, async (runIds) =>
     (await findRuns(database, runIds)).filter(({ endedAt }) => endedAt !== null).map(({ id }) => id),
   );
-  await launchWorkflows(connection, worker, jobs).catch(explainOutage);
+  const health = new Health(() => database.connector.silenceMs);
+  await launchWorkflows(worker, jobs, health).catch(explainOutage);
   // A pool's network may not reach the forges.
   if (poolId === null) void watchRepositories(worker);
   return {
     id: worker.id,
     finished: jobs.finished,
     expelled,
+    health,
     isConnected: () =>
       database.ping().then(
         () => true,

@@ -1,8 +1,8 @@
 import { DBOS } from "@dbos-inc/dbos-sdk";
 import { messageOf } from "@landform/diagnostics";
 import { announceActivity } from "../database/database.js";
-import type { DatabaseSettings } from "../database/open-database.js";
 import { application, dbosLogger, jobQueue, queueOf, topics, type Workflows } from "../database/workflows.js";
+import type { Health } from "../health.js";
 import { advanceRun, type NextStep } from "../runs/advance.js";
 import { compareStaleWorkspaces } from "../runs/behind/compare-stale.js";
 import { startDueDriftChecks } from "../runs/drift.js";
@@ -19,10 +19,10 @@ const minPollingIntervalMs = 200;
 const webhookDelaysSeconds = [5, 30, 120, 600];
 
 /** Start executing workflows. DBOS is global, so a process can call this once. */
-export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerParts, jobs: JobRunner): Promise<void> {
+export async function launchWorkflows(worker: WorkerParts, jobs: JobRunner, health: Health): Promise<void> {
   const { id, poolId, database, settings, log } = worker;
   const own = new OwnWorkflows(worker);
-  registerRunWorkflows(worker, own, jobs);
+  registerRunWorkflows(worker, own, jobs, health);
   registerGroupWorkflow(worker, own);
   registerWebhookWorkflow(worker, own);
   const schedules = [
@@ -36,8 +36,8 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
     name: application.name,
     applicationVersion: application.version,
     executorID: id,
-    systemDatabaseUrl: url,
-    systemDatabasePool: new IdlePool(url),
+    systemDatabaseUrl: database.connector.url,
+    systemDatabasePool: new IdlePool(database.connector),
     runMigrations: false,
     // By default a timer looks for new events and streams a hundred times a second. These workflows have neither.
     notificationCoalesceMs: 60_000,
@@ -63,12 +63,13 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
  * A run's workflow only waits, which takes no worker's capacity, and its jobs do the work. The run's row says what is
  * next, so a job that DBOS repeats, or that ends without a result, needs no special case here.
  */
-function registerRunWorkflows(worker: WorkerParts, own: OwnWorkflows, jobs: JobRunner): void {
+function registerRunWorkflows(worker: WorkerParts, own: OwnWorkflows, jobs: JobRunner, health: Health): void {
   const { database, log } = worker;
   // After a step, a workflow queues a job or sends a message, which may be for a worker that is idle.
   const announce = (): Promise<void> => announceActivity(database).catch(() => undefined);
   const job = register(own, "job", async (runId, runWorkflowId) => {
-    await DBOS.runStep(() => jobs.run(() => claimJob(worker, runId)).finally(announce), { name: "execute" });
+    const execute = () => health.protect(jobs.run(() => claimJob(worker, runId)));
+    await DBOS.runStep(() => execute().finally(announce), { name: "execute" });
     // A server that takes this job for a token worker at the same moment sends with the same key.
     await DBOS.send(runWorkflowId, true, topics.jobEnded, DBOS.workflowID);
   });

@@ -1,0 +1,150 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { unescape as percentDecode } from "node:querystring";
+import type { ProcessEnvironment } from "@landform/system";
+import { SetupError } from "../errors.js";
+
+// Operators give one URL to `psql` and to us, but the driver reads it differently. DBOS takes nothing but a URL, so this
+// file translates libpq's URLs into the driver's.
+
+export interface DatabaseUrl {
+  /** The hosts and the database, for messages. */
+  readonly name: string;
+  /** The strictest comes first. */
+  readonly choices: readonly TlsChoice[];
+  /** Parameters that would matter to libpq, and that the driver lacks. */
+  readonly ignored: readonly string[];
+}
+
+export interface TlsChoice {
+  /** One for each host, in the driver's form. */
+  readonly urls: readonly string[];
+  /** What this choice gives up, if the driver by itself would verify the certificate. */
+  readonly weakness: string | undefined;
+}
+
+type Keywords = Readonly<Record<string, string | undefined>>;
+
+const variables = {
+  host: "PGHOST",
+  port: "PGPORT",
+  user: "PGUSER",
+  dbname: "PGDATABASE",
+  sslmode: "PGSSLMODE",
+  sslrootcert: "PGSSLROOTCERT",
+  sslcert: "PGSSLCERT",
+  sslkey: "PGSSLKEY",
+};
+
+const unsupported = ["service", "passfile", "sslpassword", "sslcrl", "sslcrldir", "requirepeer", "require_auth"];
+const unsupportedIfRequired = ["channel_binding", "gssencmode"];
+
+const weaknesses: Keywords = {
+  "verify-ca": "does not check the name in its certificate",
+  require: "does not verify its certificate",
+  disable: "is not encrypted",
+};
+
+const urlParts = /^postgres(?:ql)?:\/\/(?:([^:/]*)(?::([^/]*))?@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/;
+const hostAndPort = /^(?:\[(.+)\]|([^:]*))(?::(\d*))?$/;
+const defaultHosts = "/var/run/postgresql,localhost";
+
+/** Throws a `SetupError`, which never quotes the URL. As in libpq, `env` supplies what is missing. */
+export function parseDatabaseUrl(text: string, env: ProcessEnvironment): DatabaseUrl {
+  const defaults = Object.fromEntries(Object.entries(variables).map(([keyword, name]) => [keyword, env[name]]));
+  const given = parseKeywords(text.trim());
+  const keywords: Keywords = { ...withoutEmpty(defaults), ...given };
+  const { hostaddr, host = hostaddr ?? defaultHosts, port = "", user = env.USER ?? "", ...rest } = keywords;
+  const { password = "", dbname = user, ssl, sslmode, sslrootcert, sslcert, sslkey, ...others } = rest;
+  const ports = port.split(",");
+  const addresses = host.split(",").map((name, index) => {
+    const encoded = name.includes(":") && !name.startsWith("/") ? `[${name}]` : encodeURIComponent(name);
+    return `${encoded}:${(ports[index] ?? ports[0]) || 5432}`;
+  });
+  if (!addresses.every((address) => URL.canParse(`postgres://${address}`))) throw invalidUrl();
+  const urlOf = (address: string, tls: Keywords): string => {
+    // PostgreSQL offers no TLS on Unix sockets.
+    const parameters = { ...others, ...(address.startsWith("%2F") ? { sslmode: "disable" } : tls) };
+    const query = new URLSearchParams({ ...withoutEmpty(parameters), uselibpqcompat: "true" });
+    return `postgres://${encodeURIComponent(user)}:${encodeURIComponent(password)}@${address}/${encodeURI(dbname)}?${query}`;
+  };
+  const settings = tlsSettings(keywords, given, env);
+  const triesToVerify = settings[0]?.sslmode === "verify-full";
+  return {
+    name: `${decodeURIComponent(addresses.join(","))}/${dbname}`,
+    choices: settings.map((tls) => ({
+      urls: addresses.map((address) => urlOf(address, tls)),
+      weakness: triesToVerify ? weaknesses[tls.sslmode ?? ""] : undefined,
+    })),
+    ignored: [
+      ...unsupported.filter((name) => name in given),
+      ...unsupportedIfRequired.filter((name) => given[name] === "require"),
+      ...(hostaddr !== undefined && hostaddr !== host ? ["hostaddr"] : []),
+    ],
+  };
+}
+
+/** The driver takes any mention of TLS for `verify-full`, and installations rely on that. So it precedes libpq's meaning. */
+function tlsSettings(keywords: Keywords, given: Keywords, { HOME }: ProcessEnvironment): readonly Keywords[] {
+  const usualFile = (name: string): string | undefined => {
+    const file = HOME && path.join(HOME, ".postgresql", name);
+    return file && existsSync(file) ? file : undefined;
+  };
+  const { sslcert = usualFile("postgresql.crt"), sslkey = usualFile("postgresql.key") } = keywords;
+  const { sslrootcert: root = usualFile("root.crt") } = keywords;
+  const withTls = (sslmode: string, sslrootcert?: string): Keywords => ({ sslmode, sslrootcert, sslcert, sslkey });
+  const mode = given.sslmode ?? impliedMode(given) ?? keywords.sslmode;
+  const plain = { sslmode: "disable" };
+  if (mode === "disable") return [plain];
+  if (root === "system") return [withTls("verify-full")];
+  const verified = [...new Set([given.sslrootcert, root])].map((each) => withTls("verify-full", each));
+  const first = given.uselibpqcompat === "true" ? [] : verified;
+  const encrypted = withTls(root === undefined ? "require" : "verify-ca", root);
+  switch (mode) {
+    case undefined:
+      return [encrypted, plain];
+    case "allow":
+    case "prefer":
+      return [...first, encrypted, plain];
+    case "no-verify":
+      return [withTls("require")];
+    case "require":
+      return [...first, encrypted];
+    case "verify-ca":
+      return root === undefined ? verified : [...first, encrypted];
+    case "verify-full":
+      return verified;
+    default:
+      throw invalidUrl("Its sslmode must be disable, allow, prefer, require, verify-ca or verify-full.");
+  }
+
+  function impliedMode({ ssl, requiressl, sslrootcert, sslcert, sslnegotiation }: Keywords): string | undefined {
+    if (ssl === "no-verify") return ssl;
+    const asksForTls = ssl === "true" || ssl === "1" || requiressl === "1" || sslnegotiation === "direct";
+    if (!asksForTls && (sslrootcert ?? sslcert) === undefined) return ssl === "0" ? "disable" : undefined;
+    return keywords.sslmode?.startsWith("verify-") ? keywords.sslmode : "require";
+  }
+}
+
+/** `URL` cannot do this: libpq allows several hosts or none, and `#` or `?` in a password. */
+function parseKeywords(text: string): Keywords {
+  const [whole, user, password, authority = "", dbname, query = ""] = urlParts.exec(text) ?? [];
+  const addresses = authority.split(",").map((address) => hostAndPort.exec(address));
+  if (whole === undefined || addresses.includes(null)) throw invalidUrl();
+  const host = addresses.map((match) => match?.[1] ?? match?.[2]).join(",");
+  const port = addresses.map((match) => match?.[3]).join(",");
+  const keywords = withoutEmpty({ user, password, host, port, dbname });
+  for (const [, name = "", value = ""] of query.matchAll(/([^&=]+)=([^&]+)/g))
+    keywords[name] = name === "options" ? value.replaceAll("+", " ") : value;
+  return Object.fromEntries(Object.entries(keywords).map(([name, value]) => [name, percentDecode(value)]));
+}
+
+function withoutEmpty(keywords: Keywords): Record<string, string> {
+  return Object.fromEntries(Object.entries(keywords).flatMap(([name, value]) => (value ? [[name, value]] : [])));
+}
+
+function invalidUrl(
+  detail = "LANDFORM_DATABASE_URL must look like postgres://USER:PASSWORD@HOST/DATABASE.",
+): SetupError {
+  return new SetupError("Invalid database URL", detail);
+}
