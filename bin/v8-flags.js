@@ -21,14 +21,26 @@ const flagsByVersion = {
 const flagsOfInit = { 13.6: { "semi-space-growth-factor": [2, 1] } };
 
 /** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
-const tunedCommands = new Set(["apply", "destroy", "drift", "import", "lint", "plan", "refresh", "show", "validate"]);
+const tunedCommands = new Set([
+  "apply",
+  "destroy",
+  "drift",
+  "import",
+  "lint",
+  "plan",
+  "refresh",
+  "show",
+  "test",
+  "validate",
+]);
 
 /** Whether this command line gains from `tuneV8`. */
 function gainsFromTuning(command, argv) {
   // `init -all` also parses every root, so it keeps V8's default heap.
   if (command === "init") return !argv.includes("-all");
-  // Converting a state to JSON is a few small loops, which end sooner if they are optimized early.
-  if (command === "show" && argv.some((word) => /^--?json$/.test(word))) return false;
+  const namesFile = !argv.at(-1).startsWith("-");
+  // Converting the state to JSON is a few small loops, which end sooner if they are optimized early.
+  if (command === "show" && argv.some((word) => /^--?json$/.test(word)) && !namesFile) return false;
   return tunedCommands.has(command) && !argv.some((word) => /^--?watch\b/.test(word));
 }
 

@@ -12,6 +12,8 @@ it.each([
   { line: "init -all", want: false },
   { line: "show -summary p", want: true },
   { line: "show -json", want: false },
+  { line: "show -json p", want: true },
+  { line: "test", want: true },
   { line: "plan -watch", want: false },
   { line: "plan --watch=true", want: false },
   { line: "server", want: false },
