@@ -3,15 +3,10 @@ import path from "node:path";
 import { readArchiveEntries } from "./read-archive.js";
 
 /**
- * Unpack into a directory that has no links where the entries go. The archive's links are created last, so nothing is ever
- * written through one. The calls are synchronous, because a repository has thousands of small files, and the job has nothing
- * else to do.
+ * Unpack into a new directory. Links are created last, so nothing is ever written through one. The calls are synchronous,
+ * because a repository has thousands of small files, and the job has nothing else to do.
  */
-export async function unpackArchive(
-  archive: Buffer,
-  directory: string,
-  isSkipped: (name: string) => boolean = () => false,
-): Promise<void> {
+export async function unpackArchive(archive: Buffer, directory: string): Promise<void> {
   const links = new Map<string, string>();
   const directories = new Set<string>();
   const makeDirectory = (name: string): void => {
@@ -20,7 +15,6 @@ export async function unpackArchive(
   };
   makeDirectory(directory);
   for await (const entry of readArchiveEntries(archive)) {
-    if (isSkipped(entry.name)) continue;
     const file = path.join(directory, entry.name);
     makeDirectory(entry.kind === "directory" ? file : path.dirname(file));
     if (entry.kind === "link") links.set(file, entry.target);

@@ -5,13 +5,8 @@ import { readModuleManifest } from "@landform/installer";
 
 const modulesDirectory = ".terraform/modules";
 
-type FileTest = (name: string, content: Buffer) => boolean;
-
-/**
- * Whether a module that was downloaded for the root in `directory` may read files outside of that directory. A file that
- * passes `leadsAnywhere` counts like a link with an unknown target.
- */
-export async function downloadsMayLeave(directory: string, leadsAnywhere: FileTest = () => false): Promise<boolean> {
+/** Whether a module that was downloaded for the root in `directory` may read files outside of that directory. */
+export async function downloadsMayLeave(directory: string): Promise<boolean> {
   const manifest = await readModuleManifest(path.join(directory, modulesDirectory, "modules.json"), directory);
   if (manifest.diagnostics.length > 0) return true;
   const downloaded = [...manifest.value.values()]
@@ -19,19 +14,18 @@ export async function downloadsMayLeave(directory: string, leadsAnywhere: FileTe
     .map((module) => path.relative(directory, module.directory));
   if (downloaded.length === 0) return false;
   const index = new FileIndex();
-  await addDirectory(index, directory, modulesDirectory, leadsAnywhere);
+  await addDirectory(index, directory, modulesDirectory);
   return downloaded.some((module) => {
     const { modules, isComplete, mayReadOutside } = index.estimateReadsOf(module);
     return mayReadOutside || !isComplete || modules.some((each) => !each.startsWith(`${modulesDirectory}/`));
   });
 }
 
-async function addDirectory(index: FileIndex, top: string, directory: string, leadsAnywhere: FileTest): Promise<void> {
+async function addDirectory(index: FileIndex, top: string, directory: string): Promise<void> {
   for (const entry of await readdir(path.join(top, directory), { withFileTypes: true })) {
     const name = `${directory}/${entry.name}`;
-    const content = entry.isFile() ? await readFile(path.join(top, name)) : undefined;
-    if (content !== undefined && !leadsAnywhere(name, content)) index.addFile(name, content);
+    if (entry.isFile()) index.addFile(name, await readFile(path.join(top, name)));
     else if (!entry.isDirectory()) index.addLink(name);
-    else if (entry.name !== ".git") await addDirectory(index, top, name, leadsAnywhere);
+    else if (entry.name !== ".git") await addDirectory(index, top, name);
   }
 }

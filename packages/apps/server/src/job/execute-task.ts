@@ -48,7 +48,7 @@ const mostAddresses = 100;
 
 /** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
 export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
-  const { unpackForDownloads, ...prepared } = await prepareDirectory(root, task, channel);
+  const prepared = await prepareDirectory(root, task, channel);
   const choosesTool =
     task.action === "plan" && task.options.isToolOpen === true && (await namesTool(root, prepared.directory, task));
   // Even a recovery may need the credentials, for the key of an encrypted state.
@@ -73,7 +73,6 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
     const project = await withCachedProviders(prepared.directory, task, channel, () =>
       withGitAccess(root, task, () => open({ ...options, init: task.cliArguments.init ?? {}, signal })),
     );
-    await unpackForDownloads?.();
     if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });

@@ -9,7 +9,6 @@ import { unpackArchive } from "../archive/unpack-archive.js";
 import { type DialectName, pinnedDialect } from "../dialect-names.js";
 import { runVariablesIn } from "../environment/special-variables.js";
 import type { Task, TaskVariable } from "./protocol.js";
-import { type UnpackForDownloads, unpackConfiguration } from "./unpack-configuration.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 // A job's directory has the same path on every worker, because plans can contain absolute paths:
@@ -36,7 +35,6 @@ interface Inputs {
 export type PreparedProject = Pick<OpenOptions, "dialect" | "variableFiles" | "policies" | "env"> & {
   readonly directory: string;
   readonly workspace: string;
-  readonly unpackForDownloads: UnpackForDownloads | undefined;
 };
 
 /** Fill the empty directory `root`, and return the options that open the project in it. */
@@ -45,19 +43,14 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   for (const name of ["home/.terraform.d", "tmp", "policies"]) await mkdir(path.join(root, name), { recursive: true });
   await writeBelow(root, "home/.terraformrc", task.cliConfig ?? "");
   await writeBelow(root, "home/.terraform.d/credentials.tfrc.json", JSON.stringify({ credentials: task.credentials }));
-  let unpackForDownloads: UnpackForDownloads | undefined;
-  if (task.action === "plan") {
-    const archive = await channel.request({ kind: "readConfiguration" });
-    unpackForDownloads = await unpackConfiguration(archive, path.join(work, "configuration"), task);
-    await prepareWork(work, task);
-  } else await unpackArchive(await channel.request({ kind: "readArtifact", name: "directory" }), work);
+  if (task.action === "plan") await prepareWork(work, task, await channel.request({ kind: "readConfiguration" }));
+  else await unpackArchive(await channel.request({ kind: "readArtifact", name: "directory" }), work);
   const inputs: Inputs = JSON.parse(await readFile(path.join(work, "inputs.json"), "utf8"));
   const inferred = inputs.isInferred && inputs.dialect && dialectNamed(inputs.dialect);
   const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
   const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
     directory,
-    unpackForDownloads,
     workspace: inputs.workspace ?? task.workspace,
     dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
     variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
@@ -90,8 +83,10 @@ function cliConfigFiles(env: Task["env"], directory: string): Readonly<Record<st
 async function prepareWork(
   work: string,
   { workspace, workingDirectory, variables, options, cliArguments, env }: Task,
+  archive: Buffer,
 ): Promise<void> {
   const directory = path.join(work, "configuration", workingDirectory);
+  await unpackArchive(archive, path.join(work, "configuration"));
   if (!existsSync(directory))
     throw new Error(`The upload lacks the workspace's working directory, ${workingDirectory}.`);
   for (const [name, file] of Object.entries(cliConfigFiles(env, directory)))
