@@ -136,6 +136,8 @@ export type DiagnosticExtra =
   | { readonly kind: "stateForbidden" }
   /** The run no longer holds the state lock, the backend stopped answering, or a journal could not be written or read. */
   | { readonly kind: "lockLost" | "backendTimeout" | "journalFailure" }
+  /** The apply was asked to start no further change, and has left some. */
+  | { readonly kind: "drained" }
   /** An earlier run was killed. `unknown` lists its operations whose results are not in the state. */
   | { readonly kind: "interruptedRun"; readonly unknown: readonly UnknownOutcome[] }
   /** A finding or a failure of the policy with this name. */

@@ -45,6 +45,8 @@ export interface OperationContext {
   readonly log?: Log;
   /** When aborted, no new work starts, providers are asked to stop, and the operation returns a partial result. */
   readonly signal?: AbortSignal;
+  /** When aborted, an apply starts no further change. Running ones are not interrupted. */
+  readonly drain?: AbortSignal | undefined;
 }
 
 /**

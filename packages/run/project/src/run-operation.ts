@@ -48,6 +48,8 @@ import { withTimeouts } from "./with-timeouts.js";
 export interface RunOptions extends LimitOptions {
   readonly onEvent?: (event: EngineEvent) => void;
   readonly signal?: AbortSignal;
+  /** When aborted, an apply starts no further change. Running ones are not interrupted. */
+  readonly drain?: AbortSignal | undefined;
   /** The value of `path.cwd`. Defaults to the project's directory. */
   readonly originalDirectory?: string | undefined;
 }
@@ -306,6 +308,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
     parallelism: parallelism > 0 ? parallelism : 10,
     ...(options.limits && { limits: options.limits }),
     ...(onEvent && { onEvent }),
+    drain: options.drain,
     ...(options.signal && { signal: sharedSignal([options.signal]) }),
   };
 }

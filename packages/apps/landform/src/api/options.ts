@@ -116,6 +116,8 @@ export interface PlanSettings extends EvaluateOptions, PolicyOptions, PlanningOp
 
 /** The options of `project.apply`. With a plan, `variables` must match it, except ephemeral ones. */
 export interface ApplySettings extends EvaluateOptions, PolicyOptions, ApplyingOptions {
+  /** When aborted, an apply starts no further change. Running ones are not interrupted. */
+  readonly drain?: AbortSignal | undefined;
   /** Reviewers of this plan, which run after those given to `open`. */
   readonly review?: Reviewer | readonly Reviewer[] | undefined;
 }
@@ -128,4 +130,4 @@ export function keysOf(step: OptionDeclaration["step"]): readonly string[] {
 export const callKeys = ["signal", "onEvent"] as const;
 export const evaluateKeys = [...callKeys, "variables", "variableFiles", ...keysOf("both")];
 export const planKeys = keysOf("plan");
-export const applyKeys = [...evaluateKeys, "policies", "review", ...keysOf("apply")];
+export const applyKeys = [...evaluateKeys, "policies", "review", "drain", ...keysOf("apply")];

@@ -178,6 +178,7 @@ async function run(
     state: runner.stateAccess(call),
     secrets: call.secrets,
     signal: call.signal,
+    drain: options.drain,
     checkMoves: guardPendingMoves(start.project.directory, async (place) => {
       const { providers = [] } = runner.settings.project;
       const { checkPendingMovesOfRoot } = await import("@landform/multi-root");

@@ -32,6 +32,7 @@ import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { walk } from "../walk/walk.js";
+import { applyDrained, Drain } from "./drain.js";
 import { UncheckedImports } from "./unchecked-imports.js";
 import { UnverifiedResults } from "./unverified-results.js";
 
@@ -78,7 +79,10 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
   const journal = request.onStart?.(storable(start));
   journal?.expect?.(() => plannedOperations(graph), context.parallelism);
-  const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
+  const drain = new Drain(context.drain, plan);
+  const stop = AbortSignal.any(
+    [context.signal, journal?.halted, drain.stopped].filter((signal) => signal !== undefined),
+  );
   const tally = new ChangeTally(graph.vertices, working);
   request.onWalk?.(() => tally.standing());
   const run: ApplyRun = {
@@ -112,6 +116,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     removed: removedBlocks(config, dialect),
     isStopping: () => stop.aborted,
     begin: (operation) => {
+      if (!drain.admits(operation)) return false;
       tally.begin(operation);
       return journal === undefined || beginOperation(operation, journal, stop);
     },
@@ -152,6 +157,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (diags.hasErrors) unchecked.removeFrom(working);
   unverified.removeFrom(working);
   if (journal?.halted?.aborted === true) diags.add(notRecordable);
+  if (drain.stopped.aborted) diags.add(applyDrained);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }
 

@@ -13,11 +13,11 @@ import type { ApprovedPlan } from "./review-plan.js";
 export function applyStep(
   approved: ApprovedPlan,
   session: StateSession,
-  { options, variables, signal, abandon, originalDirectory }: PlanRequest,
+  { options, variables, signal, drain, abandon, originalDirectory }: PlanRequest,
   hooks: RunHooks,
 ): Promise<CountedApply> {
   return hooks.watch({ kind: "apply", plan: approved.plan }, (onEvent) =>
-    applyApproved(approved, session, { ...options, variables, signal, abandon, originalDirectory, onEvent }),
+    applyApproved(approved, session, { ...options, variables, signal, drain, abandon, originalDirectory, onEvent }),
   );
 }
 

@@ -45,6 +45,8 @@ export interface RunSettings {
   readonly secrets?: readonly string[] | undefined;
   /** When aborted, no further work starts. Running provider calls finish, and their results are saved. */
   readonly signal: AbortSignal;
+  /** When aborted, an apply starts no further change. Running ones are not interrupted. */
+  readonly drain?: AbortSignal | undefined;
   /** When aborted, the run saves what it knows without waiting for provider calls. */
   readonly abandon?: AbortSignal | undefined;
 }
