@@ -46,7 +46,7 @@ export const worker: Command = {
       { flag: "-health=HOST:PORT", text: "Answer /healthz and /readyz at this address, over plain HTTP." },
       {
         flag: "-drain=5m",
-        text: "After SIGTERM, how long runs may go on before they are stopped and left to other workers.",
+        text: "After SIGTERM, how long the changes under way may take. Other workers continue the runs.",
       },
       ...workerOptions,
     ],

@@ -84,7 +84,7 @@ async function execute(
   variableFiles: OpenOptions["variableFiles"],
   recovery: LandformPlan["warnings"],
 ): Promise<Outcome> {
-  const { task, channel, signal } = job;
+  const { task, channel } = job;
   if (task.action === "plan") {
     const linked =
       task.keepsReview || task.keepsPlan
@@ -99,13 +99,14 @@ async function execute(
   const redacted = await channel.request({ kind: "readArtifact", name: "redacted-json" });
   await withProgress(channel, redacted.toString(), (onEvent) =>
     // The saved plan lacks the ephemeral variables.
-    job.project.apply(approved, { signal, onEvent, variableFiles, ...applyOptions(task) }),
+    job.project.apply(approved, { onEvent, variableFiles, ...applyOptions(job) }),
   );
   return { kind: "applied" };
 }
 
-function applyOptions({ cliArguments: { parallelism, limits, allowForgotten } }: Task): ApplySettings {
-  return { parallelism, limits, allowForgotten };
+function applyOptions({ task, channel, signal }: Job): ApplySettings {
+  const { parallelism, limits, allowForgotten } = task.cliArguments;
+  return { signal, drain: channel.drainSignal, parallelism, limits, allowForgotten };
 }
 
 async function keepReach(directory: string, { workingDirectory }: Task, channel: WorkerChannel): Promise<void> {
@@ -167,7 +168,7 @@ async function continueApply(
   if (holdReason !== undefined) return keepPlan(job, { plan }, holdReason);
   job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
   await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
-    job.project.apply(plan, { signal: job.signal, onEvent, ...applyOptions(job.task) }),
+    job.project.apply(plan, { onEvent, ...applyOptions(job) }),
   );
   return { kind: "applied" };
 }

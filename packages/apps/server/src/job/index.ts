@@ -25,9 +25,16 @@ export async function runJob(directory: string, input: Readable, output: Writabl
       await channel.request({ kind: "writeArtifact", name: "review" }, review);
     }
     if (error instanceof LandformError) await keepStanding(error, task.secrets, channel);
-    return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };
+    if (isDrained(error)) channel.log("\nThis worker is shutting down. Another one continues the run.\n");
+    return { kind: channel.stopSignal.aborted || isDrained(error) ? "stopped" : "failed" };
   });
   await channel.request({ kind: "finish", outcome });
+}
+
+/** A change that fails while the worker drains fails the run, as at any other time. */
+function isDrained(error: unknown): boolean {
+  const errors = error instanceof LandformError ? error.diagnostics.filter(({ severity }) => severity === "error") : [];
+  return errors.length > 0 && errors.every(({ extra }) => extra?.kind === "drained");
 }
 
 async function keepStanding(error: LandformError, secrets: readonly string[], channel: WorkerChannel): Promise<void> {

@@ -226,6 +226,8 @@ export interface JobMessage {
 
 export type WorkerMessage =
   | { readonly kind: "start"; readonly task: Task }
-  /** Start no more changes, and save the results of the running ones. */
+  /** Start no more changes, and let the running ones finish. */
+  | { readonly kind: "drain" }
+  /** Interrupt the running changes too, and save what is known of them. */
   | { readonly kind: "stop" }
   | { readonly kind: "reply"; readonly id: number; readonly error?: string | undefined };

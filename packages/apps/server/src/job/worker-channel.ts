@@ -8,6 +8,8 @@ export class WorkerChannel {
   readonly task: Promise<Task>;
   readonly #stop = new AbortController();
   readonly stopSignal: AbortSignal = this.#stop.signal;
+  readonly #drain = new AbortController();
+  readonly drainSignal: AbortSignal = this.#drain.signal;
   readonly #output: Writable;
   readonly #waiting = new Map<number, (error: string | undefined, body: Buffer) => void>();
   #lastId = 0;
@@ -64,6 +66,7 @@ export class WorkerChannel {
       for (const { header, body } of frames) {
         const message: WorkerMessage = JSON.parse(header);
         if (message.kind === "start") onTask(message.task);
+        if (message.kind === "drain") this.#drain.abort();
         if (message.kind === "stop") this.#stop.abort();
         if (message.kind !== "reply") continue;
         this.#waiting.get(message.id)?.(message.error, body);

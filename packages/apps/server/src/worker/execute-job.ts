@@ -55,6 +55,8 @@ export async function executeJob(machine: Machine, job: ClaimedJob, demand: () =
       child.ended.finally(() => ended.abort()),
       enforceLimits(child, machine, demand, ended.signal),
     ]);
+    // A stop does not count as an interruption, so a job could otherwise have itself repeated forever.
+    if (outcome?.kind === "stopped" && task.action !== "recover" && !child.wasAskedToEnd) outcome = undefined;
     return { ...exit, ...exceeded, outcome, hasDirectory: await isIntact() };
   });
   return reportOf(execution, task, machine);
@@ -83,6 +85,7 @@ async function enforceLimits(
     const overtimeMs = performance.now() - deadline;
     if (isOutOfMemory || demand() === "die" || overtimeMs > timeoutGraceMs) child.kill();
     else if (demand() === "stop" || overtimeMs > 0) child.stop();
+    else if (demand() === "finish") child.drain();
   }
   return { isOutOfMemory, isOutOfTime: performance.now() > deadline };
 }

@@ -31,6 +31,7 @@ export class JobProcess {
   /** Resolves when the process is gone and all its requests have been answered. */
   readonly ended: Promise<JobExit>;
   readonly #child: RunningProgram;
+  #wasAskedToEnd = false;
 
   private constructor(child: RunningProgram, answer: Session["answer"]) {
     this.#child = child;
@@ -73,8 +74,19 @@ export class JobProcess {
     return job;
   }
 
+  get wasAskedToEnd(): boolean {
+    return this.#wasAskedToEnd;
+  }
+
   /** Let running changes finish, and start no others. */
+  drain(): void {
+    this.#wasAskedToEnd = true;
+    this.#send({ kind: "drain" });
+  }
+
+  /** Interrupt the running changes, and save the state. */
   stop(): void {
+    this.#wasAskedToEnd = true;
     this.#send({ kind: "stop" });
   }
 
