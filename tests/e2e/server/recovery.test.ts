@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
-import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
 const leaseSeconds = 4;
@@ -162,6 +162,60 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     expect(await names(workspace)).toEqual(["a"]);
   });
 
+  it("ends an apply by force while its worker is frozen, and starts the next run", async () => {
+    const { workspace, world, run } = await insideChange();
+    const frozen = server.workerPid;
+    await setTimeout(1000);
+    process.kill(frozen, "SIGSTOP");
+    try {
+      for (const action of ["cancel", "force-cancel"]) await server.api("POST", `/runs/${run}/actions/${action}`);
+      expect(await server.run(run)).toMatchObject({ status: "canceled" });
+      expect((await server.api("GET", `/workspaces/${workspace.id}`)).attributes.locked).toBe(false);
+      expect(await names(workspace)).toEqual(["a", "b"]);
+    } finally {
+      process.kill(frozen, "SIGCONT");
+    }
+    world.write("open");
+    await server.apply(workspace, object(world, "a"));
+    expect(world.created()).toEqual(["a", "b"]);
+  });
+
+  it("hands an apply over between two changes when its worker drains, however often it was interrupted", async () => {
+    const pool = await server.api("POST", "/organizations/default/agent-pools", resource({ name: "draining" }));
+    const workspace = await server.workspace({ "execution-mode": "agent", "agent-pool-id": pool.id });
+    const world = newWorld();
+    const main = (size) =>
+      `${object(world, "a", { hasGate: true })}resource "terraform_data" "b" {
+        triggers_replace = ${size}
+        depends_on       = [terraform_data.a]
+      }`;
+    const start = async () => {
+      const worker = await server.startWorker("-pool=default/draining");
+      const exit = once(worker, "exit");
+      const drain = async () => {
+        worker.kill();
+        await exit;
+      };
+      onTestFinished(drain);
+      return drain;
+    };
+    const drain = await start();
+    await server.apply(workspace, 'resource "terraform_data" "b" { triggers_replace = 1 }');
+    const run = await server.startRun(workspace, main(2) + object(world, "c", { after: "terraform_data.b" }), {
+      "auto-apply": true,
+    });
+    await until(() => world.created().includes("a"));
+    server.sql(`UPDATE runs SET interruptions = 5 WHERE id = '${run}'`);
+    const drained = drain();
+    await setTimeout(2000);
+    world.write("open");
+    await drained;
+    expect(world.created()).toEqual(["a"]);
+    await start();
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(world.created()).toEqual(["a", "c"]);
+  });
+
   it("keeps a run that waits for approval, and the one behind it, through a stop and a crash of everything", async () => {
     const { first, second, expectBothApplied } = await twoInLine();
     const children = () =>
@@ -237,7 +291,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     expect(await server.settled(run)).toMatchObject({ status: "applied" });
   });
 
-  it("keeps a workspace whose objects are only in the journal", async () => {
+  it("keeps the objects of a run that was interrupted too often", async () => {
     const { workspace, run } = await betweenChanges();
     server.sql(`UPDATE runs SET interruptions = 5 WHERE id = '${run}'`);
     process.kill(server.workerPid, "SIGKILL");

@@ -4,11 +4,17 @@ export { noProgressErrors } from "@landform/engine";
 export type { OtherWorkspaces, PlannedWorkspace, WorkspaceDependency } from "@landform/multi-root";
 export {
   addressesLeftToReplace,
+  discardInKept,
   type ExtraFlags,
   type FlagCommand,
+  type KeptState,
+  type PendingRecovery,
+  pendingInKept,
   readExtraFlags,
+  recoverKept,
   remainderOf,
   standingLines,
+  withUnresolvedOf,
 } from "@landform/project";
 export { failedPlans } from "./api/failed-plan.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";

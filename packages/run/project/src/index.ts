@@ -179,6 +179,7 @@ export {
 export { sharedSignal } from "./shared-signal.js";
 export type { AppliedPlan } from "./state/change-state.js";
 export { findLocking } from "./state/find-locking.js";
+export { discardInKept, type KeptState, pendingInKept, recoverKept, withUnresolvedOf } from "./state/kept-state.js";
 export { describeObjects, type PendingObject } from "./state/pending-objects.js";
 export { adoptPending, discardPending, findPending, type PendingRecovery } from "./state/resolve-pending.js";
 export { type FoundLocking, type SavedState, type StateOptions, StateSession } from "./state/state-session.js";

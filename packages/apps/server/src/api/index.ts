@@ -5,6 +5,7 @@ import { forgeRoutes } from "./forge-routes.js";
 import { gitRelayRoutes } from "./git-relay-routes.js";
 import { groupRoutes } from "./group-routes.js";
 import { installationRoutes } from "./installation-routes.js";
+import { journalRoutes } from "./journal-routes.js";
 import { emptyListRoutes } from "./missing-features.js";
 import { moduleRoutes, moduleUploadRoute } from "./module-routes.js";
 import { withOldValues } from "./old-values.js";
@@ -40,6 +41,7 @@ export const apiRoutes: readonly Route[] = withOldValues([
   ...variableRoutes,
   ...variableSetRoutes,
   ...stateRoutes,
+  ...journalRoutes,
   ...configurationRoutes,
   ...runRoutes,
   ...runEventRoutes,

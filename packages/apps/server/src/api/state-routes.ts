@@ -5,7 +5,7 @@ import { pageRequest, readBody, validated } from "../http/input.js";
 import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
 import { newId } from "../ids.js";
 import { limits } from "../limits.js";
-import { checkClientWrite, replaceState, restoreState } from "../runs/states.js";
+import { checkClientWrite, keepUnresolved, replaceState, restoreState } from "../runs/states.js";
 import { may } from "../security/access.js";
 import {
   findStateVersion,
@@ -141,7 +141,7 @@ async function create(request: AuthenticatedRequest & InWorkspace): Promise<Resp
 }
 
 async function storeVersion(
-  { database, token }: AuthenticatedRequest,
+  { database, token, http }: AuthenticatedRequest,
   { id, workspaceId, md5, isForced }: Pick<StateVersion, "id" | "workspaceId" | "md5" | "isForced">,
   content: Buffer,
 ): Promise<StateVersion> {
@@ -152,6 +152,11 @@ async function storeVersion(
     const workspace = await checkClientWrite(transaction, token, { ...state, workspaceId, isForced });
     // A repeated upload must not make an old version the current one again.
     const stored = await findStateVersion(transaction, id);
-    return stored?.size ? stored : replaceState(transaction, workspace, state, { createdBy: token.name, isForced });
+    if (stored?.size) return stored;
+    // landform drops the list only on purpose, as in `state recover -discard`.
+    const knowsJournals = http.req.header("User-Agent")?.startsWith("landform/") === true;
+    const kept = knowsJournals ? content : await keepUnresolved(transaction, workspace, content);
+    const next = kept === content ? state : { ...(await sealState(database.keys, id, kept)), md5: state.md5 };
+    return replaceState(transaction, workspace, next, { createdBy: token.name, isForced });
   });
 }

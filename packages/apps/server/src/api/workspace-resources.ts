@@ -54,7 +54,12 @@ function resourceOf(request: AuthenticatedRequest, workspace: Workspace, details
   return {
     type: "workspaces",
     id,
-    attributes: { ...attributesOf(workspace), permissions: permissionsOf(can), actions: { "is-destroyable": true } },
+    attributes: {
+      ...attributesOf(workspace),
+      "has-journal": details?.hasJournal ?? false,
+      permissions: permissionsOf(can),
+      actions: { "is-destroyable": true },
+    },
     relationships: {
       organization: link("organizations", organization),
       project: link("projects", workspace.projectId),

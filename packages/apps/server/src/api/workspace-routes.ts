@@ -5,6 +5,7 @@ import { type InWorkspace, inProject, inWorkspace, organizationMember } from "..
 import { pageRequest, validated } from "../http/input.js";
 import { type AuthenticatedRequest, demand, queryList, type Route, route } from "../http/route.js";
 import { deleteWorkspace } from "../runs/delete-workspace.js";
+import { recoverWorkspace } from "../runs/interrupted-apply.js";
 import { lockWorkspace, unlockWorkspace } from "../runs/locks.js";
 import type { Changes } from "../store/changes.js";
 import { findOrganization } from "../store/organizations.js";
@@ -67,10 +68,11 @@ export const workspaceRoutes: readonly Route[] = [
   ]),
   route("POST /workspaces/:workspace/actions/lock", "lock", inWorkspace, async (request) => {
     const reason = await readReason(request);
-    return sendWorkspace(
-      request,
-      await request.database.transaction((each) => lockWorkspace(each, request.workspace.id, request.token, reason)),
+    // The client is about to read and replace the state, so that must have all that a run has journaled.
+    const locked = await request.database.transaction(async (each) =>
+      recoverWorkspace(each, await lockWorkspace(each, request.workspace.id, request.token, reason)),
     );
+    return sendWorkspace(request, locked);
   }),
   route("POST /workspaces/:workspace/actions/unlock", "lock", inWorkspace, (request) => unlock(request, false)),
   route("POST /workspaces/:workspace/actions/force-unlock", "admin", inWorkspace, (request) => unlock(request, true)),

@@ -18,16 +18,21 @@ export function openOperations(warnings: readonly Diagnostic[]): readonly OpenOp
 
 /**
  * Why `plan` must not be applied unattended, or undefined if it may. An update or a delete that the refreshed plan no
- * longer needs has finished. Nothing can tell that of a create, unless somebody has found the object and imports it.
+ * longer needs has finished. Nothing can tell that of a create, unless somebody has found the object, and imports or keeps it.
  */
 export function unknownOutcomes(open: readonly OpenOperation[], plan: PlanDocument): string | undefined {
-  const planned = new Map(changesOf(plan).map(({ address, change }) => [address, change]));
+  const planned = new Set(changesOf(plan).map(({ address }) => address));
+  const found = new Set(
+    (plan.resource_changes ?? [])
+      .filter(({ change }) => change.importing !== undefined || ["no-op", "update"].includes(change.actions.join()))
+      .map(({ address }) => address),
+  );
   const unknown = open.filter(({ address, action }) =>
-    action === "create" ? planned.get(address)?.importing === undefined : action === "replace" || planned.has(address),
+    action === "create" ? !found.has(address) : action === "replace" || planned.has(address),
   );
   if (unknown.length === 0) return undefined;
   const list = listOf(unknown.map(({ address, action }) => `${address} (${action})`));
-  return `An apply was interrupted, and it is not known how these operations ended:\n${list}\nLook for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice.`;
+  return `An apply was interrupted, and it is not known how these operations ended:\n${list}\nLook for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice. If you have dealt with them, you can also discard this run and dismiss the notice on the workspace's page.`;
 }
 
 export interface ComparedPlan {

@@ -57,10 +57,17 @@ function privateCopy(channel: WorkerChannel): StateStore {
       return [];
     },
     sideObjects: {
-      list: async () => ({ kind: "done", value: [marksName] }),
+      endWithState: true,
+      async list() {
+        // The server refuses while an apply is running.
+        const names = await channel.request({ kind: "listJournal" }).then(String, () => marksName);
+        return { kind: "done", value: names.match(/\S+/g) ?? [] };
+      },
       async get(name) {
-        const marks = name === marksName ? await channel.request({ kind: "readMarks" }) : undefined;
-        return { kind: "done", value: marks?.length ? marks : undefined };
+        const content = await channel.request(
+          name === marksName ? { kind: "readMarks" } : { kind: "readJournal", name },
+        );
+        return { kind: "done", value: content.length > 0 ? content : undefined };
       },
       put: refuse,
       delete: refuse,

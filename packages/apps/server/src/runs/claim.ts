@@ -12,6 +12,7 @@ import { chosenWorkers } from "./chosen-workers.js";
 import { hold } from "./conclude.js";
 import { endCanceled } from "./decisions.js";
 import { cancelDriftChecks, recordDrift } from "./drift.js";
+import { recoverRun } from "./interrupted-apply.js";
 import { isExecuting } from "./status.js";
 
 /** The right of one job to write for a run. It ends when the run's `workerId` or `attempt` changes. */
@@ -108,7 +109,8 @@ async function resume(change: RunChange): Promise<Claim["action"] | undefined> {
     return undefined;
   }
   if (interruptions >= mostInterruptions) {
-    const detail = `Its process ended ${interruptions + 1} times without a result. Check the workers' logs and memory. The next run recovers what this one has recorded.`;
+    const detail = `Its process ended ${interruptions + 1} times without a result. Check the workers' logs and memory.`;
+    await recoverRun(change);
     await change.fail("The run was interrupted too often", detail);
     if (kind === "drift") await recordDrift(change, undefined);
     return undefined;

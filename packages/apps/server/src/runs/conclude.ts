@@ -17,6 +17,7 @@ import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { variablesAddedSince } from "./frozen-variables.js";
+import { recoverRun } from "./interrupted-apply.js";
 import { unlocked } from "./locks.js";
 import { endRound } from "./next-round.js";
 import { runPath } from "./notify.js";
@@ -44,6 +45,7 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   await change.endClaim();
   if (outcome === undefined) return;
   if (outcome.kind === "applied" && status === "applying") {
+    await recoverRun(change);
     const remainder = change.run.options.round?.remainder;
     if (remainder !== undefined) return endRound(change, remainder);
     await triggerRuns(change);
@@ -55,7 +57,8 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":
-      return;
+      // The limit is for processes that keep dying, and this one has ended as its worker asked.
+      return change.update({ interruptions: 0 });
     case "paused":
       return pause(change);
     case "planned":
@@ -64,6 +67,7 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
     case "failed":
       for (const artifact of result.artifacts.filter(({ name }) => name === "review" && status === "planning"))
         await saveArtifact(change.transaction, artifact);
+      await recoverRun(change);
       await change.end("errored");
       return kind === "drift" ? recordDrift(change, undefined) : undefined;
     default:

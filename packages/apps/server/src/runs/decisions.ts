@@ -8,6 +8,7 @@ import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 import { checkRestoreSeen } from "./check-restore-seen.js";
 import { checkDestroyAllowed } from "./create-run.js";
+import { recoverRun } from "./interrupted-apply.js";
 import { unlockWorkspace } from "./locks.js";
 import { isCancelable, isConfirmable, isDiscardable, isExecuting, isForceCancelable } from "./status.js";
 
@@ -124,12 +125,17 @@ async function cancel(change: RunChange, cause: Cause): Promise<void> {
   await recordEvent(change.transaction, change.run.id, "cancel_requested", cause);
 }
 
+/** The run ends at once. Its job can then neither write nor begin a change, and is killed at its next heartbeat. */
 async function forceCancel(change: RunChange, cause: Cause): Promise<void> {
   await change.update({ cancellation: "forced" });
   await recordEvent(change.transaction, change.run.id, "force_cancel_requested", cause);
+  // The workflow may be waiting for a job that no worker will ever end.
+  await change.transaction.wake(change.run.workflowId, "jobEnded");
+  await endCanceled(change);
 }
 
 export async function endCanceled(change: RunChange, cause: Cause = {}): Promise<void> {
+  await recoverRun(change);
   await change.log("\nThe run has been canceled.\n");
   await change.end("canceled", cause);
 }

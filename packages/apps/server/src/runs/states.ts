@@ -1,9 +1,10 @@
+import { withUnresolvedOf } from "landform/internal";
 import type { Database, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { unfinishedRuns } from "../store/runs.js";
 import { secretsAt } from "../store/secret-spans.js";
-import { withSerial } from "../store/state-file.js";
+import { carriesJournal, withSerial } from "../store/state-file.js";
 import {
   findStateVersion,
   readState,
@@ -63,6 +64,12 @@ export async function checkClientWrite(
   return workspace;
 }
 
+/** `next`, with the current state's list of objects that an interrupted apply may have created, as far as it lacks them. */
+export async function keepUnresolved(transaction: Transaction, workspace: Workspace, next: Buffer): Promise<Buffer> {
+  const current = await readState(transaction, workspace.stateVersionId);
+  return current !== undefined && carriesJournal(current) ? withUnresolvedOf(current, next) : next;
+}
+
 /** Store a copy of an earlier version as the newest. No object changes. */
 export function restoreState(database: Database, token: Token, earlier: StateVersion): Promise<StateVersion> {
   return database.transaction(async (transaction) => {
@@ -72,7 +79,7 @@ export function restoreState(database: Database, token: Token, earlier: StateVer
     const current = await findStateVersion(transaction, workspace.stateVersionId);
     const content = await readState(transaction, earlier.id);
     if (content === undefined) throw new RequestError(409, `${earlier.id} was never uploaded.`);
-    const copy = withSerial(content, (current?.serial ?? 0) + 1);
+    const copy = await keepUnresolved(transaction, workspace, withSerial(content, (current?.serial ?? 0) + 1));
     const state = await sealState(database.keys, newId("sv"), copy, secretsAt(content, earlier.secretSpans));
     return replaceState(transaction, workspace, state, { createdBy: token.name, restoredFrom: earlier.id });
   });

@@ -7,6 +7,7 @@ import { RunChange } from "../runs/change-run.js";
 import { type Claim, holdsRun } from "../runs/claim.js";
 import { concludeJob } from "../runs/conclude.js";
 import { supplyOutputs } from "../runs/group/supply-outputs.js";
+import { isJournalInUse } from "../runs/interrupted-apply.js";
 import { replaceState } from "../runs/states.js";
 import { currentPhase } from "../runs/status.js";
 import { readArchive } from "../store/configurations.js";
@@ -119,10 +120,10 @@ export class JobSession implements Session {
         return this.#fenced(withLock(async () => undefined));
       case "listJournal":
         return this.#fenced(
-          withLock(async ({ transaction }) => Buffer.from((await listJournal(transaction, workspaceId)).join("\n"))),
+          withJournal(async ({ transaction }) => Buffer.from((await listJournal(transaction, workspaceId)).join("\n"))),
         );
       case "readJournal":
-        return this.#fenced(withLock(({ transaction }) => readJournalEntry(transaction, workspaceId, request.name)));
+        return this.#fenced(({ transaction }) => readJournalEntry(transaction, workspaceId, request.name));
       case "readMarks":
         return this.#read((store) => readJournalEntry(store, workspaceId, marksName));
       case "readOutputs":
@@ -217,6 +218,12 @@ function withLock<T>(work: Work<T>): Work<T> {
     if (change.workspace.lockRunId !== change.run.id) throw new Error("This run does not hold the workspace's lock.");
     return work(change);
   };
+}
+
+/** A plan without the lock sees what an interrupted apply has left, but must not take a running apply for one. */
+function withJournal<T>(work: Work<T>): Work<T> {
+  return async (change) =>
+    ((await isJournalInUse(change.transaction, change.workspace)) ? withLock(work) : work)(change);
 }
 
 /** Logs reach terminals, so control characters are escaped. */

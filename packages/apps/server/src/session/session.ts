@@ -34,7 +34,7 @@ export interface Reply {
   readonly body?: Buffer | undefined;
 }
 
-/** What the run's owner wants of a job. `stop` lets the running changes finish. */
+/** What the run's owner wants of a job. `stop` interrupts the running changes, and saves the state. */
 export type Order = "continue" | "stop" | "kill";
 
 export interface JobReport {

@@ -63,3 +63,23 @@ export async function readJournalEntries(
     rows.map(({ workspaceId, content }) => store.keys.open(`journal ${workspaceId} ${name}`, content)),
   );
 }
+
+/** The other entries are no part of a journal. */
+export function isBatchName(name: string): boolean {
+  return name.startsWith("journal-");
+}
+
+/** The journals of the workspace's applies, by the names of their entries. */
+export async function readBatches(store: Store, workspaceId: string): Promise<ReadonlyMap<string, Buffer>> {
+  const rows = await store.query
+    .selectFrom("journalEntries")
+    .select(["name", "content"])
+    .where("workspaceId", "=", workspaceId)
+    .where("name", "like", "journal-%")
+    .orderBy("name")
+    .execute();
+  const batches = new Map<string, Buffer>();
+  for (const { name, content } of rows)
+    batches.set(name, await store.keys.open(`journal ${workspaceId} ${name}`, content));
+  return batches;
+}

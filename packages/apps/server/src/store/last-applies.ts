@@ -43,3 +43,18 @@ export async function rolledBackWorkspaces({ query }: Store, ids: readonly strin
     .execute();
   return found.map(({ id }) => id);
 }
+
+/** The run that is applying, or else the last one that has begun to. */
+export function lastStartedApply(
+  { query }: Store,
+  workspaceId: string,
+): Promise<{ readonly id: string; readonly createdBy: string } | undefined> {
+  return query
+    .selectFrom("runs")
+    .select(["id", "createdBy"])
+    .where("workspaceId", "=", workspaceId)
+    .where("hasStartedApply", "=", true)
+    .orderBy("endedAt", "desc")
+    .limit(1)
+    .executeTakeFirst();
+}

@@ -55,6 +55,11 @@ export function toolOfState(content: Buffer | undefined): "terraform" | "tofu" |
   return comesFrom("registry.terraform.io") ? "terraform" : undefined;
 }
 
+/** False if the state certainly says nothing of an interrupted apply. This is faster than parsing it. */
+export function carriesJournal(content: Buffer): boolean {
+  return content.includes('"landform_journal"');
+}
+
 /** Edits the text, because parsing would round large numbers. An encrypted state cannot be edited, and keeps its serial. */
 export function withSerial(content: Buffer, serial: number): Buffer {
   if (inspectState(content).isEncrypted) return content;

@@ -24,6 +24,7 @@ import { apiForm, fixedLink, hidden } from "./api-forms.js";
 import { progressSection } from "./apply-progress.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo, waitText } from "./describe.js";
 import { groupNotice } from "./group/group-links.js";
+import { interruptionNotice } from "./interruption-notice.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
@@ -90,6 +91,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${isToApply && goingBack !== undefined && notice("attention", goingBack)}
     ${isToApply && goingBack === undefined && (await cautionNotice(request))}${isHeldBack(run) && notice("neutral", holdReason ?? "")}
     ${await waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
+    ${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
     ${await progressSection(database, run)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
     ${showsPlan && plan}
@@ -131,7 +133,7 @@ const buttons: Readonly<Record<Decision, string>> = {
   apply: "Approve and apply",
   discard: "Discard",
   cancel: "Cancel run",
-  "force-cancel": "Kill the process",
+  "force-cancel": "Force cancel",
 };
 
 /** The disabled button is the form's default, so Enter in the comment decides nothing. */
@@ -177,7 +179,7 @@ const eventTexts: ReadonlyMap<string, string> = new Map([
   ["interrupted", "Interrupted"],
   ["commented", "Comment"],
   ["cancel_requested", "Cancellation requested"],
-  ["force_cancel_requested", "Kill requested"],
+  ["force_cancel_requested", "Canceled by force"],
 ]);
 
 function eventRow({ action, actor, comment, createdAt }: RunEvent): readonly unknown[] {

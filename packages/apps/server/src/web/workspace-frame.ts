@@ -11,6 +11,7 @@ import { findRun } from "../store/runs.js";
 import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
 import { configurationField } from "./configuration-field.js";
 import { objectCount, runTitle, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
+import { interruptionNotice } from "./interruption-notice.js";
 import { ago, type Html, navigation, notice, sendPage } from "./layout.js";
 import { workspaceFacts } from "./workspace-facts.js";
 
@@ -55,7 +56,7 @@ export async function sendTab(
       <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}<br>${await workspaceFacts(request.database, workspace)}</p></div>
       <div class="row">${await actions(request)}</div>
     </div>
-    ${await lockNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
+    ${await lockNotice(request)}${await interruptionNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
     ${isSetting ? html`<div class="split">${navigation("side", links(settingsTabs), tab)}<div>${content}</div></div>` : content}`;

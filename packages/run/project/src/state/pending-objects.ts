@@ -46,7 +46,8 @@ export function describeObjects(objects: readonly PendingObject[]): readonly str
 
 /** About a journal that cannot be proved to continue the state. */
 export function notAdopted({ objects, open }: PendingRun, dialect: Dialect): Diagnostic {
-  const command = `${commandOf(dialect)} state recover`;
+  // The reader of a server's log may use Terraform or OpenTofu, which lack this command.
+  const command = `${commandOf({ ...dialect, command: dialect.command ?? "landform" })} state recover`;
   const advice = objects.some(({ conflict }) => conflict === undefined)
     ? "Its option -adopt adds the objects to the state, and -discard ends this warning."
     : "Once you have dealt with these objects, its option -discard ends this warning.";

@@ -20,7 +20,7 @@ export interface PendingRecovery {
 /** List what is pending, and change nothing. The value is undefined after an error. */
 export async function findPending(session: StateSession): Promise<WithDiagnostics<PendingRecovery | undefined>> {
   const { value, diagnostics } = await inspectJournals(await session.journalPlaces());
-  return { value: value && summarize(value, session.manager.state), diagnostics };
+  return { value: value && summarizePending(value, session.manager.state), diagnostics };
 }
 
 /**
@@ -35,7 +35,7 @@ export async function adoptPending(
   const places = await session.journalPlaces();
   const { value: found, diagnostics } = await inspectJournals(places);
   if (found === undefined) return { value: undefined, diagnostics };
-  const { recoverable, objects } = summarize(found, manager.state);
+  const { recoverable, objects } = summarizePending(found, manager.state);
   const isFutile = recoverable.length === 0 && objects.every(({ conflict }) => conflict !== undefined);
   const named = addresses ?? (isFutile ? [...new Set(objects.map(({ address }) => address))] : []);
   const refusals = named.flatMap((each) => (recoverable.includes(each) ? [] : refusal(each, objects)));
@@ -63,7 +63,7 @@ export async function discardPending(session: StateSession): Promise<WithDiagnos
   const places = await session.journalPlaces();
   const { value: found, diagnostics } = await inspectJournals(places);
   if (found === undefined) return { value: undefined, diagnostics };
-  const value = summarize(found, manager.state);
+  const value = summarizePending(found, manager.state);
   const { proven, pending, settled, reminder } = found;
   const runs = [proven?.remains, ...pending.map(({ remains }) => remains), ...settled, reminder];
   for (const remains of runs.filter((run) => run !== undefined))
@@ -79,7 +79,7 @@ function errorsOf({ diagnostics }: WithDiagnostics<unknown>): readonly Diagnosti
   return diagnostics.filter(({ severity }) => severity === "error");
 }
 
-function summarize({ proven, pending, unresolved }: Assessment, stored: State): PendingRecovery {
+export function summarizePending({ proven, pending, unresolved }: Assessment, stored: State): PendingRecovery {
   const open = proven?.open.filter((each) => mayHaveCreated(each, proven.state)) ?? [];
   return {
     recoverable: proven === undefined ? [] : changedInstances(stored, proven.state),

@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
 import { type Diagnostic, hasErrors, invariant, type WithDiagnostics } from "@landform/diagnostics";
-import type { SnapshotDetails, StateStore, StateUse } from "@landform/state";
+import type { SideObjects, SnapshotDetails, StateStore, StateUse } from "@landform/state";
 import { isAlreadyStored } from "../already-stored.js";
 import { memberAt } from "../json-document.js";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
 import { checkUse } from "./check-use.js";
 import { type ApiResource, textOf } from "./json-api.js";
+import { serverJournal } from "./server-journal.js";
 import { isTfeError, type ResourceResponse, type TfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
 import { WorkspaceLock } from "./workspace-lock.js";
@@ -16,6 +17,7 @@ const longestIntervalSeconds = 3600;
 export class TfeStateStore implements StateStore {
   readonly writesUnchanged = false;
   readonly locking: WorkspaceLock;
+  readonly sideObjects?: SideObjects;
   snapshotIntervalMs = 0;
   readonly #workspace: ApiResource;
   readonly #connection: TfeConnection;
@@ -24,6 +26,8 @@ export class TfeStateStore implements StateStore {
     this.#workspace = workspace;
     this.#connection = connection;
     this.locking = new WorkspaceLock(workspace, connection);
+    if (memberAt(workspace.attributes, "has-journal") === true)
+      this.sideObjects = serverJournal(connection.client, workspace.id);
     // Within a run on the server, the `remote` backend stores only the final state.
     if (connection.settings.type !== "cloud" && connection.context.env.TFE_RUN_ID)
       this.snapshotIntervalMs = Number.POSITIVE_INFINITY;

@@ -14,7 +14,7 @@ const runs: Sentences = {
   "POST /runs/*/actions/apply": "approve {run:run} in {workspace:first}",
   "POST /runs/*/actions/discard": "discard {run:run} in {workspace:first}",
   "POST /runs/*/actions/cancel": "cancel {run:run} in {workspace:first}",
-  "POST /runs/*/actions/force-cancel": "kill the process of {run:run} in {workspace:first}",
+  "POST /runs/*/actions/force-cancel": "force the end of {run:run} in {workspace:first}",
   "POST /runs/*/actions/force-execute": "move {run:run} to the front of the queue in {workspace:first}",
   "POST /runs/*/actions/retry": "retry {run:run} in {workspace:first}",
   "POST /runs/*/actions/plan-again": "repeat the plan of a pull request in {workspace:first}",
@@ -31,6 +31,8 @@ const runs: Sentences = {
 };
 
 const states: Sentences = {
+  "POST /workspaces/*/actions/dismiss-interruption": "dismiss an interrupted apply in {workspace:first}",
+  "DELETE /workspaces/*/journal-entries/*": "delete a part of the journal of {workspace:first}",
   "POST /workspaces/*/actions/lock": "lock {workspace:first}",
   "POST /workspaces/*/actions/unlock": "unlock {workspace:first}",
   "POST /workspaces/*/actions/force-unlock": "force open the lock of {workspace:first}",

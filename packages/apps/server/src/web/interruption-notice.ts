@@ -1,0 +1,45 @@
+import { abridge } from "@landform/diagnostics";
+import { html } from "hono/html";
+import type { PendingRecovery } from "landform/internal";
+import type { InWorkspace } from "../http/finders.js";
+import type { AuthenticatedRequest } from "../http/route.js";
+import { findInterruption } from "../runs/interrupted-apply.js";
+import { may } from "../security/access.js";
+import { apiForm, fixedLink } from "./api-forms.js";
+import { type Html, notice } from "./layout.js";
+
+const mostAddresses = 20;
+
+const unreadable = html`Its journal is encrypted or damaged, so the server cannot read it. Start a run, which recovers or lists its objects.`;
+
+/** What an interrupted apply has left in the workspace, with the button that ends it. */
+export async function interruptionNotice(request: AuthenticatedRequest & InWorkspace): Promise<Html | false> {
+  const { database, workspace, token } = request;
+  const found = may(token, "read", { workspace }) ? await findInterruption(database, workspace) : undefined;
+  if (found === undefined) return false;
+  const { id, lockHolder, stateVersionId } = workspace;
+  const question =
+    "Forget these objects? If one of them exists and is not in the state, the next apply creates it again.";
+  const seen = stateVersionId === null ? undefined : fixedLink(stateVersionId, "state-version");
+  const button =
+    lockHolder === null &&
+    may(token, "write-state", { workspace }) &&
+    apiForm(request, `POST /workspaces/${id}/actions/dismiss-interruption`, { button: "Dismiss", question }, seen);
+  const text = found === "unreadable" ? unreadable : describe(found);
+  return notice("attention", html`<b>An apply was interrupted.</b> ${text}`, button);
+}
+
+function describe({ recoverable, objects, unknown }: PendingRecovery): Html {
+  const [created, doubtful] = [objects.map(({ address }) => address), unknown.map(({ address }) => address)];
+  const advice =
+    "Import the objects that exist, or delete them and dismiss this notice. Until then, applies wait for a person.";
+  return html`${sentence("The next run records its changes to", recoverable)}
+    ${sentence("It created objects that the state lacks:", created)}
+    ${sentence("It may have created", doubtful)}
+    ${created.length + doubtful.length > 0 && advice}`;
+}
+
+function sentence(start: string, addresses: readonly string[]): Html | false {
+  const items = abridge(addresses, mostAddresses).map((each, index) => html`${index > 0 && ", "}<code>${each}</code>`);
+  return items.length > 0 && html`${start} ${items}.`;
+}

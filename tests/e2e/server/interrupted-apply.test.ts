@@ -1,0 +1,93 @@
+// @module-tag long
+
+import { describe, expect, it } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
+import { resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
+
+const mirror = process.env.LANDFORM_TEST_MIRROR;
+
+const main = `resource "terraform_data" "network" {}
+resource "time_sleep" "database" {
+  count           = 2
+  create_duration = "10m"
+  triggers        = {}
+  depends_on      = [terraform_data.network]
+}`;
+
+const encryption = `terraform {
+  encryption {
+    key_provider "pbkdf2" "key" {
+      passphrase = "correct horse battery staple"
+      iterations = 200000
+    }
+    method "aes_gcm" "aes" { keys = key_provider.pbkdf2.key }
+    state { method = method.aes_gcm.aes }
+  }
+}`;
+
+describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () => {
+  const server = useRunServer();
+
+  /** A run that was ended by force while it created both databases. */
+  async function interrupted(dialect: string, settings = "") {
+    const workspace = await server.workspace({ dialect });
+    const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
+    const files = { "main.tf": main, "cloud.tf": cloud + settings };
+    const run = await server.startRun(workspace, files, { "auto-apply": true });
+    for (const index of [0, 1]) await server.untilLogged(run, `database[${index}]: Creating`);
+    for (const action of ["cancel", "force-cancel"]) await server.api("POST", `/runs/${run}/actions/${action}`);
+    const box = sandbox(files);
+    const headers = { Cookie: await server.signIn(server.token) };
+    return {
+      workspace,
+      page: async () => (await server.send("GET", `/app/default/${workspace.name}`, { headers })).text,
+      async client(line: string, program = landform) {
+        const { code, stdout, stderr } = await box.run(line.split(" "), { program, env: server.env });
+        expect(code, stdout + stderr).toBe(0);
+        return stdout;
+      },
+      async speculate() {
+        const plan = await server.startRun(workspace, files, { "plan-only": true });
+        await server.settled(plan);
+        return server.log(plan, "plan");
+      },
+    };
+  }
+
+  it.skipIf(!haveTerraform || !mirror)("is shown until imported or dismissed (needs terraform, a mirror)", async () => {
+    const { workspace, page, client, speculate } = await interrupted("terraform");
+    expect(await server.state(workspace)).toMatchObject({
+      terraform_version: "1.11.4",
+      resources: [{ name: "network" }],
+    });
+    expect(await page()).toContain("time_sleep.database[0]");
+    const before = await server.api("GET", `/workspaces/${workspace.id}/current-state-version`);
+    await client(`init -plugin-dir=${mirror}`, "terraform");
+    await client("import time_sleep.database[0] 10m,", "terraform");
+    expect(await page()).toContain("It may have created <code>time_sleep.database[1]</code>.");
+    for (const text of [await client("state recover"), await speculate()]) {
+      expect(text).toContain("database[1] (create)");
+      expect(text).not.toContain("database[0] (create)");
+    }
+    const dismiss = (links) =>
+      server.api("POST", `/workspaces/${workspace.id}/actions/dismiss-interruption`, resource({}, links));
+    await expect(dismiss({ "state-version": before.id })).rejects.toThrow("The state has changed");
+    await dismiss({});
+    expect(await page()).not.toContain("was interrupted");
+    await server.apply(workspace, `${main.replace("= 2", "= 1")}\nresource "terraform_data" "queue" {}`);
+  });
+
+  it("is recovered by those who have the key of an encrypted state", async () => {
+    const { page, client, speculate } = await interrupted("tofu", encryption);
+    expect(await page()).toContain("Its journal is encrypted");
+    expect(await speculate()).toMatch(/^(?=.*2 to add).*database\[1\] \(create\)/s);
+    await client("init");
+    expect(await client("state recover")).toContain("database[1] (create)");
+    await client("import time_sleep.database[0] 10m,");
+    expect(await client("state list")).toBe("terraform_data.network\ntime_sleep.database[0]\n");
+    expect(await client("state recover -discard")).toContain("database[1]");
+    expect(await client("state recover")).toContain("Nothing is pending");
+    expect(await page()).not.toContain("was interrupted");
+  });
+});
