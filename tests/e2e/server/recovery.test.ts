@@ -190,7 +190,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
         depends_on       = [terraform_data.a]
       }`;
     const start = async () => {
-      const worker = await server.startWorker("-pool=default/draining");
+      const worker = await server.startWorker("-pool=default/draining", "-drain=60s");
       const exit = once(worker, "exit");
       const drain = async () => {
         worker.kill();

@@ -4,6 +4,7 @@ import { RunChange } from "./change-run.js";
 import { chosenWorkers } from "./chosen-workers.js";
 import { isWithTokenWorker } from "./claim.js";
 import { recordDrift } from "./drift.js";
+import { recoverRun } from "./interrupted-apply.js";
 
 /** What a run's workflow does next. */
 export type NextStep =
@@ -27,6 +28,7 @@ export async function advanceRun(transaction: Transaction, runId: string, workfl
     if (pool?.workerCount === 0) await change.log(`Waiting for a worker of the pool ${pool.name}. None is running.\n`);
   }
   if (refusal === undefined) return { kind: "job", isUrgent: kind !== "drift", ...(pool && { poolId: pool.id }) };
+  await recoverRun(change);
   await change.fail(refusal.summary, refusal.detail);
   if (kind === "drift") await recordDrift(change, undefined);
   return { kind: "end" };
