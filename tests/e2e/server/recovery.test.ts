@@ -184,11 +184,10 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     const pool = await server.api("POST", "/organizations/default/agent-pools", resource({ name: "draining" }));
     const workspace = await server.workspace({ "execution-mode": "agent", "agent-pool-id": pool.id });
     const world = newWorld();
-    const main = (size) =>
-      `${object(world, "a", { hasGate: true })}resource "terraform_data" "b" {
-        triggers_replace = ${size}
+    const main = `${object(world, "a", { hasGate: true })}resource "terraform_data" "b" {
+        triggers_replace = 2
         depends_on       = [terraform_data.a]
-      }`;
+      }\n`;
     const start = async () => {
       const worker = await server.startWorker("-pool=default/draining", "-drain=60s");
       const exit = once(worker, "exit");
@@ -201,7 +200,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     };
     const drain = await start();
     await server.apply(workspace, 'resource "terraform_data" "b" { triggers_replace = 1 }');
-    const run = await server.startRun(workspace, main(2) + object(world, "c", { after: "terraform_data.b" }), {
+    const run = await server.startRun(workspace, main + object(world, "c", { after: "terraform_data.b" }), {
       "auto-apply": true,
     });
     await until(() => world.created().includes("a"));

@@ -2,6 +2,7 @@ import { hasErrors } from "@landform/diagnostics";
 import { newestCompared } from "@landform/dialect";
 import {
   mayHaveCreated,
+  readCarriedJournal,
   readStateFile,
   type SideObjects,
   StateManager,
@@ -57,9 +58,11 @@ export async function discardInKept({ snapshot }: KeptState): Promise<KeptState>
 
 /** Terraform and OpenTofu drop the list of objects that may have been created. Put back those that `next` still lacks. */
 export function withUnresolvedOf(previous: Uint8Array, next: Buffer): Buffer {
+  const journal = readCarriedJournal(previous);
+  if (typeof journal !== "object" || readCarriedJournal(next) !== undefined) return next;
   const [before, after] = [previous, next].map((each) => readStateFile(each, dialect).value);
-  if (before?.journal === undefined || after === undefined || after.journal !== undefined) return next;
-  const unresolved = before.journal.unresolved.filter(
+  if (before === undefined || after === undefined) return next;
+  const unresolved = journal.unresolved.filter(
     (each) => mayHaveCreated(each, before.state) && mayHaveCreated(each, after.state),
   );
   if (unresolved.length === 0) return next;
