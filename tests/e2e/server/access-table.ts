@@ -140,6 +140,9 @@ const table = `
   apply  workspace     POST /workspaces/:workspace/actions/unlock
   apply  workspace     POST /workspaces/:workspace/state-versions
   apply  workspace     PATCH /workspaces/:workspace/state-versions
+  read   workspace     GET /workspaces/:workspace/journal-entries
+  apply  workspace     DELETE /workspaces/:workspace/journal-entries/:entry
+  apply  workspace     POST /workspaces/:workspace/actions/dismiss-interruption
   apply  workspace     PUT /signed/state-uploads/:version/:ticket
   apply  workspace     PUT /signed/json-uploads/:version/:ticket
   apply  workspace     POST /configuration-versions/:configuration/actions/archive

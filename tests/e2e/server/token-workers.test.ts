@@ -128,13 +128,10 @@ describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgre
     it("passes a cancellation on, and then starts the workspace's next run", async () => {
       const { send, job, run, pool, offer } = await claimedJob();
       const next = await server.startRun(pool.workspace, oneObject);
-      const orders = [];
-      for (const action of ["cancel", "force-cancel"]) {
-        await server.api("POST", `/runs/${run}/actions/${action}`);
-        orders.push((await send("POST", `/jobs/${job}/heartbeat`)).json.order);
-      }
-      expect(orders).toEqual(["stop", "kill"]);
-      await send("POST", `/jobs/${job}/end`, { outcome: { kind: "stopped" }, log: "" });
+      await server.api("POST", `/runs/${run}/actions/cancel`);
+      expect((await send("POST", `/jobs/${job}/heartbeat`)).json.order).toBe("stop");
+      await server.api("POST", `/runs/${run}/actions/force-cancel`);
+      expect((await send("POST", `/jobs/${job}/heartbeat`)).status).toBe(410);
       expect(await server.run(run)).toMatchObject({ status: "canceled" });
       await until(async () => (await server.run(next)).status === "plan_queued");
       expect(await pretendWorker(pool.token).claim(offer)).toBeUndefined();
