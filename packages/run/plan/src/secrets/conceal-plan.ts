@@ -11,22 +11,30 @@ import { keysOf, textOf } from "./value-texts.js";
 /** The origin of the values that contain a text which the caller has declared secret. */
 export const givenSecret = "a secret of this run";
 
+/** The secrets that are already concealed in a change. A run and each of its views ask for the same ones. */
+const concealedSecrets = new WeakMap<Change, string>();
+
 /** Conceal the values that contain one of the caller's `secrets`, or the value that one of them replaces. */
 export function concealSecrets<P extends Plan>(plan: P, secrets: readonly string[]): P {
   if (secrets.length === 0) return plan;
-  const pathsIn = secretPaths(withReplacedSecrets(plan, secrets));
+  const searched = withReplacedSecrets(plan, secrets);
+  const searchKey = JSON.stringify([secrets, searched]);
+  const pathsIn = secretPaths(searched);
   const concealIn = (value: Value): Value => concealAt(value, pathsIn(value, 1), givenSecret);
   const { hasSecret } = createSecretMasker(secrets);
   const concealChange = (change: Change): Change => {
+    if (concealedSecrets.get(change) === searchKey) return change;
     const { id = "", identity } = change.importing ?? {};
     const isSecretImport = hasSecret(id) || (identity !== undefined && pathsIn(identity).length > 0);
     const before = concealIn(change.before);
-    return {
+    const concealed: Change = {
       ...change,
       before,
       after: change.after === change.before ? before : concealIn(change.after),
       ...(isSecretImport && { importing: { ...change.importing, concealed: true } }),
     };
+    concealedSecrets.set(concealed, searchKey);
+    return concealed;
   };
   return {
     ...withChanges(plan, concealChange),

@@ -1,5 +1,5 @@
 import { groupBy } from "@landform/diagnostics";
-import { base64Runs, decodingsOf, minEmbeddedLength, spellingsOf } from "./spellings.js";
+import { base64Runs, decodingsOf, minEmbeddedLength, minEncodedLength, spellingsOf } from "./spellings.js";
 import { unescapedForms } from "./unescape.js";
 
 /** An occurrence of a secret, from `start` up to but not including `end`. */
@@ -12,34 +12,19 @@ export interface Span {
 export const minWordLength = 4;
 /** How many encodings inside one another are undone. */
 const maxEncodings = 6;
+/** Up to this number, a search for each prefix is faster than a look-up at each position. */
+const fewPrefixes = 64;
 const longPieces = /[^\ufffd]{8,}/g;
 const literals: ReadonlySet<string> = new Set(["", "true", "false", "null"]);
 
-/**
- * A function that lists the occurrences of `secrets` in a text, ordered by their start. They can overlap. Spellings are
- * indexed by their first characters, so the search does not slow down with the number of secrets.
- */
+/** A function that lists the occurrences of `secrets` in a text, ordered by their start. They can overlap. */
 export function secretFinder(secrets: Iterable<string>): (text: string) => readonly Span[] {
   const spellings = new Set([...new Set(secrets)].filter((secret) => !literals.has(secret)).flatMap(spellingsOf));
   if (spellings.size === 0) return () => [];
-  const lengthsByPrefix = new Map(
-    Array.from(
-      groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength)),
-      ([prefix, group]) => [prefix, [...new Set(group.map(({ length }) => length))].sort((a, b) => b - a)],
-    ),
-  );
-  const findSpellings = (text: string): readonly Span[] => {
-    if (spellings.has(text)) return [{ start: 0, end: text.length }];
-    const spans: Span[] = [];
-    for (let start = 0; start + minWordLength <= text.length; start++) {
-      const length = lengthsByPrefix
-        .get(text.slice(start, start + minWordLength))
-        ?.find((each) => spellings.has(text.slice(start, start + each)) && fits(text, start, start + each));
-      if (length !== undefined) spans.push({ start, end: start + length });
-    }
-    return spans;
-  };
+  const findSpellings = spellingFinder(spellings);
+  const minLength = minEncodedLength([...spellings].reduce((least, { length }) => Math.min(least, length), Infinity));
   const findEncoded = (text: string, depth: number, seen: Set<string>): readonly Span[] => {
+    if (text.length < minLength) return [];
     const direct = findSpellings(text);
     if (depth === 0) return direct;
     const hasSecret = (decoded: string): boolean => {
@@ -47,18 +32,49 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
       // Most words look like base64, and decode to bytes that are no text. Only long pieces of these can hold another encoding.
       return findSpellings(decoded).length > 0 || (decoded.match(longPieces) ?? []).some(hasSecret);
     };
-    const inBase64 = [...text.matchAll(base64Runs)]
-      .filter(([run]) => decodingsOf(run).some(hasSecret))
-      .map(({ 0: run, index }) => ({ start: index, end: index + run.length }));
-    const escaped = unescapedForms(text).flatMap(({ text: plain, origins }) => {
-      if (seen.has(plain)) return [];
-      seen.add(plain);
-      const spans = findEncoded(plain, depth - 1, seen);
+    const inBase64 = base64Runs(text, minLength)
+      .filter(({ run }) => decodingsOf(run).some(hasSecret))
+      .map(({ run, start }) => ({ start, end: start + run.length }));
+    const escaped = unescapedForms(text).flatMap((form) => {
+      if (seen.has(form.text)) return [];
+      seen.add(form.text);
+      const spans = findEncoded(form.text, depth - 1, seen);
+      const origins = spans.length === 0 ? [] : form.origins();
       return spans.map(({ start, end }) => ({ start: origins[start] ?? 0, end: origins[end] ?? text.length }));
     });
     return [...direct, ...inBase64, ...escaped];
   };
   return (text) => findEncoded(text, maxEncodings, new Set()).toSorted((a, b) => a.start - b.start || b.end - a.end);
+}
+
+/** Spellings are indexed by their first characters, so the search does not slow down with the number of secrets. */
+function spellingFinder(spellings: ReadonlySet<string>): (text: string) => readonly Span[] {
+  const lengthsByPrefix = new Map(
+    Array.from(
+      groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength)),
+      ([prefix, group]) => [prefix, [...new Set(group.map(({ length }) => length))].sort((a, b) => b - a)],
+    ),
+  );
+  const lengths = new Set([...lengthsByPrefix.values()].flat());
+  return (text) => {
+    if (lengths.has(text.length) && spellings.has(text)) return [{ start: 0, end: text.length }];
+    const spans: Span[] = [];
+    const tryAt = (start: number): void => {
+      const length = lengthsByPrefix
+        .get(text.slice(start, start + minWordLength))
+        ?.find((each) => spellings.has(text.slice(start, start + each)) && fits(text, start, start + each));
+      if (length !== undefined) spans.push({ start, end: start + length });
+    };
+    if (lengthsByPrefix.size > Math.min(fewPrefixes, text.length)) {
+      for (let start = 0; start + minWordLength <= text.length; start++) tryAt(start);
+      return spans;
+    }
+    for (const prefix of lengthsByPrefix.keys()) {
+      if (prefix.length < minWordLength) continue;
+      for (let start = text.indexOf(prefix); start >= 0; start = text.indexOf(prefix, start + 1)) tryAt(start);
+    }
+    return spans;
+  };
 }
 
 /** Whether a secret could also be a word of a sentence or an ordinary name. */

@@ -33,13 +33,23 @@ export function maskPlanJson(text: string, secrets: readonly string[]): string {
     return numbers.get(token) ?? 0;
   };
   const path: string[] = [];
-  const isSecret = (value: string): boolean => hasSecret(value) && valuePath.test(path.join("."));
-  return text.replace(tokens, (token, literal: string | undefined, colon: string | undefined) => {
+  // A plan repeats each value of the state four times.
+  const searched = new Map<string, boolean>();
+  const isSecret = (token: string): boolean => {
+    const isFound = searched.get(token) ?? hasSecret(token.startsWith('"') ? JSON.parse(token) : token);
+    searched.set(token, isFound);
+    return isFound && valuePath.test(path.join("."));
+  };
+  let [masked, copied] = ["", 0];
+  for (const { 0: token, 1: literal, 2: colon, index } of text.matchAll(tokens)) {
     if (token === "[" || token === "{") path.push("#");
     else if (token === "]" || token === "}") path.pop();
-    else if (literal === undefined) return token.length >= minDigits && isSecret(token) ? `-${numberOf(token)}` : token;
-    else if (colon !== undefined) path[path.length - 1] = literal.slice(1, -1);
-    else if (isSecret(JSON.parse(literal))) return `"(sensitive value ${numberOf(token)})"`;
-    return token;
-  });
+    else if (literal !== undefined && colon !== undefined) path[path.length - 1] = literal.slice(1, -1);
+    else if ((literal !== undefined || token.length >= minDigits) && isSecret(token)) {
+      const placeholder = literal === undefined ? `-${numberOf(token)}` : `"(sensitive value ${numberOf(token)})"`;
+      masked += text.slice(copied, index) + placeholder;
+      copied = index + token.length;
+    }
+  }
+  return masked + text.slice(copied);
 }

@@ -3,10 +3,38 @@ import { gunzipSync } from "node:zlib";
 /** Shorter texts occur inside other words by chance. */
 export const minEmbeddedLength = 6;
 
-export const base64Runs = /[\w+/-]{6,}={0,2}/g;
-
 const gzipHeader = "H4sI";
 const maxUnzippedBytes = 4 * 1024 * 1024;
+/** The length of an empty gzip file in base64. */
+const minGzipLength = 27;
+
+/** No shorter text holds a secret of `length` characters, however it is encoded: only gzip makes a text shorter. */
+export function minEncodedLength(length: number): number {
+  return Math.min(length, minGzipLength);
+}
+
+/** The runs of base64 characters in `text` that can decode to `length` characters or more. */
+export function base64Runs(text: string, length: number): readonly { readonly run: string; readonly start: number }[] {
+  const needed = text.includes(gzipHeader) ? 0 : Math.floor((length * 4) / 3);
+  const minRun = Math.max(needed, minEmbeddedLength);
+  const runs = [];
+  // Reading backwards from where the shortest run would end skips most of an ordinary text.
+  for (let start = 0; start + minRun <= text.length; ) {
+    let end = start + minRun;
+    let first = end;
+    while (first > start && isBase64[text.charCodeAt(first - 1)]) first--;
+    if (first === start) {
+      while (end < text.length && isBase64[text.charCodeAt(end)]) end++;
+      if (text[end] === "=") end += text[end + 1] === "=" ? 2 : 1;
+      runs.push({ run: text.slice(start, end), start });
+    }
+    start = first === start ? end : first;
+  }
+  return runs;
+}
+
+/** By character code, for both the standard alphabet and that of URLs. */
+const isBase64 = Array.from({ length: 128 }, (_, code) => /[\w+/-]/.test(String.fromCharCode(code)));
 
 /** `secret` as it is, without surrounding blanks or indentation, and as `jsonencode` and `urlencode` write it. */
 export function spellingsOf(secret: string): readonly string[] {

@@ -2,7 +2,7 @@
 export interface Unescaped {
   readonly text: string;
   /** For each position in `text`, and for its end, the position in the original. */
-  readonly origins: readonly number[];
+  readonly origins: () => readonly number[];
 }
 
 /** The escapes of JSON, YAML and `format("%q")`, and the line breaks with which YAML folds a long string. */
@@ -39,16 +39,19 @@ function fromUrl(sequence: string): string {
 }
 
 function replaced(text: string, escapes: RegExp, decode: (sequence: string) => string): Unescaped | undefined {
-  if (text.search(escapes) < 0) return undefined;
+  const result = text.replace(escapes, decode);
+  return result === text ? undefined : { text: result, origins: () => originsIn(text, escapes, decode) };
+}
+
+function originsIn(text: string, escapes: RegExp, decode: (sequence: string) => string): readonly number[] {
   const origins: number[] = [];
   let copied = 0;
-  const result = text.replace(escapes, (sequence: string, index: number) => {
-    const decoded = decode(sequence);
+  for (const { 0: sequence, index } of text.matchAll(escapes)) {
+    const { length } = decode(sequence);
     while (copied < index) origins.push(copied++);
-    for (let offset = 0; offset < decoded.length; offset++) origins.push(index + offset);
+    for (let offset = 0; offset < length; offset++) origins.push(index + offset);
     copied += sequence.length;
-    return decoded;
-  });
+  }
   while (copied <= text.length) origins.push(copied++);
-  return result === text ? undefined : { text: result, origins };
+  return origins;
 }
