@@ -1,6 +1,7 @@
 // Configurations of any size, the same at each call: what the numbers of docs/reference/benchmarks.md are measured on.
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { landingZone } from "./landing-zone.mjs";
 
 const range = (count) => Array.from({ length: count }, (_, index) => index);
 
@@ -168,6 +169,12 @@ export const workloads = {
   "plan-moved-1000": { files: moved(1000), applied: counted(1000), command: plan, large: true },
   "plan-splats-1000": { files: splats(1000), command: plan, large: true },
   "plan-paths-1000": { files: paths(1000), command: [...plan, "-out=saved"] },
+  "plan-landing-zone": { files: landingZone(60), command: plan },
+  "show-json-landing-zone": {
+    files: landingZone(60),
+    before: [...plan, "-out=saved"],
+    command: ["show", "-json", "saved"],
+  },
   "refresh-only-3000": { ...applied(3000), command: [...plan, "-refresh-only"], large: true },
   "apply-1000": { files: counted(1000), command: apply },
   "apply-3000": { files: counted(3000), command: apply, large: true },
