@@ -1,5 +1,5 @@
 import { parseReference, type Reference, type ReferenceOptions } from "@landform/addrs";
-import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import { featureNote, hasFeature } from "@landform/dialect";
 import { type Body, type Expression, functionCallsIn, type Traversal, traversalsIn } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
@@ -14,10 +14,23 @@ export function referencesIn(
   diags: DiagnosticSink,
   options: ReferenceOptions & { readonly except?: NameSet } = {},
 ): readonly Reference[] {
+  const { dialect, inTest, except } = options;
+  const isShared = inTest !== true && except === undefined;
+  const known = isShared ? validReferences.get(expression) : undefined;
+  if (known !== undefined && known.dialect === dialect) return known.references;
   const references: Reference[] = [];
-  collect(expression, options.except ?? noNames, references, diags, options);
+  const problems = new DiagnosticList();
+  collect(expression, except ?? noNames, references, problems, options);
+  problems.addTo(diags);
+  if (isShared && problems.items.length === 0) validReferences.set(expression, { dialect, references });
   return references;
 }
+
+/** Each graph, and each instance of a module, asks for the references of the same expressions. */
+const validReferences = new WeakMap<
+  Expression,
+  { readonly dialect: ReferenceOptions["dialect"]; readonly references: readonly Reference[] }
+>();
 
 /**
  * What a body refers to in arguments and blocks that `schema` knows, `dynamic` blocks and their contents included, or in

@@ -1,6 +1,6 @@
 import { formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
 import { compareStrings, type Value } from "@landform/cty";
-import { DiagnosticList, groupBy } from "@landform/diagnostics";
+import { DiagnosticList, groupBy, memoize } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import {
   type Block,
@@ -25,11 +25,18 @@ import { valueJson } from "./value-json.js";
 
 /** OpenTofu counts functions of providers among the references, Terraform does not. */
 export function expressionDocument(expression: Expression, dialect: Dialect): ExpressionDocument {
-  const diags = new DiagnosticList();
-  const value = evaluate(expression, undefined, diags);
-  const references = referencesIn(expression, new DiagnosticList());
-  return documentOf(diags.hasErrors ? undefined : value, references, dialect);
+  return documentsIn(dialect)(expression);
 }
+
+/** All calls of a module share its expressions. */
+const documentsIn = memoize((dialect: Dialect) =>
+  memoize((expression: Expression) => {
+    const diags = new DiagnosticList();
+    const value = evaluate(expression, undefined, diags);
+    const references = referencesIn(expression, new DiagnosticList());
+    return documentOf(diags.hasErrors ? undefined : value, references, dialect);
+  }),
+);
 
 function documentOf(
   constant: Value | undefined,

@@ -1,4 +1,6 @@
 const needsEscape = /["\\<>&\u0000-\u001f\u2028\u2029\ud800-\udfff]/;
+/** Without these, Go and JavaScript write the same text. */
+const differsInGo = /[<>&\u2028\u2029\ud800-\udfff]/;
 const escapes = /["\\<>&\u0000-\u001f\u2028\u2029]|[\ud800-\udbff][\udc00-\udfff]|[\ud800-\udfff]/g;
 const short: ReadonlyMap<string, string> = new Map([
   ['"', '\\"'],
@@ -12,7 +14,8 @@ const short: ReadonlyMap<string, string> = new Map([
 
 /** `text` as a JSON string, escaped as Go's encoder does: `<`, `>`, `&` and the line separators too. */
 export function jsonString(text: string): string {
-  return needsEscape.test(text) ? `"${text.replace(escapes, escapeCharacter)}"` : `"${text}"`;
+  if (!needsEscape.test(text)) return `"${text}"`;
+  return differsInGo.test(text) ? `"${text.replace(escapes, escapeCharacter)}"` : JSON.stringify(text);
 }
 
 function escapeCharacter(character: string): string {

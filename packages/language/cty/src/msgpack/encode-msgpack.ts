@@ -148,33 +148,36 @@ const refinedUnknown = 12;
 const longestPrefix = 256;
 
 function writeUnknown(writer: MsgpackWriter, { type, refinement }: UnknownValue): void {
+  const { notNull, stringPrefix, numberMin, numberMax, lengthMin, lengthMax } = refinement;
+  const isRefined =
+    notNull === true || (stringPrefix ?? numberMin ?? numberMax ?? lengthMin ?? lengthMax) !== undefined;
+  if (!isRefined || type.kind === "dynamic") {
+    writer.extension(0, new Uint8Array(1));
+    return;
+  }
   const entries = new MsgpackWriter();
   let count = 0;
   const entry = (key: number): void => {
     count++;
     entries.integer(key);
   };
-  if (refinement.notNull === true) {
+  if (notNull === true) {
     entry(1);
     writeBool(entries, false);
   }
-  if (refinement.stringPrefix !== undefined) {
+  if (stringPrefix !== undefined) {
     entry(2);
-    entries.string(shortPrefix(refinement.stringPrefix));
+    entries.string(shortPrefix(stringPrefix));
   }
-  for (const [key, bound] of [[3, refinement.numberMin] as const, [4, refinement.numberMax] as const]) {
+  for (const [key, bound] of [[3, numberMin] as const, [4, numberMax] as const]) {
     if (bound === undefined) continue;
     entry(key);
     writeBound(entries, bound);
   }
-  for (const [key, length] of [[5, refinement.lengthMin] as const, [6, refinement.lengthMax] as const]) {
+  for (const [key, length] of [[5, lengthMin] as const, [6, lengthMax] as const]) {
     if (length === undefined) continue;
     entry(key);
     entries.integer(length);
-  }
-  if (count === 0 || type.kind === "dynamic") {
-    writer.extension(0, new Uint8Array(1));
-    return;
   }
   const body = new MsgpackWriter();
   body.mapHeader(count);

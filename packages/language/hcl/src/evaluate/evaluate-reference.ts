@@ -46,7 +46,8 @@ export function evaluateReference(expression: Reference, scope: Scope | undefine
     links.push(source);
     source = source.kind === "index" ? source.collection : source.source;
   }
-  const steps = links.reverse().flatMap(stepsOfLink);
+  const steps: WrittenStep[] = [];
+  for (const link of links.reverse()) for (const step of stepsOfLink(link)) steps.push(step);
   if (source.kind !== "traversal") return takeSteps(evaluateNode(source, scope, diags), steps, scope, diags);
   return evaluateFromName(source.traversal, steps, source, scope, diags);
 }

@@ -89,7 +89,7 @@ function withSuggestion(problem: StepProblem, container: Value, key: Value): Ste
   if (container.marks.size > 0 || key.marks.size > 0) return problem;
   const { type } = container;
   const names = () => (type.kind === "object" ? type.attributes : asMap(container));
-  return { ...problem, suggestion: () => didYouMean(asString(key), names()) };
+  return { suggestion: () => didYouMean(asString(key), names()), ...problem };
 }
 
 function whyNoAttributes(type: Type, name: string): string {

@@ -34,6 +34,7 @@ import { gunzip, gzip } from "./encoding/deflate/gzip.js";
 import { decodeQuery, encodeQuery } from "./encoding/url.js";
 import type { FunctionContext } from "./function-context.js";
 import { redacted } from "./redact.js";
+import { createTextCache } from "./text-cache.js";
 import { utf8Bytes, utf8Text } from "./utf8.js";
 
 const anyString: Parameter = { name: "str", type: string, description: "The string to convert." };
@@ -209,6 +210,8 @@ function jsonStart(type: Type): string | undefined {
   }
 }
 
+const decodedJson = createTextCache<ReturnType<typeof impliedValueFromJson>>();
+
 export function jsondecodeFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
     description: "Reads JSON.",
@@ -219,10 +222,9 @@ export function jsondecodeFunction(dialect: Dialect): CtyFunction {
       return isKnown(text) ? dynamic : typeOfJsonStart(rangeOf(text).stringPrefix);
     },
     call(args) {
-      const value = impliedValueFromJson(
-        asString(argument(args, 0)),
-        languageHas(dialect, "duplicateJsonKeyErrors") ? "refuse" : "takeLast",
-      );
+      const text = asString(argument(args, 0));
+      const duplicates = languageHas(dialect, "duplicateJsonKeyErrors") ? "refuse" : "takeLast";
+      const value = decodedJson(text, duplicates, () => impliedValueFromJson(text, duplicates));
       return value.kind === "jsonError" ? functionError(value.message) : value;
     },
   });

@@ -1,7 +1,7 @@
 import { escapeRegExp } from "@landform/diagnostics";
 import { toolOf } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
-import { type FileAccess, isFileProblem } from "./file-access.js";
+import { type DirectoryEntry, type FileAccess, isFileProblem } from "./file-access.js";
 
 /** A step of a pattern between slashes. */
 type Segment =
@@ -24,12 +24,13 @@ export function findMatches(pattern: string, files: FileAccess, dialect: Dialect
   if (alternatives === undefined) return undefined;
   const matches = new Set<string>();
   const mistakes = new Set<Segment>();
+  const listings: Search["listings"] = new Map();
   for (const alternative of alternatives) {
     const segments = parseSegments(alternative, pattern, dialect);
     if (segments === undefined) return undefined;
     // Two slashes start the name of a share on Windows.
     const [root = ""] = /^\/*/.exec(alternative) ?? [];
-    walk({ files, dialect, matches, mistakes, segments }, root, 0);
+    walk({ files, dialect, matches, mistakes, segments, listings }, root, 0);
   }
   return mistakes.size > 0 ? undefined : matches;
 }
@@ -41,6 +42,14 @@ interface Search {
   /** Malformed segments that were noticed. */
   readonly mistakes: Set<Segment>;
   readonly segments: readonly Segment[];
+  /** `**` and each choice in braces visit the same directories again. */
+  readonly listings: Map<string, readonly DirectoryEntry[]>;
+}
+
+function entriesOf({ files, listings }: Search, directory: string): readonly DirectoryEntry[] {
+  const entries = listings.get(directory) ?? files.list(directory || ".");
+  listings.set(directory, entries);
+  return entries;
 }
 
 /** `directory` is "", or ends with a slash. */
@@ -52,13 +61,13 @@ function walk(search: Search, directory: string, position: number): void {
   if (segment.kind === "literal") {
     const path = directory + segment.name;
     if ((isLast || segment.isListed) && isFileProblem(files.kindOf(path))) return;
-    if (segment.isListed && !files.list(directory || ".").some(({ name }) => name === segment.name)) return;
+    if (segment.isListed && !entriesOf(search, directory).some(({ name }) => name === segment.name)) return;
     if (isLast) matches.add(path);
     else walk(search, `${path}/`, position + 1);
     return;
   }
   if (segment.kind === "anyDepth" && !isLast) walk(search, directory, position + 1);
-  for (const entry of files.list(directory === "" ? "." : directory)) {
+  for (const entry of entriesOf(search, directory)) {
     const path = directory + entry.name;
     const isDirectory = () =>
       entry.kind === "directory" || (entry.kind === "link" && files.kindOf(path) === "directory");

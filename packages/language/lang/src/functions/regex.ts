@@ -24,6 +24,7 @@ import { languageHas } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { allMatches, compilePattern, firstMatch, type Pattern, type PatternMatch, replaceMatches } from "./pattern.js";
+import { createTextCache } from "./text-cache.js";
 import { withShortClassNames } from "./unicode-class-names.js";
 
 const parameters = [
@@ -49,6 +50,9 @@ function resultType(pattern: string): Type | FunctionError {
   return objectOf(new Map(groupNames.map((name) => [name, string])));
 }
 
+/** Nested loops match the same IDs again and again. */
+const firstMatches = createTextCache<Value | FunctionError>(200_000);
+
 export const regex: CtyFunction = defineFunction({
   description: "Finds the first match of a regular expression in a string; an error where there is none.",
   parameters,
@@ -57,10 +61,12 @@ export const regex: CtyFunction = defineFunction({
     const pattern = compiledArgument(args);
     if (pattern === undefined) return dynamicUnknown;
     const text = asString(argument(args, 1));
-    const match = firstMatch(pattern, text);
-    if (match === undefined)
-      return functionError("the pattern does not match; use regexall or try if that is expected");
-    return matchValue(pattern, text, match, type);
+    return firstMatches(text, asString(argument(args, 0)), () => {
+      const match = firstMatch(pattern, text);
+      if (match === undefined)
+        return functionError("the pattern does not match; use regexall or try if that is expected");
+      return matchValue(pattern, text, match, type);
+    });
   },
 });
 

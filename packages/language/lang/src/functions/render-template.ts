@@ -18,6 +18,7 @@ import {
   parseTemplate,
   traversalsIn,
 } from "@landform/hcl";
+import { createTextCache } from "./text-cache.js";
 
 /** A template that was read. */
 export interface Template {
@@ -27,21 +28,14 @@ export interface Template {
   readonly name: string;
 }
 
-// A template is often rendered many times in a row, with other values.
-const parsed = new Map<string, { readonly text: string; readonly template: Template | FunctionError }>();
-const cacheLimit = 64;
+const parsed = createTextCache<Template | FunctionError>();
 
 export function readTemplate(text: string, name: string): Template | FunctionError {
-  const known = parsed.get(name);
-  if (known?.text === text) return known.template;
-  const { value, diagnostics } = parseTemplate(text, name);
-  const isBroken = diagnostics.some(({ severity }) => severity === "error");
-  const template: Template | FunctionError = isBroken
-    ? functionError(describe(diagnostics))
-    : { kind: "template", expression: value, name };
-  if (parsed.size >= cacheLimit) parsed.clear();
-  parsed.set(name, { text, template });
-  return template;
+  return parsed(text, name, () => {
+    const { value, diagnostics } = parseTemplate(text, name);
+    const isBroken = diagnostics.some(({ severity }) => severity === "error");
+    return isBroken ? functionError(describe(diagnostics)) : { kind: "template", expression: value, name };
+  });
 }
 
 /** How to render. */

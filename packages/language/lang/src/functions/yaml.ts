@@ -13,6 +13,9 @@ import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { readYaml } from "./encoding/yaml/read-yaml.js";
 import { writeYaml } from "./encoding/yaml/write-yaml.js";
+import { createTextCache } from "./text-cache.js";
+
+const decoded = createTextCache<ReturnType<typeof readYaml>>();
 
 /** Only newer versions of the reference let the key "<<" hold a sequence of mappings. */
 export function yamldecodeFunction(dialect: Dialect): CtyFunction {
@@ -24,7 +27,8 @@ export function yamldecodeFunction(dialect: Dialect): CtyFunction {
     call(args) {
       const mergesSequences = languageHas(dialect, "mergedYamlSequences");
       const looseIntegers = languageHas(dialect, "looseYamlIntegers");
-      const value = readYaml(asString(argument(args, 0)), { mergesSequences, looseIntegers });
+      const text = asString(argument(args, 0));
+      const value = decoded(text, dialect, () => readYaml(text, { mergesSequences, looseIntegers }));
       return value.kind === "yamlProblem" ? functionError(value.message) : value;
     },
   });

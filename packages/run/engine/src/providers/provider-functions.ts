@@ -160,9 +160,10 @@ function hidesUnknowns(args: readonly Value[], { parameters, variadic }: Functio
 
 /** `provider::NAME::FUNCTION` or `provider::NAME::ALIAS::FUNCTION`, where the module declares the provider. */
 function parseName(text: string, { module: { requiredProviders } }: ModuleNode): CalledFunction | undefined {
-  const [namespace, localName = "", ...rest] = text.split("::");
+  if (!text.startsWith("provider::")) return undefined;
+  const [, localName = "", ...rest] = text.split("::");
   const name = rest.at(-1);
-  const declared = namespace === "provider" ? requiredProviders.get(localName) : undefined;
+  const declared = requiredProviders.get(localName);
   if (declared === undefined || name === undefined || rest.length > 2) return undefined;
   const alias = rest.at(-2);
   return { provider: declared.source, localName, name, ...(alias !== undefined && { alias }) };

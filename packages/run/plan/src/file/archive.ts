@@ -1,4 +1,6 @@
 import { buffer } from "node:stream/consumers";
+import { inflateRawSync } from "node:zlib";
+import type { Entry } from "yauzl";
 
 export interface ArchiveEntry {
   readonly name: string;
@@ -24,12 +26,22 @@ export async function readArchive(bytes: Uint8Array): Promise<ReadonlyMap<string
     const archive = await fromBufferPromise(Buffer.from(bytes), { lazyEntries: true });
     for await (const entry of archive.eachEntry()) {
       if (entry.fileName.endsWith("/")) continue;
-      entries.set(entry.fileName, await buffer(await archive.openReadStreamPromise(entry)));
+      const { fileDataStart } = await archive.readLocalFileHeaderPromise(entry, { minimal: true });
+      const content = contentOf(entry, bytes.subarray(fileDataStart, fileDataStart + entry.compressedSize));
+      if (content?.length !== entry.uncompressedSize) return undefined;
+      entries.set(entry.fileName, content);
     }
     return entries;
   } catch {
     return undefined;
   }
+}
+
+/** A plan has an entry for each file of each module call, and a stream for each costs more than inflating it. */
+function contentOf(entry: Entry, stored: Uint8Array): Uint8Array | undefined {
+  if (!entry.canDecodeFileData()) return undefined;
+  if (entry.compressionMethod === 0) return Buffer.from(stored);
+  return inflateRawSync(stored, { maxOutputLength: entry.uncompressedSize + 1 });
 }
 
 /** Whether `bytes` are a ZIP file that lists this entry. Nothing is decompressed. */

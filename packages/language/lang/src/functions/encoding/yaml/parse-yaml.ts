@@ -1,7 +1,7 @@
 import { Cursor } from "./cursor.js";
 import { parseDirectives, parseName, parseProperty, type TagHandles } from "./parse-properties.js";
 import { parseBlockScalar, parsePlain, parseQuoted, tabProblem } from "./parse-scalars.js";
-import type { Pair, Properties, YamlNode, YamlProblem } from "./yaml-node.js";
+import type { Pair, Properties, ScalarStyle, YamlNode, YamlProblem } from "./yaml-node.js";
 
 /** Parse the one document in `source` by recursive descent. Line breaks must be normalized as `Cursor` requires. */
 export function parseYaml(source: string): YamlNode | YamlProblem {
@@ -58,7 +58,7 @@ class Parser {
       const { column, inIndentation, next } = cursor;
       if (this.#atEnd() || column < indent) return empty(properties);
       if (next === "|" || next === ">") {
-        return { ...properties, kind: "scalar", style: "block", text: parseBlockScalar(cursor, indent) };
+        return scalar(properties, "block", parseBlockScalar(cursor, indent));
       }
       const isItem = inIndentation && this.#indicator() === "-";
       if (isItem && (column > indent || inMapping)) return this.#blockSequence(properties);
@@ -78,7 +78,7 @@ class Parser {
     do items.push(this.#afterIndicator(column, false));
     while (this.#continuesAt(column) && this.#indicator() === "-");
     this.#depth--;
-    return { ...properties, kind: "sequence", items };
+    return { kind: "sequence", items, ...properties };
   }
 
   #blockMapping(properties: Properties): YamlNode {
@@ -88,7 +88,7 @@ class Parser {
     do pairs.push(this.#blockPair(column));
     while (this.#continuesAt(column));
     this.#depth--;
-    return { ...properties, kind: "mapping", pairs };
+    return { kind: "mapping", pairs, ...properties };
   }
 
   #blockPair(indent: number): Pair {
@@ -151,20 +151,19 @@ class Parser {
       const items = this.#flowEntries("]", indent).map(([key, value]): YamlNode => {
         return value === undefined ? key : { ...bare(key.offset), kind: "mapping", pairs: [[key, value]] };
       });
-      return { ...properties, kind: "sequence", items };
+      return { kind: "sequence", items, ...properties };
     }
     if (cursor.next !== "{") return this.#scalar(properties, indent);
     const pairs = this.#flowEntries("}", indent).map(([key, value]): Pair => [key, value ?? empty(bare(key.offset))]);
-    return { ...properties, kind: "mapping", pairs };
+    return { kind: "mapping", pairs, ...properties };
   }
 
   #scalar(properties: Properties, indent: number): YamlNode | undefined {
     const cursor = this.#cursor;
     const { next } = cursor;
-    if (next === '"' || next === "'")
-      return { ...properties, kind: "scalar", style: "quoted", text: parseQuoted(cursor) };
+    if (next === '"' || next === "'") return scalar(properties, "quoted", parseQuoted(cursor));
     if (this.#atEnd() || !cursor.peek(plainStart) || (this.#inFlow && (next === "?" || next === ":"))) return undefined;
-    return { ...properties, kind: "scalar", style: "plain", text: parsePlain(cursor, indent, this.#inFlow) };
+    return scalar(properties, "plain", parsePlain(cursor, indent, this.#inFlow));
   }
 
   /** The entries between brackets or braces: each a node, or a key and its value. */
@@ -266,5 +265,10 @@ function hasAny({ anchor, tag }: Properties): boolean {
 }
 
 function empty(properties: Properties): YamlNode {
-  return { ...properties, kind: "scalar", style: "plain", text: "" };
+  return scalar(properties, "plain", "");
+}
+
+/** Spreading the properties would take a third of the parser's time. */
+function scalar({ offset, anchor, tag }: Properties, style: ScalarStyle, text: string): YamlNode {
+  return { kind: "scalar", style, text, offset, anchor, tag };
 }
