@@ -79,7 +79,10 @@ describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () =
   });
 
   it("is recovered by those who have the key of an encrypted state", async () => {
-    const { page, client, speculate } = await interrupted("tofu", encryption);
+    const { workspace, page, client, speculate } = await interrupted("tofu", encryption);
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/safe-delete`)).rejects.toThrow(
+      "still manages",
+    );
     expect(await page()).toContain("Its journal is encrypted");
     expect(await speculate()).toMatch(/^(?=.*2 to add).*database\[1\] \(create\)/s);
     await client("init");

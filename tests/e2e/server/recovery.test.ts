@@ -7,6 +7,7 @@ import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { sandbox } from "../../support/sandbox.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
 const leaseSeconds = 4;
@@ -162,8 +163,8 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     expect(await names(workspace)).toEqual(["a"]);
   });
 
-  it("ends an apply by force while its worker is frozen, and starts the next run", async () => {
-    const { workspace, world, run } = await insideChange();
+  it("ends an apply by force while its worker is frozen, and applies by itself after an untaint", async () => {
+    const { workspace, world, run, main } = await insideChange();
     const frozen = server.workerPid;
     await setTimeout(1000);
     process.kill(frozen, "SIGSTOP");
@@ -176,8 +177,11 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
       process.kill(frozen, "SIGCONT");
     }
     world.write("open");
-    await server.apply(workspace, object(world, "a"));
-    expect(world.created()).toEqual(["a", "b"]);
+    const box = sandbox({ "main.tf": `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n` });
+    for (const argv of [["init"], ["untaint", "terraform_data.b"]])
+      expect(await box.run(argv, { env: server.env })).toMatchObject({ code: 0 });
+    await server.apply(workspace, main);
+    expect(world.created()).toEqual(["a", "b", "c"]);
   });
 
   it("hands an apply over between two changes when its worker drains, however often it was interrupted", async () => {
