@@ -10,6 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 export async function startCloud(changeMs, socketPath) {
   const objects = new Map();
   const changes = [];
+  const withheld = new Map();
   const change = async ({ action, object, ...origin }, response) => {
     const record = { action, ...origin, startedAt: performance.now() };
     await sleep(changeMs / 2);
@@ -20,6 +21,9 @@ export async function startCloud(changeMs, socketPath) {
     }
     await sleep(changeMs / 2);
     changes.push({ ...record, endedAt: performance.now() });
+    const key = `${origin.workspace} ${record.object?.address}`;
+    const announce = withheld.get(key);
+    if (withheld.delete(key)) await new Promise(announce);
     return record.object;
   };
   const server = createServer(async (request, response) => {
@@ -29,7 +33,18 @@ export async function startCloud(changeMs, socketPath) {
     response.end(JSON.stringify({ object }));
   });
   await once(server.listen({ path: socketPath, writableAll: true }), "listening");
-  return { objects, changes, files: filesFor(socketPath) };
+  /** Resolves when the object's next change has taken effect, to a function that lets its client know. */
+  const withholdReply = (workspace, address) =>
+    new Promise((resolve) => withheld.set(`${workspace} ${address}`, resolve));
+  return { objects, changes, withholdReply, files: filesFor(socketPath) };
+}
+
+/** The cloud's objects, as the workspace's state has them. */
+export async function recordedObjects(deployment, workspace) {
+  const { resources = [] } = JSON.parse((await deployment.stateText(workspace)) ?? "{}");
+  return resources
+    .filter(({ type }) => type === "cloud_object")
+    .flatMap(({ instances }) => instances.map(({ attributes }) => attributes));
 }
 
 /** Each run updates one object, replaces one and adds one, the last two at the same time. */
@@ -88,6 +103,7 @@ const object = defineResource({
   },
   create: ({ client, planned }) => call("create", client, { ...planned, id: undefined }),
   read: ({ client, prior }) => call("read", client, prior),
+  import: ({ client, id }) => call("read", client, { id }),
   update: ({ client, planned }) => call("update", client, planned),
   delete: async ({ client, prior }) => void (await call("delete", client, prior)),
 });

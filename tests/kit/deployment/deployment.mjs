@@ -16,6 +16,7 @@ import pg from "pg";
 import { temporaryDirectory } from "../directories.mjs";
 import { freePort } from "../servers/ports.mjs";
 import { postgresProgram, startPostgres } from "../servers/postgres.mjs";
+import { startRelay } from "../servers/relay.mjs";
 
 const landform = fileURLToPath(new URL("../../../bin/landform", import.meta.url));
 const run = promisify(execFile);
@@ -45,13 +46,15 @@ export class Deployment {
   #pool;
   #port;
   #program;
+  #relay;
   #token;
 
   /**
    * Start PostgreSQL and a server. Everything is stopped and deleted when this process exits.
    * `withProxy` lets runs and forges reach the server, through this process. `program` is the launcher of another build.
+   * `withFailover` puts a relay in front of the database, for `failOver`.
    */
-  static async start({ withProxy = false, program = landform } = {}) {
+  static async start({ withProxy = false, withFailover = false, program = landform } = {}) {
     const deployment = new Deployment();
     deployment.#program = program;
     // Each job has a user of its own, who must reach its directory.
@@ -59,6 +62,7 @@ export class Deployment {
     process.prependOnceListener("exit", () => deployment.#killChildren());
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
     await deployment.#createDatabase();
+    if (withFailover) deployment.#relay = await startRelay(deployment.postgres.port);
     await deployment.#createToken();
     deployment.#port = await freePort();
     if (withProxy) await deployment.#startProxy();
@@ -103,6 +107,24 @@ export class Deployment {
     await this.postgres.stop(mode);
     await sleep(pauseMs);
     await this.postgres.start();
+  }
+
+  /** Promote a synchronous standby, while the old connections stay open and silent. `untilMoment` chooses when. */
+  async failOver(untilMoment) {
+    const [primary, pool] = [this.postgres, this.#pool];
+    const standby = await startPostgres({ isDurable: true, primary, logFile: this.logFile });
+    await this.rows("ALTER SYSTEM SET synchronous_standby_names = '*'");
+    await this.rows("SELECT pg_reload_conf()");
+    await until(() =>
+      this.count("pg_stat_replication WHERE sync_state = 'sync' AND flush_lsn = pg_current_wal_flush_lsn()"),
+    );
+    await untilMoment();
+    this.#relay.switchTo(undefined);
+    await primary.stop("immediate");
+    this.#useDatabase(standby);
+    await this.rows("SELECT pg_promote()");
+    this.#relay.switchTo(standby.port);
+    await pool.end();
   }
 
   async restartServer() {
@@ -189,16 +211,29 @@ export class Deployment {
   pack(files) {
     const directory = fs.mkdtempSync(path.join(this.directory, "upload-"));
     for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), text);
-    return execFileSync("tar", ["-czf", "-", "-C", directory, ...Object.keys(files)]);
+    return execFileSync("tar", ["-czf", "-", "-C", directory, ...Object.keys(files)], { maxBuffer: Infinity });
   }
 
   async createWorkspace(name, archive, settings = {}) {
     const { id } = await this.api(`/organizations/${organization}/workspaces`, { attributes: { name, ...settings } });
+    return { id, name, configurationId: await this.upload(id, archive) };
+  }
+
+  /** Resolves to the ID of the workspace's new configuration. */
+  async upload(id, archive) {
     const configuration = await this.api(`/workspaces/${id}/configuration-versions`, {
       attributes: { "auto-queue-runs": false },
     });
     await this.request(configuration.attributes["upload-url"], { method: "PUT", body: archive });
-    return { id, name, configurationId: configuration.id };
+    return configuration.id;
+  }
+
+  /** Undefined if the workspace has no state. */
+  async stateText({ id }) {
+    const version = await this.api(`/workspaces/${id}/current-state-version`).catch((error) => {
+      if (error.status !== 404) throw error;
+    });
+    return version && (await this.request(version.attributes["hosted-state-download-url"])).content;
   }
 
   /** Resolves to the run's ID. */
@@ -230,7 +265,11 @@ export class Deployment {
 
   async #createDatabase() {
     const creation = ["-E", "UTF8", "--locale=C"];
-    this.postgres = await startPostgres({ isDurable: true, creation, logFile: this.logFile });
+    this.#useDatabase(await startPostgres({ isDurable: true, creation, logFile: this.logFile }));
+  }
+
+  #useDatabase(postgres) {
+    this.postgres = postgres;
     this.#pool = new pg.Pool({ connectionString: this.#databaseUrl("bench"), max: 2 }).on("error", () => {});
   }
 
@@ -255,12 +294,15 @@ export class Deployment {
     this.server = await this.startServer(this.#port);
   }
 
-  #databaseUrl(client) {
-    return `${this.postgres.url}&application_name=${client}`;
+  #databaseUrl(client, port = this.postgres.port) {
+    return `${Object.assign(new URL(this.postgres.url), { port })}&application_name=${client}`;
   }
 
   #landform(command, ...flags) {
-    const secrets = { LANDFORM_DATABASE_URL: this.#databaseUrl(command), LANDFORM_SERVER_KEYS: this.#keys };
+    const secrets = {
+      LANDFORM_DATABASE_URL: this.#databaseUrl(command, this.#relay?.port),
+      LANDFORM_SERVER_KEYS: this.#keys,
+    };
     const env = { PATH: process.env.PATH, SSL_CERT_FILE: this.#certificate, ...secrets };
     return this.#spawn(command, process.execPath, [this.#program, command, ...flags], { env });
   }

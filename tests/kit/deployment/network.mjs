@@ -3,11 +3,12 @@
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
-import { request as forward } from "node:http";
+import { createServer as createPlainServer, request as forward } from "node:http";
 import { createServer } from "node:https";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startNginx } from "../servers/nginx.mjs";
 
 const address = "10.99.0.1";
 const shell = (script) => execFileSync("sh", ["-ec", script]);
@@ -53,8 +54,13 @@ export async function createNamespace() {
 /**
  * Ends TLS, and sends each request to the next of `ports`. `lossRate` of the replies are lost after the server has sent
  * them, and `copyRate` of the requests arrive again seconds later. `onReply` gets the token and the body of each reply.
+ * `withNginx` puts nginx in front, with its default limit on bodies, and 30 seconds for a reply.
  */
-export async function startBalancer(directory, ports, { lossRate = 0, copyRate = 0, roundTripMs = 0, onReply } = {}) {
+export async function startBalancer(
+  directory,
+  ports,
+  { lossRate = 0, copyRate = 0, roundTripMs = 0, onReply, withNginx } = {},
+) {
   const [certificate, key] = ["balancer.pem", "balancer.key"].map((name) => path.join(directory, name));
   shell(`openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=balancer \
     -addext subjectAltName=IP:${address} -keyout ${key} -out ${certificate} 2>/dev/null`);
@@ -67,7 +73,8 @@ export async function startBalancer(directory, ports, { lossRate = 0, copyRate =
     return { answer, content: await buffer(answer) };
   };
   const tls = { cert: fs.readFileSync(certificate), key: fs.readFileSync(key) };
-  const server = createServer(tls, async (request, response) => {
+  const server = withNginx ? createPlainServer() : createServer(tls);
+  server.on("request", async (request, response) => {
     const hungUp = new AbortController();
     response.on("close", () => response.writableEnded || hungUp.abort());
     try {
@@ -90,6 +97,12 @@ export async function startBalancer(directory, ports, { lossRate = 0, copyRate =
       response.writeHead(502).end();
     }
   });
-  await once(server.listen(443, address), "listening");
-  return { url: `https://${address}`, certificate, counts };
+  const balancer = { url: `https://${address}`, certificate, counts };
+  await once(server.listen(withNginx ? 80 : 443, address), "listening");
+  if (!withNginx) return balancer;
+  const site = `server {
+    listen ${address}:443 ssl; ssl_certificate ${certificate}; ssl_certificate_key ${key};
+    location / { proxy_pass http://${address}; proxy_read_timeout 30s; }
+  }`;
+  return { ...balancer, nginx: await startNginx(site, { host: address, port: 443 }) };
 }
