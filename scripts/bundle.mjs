@@ -251,8 +251,8 @@ const otherBundles = {
 const plainDefaultImports = {
   name: "plain-default-imports",
   transform: {
-    filter: { id: /\.ts$/, code: /^import (path|process) from/m },
-    handler: (code) => ({ code: code.replace(/^(import (?:path|process) from ")node:/gm, "$1whole:"), map: null }),
+    filter: { id: /\.ts$/, code: /^import (path|process|tls) from/m },
+    handler: (code) => ({ code: code.replace(/^(import (?:path|process|tls) from ")node:/gm, "$1whole:"), map: null }),
   },
   resolveId: { filter: { id: /^whole:/ }, handler: (id) => id },
   load: { filter: { id: /^whole:/ }, handler: (id) => `export default require("${id.replace("whole:", "node:")}");` },
