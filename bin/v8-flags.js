@@ -32,6 +32,7 @@ const tunedCommands = new Set([
   "show",
   "test",
   "validate",
+  "worker-job",
 ]);
 
 /** Whether this command line gains from `tuneV8`. */
