@@ -9,9 +9,14 @@ import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { appendLog } from "../store/run-logs.js";
-import { findRun, type Run, runForUpdate, unfinishedRuns, updateRun } from "../store/runs.js";
+import { type Run, runForUpdate, unfinishedRuns, updateRun } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
-import { updateWorkspace, type Workspace, type WorkspaceChanges, workspaceForUpdate } from "../store/workspaces.js";
+import {
+  updateWorkspace,
+  type Workspace,
+  type WorkspaceChanges,
+  workspaceOfRunForUpdate,
+} from "../store/workspaces.js";
 import { recordEnd } from "./behind/record.js";
 import { unlocked } from "./locks.js";
 import { notifyOfStatus } from "./notify.js";
@@ -31,9 +36,8 @@ export class RunChange {
 
   /** Undefined if the run has been deleted. */
   static async begin(transaction: Transaction, runId: string): Promise<RunChange | undefined> {
-    const found = await findRun(transaction, runId);
-    if (found === undefined) return undefined;
-    const workspace = await workspaceForUpdate(transaction, found.workspaceId);
+    const workspace = await workspaceOfRunForUpdate(transaction, runId);
+    if (workspace === undefined) return undefined;
     const run = await runForUpdate(transaction, runId);
     return run && new RunChange(transaction, workspace, run);
   }

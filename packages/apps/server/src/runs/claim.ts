@@ -68,7 +68,9 @@ export async function isWithTokenWorker({ transaction, run }: RunChange): Promis
   return job !== undefined && job.tokenId !== null && holdsRun(job, run);
 }
 
-export function holdsRun({ workerId, attempt }: Pick<Run, "workerId" | "attempt">, run: Run | undefined): boolean {
+type Holder = Pick<Run, "workerId" | "attempt">;
+
+export function holdsRun({ workerId, attempt }: Holder, run: Holder | undefined): boolean {
   return run?.workerId === workerId && run.attempt === attempt;
 }
 

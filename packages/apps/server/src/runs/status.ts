@@ -58,6 +58,6 @@ export function hasPhaseEnded(run: Run, phase: Phase): boolean {
 }
 
 /** The log that a client is following. */
-export function currentPhase({ summary }: Run): Phase {
+export function currentPhase({ summary }: Pick<Run, "summary">): Phase {
   return summary === null ? "plan" : "apply";
 }

@@ -1,5 +1,5 @@
 import { messageOf, unreachable } from "@landform/diagnostics";
-import type { Database, Store } from "../database/database.js";
+import { type Database, retryTransient, type Store, type Transaction } from "../database/database.js";
 import { newId } from "../ids.js";
 import { marksName, type Task } from "../job/protocol.js";
 import { formatSize, limits } from "../limits.js";
@@ -16,6 +16,8 @@ import {
   type Job,
   jobOfRun,
   listJobArtifacts,
+  lockRunOfJob,
+  type RunOfJob,
   readTask,
   recordRequest,
   recordState,
@@ -28,6 +30,7 @@ import { appendLog, logLength } from "../store/run-logs.js";
 import { startProgress, updateProgress } from "../store/run-progress.js";
 import { findRun } from "../store/runs.js";
 import { readState, sealState } from "../store/state-versions.js";
+import { workspaceForUpdate } from "../store/workspaces.js";
 import { buildTask } from "./build-task.js";
 import { escapeLog } from "./escape-log.js";
 import { mostProgressBytes, parseProgress } from "./job-progress.js";
@@ -36,7 +39,7 @@ import { ClaimLost, type JobReport, type Order, type Reply, type Request, type S
 /** After requests that took this long, this process may have been frozen, and the job taken over. */
 const suspiciousDelayMs = 1000;
 
-type Work<T> = (change: RunChange) => Promise<T>;
+type Work<T> = (locked: { readonly transaction: Transaction; readonly run: RunOfJob }) => Promise<T>;
 
 /** Answers the requests of one job, and checks its claim for each. It keeps nothing in memory. */
 export class JobSession implements Session {
@@ -49,7 +52,7 @@ export class JobSession implements Session {
   }
 
   task(): Promise<Task> {
-    return this.#fenced(async (change) => {
+    return this.#change(async (change) => {
       const stored = await readTask(change.transaction, this.#job);
       if (stored !== undefined) return stored;
       const task = await buildTask(change.transaction, this.#claimOf(change), this.#job.timeoutMs);
@@ -70,7 +73,7 @@ export class JobSession implements Session {
       if (reply.error !== undefined || bytes > limits.bodyBytes) break;
     }
     // A reply lets the job begin a change, so it must not rest on an old check.
-    if (performance.now() - started > suspiciousDelayMs) await this.#fenced(async () => undefined);
+    if (performance.now() - started > suspiciousDelayMs) await this.#check();
     return replies;
   }
 
@@ -82,8 +85,8 @@ export class JobSession implements Session {
   }
 
   end({ outcome, log }: JobReport): Promise<void> {
-    return this.#fenced(async (change) => {
-      if (log !== "") await appendToLog(change, log);
+    return this.#change(async (change) => {
+      if (log !== "") await appendToLog(change.transaction, change.run, log);
       const artifacts = await listJobArtifacts(change.transaction, this.#job);
       await concludeJob(change, { outcome, artifacts, stateId: await this.#stateId(change.transaction) });
     });
@@ -105,23 +108,19 @@ export class JobSession implements Session {
     switch (request.kind) {
       case "log":
         // The job masks its values where it prints them, which leaves the fixed words around them readable.
-        return this.#once(id, (change) => appendToLog(change, body.toString("utf8", 0, limits.logBytes)));
-      case "readConfiguration":
-        return this.#read((store, { run }) => readArchive(store, run.configurationId));
-      case "readState":
-        // A repeated request gets the same version, which is the one that the plan is recorded with.
-        await this.#once(id, ({ transaction, workspace }) =>
-          recordState(transaction, this.#job, workspace.stateVersionId),
+        return this.#once(id, ({ transaction, run }) =>
+          appendToLog(transaction, run, body.toString("utf8", 0, limits.logBytes)),
         );
-        return this.#read(async (store) => readState(store, await this.#stateId(store)));
+      case "readConfiguration":
+        return this.#read((store, run) => readArchive(store, run.configurationId));
+      case "readState":
+        return this.#readState(id);
       case "writeState":
         return this.#writeState(id, body);
       case "confirmLock":
-        return this.#fenced(withLock(async () => undefined));
+        return requireLock(await this.#check());
       case "listJournal":
-        return this.#fenced(
-          withJournal(async ({ transaction }) => Buffer.from((await listJournal(transaction, workspaceId)).join("\n"))),
-        );
+        return this.#listJournal();
       case "readJournal":
         return this.#fenced(({ transaction }) => readJournalEntry(transaction, workspaceId, request.name));
       case "readMarks":
@@ -157,14 +156,37 @@ export class JobSession implements Session {
     }
   }
 
+  #listJournal(): Promise<Buffer> {
+    const { workspaceId } = this.#job;
+    return this.#fenced(async ({ transaction, run }) => {
+      // A plan without the lock sees what an interrupted apply has left, but must not take a running apply for one.
+      if (run.lockRunId !== run.id) {
+        const workspace = await workspaceForUpdate(transaction, workspaceId);
+        if (await isJournalInUse(transaction, workspace)) requireLock(run);
+      }
+      return Buffer.from((await listJournal(transaction, workspaceId)).join("\n"));
+    });
+  }
+
+  async #readState(id: number): Promise<Buffer | undefined> {
+    const stateId = await this.#fenced(async ({ transaction, run }) => {
+      // A repeated request gets the same version, which is the one that the plan is recorded with.
+      if (!(await recordRequest(transaction, this.#job, id))) return this.#stateId(transaction);
+      await recordState(transaction, this.#job, run.stateVersionId);
+      return run.stateVersionId;
+    });
+    return retryTransient(() => readState(this.#database, stateId));
+  }
+
   async #writeState(id: number, content: Buffer): Promise<void> {
     const { secrets } = await this.task();
     const state = await sealState(this.#database.keys, newId("sv"), content, secrets);
-    const write: Work<void> = async ({ transaction, workspace, run }) => {
+    await this.#change(async ({ transaction, workspace, run }) => {
+      if (!(await recordRequest(transaction, this.#job, id))) return;
+      requireLock({ id: run.id, lockRunId: workspace.lockRunId });
       await replaceState(transaction, workspace, state, { runId: run.id, createdBy: run.createdBy });
       await recordState(transaction, this.#job, state.id);
-    };
-    await this.#once(id, withLock(write));
+    });
   }
 
   #saveProgress(id: number, body: Buffer, save: typeof startProgress): Promise<void> {
@@ -183,13 +205,13 @@ export class JobSession implements Session {
   }
 
   /** Large values are decrypted after the check, so that the workspace is not locked meanwhile. */
-  async #read<T>(read: (store: Store, claim: Claim) => Promise<T>): Promise<T> {
-    const claim = await this.#claim();
-    return this.#database.retryTransaction((store) => read(store, claim));
+  async #read<T>(read: (store: Store, run: RunOfJob) => Promise<T>): Promise<T> {
+    const run = await this.#check();
+    return retryTransient(() => read(this.#database, run));
   }
 
   #claim(): Promise<Claim> {
-    return this.#fenced(async (change) => this.#claimOf(change));
+    return this.#change(async (change) => this.#claimOf(change));
   }
 
   #claimOf({ run, workspace }: RunChange): Claim {
@@ -198,13 +220,31 @@ export class JobSession implements Session {
 
   /** Perform a write, unless its request is a repetition, or a delayed copy that later requests have overtaken. */
   #once(id: number, write: Work<unknown>): Promise<void> {
-    return this.#fenced(async (change) => {
-      if (await recordRequest(change.transaction, this.#job, id)) await write(change);
+    return this.#fenced(async (locked) => {
+      if (await recordRequest(locked.transaction, this.#job, id)) await write(locked);
     });
   }
 
   /** Do `work` in a transaction during which the claim cannot end. */
   #fenced<T>(work: Work<T>): Promise<T> {
+    return this.#database.retryTransaction(async (transaction) =>
+      work({ transaction, run: await this.#lock(transaction) }),
+    );
+  }
+
+  /** Check the claim, after any transaction that is changing it. */
+  #check(): Promise<RunOfJob> {
+    return retryTransient(() => this.#lock(this.#database));
+  }
+
+  async #lock(store: Store): Promise<RunOfJob> {
+    const run = await lockRunOfJob(store, this.#job);
+    if (run === undefined || !holdsRun(this.#job, run)) throw new ClaimLost();
+    return run;
+  }
+
+  /** As `#fenced`, for work that needs all of the run and its workspace. */
+  #change<T>(work: (change: RunChange) => Promise<T>): Promise<T> {
     return this.#database.retryTransaction(async (transaction) => {
       const change = await RunChange.begin(transaction, this.#job.runId);
       if (change === undefined || !holdsRun(this.#job, change.run)) throw new ClaimLost();
@@ -214,20 +254,22 @@ export class JobSession implements Session {
 }
 
 function withLock<T>(work: Work<T>): Work<T> {
-  return (change) => {
-    if (change.workspace.lockRunId !== change.run.id) throw new Error("This run does not hold the workspace's lock.");
-    return work(change);
+  return (locked) => {
+    requireLock(locked.run);
+    return work(locked);
   };
 }
 
-/** A plan without the lock sees what an interrupted apply has left, but must not take a running apply for one. */
-function withJournal<T>(work: Work<T>): Work<T> {
-  return async (change) =>
-    ((await isJournalInUse(change.transaction, change.workspace)) ? withLock(work) : work)(change);
+function requireLock({ id, lockRunId }: Pick<RunOfJob, "id" | "lockRunId">): void {
+  if (lockRunId !== id) throw new Error("This run does not hold the workspace's lock.");
 }
 
 /** Logs reach terminals, so control characters are escaped. */
-async function appendToLog({ transaction, run }: RunChange, text: string): Promise<void> {
+async function appendToLog(
+  transaction: Transaction,
+  run: Pick<RunOfJob, "id" | "summary">,
+  text: string,
+): Promise<void> {
   const address = { runId: run.id, phase: currentPhase(run) };
   const room = limits.logBytes - (await logLength(transaction, address));
   if (room <= 0) return;

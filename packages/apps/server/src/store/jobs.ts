@@ -3,6 +3,7 @@ import type { Store, Transaction } from "../database/database.js";
 import { anyOf, now, secondsAgo } from "../database/expressions.js";
 import type { Task } from "../job/protocol.js";
 import type { SealedArtifact } from "./run-artifacts.js";
+import type { Run } from "./runs.js";
 
 // A row exists from a job's claim to its end. It has all that a session must remember, so any server can answer the job.
 
@@ -43,6 +44,30 @@ export function insertJob(transaction: Transaction, job: Omit<Job, "stateId">): 
 
 export function jobOfRun(store: Store, runId: string): Promise<Job | undefined> {
   return store.query.selectFrom("jobs").select(selected).where("runId", "=", runId).executeTakeFirst();
+}
+
+/** What most requests of a job need to know of its run, and which run has the workspace's lock. */
+export interface RunOfJob extends Pick<Run, "id" | "workerId" | "attempt" | "summary" | "configurationId"> {
+  readonly lockRunId: string | null;
+  readonly stateVersionId: string | null;
+}
+
+/** Lock the workspace's row and then the run's, as `RunChange` does, but in one statement. */
+export function lockRunOfJob(store: Store, { runId, workspaceId }: Job): Promise<RunOfJob | undefined> {
+  return store.query
+    .with("workspace", (query) =>
+      query
+        .selectFrom("workspaces")
+        .select(["id", "lockRunId", "stateVersionId"])
+        .where("id", "=", workspaceId)
+        .forNoKeyUpdate(),
+    )
+    .selectFrom("runs")
+    .innerJoin("workspace", "workspace.id", "runs.workspaceId")
+    .select(["runs.id", "workerId", "attempt", "summary", "configurationId", "lockRunId", "stateVersionId"])
+    .where("runs.id", "=", runId)
+    .forNoKeyUpdate("runs")
+    .executeTakeFirst();
 }
 
 /** Renew the lease of a job. Undefined if the job has ended, or another token has claimed it. */

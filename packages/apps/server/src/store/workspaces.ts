@@ -234,6 +234,12 @@ export async function workspaceForUpdate(transaction: Transaction, id: string): 
   return workspace;
 }
 
+/** Undefined if the run has been deleted, alone or with its workspace. */
+export function workspaceOfRunForUpdate(transaction: Transaction, runId: string): Promise<Workspace | undefined> {
+  const id = transaction.query.selectFrom("runs").select("workspaceId").where("runs.id", "=", runId);
+  return selectWorkspaces(transaction).where("id", "=", id).forNoKeyUpdate().executeTakeFirst();
+}
+
 /** By name. */
 export function findWorkspaces(store: Store, ids: readonly string[]): Promise<readonly Workspace[]> {
   return selectWorkspaces(store).where("id", "=", anyOf(ids)).orderBy("name").execute();
