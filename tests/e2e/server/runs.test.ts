@@ -170,7 +170,8 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const [password, key, literal] = ["correct-horse-battery", "AKIA-not-a-real-key", "only-in-the-configuration"];
     const variable = await setVariable(workspace, { key: "password", value: password, sensitive: true });
     await setVariable(workspace, { key: "CLOUD_KEY", value: key, category: "env", sensitive: true });
-    const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}"]\n${exec("echo $CLOUD_KEY")}`)}`;
+    const long = "a long text ".repeat(100);
+    const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}", "${long}"]\n${exec("echo $CLOUD_KEY")}`)}`;
     const run = await server.apply(workspace, main);
     const headers = { Cookie: await server.signIn(server.token) };
     const pages = ["variables", `runs/${run}/plan`].map((page) =>
@@ -186,6 +187,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
       ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token })),
     ]);
     expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200, 200]);
+    expect(JSON.parse(answers[4].text).resource_changes[0].change.after.input[2]).toBe(long);
     const shown = [
       await server.log(run, "plan"),
       await server.log(run, "apply"),

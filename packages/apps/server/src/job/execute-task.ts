@@ -1,5 +1,4 @@
 import path from "node:path";
-import { maskPlanJson, withReplacedSecrets } from "@landform/plan";
 import {
   type ApplySettings,
   type LandformPlan,
@@ -23,6 +22,7 @@ import { debugLogs } from "./debug-logs.js";
 import { withGitAccess } from "./git-access.js";
 import { namesTool, packWork, prepareDirectory } from "./job-directory.js";
 import { type LinkedPlan, linkedPlan } from "./linked-plan.js";
+import { planJson } from "./plan-json.js";
 import {
   type ArtifactName,
   mostChangedOutputs,
@@ -186,8 +186,7 @@ async function keepPlan(
     "html",
     await plan.html({ secrets, findings: plan.warnings.filter(({ extra }) => extra?.kind === "policy") }),
   );
-  const content = contentOf(plan);
-  await keep("json", maskPlanJson(plan.jsonText(), content ? withReplacedSecrets(content.plan, secrets) : secrets));
+  await keep("json", planJson(plan, task));
   const redacted = plan.redactedJsonText({ secrets });
   await keep("redacted-json", redacted);
   if (task.keepsReview) {
@@ -210,7 +209,9 @@ async function keepPlan(
   const { summary } = plan;
   const hasChanges = plan.hasChanges || planned?.isUnfinished === true;
   const changedOutputs = planned?.changedOutputs.slice(0, mostChangedOutputs) ?? [];
-  const failed = (content?.plan.checkResults ?? []).filter(({ status }) => status === "fail" || status === "error");
+  const failed = (contentOf(plan)?.plan.checkResults ?? []).filter(
+    ({ status }) => status === "fail" || status === "error",
+  );
   const changedAddresses = changed.map(({ address }) => address);
   const failedChecks = failed.slice(0, mostAddresses).map(({ configAddress }) => configAddress);
   return {

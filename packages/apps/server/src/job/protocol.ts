@@ -76,6 +76,8 @@ export interface Task {
   readonly keepsPlan: boolean;
   /** The files come from a commit, or the run is in a group. So a pull request or another workspace may need the result. */
   readonly keepsReview: boolean;
+  /** The server can read the form of `shareTexts`. One of an earlier release cannot. */
+  readonly sharesTexts?: boolean;
   /** With `organization`, it says which data sources read a workspace of this server. */
   readonly host: string;
   readonly organization: string;

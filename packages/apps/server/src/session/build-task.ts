@@ -69,6 +69,7 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
     options: withArguments(claim, planArguments),
     cliArguments: action === "plan" ? planArguments : readCliArguments(env, "apply"),
     problems: refused.length > 0 ? refused : problems,
+    sharesTexts: true,
     identities,
     outputFormat: isStructured ? "json" : "text",
     variables,

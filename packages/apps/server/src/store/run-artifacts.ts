@@ -1,6 +1,7 @@
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 import type { StoredArtifactName } from "../database/schema.js";
+import { expandSharedTexts } from "../job/shared-texts.js";
 import type { Keyring } from "../security/keyring.js";
 import { currentConfigurationId } from "./configurations.js";
 
@@ -36,7 +37,8 @@ export async function readArtifact(store: Store, runId: string, name: StoredArti
     .where("runId", "=", runId)
     .where("name", "=", name)
     .executeTakeFirst();
-  return row && store.keys.open(`artifact ${runId} ${name}`, row.content);
+  const content = row && (await store.keys.open(`artifact ${runId} ${name}`, row.content));
+  return content && name === "json" ? expandSharedTexts(content) : content;
 }
 
 /** An artifact of each workspace's newest run, if that has its current configuration. By the workspace's ID. */
