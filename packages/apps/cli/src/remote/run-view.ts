@@ -151,6 +151,7 @@ function waitText(wait: Wait): string {
     case "checks":
       return "the run's checks";
     case "workspace":
+      if (wait.heldRunId) return `a person to approve or discard the earlier run ${wait.heldRunId}`;
       return `${wait.count} earlier ${wait.count === 1 ? "run" : "runs"} of this workspace`;
     case "organization":
       return `${wait.count} queued ${wait.count === 1 ? "run" : "runs"} of the organization`;

@@ -74,6 +74,8 @@ function attributesOf(run: Run, events: readonly RunEvent[]): object {
     "terraform-version": options.release,
     "has-changes": run.hasChanges,
     "hold-reason": run.holdReason,
+    "pool-names": run.poolNames,
+    "worker-ids": run.workerIds,
     "plan-only": kind === "speculative" || kind === "drift",
     "save-plan": kind === "saved",
     ...encodeRunOptions(options),

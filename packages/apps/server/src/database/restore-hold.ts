@@ -4,7 +4,7 @@ import type { Transaction } from "./database.js";
 // After a restore, any state may lack objects. So each workspace is marked until a person has approved one of its applies.
 
 export const restoreReason =
-  "The server's database has been restored from a backup. These changes may have been applied since that backup, and the state would then lack their objects. Check that before you approve.";
+  "The server's database has been restored from a backup. These changes may have been applied since that backup, and the state would then lack their objects. Check that before you approve. If the objects exist, discard this run and import them.";
 
 const name = "restore hold";
 

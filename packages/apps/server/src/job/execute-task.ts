@@ -166,7 +166,9 @@ async function continueApply(
     unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ??
     unapprovedChanges(await compared(approvedPlan), await compared(plan));
   if (holdReason !== undefined) return keepPlan(job, { plan }, holdReason);
-  job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
+  job.channel.log(
+    "\nThe approval covers everything that is left, and the counts below are of that part. Continuing...\n\n",
+  );
   await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
     job.project.apply(plan, { onEvent, ...applyOptions(job) }),
   );

@@ -25,7 +25,8 @@ export async function runJob(directory: string, input: Readable, output: Writabl
       await channel.request({ kind: "writeArtifact", name: "review" }, review);
     }
     if (error instanceof LandformError) await keepStanding(error, task.secrets, channel);
-    if (isDrained(error)) channel.log("\nThis worker is shutting down. Another one continues the run.\n");
+    if (isDrained(error))
+      channel.log("\nNothing has failed. This worker is shutting down, and another one continues the run.\n");
     return { kind: channel.stopSignal.aborted || isDrained(error) ? "stopped" : "failed" };
   });
   await channel.request({ kind: "finish", outcome });

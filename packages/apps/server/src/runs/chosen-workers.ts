@@ -18,6 +18,6 @@ export async function chosenWorkers(store: Store, workspace: Workspace): Promise
     const detail = `${organization} does not allow ${name} on the workers without a pool. Choose a pool in its settings, or allow it on the Pools tab.`;
     return { pool, refusal: { summary: "The workspace needs a pool", detail } };
   }
-  const detail = `${pool.name} does not allow ${name}. Add it to the pool's allowed workspaces, or choose other workers.`;
+  const detail = `The pool ${pool.name} does not allow ${name}. Add it to the pool's allowed workspaces, or choose other workers.`;
   return { pool, refusal: { summary: "The workspace may not use its pool", detail } };
 }

@@ -220,6 +220,6 @@ async function followApply(followed: FollowedRun, banner: readonly string[]): Pr
 /** The earlier approval, even `-auto-approve`, does not cover what the server wants to do now. */
 function needsAttention(): RunFailure {
   const detail =
-    "The apply stopped before its end, and the server is waiting for a new approval. Review the run in a browser, then confirm or discard it.";
+    "The server needs a person to approve this run, and its log says why. Confirm or discard the run in a browser. Until then, later applies wait.";
   return new RunFailure("Run needs confirmation", detail);
 }

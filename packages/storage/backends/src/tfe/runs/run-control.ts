@@ -46,8 +46,8 @@ export type Wait =
   | { readonly kind: "lock" | "confirmation" | "checks" }
   /** landform's server says why no worker executes the run, in a sentence that starts with "Waiting for". */
   | { readonly kind: "workers"; readonly reason: string }
-  /** `count` runs are ahead, in the workspace or in the organization's queue. */
-  | { readonly kind: "workspace" | "organization"; readonly count: number };
+  /** `count` runs are ahead, in the workspace or in the organization's queue. `heldRunId` is one that needs a person. */
+  | { readonly kind: "workspace" | "organization"; readonly count: number; readonly heldRunId?: string };
 
 /** The result of a run task or a policy. */
 export interface CheckOutcome {

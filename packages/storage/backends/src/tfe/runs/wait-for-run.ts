@@ -71,8 +71,9 @@ async function obstacleInWorkspace(api: RunApi, { id }: Run): Promise<Wait | und
   const workspace = await api.read("retrieve workspace", apiPath`organizations/${organization}/workspaces/${name}`);
   const isCurrent = relatedIds(workspace, "current-run").includes(id);
   const newestFirst = isCurrent ? [] : await api.page("retrieve run list", apiPath`workspaces/${workspace.id}/runs`);
-  const count = newestFirst.slice(newestFirst.findIndex((each) => each.id === id) + 1).filter(holdsWorkspace).length;
-  if (count > 0) return { kind: "workspace", count };
+  const earlier = newestFirst.slice(newestFirst.findIndex((each) => each.id === id) + 1).filter(holdsWorkspace);
+  const heldRunId = earlier.find((each) => textOf(each, "status") === "planned" && textOf(each, "hold-reason"))?.id;
+  if (earlier.length > 0) return { kind: "workspace", count: earlier.length, ...(heldRunId && { heldRunId }) };
   return isSet(workspace, "locked") ? { kind: "lock" } : undefined;
 }
 
