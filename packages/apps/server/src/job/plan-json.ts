@@ -1,8 +1,7 @@
 import { hasErrors, invariant } from "@landform/diagnostics";
-import { formatJson, planDocument } from "@landform/json-output";
 import { createSecretMasker, maskPlanJson, withReplacedSecrets } from "@landform/plan";
 import { LandformError, type LandformPlan } from "landform";
-import { contentOf } from "landform/internal";
+import { contentOf, formatJson, planDocument } from "landform/internal";
 import type { Task } from "./protocol.js";
 import { shareTexts } from "./shared-texts.js";
 
