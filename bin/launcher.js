@@ -12,6 +12,7 @@ const { gainsFromTuning, tuneV8For, withDefaultFlags } = require("./v8-flags.js"
 const lazyModules = new Set([
   "./bcryptjs.cjs",
   "./re2js.cjs",
+  "./yaml.cjs",
   "child_process",
   "crypto",
   "dns",

@@ -2,6 +2,7 @@
 
 export { type AnalysisOptions, type AnalyzedModule, analyzeModule, withExtraFiles } from "./analyze-module.js";
 export { isConfigurationFile, isHclConfiguration, isVariablesFile } from "./configuration-files.js";
+export { jsonToExpression } from "./documents/json-expression.js";
 export type { Environment, ExtraFile, GivenValue } from "./environment.js";
 export { plainEnvironment } from "./environment.js";
 export { declaredVariables, moduleSourcesIn } from "./outline.js";

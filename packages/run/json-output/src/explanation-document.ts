@@ -60,6 +60,7 @@ export interface OriginDocument {
   readonly range?: RangeDocument;
   /** Of a variable that ends a trace: where it gets its value. */
   readonly set_by?: NonNullable<Origin["setBy"]>;
+  readonly data_file?: NonNullable<Origin["data"]>;
   readonly changed_outside?: boolean;
   /** The value may not come from this origin: the trace could not tell. */
   readonly uncertain?: boolean;
@@ -156,11 +157,21 @@ function writtenMembers(written: Written | undefined): Pick<CauseDocument, "rang
   return { range: rangeDocument(range), ...(origins.length > 0 && { origins: origins.map(originDocument) }) };
 }
 
-function originDocument({ name, range, setBy, changes, changedOutside, isUncertain, from }: Origin): OriginDocument {
+function originDocument({
+  name,
+  range,
+  setBy,
+  data,
+  changes,
+  changedOutside,
+  isUncertain,
+  from,
+}: Origin): OriginDocument {
   return {
     name,
     ...(range && { range: rangeDocument(range) }),
     ...(setBy && { set_by: setBy }),
+    ...(data && { data_file: data }),
     ...(isUncertain && { uncertain: true }),
     ...(changedOutside && { changed_outside: true }),
     ...(changes.length > 0 && { changes: changes.map(addressOf) }),

@@ -102,9 +102,27 @@ export interface Origin {
   readonly role?: "input" | "default" | "moduleDefault" | "none";
   /** Its value accounts for what is new in the value being explained. */
   readonly hasNewValue?: boolean;
+  /** Of a data file, which ends a trace. */
+  readonly data?: DataPlace;
+  /** It may have changed instead of the data file that shows the change. */
+  readonly isRival?: boolean;
   /** Of a resource: no change is planned for it, but the refresh found another value. */
   readonly changedOutside?: boolean;
   /** Of a resource: those of its planned changes that matter. */
   readonly changes: readonly ResourceInstanceChange[];
   readonly from: readonly Origin[];
+}
+
+/** A place in a file that a function reads. `filename` is a pattern if it stands for the files that `fileset` lists. */
+export interface DataPlace {
+  readonly filename: string;
+  readonly line?: number;
+  /**
+   * What points to this place, other than that the value is made from it.
+   * - `new-value`: the line has what is new in the attribute.
+   * - `changed`: the attribute is the text of the file, or its digest.
+   * - `key`: it has the key of a new instance.
+   * - `missing`: instances are named after files, and there is none for this one.
+   */
+  readonly evidence?: "new-value" | "changed" | "key" | "missing";
 }

@@ -15,7 +15,15 @@ export {
   undoneDrift,
 } from "./drift/outside-changes.js";
 export { isSameValue } from "./drift/same-value.js";
-export type { AttributeCause, Cause, Explanation, Origin, OutputExplanation, Written } from "./explanation.js";
+export type {
+  AttributeCause,
+  Cause,
+  DataPlace,
+  Explanation,
+  Origin,
+  OutputExplanation,
+  Written,
+} from "./explanation.js";
 export type { ConfigSnapshot, ModuleSnapshot } from "./file/config-snapshot.js";
 export { decodePlan, type PlanStates, type SchemaLookup } from "./file/decode-plan.js";
 export { formatTimestamp } from "./file/encode-plan.js";

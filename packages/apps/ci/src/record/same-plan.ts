@@ -22,7 +22,7 @@ export function showsSamePlan({ key, context }: CiJob, earlier: PullReview, body
   return isOfHead && comparablePlanText(earlierBody, earlier.record) === comparablePlanText(body, record);
 }
 
-const lineNumber = /(?<=\.(?:tf|tofu|tfvars|hcl|json|ya?ml|[cm]?ts)):\d+/g;
+const lineNumber = /(?<=\.(?:tf|tofu|tfvars|hcl|json|ya?ml|csv|tf?tpl|tm?pl|[cm]?ts)):\d+/g;
 
 /**
  * A comparable form of a plan comment. It includes the visible text, because the record lacks old values and errors.

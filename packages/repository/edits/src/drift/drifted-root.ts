@@ -11,7 +11,7 @@ import { ignoredFiles } from "./ignored-files.js";
 import type { SideEffects } from "./judge-plans.js";
 import type { DriftPlace, LeftReason } from "./result.js";
 import { Secrets } from "./secrets.js";
-import { ParsedFiles } from "./text/documents.js";
+import { ParsedFiles } from "./text/parsed-files.js";
 import { writableVariableFiles } from "./trace/root-variables.js";
 import { isReadOnly } from "./values/arguments.js";
 

@@ -1,5 +1,13 @@
 import { createHash } from "node:crypto";
-import { argumentOf, childrenOf, contentOf, iteratorOf, type ModuleValues, type Names } from "@landform/analysis";
+import {
+  argumentOf,
+  childrenOf,
+  contentOf,
+  iteratorOf,
+  jsonToExpression,
+  type ModuleValues,
+  type Names,
+} from "@landform/analysis";
 import {
   asMap,
   asNumber,
@@ -11,7 +19,6 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import { type Block, type Body, type Expression, formatSteps, formatTraversal } from "@landform/hcl";
-import { jsonToExpression } from "../plain/json-expression.js";
 import { mayDeclareMoveSource } from "./moved-from.js";
 
 /**

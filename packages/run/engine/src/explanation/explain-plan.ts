@@ -46,7 +46,7 @@ export function createExplainer(input: ExplainInput): Explainer {
   const { lifecycleRules: rules = [] } = plan;
   const sources = new ReferenceSources(config, schemas);
   const values = new PlannedValues(input, sources);
-  const origins: OriginInput = { plan, sources, schemas, values, changes: new PlannedChanges(plan) };
+  const origins: OriginInput = { plan, sources, schemas, values, trees: new Map(), changes: new PlannedChanges(plan) };
   const statements: Statements = { moves: indexMoves(config), removed: removedBlocks(config, dialect), dialect };
   return {
     resource(change) {
@@ -197,5 +197,9 @@ function writtenRepetition(place: ExpressionContext, input: OriginInput): Writte
   const { count, forEach } = call ?? block ?? {};
   const expression = count ?? forEach ?? (call ?? block?.lifecycle)?.enabled;
   const selector: Selector = forEach === undefined ? [] : [place.key ?? anyKey, existence];
-  return expression && traceExpression({ expression, selector }, place, input);
+  const instance = () => {
+    const keys = input.values.instanceKeys(place);
+    return keys && typeof place.key === "string" ? { key: place.key, keys } : undefined;
+  };
+  return expression && traceExpression({ expression, selector }, place, { instance, ...input });
 }

@@ -17,20 +17,20 @@ import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selec
 import { sourceOfPart } from "../evaluate/variable-sources.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { ExpressionContext, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
+import { createDataTrace, type DataInput, type DataTrace, withDataPlaces } from "./data-files/data-origins.js";
 import { type UseContext, usesIn } from "./find-uses.js";
-import { addsNothing, type Compared, hasNewValue, lacksRemovedEntry, showsAsNew } from "./origin-roles.js";
+import { addsNothing, hasNewValue, lacksRemovedEntry, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
-import { isPartial, type Use, useOf } from "./use.js";
+import { type FileUse, isPartial, type ReferenceUse, type Use, useOf } from "./use.js";
 import { namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
-export interface OriginInput {
+export interface OriginInput extends DataInput {
   readonly sources: ReferenceSources;
   readonly changes: PlannedChanges;
   readonly values: PlannedValues;
   readonly schemas: SchemaSource;
   readonly plan: Plan;
-  readonly compared?: Compared;
 }
 
 export function contextAt(place: ExpressionContext, { values }: OriginInput): UseContext {
@@ -39,12 +39,21 @@ export function contextAt(place: ExpressionContext, { values }: OriginInput): Us
 
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
 export function traceExpression(part: Part, place: ExpressionContext, input: OriginInput): Written {
-  return follow(part, place, { seen: new Set(), depth: 0, isUncertain: false, isReference: false, ...input });
+  const data = createDataTrace();
+  const written = follow(part, place, {
+    seen: new Set(),
+    depth: 0,
+    isUncertain: false,
+    isReference: false,
+    data,
+    ...input,
+  });
+  return data.uses.size === 0 ? written : { ...written, origins: withDataPlaces(written.origins, data, input) };
 }
 
 export function traceUses(uses: readonly Use[], place: ExpressionContext, input: OriginInput): readonly Origin[] {
-  const trace = { seen: new Set<string>(), depth: 0, ...input };
-  return originsOfAll(uses, place, trace);
+  const data = createDataTrace();
+  return withDataPlaces(originsOfAll(uses, place, { seen: new Set(), depth: 0, data, ...input }), data, input);
 }
 
 /** As `traceExpression`, for whole references. Calls that share `seen` do not repeat each other's origins. */
@@ -70,6 +79,10 @@ export function handlesSecret(expression: Expression): boolean {
 interface Trace extends OriginInput {
   readonly seen: Set<string>;
   readonly depth: number;
+  /** Without it, data files are left out. */
+  readonly data?: DataTrace;
+  /** The trace has come here through a use that only chooses among values. */
+  readonly isChoice?: boolean | undefined;
   /** The trace could not be narrowed on its way here. */
   readonly isUncertain?: boolean;
   /** The expression being followed is nothing but a reference. */
@@ -104,8 +117,18 @@ function originsOfAll(uses: readonly Use[], place: ExpressionContext, trace: Tra
 
 function originsOf(use: Use, place: ExpressionContext, trace: Trace): readonly Origin[] {
   const isUncertain = trace.isUncertain === true || use.doubt !== undefined;
-  const origins = subjectOrigins(use, place, { ...trace, isUncertain });
+  const isChoice = trace.isChoice !== false && (use.isChoice ?? trace.isChoice);
+  if ("read" in use) return fileOrigins({ ...use, isChoice, ...(isUncertain && { doubt: "subject" }) }, trace);
+  const origins = subjectOrigins(use, place, { ...trace, isUncertain, isChoice });
+  if (isChoice) for (const { name } of origins) trace.data?.choices.add(name);
   return trace.isUncertain === true || use.doubt === "subject" ? origins.map(asUncertain) : origins;
+}
+
+/** A stand-in, until the whole trace shows which places of the file matter. */
+function fileOrigins(use: FileUse, trace: Trace): readonly Origin[] {
+  const data = { filename: use.read.path };
+  trace.data?.uses.set(data, use);
+  return trace.data ? [{ name: data.filename, role: "input", data, changes: [], from: [] }] : [];
 }
 
 function asUncertain(origin: Origin): Origin {
@@ -113,7 +136,7 @@ function asUncertain(origin: Origin): Origin {
 }
 
 function subjectOrigins(
-  { reference: { subject }, selector }: Use,
+  { reference: { subject }, selector }: ReferenceUse,
   place: ExpressionContext,
   outer: Trace,
 ): readonly Origin[] {
@@ -126,6 +149,7 @@ function subjectOrigins(
   const judged = (root: "var" | "local" | "each", key: string, origins: readonly Origin[]): readonly Origin[] => {
     if (origins.length === 0) return origins;
     const value = trace.values.named(root, key, place);
+    if (root === "var") trace.data?.variables.set(name, selected(value, selector));
     if (addsNothing(value, selector, trace.compared)) return origins.map((origin) => ({ ...origin, role: "none" }));
     // Every operand of `merge` lacks a removed entry. Only a module's caller is a likelier place than the expression itself.
     const mayHaveLostEntry = trace.isReference === true || (root === "var" && module.length > 0);

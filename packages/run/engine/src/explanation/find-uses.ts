@@ -28,6 +28,7 @@ import {
   stepOf,
 } from "../evaluate/selector.js";
 import { hasKey, isEmpty, mayOverride } from "./chosen-arguments.js";
+import { fileReadOf, readsFile } from "./data-files/file-reads.js";
 import {
   type Evaluations,
   guessed,
@@ -41,7 +42,7 @@ import {
 } from "./evaluations.js";
 import { listIn, rearrangedParts } from "./rearranged-parts.js";
 import { elementsIn, givingKey, relevantIterations, stepIn } from "./relevant-iterations.js";
-import { after, isPartial, type Use, uncertainIf, useOf } from "./use.js";
+import { after, choosing, isPartial, type Use, uncertainIf, useOf } from "./use.js";
 
 export interface UseContext {
   readonly evaluations: Evaluations;
@@ -87,7 +88,7 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
     case "conditional": {
       const [ifTrue, ifFalse] = split(context.evaluations, expression.condition, truthOf);
       return [
-        ...usesIn(expression.condition, [], context),
+        ...choosing(usesIn(expression.condition, [], context)),
         ...usesIn(expression.whenTrue, selector, { ...context, evaluations: ifTrue }),
         ...usesIn(expression.whenFalse, selector, { ...context, evaluations: ifFalse }),
       ];
@@ -188,7 +189,7 @@ function usesInIndex(collection: Expression, key: Expression, selector: Selector
   const elements = keysIn(collection, key, context).flatMap(([step, inner]) =>
     usesIn(collection, [step, ...selector], inner),
   );
-  return [...elements, ...usesIn(key, [], context)];
+  return [...elements, ...choosing(usesIn(key, [], context))];
 }
 
 /** Each key that a loop looks up, with the evaluations in which it does. One wildcard if that may be every key. */
@@ -253,10 +254,14 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: () => [] });
   const relevant = relevantIterations(expression, step, iterations, element !== anyKey);
   const inValue = usesIn(value, grouping ? [] : rest, { ...outer, bindings, evaluations: relevant.value });
+  // An element that is asked for by its key has had that key before, and has passed the condition.
   const found = [
     ...uncertainIf(grouping && isPartial(rest), inValue),
-    ...usesInAll([key], [], { ...outer, bindings, evaluations: relevant.key }),
-    ...usesInAll([condition], [], { ...outer, bindings, evaluations: relevant.condition }),
+    ...choosing(usesInAll([key], [], { ...outer, bindings, evaluations: relevant.key }), !relevant.isIndependent),
+    ...choosing(
+      usesInAll([condition], [], { ...outer, bindings, evaluations: relevant.condition }),
+      !relevant.isIndependent,
+    ),
   ];
   // Which elements there are also counts, unless a use has covered that.
   const isCovered = [...followed.values()].some(([first]) => relevant.isIndependent || first === element);
@@ -268,6 +273,8 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
   const [first, second, third] = args;
   if (name === "merge") return usesInMerge(call, selector, context);
   if (expandLast || first === undefined) return usesInOpaque(call, selector, context);
+  if (readsFile(call)) return usesInRead(call, selector, context);
+  if (/^(?:yaml|json|csv)decode$/.test(name) && readsFile(first)) return usesInRead(first, selector, context, name);
   switch (name) {
     case "coalesce":
     case "coalescelist":
@@ -285,7 +292,7 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
     case "element": {
       const position = second ? positionOf(staticKey(second, context)) : anyKey;
       const inList = uncertainIf(position === anyKey, usesIn(first, [position, ...selector], context));
-      return [...inList, ...usesInAll([second], [], context)];
+      return [...inList, ...choosing(usesInAll([second], [], context))];
     }
     case "one":
       return usesIn(first, [anyKey, ...selector], context);
@@ -303,6 +310,25 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
     default:
       return usesInArguments(call, selector, context);
   }
+}
+
+function usesInRead(
+  call: FunctionCallExpression,
+  selector: Selector,
+  context: UseContext,
+  decoder?: string,
+): readonly Use[] {
+  const reads = context.evaluations.map((scope) => ({ scope, read: fileReadOf(call, scope) }));
+  const files = reads.flatMap(({ scope, read }) =>
+    read ? uncertainIf(isGuess(scope), [{ read, selector, ...(decoder && { decoder }) }]) : [],
+  );
+  if (files.length < reads.length) return [...files, ...uncertainIf(true, usesInAll(call.args, [], context))];
+  const [path, ...others] = call.args;
+  return [
+    ...files,
+    ...uncertainIf(true, choosing(usesInAll([path], [], context))),
+    ...uncertainIf(isPartial(selector), usesInAll(others, [], context)),
+  ];
 }
 
 function usesInMerge(

@@ -68,7 +68,7 @@ function isMissing(value: Value | undefined): boolean {
 }
 
 /** Undefined for an absent key. At a wildcard, or at what is no collection, the rest of the selector is ignored. */
-function selected(value: Value | undefined, [step, ...rest]: Selector): Value | undefined {
+export function selected(value: Value | undefined, [step, ...rest]: Selector): Value | undefined {
   const key = keyOf(step);
   if (value?.kind !== "known" || key === undefined || value.marks.size > 0) return value;
   const { kind } = value.type;

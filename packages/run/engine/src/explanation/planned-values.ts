@@ -6,10 +6,15 @@ import {
   instanceKeyValue,
   type Resource,
 } from "@landform/addrs";
-import { type ModuleCall, type ModuleNode, type ResourceConfig, variableValue } from "@landform/config";
+import {
+  directoryFromRoot,
+  type ModuleCall,
+  type ModuleNode,
+  type ResourceConfig,
+  variableValue,
+} from "@landform/config";
 import {
   asString,
-  type CtyFunction,
   dynamic,
   dynamicUnknown,
   elementsOf,
@@ -21,18 +26,17 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import { DiagnosticList, groupBy } from "@landform/diagnostics";
+import { DiagnosticList, groupBy, memoize } from "@landform/diagnostics";
 import { type Dialect, languageOf } from "@landform/dialect";
 import {
   type Expression,
   evaluate,
-  type FunctionTable,
   type ResolvedReference,
   type Scope,
   type ScopeReference,
   type TraversalStep,
 } from "@landform/hcl";
-import { type FunctionOptions, functionTable } from "@landform/lang";
+import type { FunctionOptions } from "@landform/lang";
 import { isComplete, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
@@ -41,27 +45,19 @@ import { keyOf, stepOf } from "../evaluate/selector.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import { valueAt } from "../resource/value-at.js";
 import type { ExpressionContext, ReferenceSources } from "../walk/relevance/reference-sources.js";
+import { tracedFunctions } from "./traced-functions.js";
 
 export interface PlannedValuesInput {
   readonly plan: Plan;
   readonly schemas: SchemaSource;
   readonly dialect: Dialect;
-  readonly functionAccess?: Pick<FunctionOptions, "crypto">;
+  readonly functionAccess?: Pick<FunctionOptions, "crypto" | "files">;
+  /** Of the root module. */
+  readonly directory?: string;
 }
 
 /** A longer chain of named values is unknown, so that it cannot overflow the stack. */
 const maxDepth = 50;
-
-/** Files may have changed since the plan, and the result of `nonsensitive` must not show in the name of an origin. */
-const unavailable = /^(?:core::)?(?:file|templatefile|abspath|pathexpand|nonsensitive|issensitive|text(?:en|de)code)/;
-
-const unknownFunction: CtyFunction = {
-  description: "",
-  parameters: [],
-  variadic: { name: "argument", type: dynamic, allowNull: true },
-  returnType: () => dynamic,
-  call: () => dynamicUnknown,
-};
 
 /**
  * Evaluates expressions again as the plan did, from its variables and planned objects, and only as far as it is asked.
@@ -77,11 +73,12 @@ export class PlannedValues {
 
   constructor(input: PlannedValuesInput, sources: ReferenceSources) {
     const dialect = languageOf(input.dialect);
-    const table = functionTable({ dialect, baseDirectory: ".", pureOnly: true, ...input.functionAccess });
-    const functions: FunctionTable = {
-      get: (name) => (unavailable.test(name) ? undefined : table.get(name)) ?? unknownFunction,
-      names: () => table.names(),
-    };
+    const functions = tracedFunctions({
+      dialect,
+      baseDirectory: input.directory ?? ".",
+      pureOnly: true,
+      ...input.functionAccess,
+    });
     this.#input = input;
     this.#sources = sources;
     this.#base = { functions, dialect };
@@ -102,6 +99,14 @@ export class PlannedValues {
     );
   }
 
+  /** The keys of the `for_each` of the block or call at `place`, if they are known. */
+  instanceKeys(place: ExpressionContext): ReadonlySet<string> | undefined {
+    const collection = this.#repetition(place.call ?? place.block, place);
+    const { kind } = collection.type;
+    const hasKeys = kind === "map" || kind === "object" || (kind === "set" && isWhollyKnown(collection));
+    return hasKeys && collection.kind === "known" && collection.marks.size === 0 ? keysOf(collection) : undefined;
+  }
+
   #resolve({ root, steps }: ScopeReference, place: ExpressionContext): ResolvedReference {
     const [first, second] = steps.map(nameOf);
     const taking = (stepsTaken: number, value: Value): ResolvedReference => ({ value, stepsTaken });
@@ -115,6 +120,10 @@ export class PlannedValues {
         return taking(1, this.#ofInstance(first, place));
       case "module":
         return this.#ofModule(first, steps.slice(1), place);
+      case "path": {
+        const module = directoryFromRoot(this.#input.directory ?? ".", place.node.module.directory);
+        return taking(1, first === "cwd" ? dynamicUnknown : stringValue(first === "module" ? module : "."));
+      }
       case "terraform":
       case "tofu":
         return taking(1, first === "workspace" ? stringValue(this.#input.plan.backend.workspace) : dynamicUnknown);
@@ -257,6 +266,10 @@ export class PlannedValues {
     );
   }
 }
+
+const keysOf = memoize(
+  (collection: Value) => new Set(Array.from(elementsOf(collection), ([key]) => String(stepOf(key)))),
+);
 
 function nameOf(step: TraversalStep): InstanceKey {
   if (step.kind === "attribute") return step.name;

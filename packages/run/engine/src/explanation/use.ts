@@ -2,10 +2,24 @@ import type { Reference } from "@landform/addrs";
 import type { TraversalStep } from "@landform/hcl";
 import { anyKey, type Selector, selectorOf } from "../evaluate/selector.js";
 import { pathOf } from "../walk/relevance/relevant-attributes.js";
+import type { FileRead } from "./data-files/file-reads.js";
 
-/** A reference, and the part of its subject that is used. */
-export interface Use {
+/** A reference or a file, and the part of it that is used. */
+export type Use = ReferenceUse | FileUse;
+
+export interface ReferenceUse extends UsedPart {
   readonly reference: Reference;
+}
+
+export interface FileUse extends UsedPart {
+  readonly read: FileRead;
+  /** The function whose result the selector applies to, such as `yamldecode`. */
+  readonly decoder?: string;
+}
+
+interface UsedPart {
+  /** It only chooses among values, as a key, a condition or a path does. False rules that out for all behind it. */
+  readonly isChoice?: boolean | undefined;
   readonly selector: Selector;
   /** Set where the trace could not be narrowed: whether the subject is used at all, or only which `part` of it is. */
   readonly doubt?: "subject" | "part";
@@ -18,6 +32,10 @@ export function useOf(reference: Reference, selector: Selector = []): Use {
 /** Every step that follows more than was asked for must pass its uses through this. */
 export function uncertainIf(isUncertain: boolean, uses: readonly Use[]): readonly Use[] {
   return isUncertain ? uses.map((use) => ({ ...use, doubt: "subject" })) : uses;
+}
+
+export function choosing(uses: readonly Use[], isChoice = true): readonly Use[] {
+  return uses.map((use) => ({ ...use, isChoice: isChoice && use.isChoice !== false }));
 }
 
 /** Whether `selector` asks for less than the whole value. */

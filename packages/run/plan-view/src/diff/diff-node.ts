@@ -12,7 +12,20 @@ export type SequenceStyle = "aligned" | "positional";
 interface DiffBase {
   readonly action: DiffAction;
   readonly forcesReplacement: boolean;
+  /** Only in a smallest diff: the old index of an element that has changed places with others. */
+  readonly movedFrom?: number;
 }
+
+/** The difference inside a string. `encodings` are those that were undone, the outermost first. */
+export type TextDiff = { readonly encodings: readonly ("base64" | "JSON" | "YAML")[] } & (
+  | { readonly kind: "data"; readonly data: DiffNode }
+  /** `isFormatting`: both texts hold the same data. */
+  | { readonly kind: "lines"; readonly lines: readonly DiffLine[]; readonly isFormatting: boolean }
+);
+
+export type DiffLine = readonly [action: DiffAction, text: string];
+
+export const formattingNote = "only formatting, comments or key order differ";
 
 export type DiffShape =
   | {
@@ -22,6 +35,8 @@ export type DiffShape =
       readonly after: Json;
       /** For arrays in a string that holds JSON. */
       readonly sequences: SequenceStyle;
+      /** Only in a smallest diff. */
+      readonly text?: TextDiff;
     }
   /** Known after apply; `before` as a deletion where there was something. */
   | { readonly kind: "unknown"; readonly before?: DiffNode }

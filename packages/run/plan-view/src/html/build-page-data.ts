@@ -3,7 +3,7 @@ import type { CauseStep } from "../review/cause-step.js";
 import { findingsOf } from "../review/findings.js";
 import { isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
-import type { ReviewItem } from "../review/review-items.js";
+import { type ReviewItem, signOf } from "../review/review-items.js";
 import { totalsOf } from "../review/totals.js";
 import { consequencesTitle } from "../summary/consequences.js";
 import { mainCauses } from "../summary/first-causes.js";
@@ -40,6 +40,7 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
         const indexes = { rows: diffRows(item).map(rows.indexOf), causes: causes.indexOf(item.causes()) };
         const outside = group.outside.length === 0 ? [] : outsideCauses([item]);
         const optional = {
+          ...(signOf(kind, item) !== itemKinds[kind].symbol && { sign: signOf(kind, item) }),
           ...(first.sources.length > 0 && { heading: sourcesKey(first) }),
           ...(outside.length > 0 && { outside: outside.map(({ text, leaves }) => text + leafList(leaves)).join("; ") }),
         };

@@ -1,12 +1,14 @@
 import { escapeControls, plain, quoted, unreachable } from "@landform/diagnostics";
 import { type Json, jsonEqual } from "@landform/json-output";
-import type { DiffAction, DiffNode } from "../diff/diff-node.js";
+import { diffLines, foldLines } from "../diff/diff-lines.js";
+import { type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
-import { pairElements } from "../diff/pair-elements.js";
 import { parseJsonText } from "../render/json-text.js";
 import { attributeName, quotedKey, type RenderContext } from "../render/layout.js";
 import { renderNode } from "../render/render-node.js";
 import type { ReviewItem } from "../review/review-items.js";
+import { nameOf } from "../smallest/sides.js";
+import { smallestDiff } from "../smallest/smallest-diff.js";
 import type { DiffRow, RowValue } from "./page-data.js";
 
 interface RowContext {
@@ -18,7 +20,7 @@ interface RowContext {
 
 /** An item's diff tree as the rows of a table. It never descends into a sensitive value. */
 export function diffRows(item: ReviewItem): readonly DiffRow[] {
-  const root = item.diff();
+  const root = smallestDiff(item.diff());
   if (root.kind !== "block") return rowsOf(root, { path: "value", forces: false });
   // The tree has no such flag for attributes of dynamic type, because the text has none there.
   const forcing = new Set(item.change?.change.replace_paths?.flatMap((path) => (path.length === 1 ? path : [])));
@@ -29,6 +31,13 @@ export function diffRows(item: ReviewItem): readonly DiffRow[] {
 }
 
 function rowsOf(node: DiffNode, outer: RowContext): readonly DiffRow[] {
+  const rows = valueRows(node, outer);
+  if (node.movedFrom === undefined) return rows;
+  const lines = [["folded", `(moved from index ${node.movedFrom})`]] as const;
+  return [{ path: outer.path, forces: outer.forces, action: "update", lines }, ...rows];
+}
+
+function valueRows(node: DiffNode, outer: RowContext): readonly DiffRow[] {
   const place = { path: outer.path, forces: node.action !== "no-op" && (outer.forces || node.forcesReplacement) };
   const row = (before: RowValue | undefined, after: RowValue): readonly DiffRow[] => [
     {
@@ -40,6 +49,7 @@ function rowsOf(node: DiffNode, outer: RowContext): readonly DiffRow[] {
   ];
   switch (node.kind) {
     case "primitive":
+      if (node.text) return textRows(node.text, place);
       return structuredRows(node, place) ?? row(primitiveValue(node, node.before), primitiveValue(node, node.after));
     case "unknown":
       return row(node.before && wholeValue(node.before), unknown);
@@ -110,13 +120,19 @@ function named(attributes: ReadonlyMap<string, DiffNode>): readonly Part[] {
   return Array.from(attributes, ([name, node]) => [`.${attributeName(name)}`, node]);
 }
 
-/** A deleted element has its old index, and any other its new one. */
+/** An updated element has its name, if there are several. A deleted one has its old index, and any other its new one. */
 function numbered(prefix: string, elements: readonly DiffNode[], isSet: boolean): readonly Part[] {
   let [before, after] = [-1, -1];
   return elements.map((element) => {
     if (element.action !== "create") before++;
     if (element.action !== "delete") after++;
-    return [`${prefix}[${element.action === "delete" ? before : after}]`, element, isSet];
+    const name = element.action === "update" && elements.length > 1 ? nameOf(element) : undefined;
+    const index = element.action === "delete" ? before : after;
+    return [
+      `${prefix}[${name === undefined || element.movedFrom !== undefined ? index : quotedKey(name)}]`,
+      element,
+      isSet,
+    ];
   });
 }
 
@@ -134,16 +150,22 @@ function structuredRows(node: Primitive, place: RowContext): readonly DiffRow[] 
     return rowsOf(diffJson({ before: old, after: next, ...flags }, options), { ...place, path: `${place.path}(JSON)` });
   }
   if (before?.includes("\n") !== true && after?.includes("\n") !== true) return undefined;
-  return [{ ...place, action: node.action, lines: lineDiff(before?.split("\n") ?? [], after?.split("\n") ?? []) }];
+  return [
+    { ...place, action: node.action, lines: escaped(diffLines(before?.split("\n") ?? [], after?.split("\n") ?? [])) },
+  ];
 }
 
-function lineDiff(before: readonly string[], after: readonly string[]): NonNullable<DiffRow["lines"]> {
-  const shown = (action: DiffAction, line: string | undefined) =>
-    line === undefined ? [] : [[action, escapeControls(line)] as const];
-  return pairElements(before, after, { pairable: () => false }).flatMap((pair) => {
-    const [old, next] = [before[pair.before], after[pair.after]];
-    return old === next ? shown("no-op", old) : [...shown("delete", old), ...shown("create", next)];
-  });
+function textRows(text: TextDiff, outer: RowContext): readonly DiffRow[] {
+  const place = { ...outer, path: outer.path + text.encodings.map((encoding) => `(${encoding})`).join("") };
+  if (text.kind === "data") return rowsOf(text.data, place);
+  const note: Lines = text.isFormatting ? [["folded", `(${formattingNote})`]] : [];
+  return [{ ...place, action: "update", lines: [...note, ...escaped(foldLines(text.lines))] }];
+}
+
+type Lines = NonNullable<DiffRow["lines"]>;
+
+function escaped(lines: Lines): Lines {
+  return lines.map(([action, text]) => [action, escapeControls(text)]);
 }
 
 const known = (text: string): RowValue => ({ kind: "known", text });

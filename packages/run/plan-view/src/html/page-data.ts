@@ -25,6 +25,8 @@ export interface PagePlan {
 export interface PageChange {
   readonly plan: number;
   readonly kind: ItemKind;
+  /** Set if it is not the symbol of its kind. */
+  readonly sign?: string;
   readonly address: string;
   readonly block: string;
   readonly module: string;
@@ -49,8 +51,8 @@ export interface DiffRow {
   readonly forces: boolean;
   readonly before?: RowValue;
   readonly after?: RowValue;
-  /** Instead of `before` and `after`, for a string of several lines. */
-  readonly lines?: readonly (readonly [RowAction, string])[];
+  /** Instead of `before` and `after`, for a string of several lines. A `folded` line is a remark of ours. */
+  readonly lines?: readonly (readonly [RowAction | "folded", string])[];
 }
 
 /** The text of a `known` string is quoted. That of the other kinds is a placeholder. */

@@ -86,12 +86,13 @@ thead th:first-child:nth-last-child(3) { width: 38%; }
 tbody tr { border-top: 1px solid var(--line); }
 .same, .placeholder { color: var(--muted); }
 .placeholder { font-style: italic; }
-.changed .before, .changed .after, .line:not(.no-op) { background: var(--tint); }
+.changed .before, .changed .after, .line:not(.no-op, .folded) { background: var(--tint); }
 mark { color: inherit; border-radius: 2px; background: color-mix(in srgb, var(--tone) 32%, transparent); }
 .forces { display: inline-block; margin-left: 8px; padding: 0 6px; border-radius: 4px; font: 600 11px/18px system-ui, sans-serif; --tone: var(--red); color: var(--tone); background: var(--tint); }
 .lines { padding: 4px 0; }
 .line { padding-left: 28px; text-indent: -18px; }
 .line::before { content: "  "; color: var(--tone); }
+.line.folded { color: var(--muted); font-style: italic; }
 .line.create::before { content: "+ "; }
 .line.delete::before { content: "- "; }
 #all-rows { width: 100%; padding: 5px 10px; text-align: left; font-size: 12.5px; color: var(--accent); background: var(--panel); border-width: 1px 0 0; border-radius: 0; }

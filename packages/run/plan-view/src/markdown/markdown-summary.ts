@@ -4,7 +4,7 @@ import { isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
 import { reviewItems } from "../review/review-items.js";
 import { titleOf, totalsOf } from "../review/totals.js";
-import { consequenceLines, consequencesTitle } from "../summary/consequences.js";
+import { consequenceLines, consequencesTitle, leadingTo } from "../summary/consequences.js";
 import { type ChangeGroup, leadsToDestruction } from "../summary/group-changes.js";
 import {
   groupName,
@@ -50,8 +50,8 @@ function destructions(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
 
 function planParts(plan: ReviewedPlan): readonly SummaryPart[] {
   const { findings, sections, others } = summarize(plan);
-  const title = (text: string, count: number) => ({
-    text: `\n**${text} (${formatCount(count)})**\n`,
+  const title = (text: string, count: number, rest = "") => ({
+    text: `\n**${text} (${formatCount(count)})${rest}**\n`,
     rank: ranks.title,
   });
   return [
@@ -59,7 +59,7 @@ function planParts(plan: ReviewedPlan): readonly SummaryPart[] {
     ...(findings.length === 0 ? [] : [title("Findings", plan.findings.length)]),
     ...findings.map((finding) => ({ text: findingText(finding), rank: ranks[finding.severity] })),
     ...sections.flatMap(({ kind, count, groups, rest }) => [
-      title(itemKinds[kind].title, count),
+      title(itemKinds[kind].title, count, leadingTo(kind, groups)),
       ...groups.flatMap((group, index) => groupParts(group, opensSources(groups, index))),
       ...(rest === "" ? [] : [{ text: `- ${rest}`, rank: ranks.other }]),
     ]),

@@ -20,7 +20,11 @@ export function renderMarkdown(plans: readonly ReviewedPlan[], options: Markdown
     (details === undefined ? [] : groupChanges(details)).flatMap(withConsequences).map(
       (group): Fold => ({
         title: (shown) => groupTitle(group, plans.length === 1 ? "" : name, shown),
-        diffs: group.items.map(({ kind, block, text }) => ({ kind, block, text: () => diffSyntax(text) })),
+        diffs: group.items.map(({ kind, block, text, shortText = text }) => ({
+          kind,
+          block,
+          text: () => diffSyntax(shortText),
+        })),
       }),
     ),
   );

@@ -94,7 +94,10 @@ function destructionsOf(details: PlanDetails) {
         objects: instanceNames(group, code),
         reasons:
           group === first
-            ? group.causes.map(causeText)
+            ? [
+                ...group.causes.map(causeText),
+                ...(group.leaves.length === 0 ? [] : [`changes${leafList(group.leaves, code)}`]),
+              ]
             : [`follows from ${groupName(first, code)}`, ...group.ownCauses.map((cause) => `also for ${code(cause)}`)],
       })),
   );
@@ -165,8 +168,8 @@ function foldsOf(plans: readonly ReviewedPlan[]): readonly Fold[] {
 
 /** Equal changes can have other IDs and names around them, so the diff then says whose it is. */
 function diffText({ names: [name = ""], things: [first, ...others] }: Shared<ReviewItem>): string {
-  const text = diffSyntax(first.text);
-  const isSame = others.every((other) => diffSyntax(other.text) === text);
+  const text = diffSyntax(first.shortText ?? first.text);
+  const isSame = others.every((other) => diffSyntax(other.shortText ?? other.text) === text);
   return isSame ? text : `  # As in ${escapeLine(name)}:\n${text}`;
 }
 

@@ -7,6 +7,11 @@ import { renderPrimitive } from "./render-primitive.js";
 
 /** The text of a value's diff, from behind its `=` or symbol; further lines are indented by `context.depth`. */
 export function renderNode(node: DiffNode, context: RenderContext): string {
+  const text = renderValue(node, context);
+  return node.movedFrom === undefined ? text : `${text} /* moved from index ${node.movedFrom} */`;
+}
+
+function renderValue(node: DiffNode, context: RenderContext): string {
   switch (node.kind) {
     case "primitive":
       return renderPrimitive(node, context, renderNode);

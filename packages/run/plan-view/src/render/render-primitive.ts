@@ -1,7 +1,8 @@
 import { escapeControls, quoted } from "@landform/diagnostics";
 import { ExactNumber, type Json, jsonEqual } from "@landform/json-output";
 import { pairsByIndex } from "../diff/diff-collection.js";
-import type { DiffNode } from "../diff/diff-node.js";
+import { foldLines } from "../diff/diff-lines.js";
+import { type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
 import { pairElements } from "../diff/pair-elements.js";
 import { parseJsonText } from "./json-text.js";
@@ -11,8 +12,26 @@ import { arrow, deeper, indentation, nullSuffix, type RenderContext, replaceNote
 type PrimitiveNode = Extract<DiffNode, { readonly kind: "primitive" }>;
 
 export function renderPrimitive(node: PrimitiveNode, context: RenderContext, renderNode: RenderNode): string {
+  if (node.text) return renderTextDiff(node, node.text, context, renderNode);
   if (node.isString) return renderStrings(node, context, renderNode);
   return renderPair(node, literal(node.before, context), literal(node.after, context), context);
+}
+
+function renderTextDiff(node: PrimitiveNode, text: TextDiff, context: RenderContext, renderNode: RenderNode): string {
+  const inner = text.encodings.length === 0 ? context : deeper(context, { quietNull: true });
+  const note = text.kind === "lines" && text.isFormatting ? ` # ${formattingNote}` : "";
+  const lineText = ([action, line]: ReturnType<typeof foldLines>[number]): string =>
+    action === "folded" ? `${symbolCell("no-op", inner)}# ${line}` : symbolCell(action, inner) + escapeControls(line);
+  const body =
+    text.kind === "data"
+      ? renderNode(text.data, inner) + replaceNote(node.forcesReplacement, context)
+      : heredoc(node, foldLines(text.lines).map(lineText), inner) + note;
+  if (text.encodings.length === 0) return body;
+  return [
+    text.encodings.map((encoding) => `${encoding.toLowerCase()}encode(`).join(""),
+    `${indentation(inner.depth)}${symbolCell("update", inner)}${body}`,
+    `${indentation(context.depth)}${symbolCell("no-op", context)}${")".repeat(text.encodings.length)}`,
+  ].join("\n");
 }
 
 function renderPair(node: PrimitiveNode, before: string, after: string, context: RenderContext): string {

@@ -23,6 +23,7 @@ export function renderResourceChange(
   change: ResourceChangeDocument,
   options: ResourceRenderOptions,
   comments = changeComments(change, options),
+  diff = diffOf(change, options),
 ): string {
   const action = resourceAction(change.change.actions);
   const listsForgotten = action === "forget" && options.dialect === "tofu";
@@ -37,7 +38,7 @@ export function renderResourceChange(
   };
   const keyword = change.mode === "managed" ? "resource" : change.mode;
   const header = `${resourceSymbol(action, options)} ${keyword} ${JSON.stringify(change.type)} ${JSON.stringify(change.name)}`;
-  const body = renderNode(diffOf(change, options), context);
+  const body = renderNode(diff, context);
   return [...comments, `${header} ${body}`].join("\n");
 }
 

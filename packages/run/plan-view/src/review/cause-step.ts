@@ -14,6 +14,12 @@ export interface CauseStep {
   readonly isDecisive?: boolean;
   /** Set on the step that says where a variable gets its value. */
   readonly isSetting?: boolean;
+  /** Set on a setting that is a place in a data file. Its text says how certain it is. */
+  readonly isData?: boolean;
+  /** Set on a value that may have changed instead of a data file. */
+  readonly isRival?: boolean;
+  /** Set on a line or setting that the value may not come from. */
+  readonly isUncertain?: boolean;
   /** Set on a value that accounts for what is new in the attribute. */
   readonly hasNewValue?: boolean;
   /** Set on a cause that somebody has changed outside: the plan restores the earlier value, or sets a third. */

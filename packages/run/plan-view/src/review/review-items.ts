@@ -6,6 +6,7 @@ import { diffOfOutput, renderOutputChanges } from "../render/render-outputs.js";
 import { diffOptions, isShown } from "../render/render-plan.js";
 import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../render/render-resource.js";
 import { resourceAction } from "../render/resource-header.js";
+import { smallestDiff } from "../smallest/smallest-diff.js";
 import type { CauseStep } from "./cause-step.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
 import type { PlanDetails } from "./review.js";
@@ -25,6 +26,8 @@ export interface ReviewItem {
   diff(): DiffNode;
   /** The diff as `plan` prints it. */
   text(style: TextStyle): string;
+  /** The smallest diff in the same form. Only objects have one. */
+  readonly shortText?: (style: TextStyle) => string;
   causes(): readonly CauseStep[];
 }
 
@@ -56,7 +59,8 @@ type ItemOptions = PlanDetails & ResourceRenderOptions;
 
 function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: ItemOptions, remark?: string): ReviewItem {
   const address = escapeLine(change.address);
-  let diff: DiffNode | undefined;
+  let known: DiffNode | undefined;
+  const diff = (): DiffNode => (known ??= diffOf(change, options));
   const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
   return {
     kind,
@@ -66,7 +70,8 @@ function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: Ite
     type: escapeLine(change.type),
     remarks: remark === undefined ? [] : [remark],
     change,
-    diff: () => (diff ??= diffOf(change, options)),
+    diff,
+    shortText: (style) => renderResourceChange(change, { ...options, style }, comments, smallestDiff(diff())),
     text: (style) => renderResourceChange(change, { ...options, style }, comments),
     causes: () => [],
   };
@@ -139,10 +144,22 @@ function driftItem(change: ResourceChangeDocument, options: ItemOptions): Review
   return objectItem("drift", change, options, action === "delete" ? "deleted outside" : "changed outside");
 }
 
-/** What follows the name of a conditional change, such as " (only if zone changes)". */
-export function conditionOf(item: ReviewItem | undefined): string {
+/** What follows the name of a change, such as " (only if zone changes)" or " (created first)". */
+export function qualifierOf(item: ReviewItem | undefined): string {
   const condition = item?.change?.condition;
-  return condition === undefined ? "" : ` (${escapeLine(condition)})`;
+  return `${createsFirst(item) ? " (created first)" : ""}${condition === undefined ? "" : ` (${escapeLine(condition)})`}`;
+}
+
+/** The sign of a change. That of a replacement has the order of its steps. */
+export function signOf(kind: ItemKind, item: ReviewItem | undefined): string {
+  if (kind !== "replace" || item?.change === undefined) return itemKinds[kind].symbol;
+  return item.change.change.actions.map((action) => stepSigns[action]).join("/");
+}
+
+const stepSigns: Readonly<Record<string, string>> = { create: "+", delete: "-", forget: "." };
+
+function createsFirst(item: ReviewItem | undefined): boolean {
+  return item?.kind === "replace" && item.change?.change.actions[0] === "create";
 }
 
 export function withoutKeys(address: string): string {

@@ -1,75 +1,55 @@
 import { escapeLine, formatCount, groupBy, quoted } from "@landform/diagnostics";
-import { formatJson, type Json } from "@landform/json-output";
-import type { DiffNode } from "../diff/diff-node.js";
-import { diffJson } from "../diff/diff-value.js";
-import { parseJsonText } from "../render/json-text.js";
+import { formatJson, type Json, jsonEqual } from "@landform/json-output";
+import { type DiffLine, type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
 import { attributeName, quotedKey } from "../render/layout.js";
+import { isBlank, isHidden, nameOf, partsOf, primitiveOf } from "../smallest/sides.js";
+import { smallestDiff } from "../smallest/smallest-diff.js";
 
 /** An innermost change of an object. It comes from the diff tree, so it has no sensitive value or key. */
 export interface ChangedLeaf extends LeafPath {
-  /** Such as `5 → 2` or `+ "a"`. Empty if the values are unknown, or cannot be shown in a line. */
+  /** Such as `5 → 2` or `+ "a"`. Empty if the values are unknown. */
   readonly change: string;
 }
 
 interface LeafPath {
-  /** `spec[0].replicas` */
+  /** `spec[0].replicas`. It ends at a list whose elements have shifted. */
   readonly path: string;
-  /** The path without the index of an only element: `spec.replicas`. */
+  /** The path for people: an element has its name, and an only element has no index. */
   readonly name: string;
 }
 
-/** A leaf before its values are put into words. It has either `words` or values. */
-interface Leaf extends LeafPath {
-  readonly before?: Json | undefined;
-  readonly after?: Json | undefined;
-  readonly words?: string;
-}
-
 export function changedLeaves(diff: DiffNode): readonly ChangedLeaf[] {
-  return leavesIn(diff, { path: "", name: "" }).map(({ path, name, before, after, words }) => ({
-    path,
-    name,
-    change: words ?? transition(before ?? null, after ?? null),
-  }));
+  return leavesIn(smallestDiff(diff), { path: "", name: "" });
 }
 
-function leavesIn(node: DiffNode, place: LeafPath): readonly Leaf[] {
+function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
   if (node.action === "no-op") return [];
-  const { path, name } = place;
+  const leaf = (change: string): readonly ChangedLeaf[] => [{ path: place.path, name: place.name, change }];
+  const whole = () => (node.action === "update" ? [] : leaf(`${node.action === "create" ? "+" : "-"} ${brief(node)}`));
   switch (node.kind) {
     case "primitive":
-      return jsonLeaves(node, place) ?? [{ path, name, before: node.before, after: node.after }];
+      if (node.text) return textLeaves(node.text, place);
+      return jsonEqual(node.before, node.after) ? whole() : leaf(transition(node.before, node.after));
     case "sensitive":
     case "sensitiveBlock":
-      return [{ path, name, words: "(sensitive value)" }];
+      return leaf("(sensitive value)");
     case "writeOnly":
       return [];
     case "unknown":
+      return leaf("");
     case "typeChange":
-      return [{ path, name, words: "" }];
+      return leaf(`${brief(node.before)} → ${brief(node.after)}`);
     case "list":
     case "set":
-      return elementLeaves(node.elements, place);
+      return node.elements.length === 0 ? whole() : elementLeaves(node.elements, node.kind === "set", place);
     case "map":
-      return [...node.elements].flatMap(([key, element]) => leavesIn(element, entry(place, key)));
     case "object":
-      return memberLeaves(node.attributes, place);
     case "block": {
-      const nested = [...node.blocks].flatMap(([type, blocks]) =>
-        blocks[0]?.key === undefined
-          ? elementLeaves(
-              blocks.map(({ diff }) => diff),
-              member(place, type),
-            )
-          : blocks.flatMap(({ key = "", diff }) => leavesIn(diff, entry(member(place, type), key))),
-      );
-      return [...memberLeaves(node.attributes, place), ...nested];
+      const step = node.kind === "map" ? entry : member;
+      const changed = [...partsOf(node)].filter(([, { action }]) => action !== "no-op");
+      return changed.length === 0 ? whole() : changed.flatMap(([key, part]) => leavesIn(part, step(place, key)));
     }
   }
-}
-
-function memberLeaves(members: ReadonlyMap<string, DiffNode>, place: LeafPath): readonly Leaf[] {
-  return [...members].flatMap(([key, node]) => (node.action === "no-op" ? [] : leavesIn(node, member(place, key))));
 }
 
 function member(place: LeafPath, key: string): LeafPath {
@@ -82,76 +62,85 @@ function entry({ path, name }: LeafPath, key: string): LeafPath {
   return { path: path + step, name: name + step };
 }
 
-/** One element that gives way to another is compared with it, as that is how an element of a set changes. */
-function elementLeaves(elements: readonly DiffNode[], place: LeafPath): readonly Leaf[] {
+function elementLeaves(elements: readonly DiffNode[], isSet: boolean, place: LeafPath): readonly ChangedLeaf[] {
   const having = (wanted: DiffNode["action"]) => elements.filter(({ action }) => action === wanted);
-  const [removed, added] = withoutEqualPairs(having("delete"), having("create"), place);
-  const updated = elements.flatMap((element, index) => {
-    if (element.action !== "update") return [];
-    const name = elements.length === 1 ? place.name : `${place.name}[${index}]`;
-    return leavesIn(element, { path: `${place.path}[${index}]`, name });
-  });
-  const [old, next] = [removed[0], added[0]];
-  if (old && next && removed.length + added.length === 2) return [...updated, ...comparedLeaves(old, next, place)];
-  return [...updated, ...wholeElements(removed, "-", place), ...wholeElements(added, "+", place)];
-}
-
-/** Providers built on the legacy SDK replace the other elements of a changing set too, with null for their empty values. */
-function withoutEqualPairs(removed: readonly DiffNode[], added: readonly DiffNode[], place: LeafPath) {
-  if (removed.length === 0 || added.length === 0 || removed[0]?.kind === "primitive") return [removed, added] as const;
-  const keyOf = (element: DiffNode): string =>
-    JSON.stringify(
-      filledLeaves(element, place).map(({ name, before, after, words }) => [name, before ?? after, unsigned(words)]),
-    );
-  const candidates = groupBy(added, keyOf);
-  const gone = removed.filter((element) => candidates.get(keyOf(element))?.pop() === undefined);
-  return [gone, [...candidates.values()].flat()] as const;
-}
-
-/** The leaves of an element that is added or removed, without its empty values. */
-function filledLeaves(element: DiffNode, place: LeafPath): readonly Leaf[] {
-  return leavesIn(element, place).filter(
-    ({ before, after, words }) => words !== undefined || (before ?? after ?? "") !== "",
+  const whole = [...wholeElements(having("delete"), "-"), ...wholeElements(having("create"), "+")];
+  const isReordered = elements.some(({ movedFrom }) => movedFrom !== undefined);
+  const remaining = elements.filter(({ action }) => action !== "delete");
+  const byName = groupBy(remaining, nameOf);
+  const stepTo = (element: DiffNode, index: number): string => {
+    const name = nameOf(element);
+    if (elements.length === 1) return "";
+    if (name !== undefined && byName.get(name)?.length === 1) return `[${quotedKey(name)}]`;
+    return isSet ? distinction(element, remaining) : `[${index}]`;
+  };
+  const updated = remaining.flatMap((element, index) =>
+    element.action === "update"
+      ? leavesIn(element, { path: `${place.path}[${index}]`, name: place.name + stepTo(element, index) })
+      : [],
   );
+  if (isReordered) whole.push(updated.length + whole.length === 0 ? "(only the order differs)" : "(the order differs)");
+  if (whole.length === 0) return updated;
+  return [...updated.map((leaf) => ({ ...leaf, path: place.path })), ...whole.map((change) => ({ ...place, change }))];
 }
 
-function unsigned(words = ""): string {
-  return words.replace(/^[-+] /, "");
+/** An unchanged value that only this element of a set has, such as `[from_port=80]`. Empty if there is none. */
+function distinction(element: DiffNode, all: readonly DiffNode[]): string {
+  for (const [key, part] of partsOf(element)) {
+    if (part.kind !== "primitive" || part.action !== "no-op" || isBlank(part)) continue;
+    if (all.every((other) => other === element || !jsonEqual(primitiveOf(partsOf(other).get(key)), part.after)))
+      return `[${attributeName(key)}=${shown(part.after)}]`;
+  }
+  return "";
 }
 
-function comparedLeaves(old: DiffNode, next: DiffNode, place: LeafPath): readonly Leaf[] {
-  const byName = groupBy([...filledLeaves(old, place), ...filledLeaves(next, place)], ({ name }) => name);
-  return [...byName.values()].flatMap((leaves): readonly Leaf[] => {
-    const [first, second, ...others] = leaves;
-    if (first === undefined || second === undefined) return leaves;
-    if (others.length > 0 || first.words !== undefined || second.words !== undefined) {
-      const sides = groupBy(leaves, ({ words }) => unsigned(words));
-      return [...sides.values()].filter((alike) => alike.length === 1).flat();
+const mostParts = 4;
+
+/** Elements that are added or removed. Many objects are only counted. */
+function wholeElements(elements: readonly DiffNode[], sign: "+" | "-"): readonly string[] {
+  if (elements.length <= 2 || elements.every(({ kind }) => kind === "primitive"))
+    return elements.map((element) => `${sign} ${brief(element)}`);
+  return [`(${formatCount(elements.length)} ${sign === "+" ? "added" : "removed"})`];
+}
+
+/** The start of a value that is added or removed as a whole, with its name first. */
+function brief(side: DiffNode, depth = 0): string {
+  if (side.kind === "primitive") return shown(side.after ?? side.before);
+  if (side.kind === "unknown") return "(known after apply)";
+  if (isHidden(side) || side.kind === "writeOnly") return "(sensitive value)";
+  const isSequence = side.kind === "list" || side.kind === "set";
+  const isName = (part: DiffNode): number => Number(part.kind === "primitive" && primitiveOf(part) === nameOf(side));
+  const parts = [...partsOf(side)].filter(([, part]) => isSequence || !isBlank(part));
+  const texts = parts
+    .sort(([, a], [, b]) => isName(b) - isName(a))
+    .slice(0, Math.max(0, mostParts - 2 * depth))
+    .map(([key, part]) => `${isSequence ? "" : `${attributeName(key)} = `}${brief(part, depth + 1)}`);
+  const list = [...texts, ...(texts.length < parts.length ? ["…"] : [])].join(", ");
+  return isSequence ? `[${list}]` : `{${list}}`;
+}
+
+function textLeaves(text: TextDiff, place: LeafPath): readonly ChangedLeaf[] {
+  if (text.kind === "data") return leavesIn(text.data, place);
+  if (text.isFormatting) return [{ ...place, change: `(${formattingNote})` }];
+  return changedLines(text.lines).map(([line, change]) => ({ ...place, name: `${place.name} line ${line}`, change }));
+}
+
+/** Each change with its line in the new text. Removed lines are compared with those that take their place. */
+function changedLines(lines: readonly DiffLine[]): readonly (readonly [number, string])[] {
+  const changes: [number, string][] = [];
+  const removed: string[] = [];
+  let line = 1;
+  for (const [action, text] of [...lines, ["no-op", ""] as const]) {
+    if (action === "delete") removed.push(text);
+    else if (action === "create") {
+      const old = removed.shift();
+      changes.push([line++, old === undefined ? `+ ${shown(text)}` : transition(old, text)]);
+    } else {
+      for (const old of removed.splice(0)) changes.push([line, `- ${shown(old)}`]);
+      line++;
     }
-    return formatJson(first.before ?? null) === formatJson(second.after ?? null)
-      ? []
-      : [{ ...first, after: second.after }];
-  });
-}
-
-/** Elements that are added or removed: a primitive by its value, and others by their number. */
-function wholeElements(elements: readonly DiffNode[], sign: "+" | "-", place: LeafPath): readonly Leaf[] {
-  const values = elements.flatMap((node) =>
-    node.kind === "primitive" ? [sign === "+" ? node.after : node.before] : [],
-  );
-  if (values.length === elements.length) return values.map((value) => ({ words: `${sign} ${shown(value)}`, ...place }));
-  return [{ words: `(${formatCount(elements.length)} ${sign === "+" ? "added" : "removed"})`, ...place }];
-}
-
-/** The changes within a string that holds JSON on both sides. */
-function jsonLeaves(node: Extract<DiffNode, { kind: "primitive" }>, place: LeafPath): readonly Leaf[] | undefined {
-  const [before, after] = [node.before, node.after].map((side) =>
-    typeof side === "string" && /^[[{]/.test(side) ? parseJsonText(side) : undefined,
-  );
-  if (before === undefined || after === undefined) return undefined;
-  const flags = { unknown: false, beforeSensitive: false, afterSensitive: false, replacePaths: [] };
-  const options = { sequences: node.sequences, writeOnlyFollow: "object", blanks: "asText" } as const;
-  return leavesIn(diffJson({ before, after, ...flags }, options), place);
+  }
+  return changes;
 }
 
 const longestValue = 40;
@@ -159,7 +148,6 @@ const longestValue = 40;
 const context = 12;
 
 function transition(before: Json, after: Json): string {
-  if ([before, after].some((side) => typeof side === "string" && side.includes("\n"))) return "";
   if (typeof before !== "string" || typeof after !== "string") {
     const [old, next] = [shown(before), shown(after)];
     return old === next ? `${formatJson(before)} → ${formatJson(after)}` : `${old} → ${next}`;
@@ -172,9 +160,18 @@ function transition(before: Json, after: Json): string {
 }
 
 /** Many providers keep numbers in strings, so those have no quotes. A long string is cut to a part from `start`. */
-function shown(value: Json, start = 0): string {
+function shown(value: Json, start?: number): string {
   if (typeof value !== "string") return formatJson(value);
   if (/^\d{1,15}$/.test(value)) return value;
+  return escapeLine(quoted(start === undefined ? withoutMiddle(value) : partFrom(value, start)));
+}
+
+/** Names such as ARNs differ at their ends. */
+function withoutMiddle(text: string): string {
+  return text.length <= 2 * longestValue ? text : `${text.slice(0, longestValue)}…${text.slice(-longestValue)}`;
+}
+
+function partFrom(text: string, start: number): string {
   const end = start + longestValue;
-  return escapeLine(quoted(`${start > 0 ? "…" : ""}${value.slice(start, end)}${end < value.length ? "…" : ""}`));
+  return `${start > 0 ? "…" : ""}${text.slice(start, end)}${end < text.length ? "…" : ""}`;
 }

@@ -22,6 +22,26 @@ export function firstSettings({ steps }: CauseStep): readonly CauseStep[] {
   return upstream.length > 0 ? upstream.flatMap(firstSettings) : allSteps(steps).filter(({ isSetting }) => isSetting);
 }
 
+/** The places in data files where a cause ends, and the settings that may have changed instead of them. */
+export function dataSources({ steps }: CauseStep): readonly CauseStep[] {
+  const all = allSteps(steps);
+  const places = all.filter(({ isData }) => isData).sort((a, b) => Number(!a.hasNewValue) - Number(!b.hasNewValue));
+  const rivals = all.flatMap(({ isRival, text, steps: [line] = [] }) =>
+    isRival && line ? withDoubt({ ...line, text: line.text || text }) : [],
+  );
+  return places.length === 0 ? [] : [...places, ...rivals];
+}
+
+/** Whether a data file shows the change, so that the lines of code that it passes through need no mention. */
+export function isSettledByData({ steps }: CauseStep): boolean {
+  return allSteps(steps).some(({ isData, hasNewValue }) => isData && hasNewValue);
+}
+
+/** A step that is shown without its chain has to state its own doubt. One in a data file already does. */
+export function withDoubt(step: CauseStep): CauseStep {
+  return step.isData ? step : { ...step, text: `${step.text} (may be the cause)`.trimStart() };
+}
+
 function changesInOtherRoots(steps: readonly CauseStep[] = []): readonly CauseStep[] {
   return steps.flatMap((step) => (step.root === undefined ? changesInOtherRoots(step.steps) : step));
 }

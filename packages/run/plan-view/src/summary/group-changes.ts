@@ -4,9 +4,24 @@ import { attributeName } from "../render/layout.js";
 import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
-import { conditionOf, type ReviewItem, reviewItems } from "../review/review-items.js";
-import { firstCauses, firstSettings, mainCauses, upstreamOf } from "./first-causes.js";
-import { leafPhrases, type OutsideCause, outsideCauses, sourcesOf } from "./update-causes.js";
+import { qualifierOf, type ReviewItem, reviewItems } from "../review/review-items.js";
+import {
+  dataSources,
+  firstCauses,
+  firstSettings,
+  isSettledByData,
+  mainCauses,
+  upstreamOf,
+  withDoubt,
+} from "./first-causes.js";
+import {
+  firstPlaces,
+  knownChanges,
+  leafPhrases,
+  type OutsideCause,
+  outsideCauses,
+  sourcesOf,
+} from "./update-causes.js";
 
 /** Instances of one block that change in the same way. */
 export interface ChangeGroup {
@@ -49,16 +64,20 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
     const start = starts.get(item);
     return start && groupOf.get(start);
   });
+  const tracesCreations = items.filter(({ kind }) => kind === "create").length <= mostTracedCreations;
   const groups = firsts.map((group): ChangeGroup => {
     const consequences = groupAlike(following.get(group) ?? [], details, ownCausesOf).map((each) => ({
       ...each,
       leaves: leavesOf(each, () => true),
       ownCauses: each.items.slice(0, 1).flatMap(ownCausesOf),
     }));
-    return isExplained ? { ...explained(group, drifted), consequences } : group;
+    return isExplained ? { ...explained(group, drifted, tracesCreations), consequences } : group;
   });
   return besideEqualSources(groups.sort(compareGroups));
 });
+
+/** A plan with more new objects builds something new, and the rows behind each of them would only be noise. */
+const mostTracedCreations = 12;
 
 /** What first causes must have in common to be one group. Only the `drifted` addresses can undo an outside change. */
 function reasonOf(item: ReviewItem, drifted: ReadonlySet<string>): unknown {
@@ -70,16 +89,30 @@ function hasDrifted({ change }: ReviewItem, drifted: ReadonlySet<string>): boole
   return change !== undefined && drifted.has(change.address);
 }
 
-function explained(group: ChangeGroup, drifted: ReadonlySet<string>): ChangeGroup {
+function explained(group: ChangeGroup, drifted: ReadonlySet<string>, tracesCreations: boolean): ChangeGroup {
   const { kind, items } = group;
   const outside = outsideCauses(items.filter((item) => hasDrifted(item, drifted)));
-  if (kind !== "update") return { ...group, outside, causes: isDestructive(kind) ? sharedCauses(group) : [] };
+  if (isDestructive(kind)) return { ...group, outside, leaves: replacingLeaves(items), causes: sharedCauses(group) };
+  if (kind === "create" && tracesCreations)
+    return {
+      ...group,
+      outside,
+      sources: firstPlaces(items.flatMap((item) => item.causes().filter(isSettledByData).flatMap(dataSources))),
+    };
+  if (kind !== "update") return { ...group, outside };
   const isOfCode = (cause: CauseStep): boolean => cause.outside === undefined;
   const sources = sourcesOf(items, isOfCode);
   if (outside.length === 0) return { ...group, leaves: leavesOf(group, isOfCode), sources };
   const leaves = leafPhrases(items, isOfCode);
   const others = leaves.length === 0 ? [] : [{ text: "also changes", leaves, sources }];
   return { ...group, leaves: [], outside: [...outside, ...others] };
+}
+
+/** The known values that force a replacement, where all `items` have the same. */
+function replacingLeaves(items: readonly ReviewItem[]): readonly string[] {
+  const isForcing = ({ isDecisive = false, outside }: CauseStep): boolean => isDecisive && outside === undefined;
+  const [first = [], ...others] = items.map((item) => knownChanges(item, isForcing));
+  return first.filter((phrase) => others.every((phrases) => phrases.includes(phrase)));
 }
 
 function leavesOf(
@@ -133,7 +166,7 @@ function groupAlike(
     item,
     shared: { kind: item.kind, block: item.block, attributes: isUpdate(item) ? changedAttributes(item, details) : [] },
   }));
-  const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, conditionOf(item), reasonOf(item)]));
+  const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, qualifierOf(item), reasonOf(item)]));
   return [...alike.values()].flatMap((members) =>
     members.slice(0, 1).map(({ shared }) => ({
       ...shared,
@@ -185,12 +218,14 @@ function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
   const all = items.map(mainCauses);
   const [first = []] = all;
   return first.map((cause) => {
-    const steps = all
-      .flat()
-      .filter(({ text }) => text === cause.text)
-      .flatMap(firstSettings);
+    const alike = all.flat().filter(({ text }) => text === cause.text);
+    const inData = alike.flatMap(dataSources);
+    if (alike.every(isSettledByData)) return { text: cause.text, steps: firstPlaces(inData) };
+    const inCode = alike.flatMap(firstSettings).filter(({ isData }) => !isData);
+    const steps = inCode.map((step) => (step.isUncertain || inData.length > 0 ? withDoubt(step) : step));
     const settings = [...new Map(steps.map((step) => [JSON.stringify(step), step])).values()];
     const { text, steps: own = [] } = briefly(cause);
+    if (inData.length > 0) return { text, steps: firstPlaces([...inData, ...own.map(withDoubt), ...settings]) };
     return { text, steps: [...own, ...settings.slice(0, mostSettings)] };
   });
 }

@@ -2,8 +2,9 @@ import { escapeLine, formatCount, type TextStyle, wrapParagraphs } from "@landfo
 import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
+import { signOf } from "../review/review-items.js";
 import { counted, titleOf, totalsOf } from "../review/totals.js";
-import { consequenceLines, consequencesTitle } from "./consequences.js";
+import { consequenceLines, consequencesTitle, leadingTo } from "./consequences.js";
 import type { ChangeGroup } from "./group-changes.js";
 import {
   groupName,
@@ -41,7 +42,7 @@ function headline(plans: readonly ReviewedPlan[], { style }: SummaryOptions): st
 function manyParagraphs(plans: readonly ReviewedPlan[], options: SummaryOptions): (readonly string[])[] {
   const { style } = options;
   const { own, shared, destructions, unchanged } = summarizeMany(plans);
-  const lost = destructions.map(({ kind, text }) => `${symbolOf(kind, style)} ${text}`);
+  const lost = destructions.map(({ kind, sign, text }) => `${symbolOf(kind, sign, style)} ${text}`);
   const idle = unchanged > 0 && unchanged < plans.length ? ` No changes in ${counted(unchanged, "root")}.` : "";
   return [
     ...own.flatMap(({ plan, summary }) => summaryParagraphs(summary, headline([plan], options), options)),
@@ -70,7 +71,9 @@ function summaryParagraphs(
 function sectionLines(section: SummarySection, isShared: boolean, style: TextStyle): readonly string[] {
   const { kind, count, groups, rest } = section;
   return [
-    style.bold(`${itemKinds[kind].title} ${isShared ? "in several roots" : `(${formatCount(count)})`}`),
+    style.bold(
+      `${itemKinds[kind].title} ${isShared ? "in several roots" : `(${formatCount(count)})`}${leadingTo(kind, groups)}`,
+    ),
     ...groups.flatMap((group, index) => [
       ...(opensSources(groups, index) ? group.sources.map((source) => `  ${sourceLine(source, style)}`) : []),
       ...groupLines(group, style).map((line) => (group.sources.length === 0 ? line : `  ${line}`)),
@@ -79,8 +82,8 @@ function sectionLines(section: SummarySection, isShared: boolean, style: TextSty
   ];
 }
 
-function symbolOf(kind: ItemKind, style: TextStyle): string {
-  return style[itemKinds[kind].color](itemKinds[kind].symbol.padStart(3));
+function symbolOf(kind: ItemKind, sign: string, style: TextStyle): string {
+  return style[itemKinds[kind].color](sign.padStart(3));
 }
 
 function sourceLine({ location, text }: CauseStep, style: TextStyle): string {
@@ -91,9 +94,10 @@ function groupLines(group: ChangeGroup, style: TextStyle): readonly string[] {
   const { kind, leaves, outside, causes, consequences } = group;
   const names = isDestructive(kind)
     ? instanceNames(group, (address) => style.bold(address))
-    : [`${groupName(group, String)}${leafList(leaves)}`];
+    : [groupName(group, String)];
+  const symbol = symbolOf(kind, signOf(kind, group.items[0]), style);
   return [
-    ...names.map((name) => `${symbolOf(kind, style)} ${name}`),
+    ...names.map((name) => `${symbol} ${name}${leafList(leaves)}`),
     ...outside.flatMap((cause, index) => [
       `      ${index === 0 ? style.yellow(cause.text) : cause.text}${leafList(cause.leaves)}`,
       ...(isDestructive(kind) ? [] : cause.sources.map((source) => `        ${sourceLine(source, style)}`)),
@@ -104,7 +108,9 @@ function groupLines(group: ChangeGroup, style: TextStyle): readonly string[] {
     ]),
     ...(consequences.length === 0 ? [] : [`      ${consequencesTitle(group)}:`]),
     ...consequenceLines(group, String).flatMap((line) =>
-      filled(line.phrases).map((text, index) => `        ${index === 0 ? symbolOf(line.kind, style) : "   "} ${text}`),
+      filled(line.phrases).map(
+        (text, index) => `        ${index === 0 ? symbolOf(line.kind, line.sign, style) : "   "} ${text}`,
+      ),
     ),
   ];
 }

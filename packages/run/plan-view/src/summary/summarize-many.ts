@@ -1,6 +1,7 @@
 import { escapeLine, formatCount, groupBy } from "@landform/diagnostics";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
+import { signOf } from "../review/review-items.js";
 import { hasChanges } from "../review/totals.js";
 import { consequenceLines } from "./consequences.js";
 import { type ChangeGroup, compareGroups, withConsequences } from "./group-changes.js";
@@ -23,7 +24,7 @@ export interface ManySummary {
   /** Each of its entries names the roots that have it. */
   readonly shared: Summary;
   /** Every destruction and replacement, with its roots. Empty if the rest makes those plain. */
-  readonly destructions: readonly { readonly kind: ItemKind; readonly text: string }[];
+  readonly destructions: readonly { readonly kind: ItemKind; readonly sign: string; readonly text: string }[];
   /** The number of plans without changes. */
   readonly unchanged: number;
 }
@@ -138,11 +139,18 @@ function destructionsOf(all: readonly Owned<ChangeGroup>[]): ManySummary["destru
   const named = all.flatMap(({ root, entry }) =>
     withConsequences(entry)
       .filter(({ kind }) => isDestructive(kind))
-      .flatMap((group) => instanceNames(group, String).map((name) => ({ root, entry: { kind: group.kind, name } }))),
+      .flatMap((group) =>
+        instanceNames(group, String).map((name) => ({
+          root,
+          entry: { kind: group.kind, sign: signOf(group.kind, group.items[0]), name },
+        })),
+      ),
   );
   return [...groupBy(named, ({ entry }) => `${entry.kind} ${entry.name}`).values()].flatMap((members) =>
-    members
-      .slice(0, 1)
-      .map(({ entry }) => ({ kind: entry.kind, text: `${entry.name} in ${rootsOf(members).join(", ")}` })),
+    members.slice(0, 1).map(({ entry }) => ({
+      kind: entry.kind,
+      sign: entry.sign,
+      text: `${entry.name} in ${rootsOf(members).join(", ")}`,
+    })),
   );
 }

@@ -3,7 +3,7 @@ import type { Finding } from "../review/finding.js";
 import { findingsOf } from "../review/findings.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { PlanDetails, ReviewedPlan } from "../review/review.js";
-import { conditionOf, reviewItems } from "../review/review-items.js";
+import { qualifierOf, reviewItems, signOf } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
 import { besideEqualSources, type ChangeGroup, countItems, groupChanges, sourcesKey } from "./group-changes.js";
 
@@ -89,7 +89,7 @@ export function groupName({ kind, items, block }: ChangeGroup, code: (address: s
   const name = items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
   return kind === "drift" && items[0]?.change?.change.actions[0] === "delete"
     ? `${name} (deleted)`
-    : `${name}${conditionOf(items[0])}`;
+    : `${name}${qualifierOf(items[0])}`;
 }
 
 function blockCount(items: ChangeGroup["items"]): number {
@@ -123,7 +123,11 @@ const mostBlocks = 50;
 
 /** Blocks with the same causes, such as those of a deleted module, state them once. */
 function mergedDestructions(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
-  return [...groupBy(groups, ({ causes }) => JSON.stringify(causes)).values()].flatMap((alike) =>
+  return [
+    ...groupBy(groups, ({ kind, items, leaves, causes }) =>
+      JSON.stringify([signOf(kind, items[0]), leaves, causes]),
+    ).values(),
+  ].flatMap((alike) =>
     alike.flatMap((_, at) => (at % mostBlocks === 0 ? joined(alike.slice(at, at + mostBlocks)) : [])),
   );
 }
@@ -150,8 +154,8 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
 
 /** The lines that name a destructive group: the first few instances of each block. `code` marks up an address. */
 export function instanceNames({ items }: ChangeGroup, code: (address: string) => string): readonly string[] {
-  return [...groupBy(items, (item) => item.block + conditionOf(item)).values()].flatMap((instances) => {
-    const [block, condition] = [instances[0]?.block ?? "", conditionOf(instances[0])];
+  return [...groupBy(items, (item) => item.block + qualifierOf(item)).values()].flatMap((instances) => {
+    const [block, condition] = [instances[0]?.block ?? "", qualifierOf(instances[0])];
     const { shown, more } = firstFew(instances.map(({ address }) => address));
     return [...shown.map(code), ...(more === "" ? [] : [`${more} of ${code(block)}`])].map((name) => name + condition);
   });

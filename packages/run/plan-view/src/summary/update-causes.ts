@@ -3,7 +3,7 @@ import { formatCount, groupBy, memoize } from "@landform/diagnostics";
 import { allSteps, type CauseStep } from "../review/cause-step.js";
 import { type ReviewItem, withoutKeys } from "../review/review-items.js";
 import { type ChangedLeaf, changedLeaves } from "./changed-leaves.js";
-import { firstSettings } from "./first-causes.js";
+import { dataSources, firstSettings, isSettledByData, withDoubt } from "./first-causes.js";
 
 /** What a change does to values that were changed outside, or what else it changes. */
 export interface OutsideCause {
@@ -33,13 +33,24 @@ export function outsideCauses(items: readonly ReviewItem[]): readonly OutsideCau
  * only its name is given.
  */
 export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly string[] {
-  const perItem = items.map((item) => item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
+  const perItem = items.map((item) => [
+    ...new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : []))),
+  ]);
   return [...groupBy(perItem.flat(), ({ name }) => name)].flatMap(([name, leaves]) => {
     const changes = groupBy(leaves, ({ change }) => change);
     const isShared = [...changes.values()].every((alike) => alike.length === leaves.length / changes.size);
-    const isUniform = changes.size === 1 || (isShared && leaves.length === changes.size * items.length);
+    const isUniform =
+      items.length === 1 || changes.size === 1 || (isShared && leaves.length === changes.size * items.length);
     return isUniform ? Array.from(changes.keys(), (change) => `${name} ${change}`.trimEnd()) : name;
   });
+}
+
+/** As `leafPhrases` for one item, without the values that are unknown or hidden. */
+export function knownChanges(item: ReviewItem, isWanted: (cause: CauseStep) => boolean): readonly string[] {
+  const leaves = new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
+  return [...leaves].flatMap(({ name, change }) =>
+    ["", "(sensitive value)"].includes(change) ? [] : `${name} ${change}`,
+  );
 }
 
 const leavesOfItem = memoize((item: ReviewItem) =>
@@ -62,12 +73,13 @@ const mostSources = 3;
 
 /** The places that set the new values of the wanted causes, each once. */
 export function sourcesOf(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly CauseStep[] {
-  const sources = new Map<string, CauseStep>();
-  for (const cause of items.flatMap((item) => item.causes())) {
-    if (cause.attribute === undefined || !isWanted(cause)) continue;
-    for (const source of startOf(cause)) sources.set(`${source.location} ${source.text}`, source);
-  }
-  const all = [...sources.values()];
+  const causes = items.flatMap((item) => item.causes());
+  return firstPlaces(causes.filter((cause) => cause.attribute !== undefined && isWanted(cause)).flatMap(startOf));
+}
+
+/** The first few distinct `places`, and the number of the others. */
+export function firstPlaces(places: readonly CauseStep[]): readonly CauseStep[] {
+  const all = [...new Map(places.map((place) => [`${place.location} ${place.text}`, place])).values()];
   if (all.length <= mostSources + 1) return all;
   return [...all.slice(0, mostSources), { text: `and ${formatCount(all.length - mostSources)} more places` }];
 }
@@ -77,13 +89,17 @@ export function sourcesOf(items: readonly ReviewItem[], isWanted: (cause: CauseS
  * variable, the last line is followed by the settings that it depends on, since either can have changed.
  */
 function startOf(cause: CauseStep): readonly CauseStep[] {
+  const inData = dataSources(cause);
+  if (isSettledByData(cause)) return inData;
   let [step, start] = [cause, lineOf(cause)];
   for (let next = onlyOrigin(step); next !== undefined; next = onlyOrigin(step)) {
     step = next;
     start = lineOf(step) ?? start;
   }
-  const settings = firstSettings(step).filter((setting) => setting !== start);
-  return start === undefined ? settings : [start, ...settings];
+  const settings = firstSettings(inData.length > 0 ? cause : step).filter((setting) => setting !== start);
+  const places = start === undefined ? settings : [start, ...settings];
+  if (inData.length === 0) return places.map((place) => (place.isUncertain ? withDoubt(place) : place));
+  return [...inData, ...places.filter(({ isData }) => !isData).map(withDoubt)];
 }
 
 function onlyOrigin({ steps = [] }: CauseStep): CauseStep | undefined {
@@ -95,5 +111,5 @@ function onlyOrigin({ steps = [] }: CauseStep): CauseStep | undefined {
 function lineOf({ text, attribute, steps: [first] = [] }: CauseStep): CauseStep | undefined {
   if (first?.isSetting) return first;
   if (first?.location === undefined) return undefined;
-  return first.text === "" ? { location: first.location, text: withoutKeys(attribute ?? text) } : first;
+  return first.text === "" ? { ...first, text: withoutKeys(attribute ?? text) } : first;
 }

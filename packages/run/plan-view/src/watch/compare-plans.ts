@@ -1,7 +1,7 @@
 import { formatCount, groupBy, type TextStyle } from "@landform/diagnostics";
 import { type ItemKind, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
-import { reviewItems } from "../review/review-items.js";
+import { reviewItems, signOf } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
 import { type ChangedLine, changedLines } from "./changed-lines.js";
 
@@ -10,12 +10,14 @@ export type PlanLines = ReadonlyMap<string, ItemLines>;
 
 interface ItemLines {
   readonly kind: ItemKind;
+  readonly sign: string;
   readonly address: string;
   readonly lines: readonly ChangedLine[];
 }
 
 interface Difference {
   readonly kind: ItemKind;
+  readonly sign: string;
   readonly address: string;
   readonly remark: string;
   readonly lines: readonly string[];
@@ -26,13 +28,14 @@ const mostLines = 8;
 
 export function planLines(details: PlanDetails): PlanLines {
   return new Map(
-    reviewItems(details).map(({ kind, address, remarks, diff }) => {
+    reviewItems(details).map((item) => {
+      const { kind, address, remarks, diff } = item;
       const lines = [
         ...remarks.map((text) => ({ path: "", text, forcesReplacement: false, isUnknown: false })),
         ...(kind === "destroy" || kind === "forget" ? [] : changedLines(diff())),
       ];
       // An object can both have drifted and change.
-      return [`${kind === "drift"} ${address}`, { kind, address, lines }];
+      return [`${kind === "drift"} ${address}`, { kind, sign: signOf(kind, item), address, lines }];
     }),
   );
 }
@@ -93,7 +96,7 @@ function without(lines: readonly ChangedLine[], others: readonly ChangedLine[]):
 function groupLines([first, ...others]: readonly Difference[], style: TextStyle): readonly string[] {
   if (first === undefined) return [];
   const { kind, address, remark, lines } = first;
-  const symbol = style[itemKinds[kind].color](itemKinds[kind].symbol.padStart(3));
+  const symbol = style[itemKinds[kind].color](first.sign.padStart(3));
   const more = others.length === 0 ? "" : ` and ${formatCount(others.length)} more`;
   return [
     `${symbol} ${address}${more}${remark === "" ? "" : style.gray(` (${remark})`)}`,

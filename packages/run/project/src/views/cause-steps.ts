@@ -7,6 +7,7 @@ import type {
   ActionReason,
   AttributeCause,
   Cause,
+  DataPlace,
   Explanation,
   Origin,
   OutputChange,
@@ -191,25 +192,45 @@ function writtenSteps(written: Written | undefined, lookup: SourceLookup): reado
 
 /** Uncertain origins stand under one heading, which also covers everything below them. */
 function originSteps(origins: readonly Origin[], sources: SourceLookup): readonly CauseStep[] {
-  const certain = origins.filter(({ isUncertain }) => !isUncertain).map((origin) => originStep(origin, sources));
-  const uncertain = origins.filter(({ isUncertain }) => isUncertain).map((origin) => originStep(origin, sources));
+  const isUnderHeading = ({ isUncertain = false, data }: Origin): boolean => isUncertain && data === undefined;
+  const certain = origins.filter((origin) => !isUnderHeading(origin)).map((origin) => originStep(origin, sources));
+  const uncertain = origins.filter(isUnderHeading).map((origin) => originStep(origin, sources));
   return uncertain.length === 0 ? certain : [...certain, step("may come from:", uncertain)];
 }
 
 const maxListedChanges = 10;
 
-function originStep(
-  { name, range, setBy, changes, from, mayBeSecret, hideStrings, changedOutside, isUncertain, hasNewValue }: Origin,
-  lookup: SourceLookup,
-): CauseStep {
-  const sources = mayBeSecret ? noSources : lookup;
+function originStep(origin: Origin, lookup: SourceLookup): CauseStep {
+  const { name, range, setBy, changes, from, hideStrings, changedOutside, isUncertain, hasNewValue, isRival } = origin;
+  if (origin.data) return dataStep(origin.data, isUncertain);
+  const sources = origin.mayBeSecret ? noSources : lookup;
+  const line = range && (setBy ? settingStep(name, setBy, range) : sourceStep(range, sources, hideStrings));
   const named = step(`${name}${changedOutside ? " (changed outside since the last run)" : ""}`, [
-    ...(range === undefined ? [] : [setBy ? settingStep(name, setBy, range) : sourceStep(range, sources, hideStrings)]),
+    ...(line === undefined ? [] : [isUncertain ? { isUncertain, ...line } : line]),
     ...changes.slice(0, maxListedChanges).map(changeStep),
     ...(changes.length > maxListedChanges ? [step(`and ${changes.length - maxListedChanges} more`)] : []),
     ...(isUncertain ? from.map((origin) => originStep(origin, sources)) : originSteps(from, sources)),
   ]);
-  return hasNewValue ? { hasNewValue, ...named } : named;
+  const judged = hasNewValue ? { hasNewValue, ...named } : named;
+  return isRival ? { isRival, ...judged } : judged;
+}
+
+const evidenceWords: Readonly<Record<NonNullable<DataPlace["evidence"]>, string>> = {
+  "new-value": "has the new value",
+  changed: "differs from the old value",
+  key: "has the new key",
+  missing: "does not exist",
+};
+
+/** Nothing of a data file is quoted, because nothing marks the secrets in it. */
+function dataStep({ filename, line, evidence }: DataPlace, isUncertain = false): CauseStep {
+  return {
+    location: escapeLine(line === undefined ? filename : `${filename}:${line}`),
+    text: `${evidence ? evidenceWords[evidence] : ""}${isUncertain ? " (may be the cause)" : ""}`.trimStart(),
+    isSetting: true,
+    isData: true,
+    ...(evidence && { hasNewValue: true }),
+  };
 }
 
 /** It names the place and never the value, which can be a secret that nothing marks. */

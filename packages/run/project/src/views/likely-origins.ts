@@ -12,8 +12,8 @@ export function likelyOrigins(origins: readonly Origin[]): readonly Origin[] {
   return pruned(origins, most > weights.default ? most - 1 : most);
 }
 
-function weightOf({ role, changes, changedOutside }: Origin): number {
-  return changes.length > 0 || changedOutside ? weights.input : weights[role ?? "other"];
+function weightOf({ role, changes, changedOutside, isRival }: Origin): number {
+  return changes.length > 0 || changedOutside || isRival ? weights.input : weights[role ?? "other"];
 }
 
 function heaviest(origins: readonly Origin[]): number {

@@ -128,12 +128,15 @@ function withRealDrift(document: PlanDocument, plan: Plan): PlanDocument {
  * for readers on other machines.
  */
 function published(step: CauseStep, project: Project, masker: SecretMasker): CauseStep {
-  const { text, location, steps } = step;
+  const { text, steps } = step;
+  // The name of a data file is computed, so it can hold a secret too.
+  const location = step.isData ? masker.maskMessage(step.location ?? "") : step.location;
   return {
     ...step,
     text: masker.maskMessage(text),
-    ...(location !== undefined &&
-      path.isAbsolute(location) && { location: path.relative(project.directory, location) }),
+    ...(location !== undefined && {
+      location: path.isAbsolute(location) ? path.relative(project.directory, location) : location,
+    }),
     ...(steps && { steps: steps.map((each) => published(each, project, masker)) }),
   };
 }

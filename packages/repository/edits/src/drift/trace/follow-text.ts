@@ -2,6 +2,7 @@
 
 import path from "node:path";
 import { isConstant } from "@landform/analysis";
+import { jsonDocument, yamlDocument } from "@landform/analysis/documents";
 import { stringValue, type Value } from "@landform/cty";
 import { DiagnosticList, hasErrors, memoize } from "@landform/diagnostics";
 import {
@@ -11,7 +12,6 @@ import {
   parseTemplate,
   type TemplateExpression,
 } from "@landform/hcl";
-import { jsonDocument, yamlDocument } from "../text/documents.js";
 import type { Edit } from "../text/edit.js";
 import { decodedJson, membersOf, primitiveText } from "../values/parts.js";
 import { patchesBetween, patchSettingValue, type ValuePatch } from "../values/patch.js";

@@ -1,10 +1,9 @@
 // Traces an expression back to where its value is written, and finds the edits there that would produce a wanted change
 // (a `ValuePatch`). Every result is only a guess, which a plan has to verify.
 
-import { isConstant } from "@landform/analysis";
+import { isConstant, jsonToExpression } from "@landform/analysis";
 import { convert, dynamicNull, isConversionError, isSecret, type Value, withoutMarksDeep } from "@landform/cty";
 import type { Expression, TraversalStep } from "@landform/hcl";
-import { jsonToExpression } from "../../plain/json-expression.js";
 import {
   isAbsent,
   isEquivalent,

@@ -7,6 +7,7 @@ import {
   contentOf,
   elementsOf,
   iteratorOf,
+  jsonToExpression,
   type ModuleValues,
   type Names,
   nestedType,
@@ -16,7 +17,6 @@ import type { ModuleCall, ResourceConfig } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, objectValue, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import type { Block, Body, Expression, ForExpression, Traversal } from "@landform/hcl";
-import { jsonToExpression } from "../../plain/json-expression.js";
 import { canonicalValueText, digest } from "../../proof/fingerprint.js";
 import { listOf, membersOf, primitiveText } from "../values/parts.js";
 

@@ -8,7 +8,7 @@ import type { WatchedPlan } from "@landform/project/watch";
 import { isWithin, realPath } from "@landform/system";
 import type { Draft } from "../../files/draft.js";
 import { directoryOf, type Planned } from "../../proof/planned.js";
-import type { ParsedFiles } from "../text/documents.js";
+import type { ParsedFiles } from "../text/parsed-files.js";
 
 /** The real path of the file to edit, or the reason why the file must not be edited. */
 export type Ownership = { readonly file: string } | { readonly reason: "downloaded" | "program" | "generated" };

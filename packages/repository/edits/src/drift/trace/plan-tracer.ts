@@ -7,7 +7,7 @@ import { UnsavedContents } from "@landform/project/watch";
 import { readerWithUnsavedFiles } from "@landform/repository/roots";
 import type { Draft } from "../../files/draft.js";
 import type { Planned } from "../../proof/planned.js";
-import type { ParsedFiles } from "../text/documents.js";
+import type { ParsedFiles } from "../text/parsed-files.js";
 import { resolveSteps, type Step, valueAtPath } from "../values/parts.js";
 import { patchesBetween, prependPath, type ValuePatch } from "../values/patch.js";
 import { follow } from "./follow.js";

@@ -97,7 +97,7 @@ function entry(change: PageChange, index: number): HTMLElement {
   return html(
     "div",
     attributes,
-    html("span", { class: "symbol", role: "img", "aria-label": title }, symbol),
+    html("span", { class: "symbol", role: "img", "aria-label": title }, change.sign ?? symbol),
     html("code", {}, name),
     html(
       "small",

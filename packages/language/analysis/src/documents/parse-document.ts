@@ -1,31 +1,11 @@
-// Parses JSON and YAML into HCL expressions with source ranges, so that the same tracer handles all three syntaxes.
+// Parses JSON and YAML into HCL expressions with source ranges, for `drift` and for the causes of changes.
+// It is an entry of its own, so that the rest of the package needs no YAML library.
 
-import type { SourceFile } from "@landform/analysis";
 import { boolValue, dynamicNull, numberValue, parseNumber, stringValue, type Value } from "@landform/cty";
 import { hasErrors, type SourcePosition, type SourceRange } from "@landform/diagnostics";
 import { type Expression, parseJsonExpression } from "@landform/hcl";
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
-import { jsonToExpression, objectItem } from "../../plain/json-expression.js";
-
-/** Caches parsed files over the rounds of a search, so that a file is parsed again only after an edit has changed it. */
-export class ParseCache<Parsed> {
-  readonly #entries = new Map<string, { readonly text: Uint8Array; readonly parsed: Parsed }>();
-
-  parseOnce(key: string, text: Uint8Array, parse: () => Parsed): Parsed {
-    const known = this.#entries.get(key);
-    if (known && Buffer.compare(known.text, text) === 0) return known.parsed;
-    const parsed = parse();
-    this.#entries.set(key, { text, parsed });
-    return parsed;
-  }
-}
-
-/** The parsed files of one root. */
-export class ParsedFiles {
-  readonly configurations = new ParseCache<SourceFile>();
-  /** JSON and YAML. Undefined after syntax errors. */
-  readonly documents = new ParseCache<Expression | undefined>();
-}
+import { jsonToExpression, objectItem } from "./json-expression.js";
 
 /** Parse JSON that starts at `start` in its file. Undefined after syntax errors. */
 export function jsonDocument(text: Uint8Array, filename: string, hasTemplates: boolean, start?: SourcePosition) {
@@ -79,13 +59,13 @@ function byteOffsetsIn(text: string): (index: number) => number {
   let byte = 0;
   for (const character of text) {
     index += character.length;
-    byte += character < "\x80" ? 1 : Buffer.byteLength(character);
+    byte += character < "\x80" ? 1 : new TextEncoder().encode(character).length;
     offsets[index] = byte;
   }
   return (at) => offsets[at] ?? byte;
 }
 
-/** A scalar's value, as `yamldecode` reads the common forms. It need not be exact, because a plan checks every edit. */
+/** A scalar's value, as `yamldecode` reads the common forms. It need not be exact, because callers check it against a plan. */
 function scalarValue(node: unknown): Value {
   const text = isScalar(node) ? String(node.value ?? "") : "";
   if (isScalar(node) && node.type !== "PLAIN") return stringValue(text);

@@ -1,0 +1,63 @@
+import type { FileUse } from "../use.js";
+import { entriesIn } from "./data-entries.js";
+import { best, candidateAt, type Finding, hasWords, type Selection, wordsOf } from "./selections.js";
+
+/** An instance of `for_each`. */
+export interface KeyedInstance {
+  readonly key: string;
+  /** The keys that `for_each` has now. */
+  readonly keys: ReadonlySet<string>;
+}
+
+/**
+ * The file or row for which an instance comes or goes. None is certain, because the code that makes the keys can have
+ * changed instead.
+ */
+export function instanceFindings(
+  uses: readonly FileUse[],
+  selections: () => readonly Selection[],
+  instance: KeyedInstance,
+): readonly Finding[] {
+  const files = uses.flatMap((use) => fileNamedAfter(instance, use));
+  if (files.length > 0) return files;
+  const { key, keys } = instance;
+  const entries = selections().flatMap(({ use, entry }) =>
+    entriesIn(entry).map((each) => ({
+      use,
+      entry: each,
+      text: each.tree.kind === "scalar" ? each.tree.text : each.path.at(-1),
+    })),
+  );
+  if (keys.has(key)) {
+    const inKey = best(
+      entries.filter(({ text }) => hasWords(key, text)),
+      ({ text = "" }) => text.length + (key.endsWith(text) ? key.length : 0),
+    );
+    return inKey.map(({ use, entry }) => ({ ...candidateAt(use, entry), evidence: "key" }));
+  }
+  const sharedWords = (text: string): number => wordsOf(key).filter((word) => hasWords(text, word)).length;
+  const ranked = entries.map(({ use, text }) => ({ use, score: sharedWords(`${use.read.path} ${text}`) }));
+  const likeliestFirst = new Set(ranked.sort((a, b) => b.score - a.score).map(({ use }) => use));
+  return Array.from(likeliestFirst, (use) => candidateAt(use));
+}
+
+/** The file of a listing that has the instance's name, or would have it if the other instances are named after files. */
+function fileNamedAfter({ key, keys }: KeyedInstance, use: FileUse): readonly Finding[] {
+  const { read } = use;
+  if (read.kind !== "listing") return [];
+  const extension = /\.\w+$/.exec(read.path)?.[0] ?? "";
+  const withExtension = (name: string): string => (name.endsWith(extension) ? name : name + extension);
+  const baseOf = (name: string): string => withExtension(name.slice(name.lastIndexOf("/") + 1));
+  const at = (name: string): Finding => ({ ...candidateAt(use), filename: read.folder + name });
+  const [names, bases] = [new Set(read.names), new Set(read.names.map(baseOf))];
+  const keysArePaths = [...keys].every((other) => names.has(withExtension(other)));
+  const existing = read.names.filter((name) =>
+    keysArePaths ? name === withExtension(key) : baseOf(name) === baseOf(key),
+  );
+  if (existing.length > 0) return existing.map((name) => ({ ...at(name), ...(keys.has(key) && { evidence: "key" }) }));
+  const isNamedAfterFiles = names.size === 0 ? keys.size === 0 : [...keys].some((other) => bases.has(baseOf(other)));
+  if (keys.has(key) || !isNamedAfterFiles) return [];
+  const fixedStart = read.path.replace(/[^/]*[*?[{].*/, "");
+  const filename = keysArePaths && keys.size > 0 ? read.folder + withExtension(key) : fixedStart + baseOf(key);
+  return [{ ...candidateAt(use), filename, evidence: "missing" }];
+}

@@ -1,0 +1,100 @@
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { memoryBackend, open } from "landform";
+import { expect, it, onTestFinished } from "vitest";
+import { temporaryDirectory, writeFiles } from "../../../../../tests/kit/directories.mjs";
+
+const files = {
+  "nets/web.yaml": "# web\nrange: 10.0.1.0/24\nsize: small\n",
+  "nets/jobs.yaml": "range: 10.0.2.0/24\nsize: small\n",
+  "users.csv": "name,role\nann,admin\nbob,reader\n",
+  "app.json": '{\n"debug": true,\n"cache": false,\n"small": 1,\n"large": 8,\n"zones": ["a", "b"]\n}',
+  "run.tftpl": `#!/bin/sh\nstart --size \${size}\n%{ if size == "large" }\ngrow\n%{ endif }\nwait 5\n`,
+  "terraform.tfvars": 'size = "small"',
+};
+
+const common = `
+variable "folder" { default = "nets" }
+variable "size" {}
+locals {
+  nets = { for name in fileset(var.folder, "*.yaml") : trimsuffix(name, ".yaml") => yamldecode(file("\${var.folder}/\${name}")) }
+  users = { for row in csvdecode(file("\${path.module}/users.csv")) : row.name => row }
+  app = jsondecode(file("app.json"))
+}`;
+
+/** The summary after `old` has become `next` in one file. Without them, the file is deleted. */
+async function summaryAfter(body, name, old, next) {
+  const all = { ...files, "common.tf": common, "main.tf": `resource "terraform_data" "a" {\n${body}\n}` };
+  const options = { directory: temporaryDirectory(all, onTestFinished), backend: memoryBackend() };
+  await (await open(options)).apply();
+  if (old === undefined) rmSync(path.join(options.directory, name));
+  else writeFiles(options.directory, { [name]: (all[name] ?? "").replace(old, next) });
+  return (await (await (await open(options)).plan()).summaryText()).split("\n").slice(3).join("\n");
+}
+
+const nets = "for_each = local.nets\ntriggers_replace = each.value.range";
+const users = "for_each = local.users\ninput = each.value.role";
+const script = 'input = base64encode(templatefile("run.tftpl", { size = var.size }))';
+
+it.each([
+  ["an edited file of a set", nets, "nets/web.yaml", "0.1.0", "9.1.0"],
+  ["a deleted file", nets, "nets/web.yaml"],
+  ["a new file", nets, "nets/mail.yaml", "", "range: 10.0.3.0/24"],
+  [
+    "a file by each.key",
+    `for_each = fileset(".", "nets/*")\ninput = yamldecode(file(each.key))`,
+    "nets/web.yaml",
+    "small",
+    "large",
+  ],
+  ["an edited row", users, "users.csv", "reader", "admin"],
+  ["a deleted row", users, "users.csv", "bob,reader\n", ""],
+  ["a new row", users, "users.csv", "bob", "cy,reader\nbob"],
+  ["a value that another line has too", "input = yamlencode(local.app)", "app.json", "false", "true"],
+  ["a deleted element", 'input = file("app.json")', "app.json", ', "b"', ""],
+  ["a comment", 'input = file("nets/web.yaml")', "nets/web.yaml", "# web", "# shop"],
+  ["a digest", 'input = filemd5("users.csv")', "users.csv", "bob", "bo"],
+  ["a line of a template", script, "run.tftpl", "wait 5", "wait 9"],
+  ["a secret", "input = sensitive(local.app.large)", "app.json", "8", "9"],
+  [
+    "a replacement that creates first",
+    `${nets}\nlifecycle { create_before_destroy = true }`,
+    "nets/web.yaml",
+    "24",
+    "25",
+  ],
+])("names %s", async (_, ...edit) => {
+  expect(await summaryAfter(...edit)).toMatchSnapshot();
+});
+
+it.each([
+  ["a template's variable", script, "terraform.tfvars", "small", "large"],
+  ["a variable that is a key", "input = local.app[var.size]", "terraform.tfvars", "small", "large"],
+  [
+    "a variable in a path",
+    'input = file(var.size == "small" ? "nets/web.yaml" : "nets/jobs.yaml")',
+    "terraform.tfvars",
+    "small",
+    "large",
+  ],
+  ["another file that has the key", "input = local.app[local.nets.web.size]", "nets/web.yaml", "small", "large"],
+  [
+    "the code beside an equal value",
+    "input = jsonencode({ a = local.app.debug, b = false })",
+    "main.tf",
+    "false",
+    "true",
+  ],
+  ["the code around a value", "input = local.app.large * 2", "main.tf", "* 2", "* 3"],
+  [
+    "the code that filters rows",
+    'for_each = { for k, v in local.users : k => v if k != "x" }',
+    "main.tf",
+    '"x"',
+    '"bob"',
+  ],
+])("blames no data file for %s", async (_, body, name, ...edit) => {
+  const summary = await summaryAfter(body, name, ...edit);
+  expect(summary).toContain(`${name}:`);
+  expect(summary).not.toMatch(/^ +\S+\.(?:yaml|json|csv|tftpl)(?!.*may be the cause)/m);
+});
