@@ -67,9 +67,9 @@ function judge(summary, { file, line, value, action }) {
   const places = lines.filter((each) => /^ +\S+\.\w+(?::\d+)? {2}/.test(each)).map((each) => each.trim());
   const certain = places.filter((each) => !each.includes("may be the cause"));
   const isTrue = (place) => place.startsWith(action === "delete" ? file : `${file}:${line} `);
-  // Fabric turns some bools into other words or blocks, so any value counts for a bool.
+  // Fabric turns some bools into other words, blocks or objects, so any of these counts for a bool.
   const shows = (each) =>
-    each.includes(value.slice(-12)) || (/^(?:true|false)$/.test(value) && / [→+-] [\w"{]/.test(each.trim()));
+    each.includes(value.slice(-12)) || (/^(?:true|false)$/.test(value) && / [→+-] [\w"{]/.test(each));
   return {
     edits: true,
     short: objects.length > 0 && lines.length <= 3 * objects.length,

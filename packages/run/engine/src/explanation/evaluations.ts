@@ -58,7 +58,7 @@ export interface Iteration extends Scope {
 }
 
 /** More iterations are traced as one guess, in which the element is unknown. */
-const maxIterations = 200;
+export const maxIterations = 200;
 
 /** An evaluation for each element of `collection` that `isWanted`. `bind` gets nothing if the elements are not known. */
 export function iterate(

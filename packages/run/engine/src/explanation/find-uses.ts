@@ -41,7 +41,7 @@ import {
   truthOf,
 } from "./evaluations.js";
 import { listIn, rearrangedParts } from "./rearranged-parts.js";
-import { elementsIn, givingKey, relevantIterations, stepIn } from "./relevant-iterations.js";
+import { elementGiving, elementsIn, givingKey, relevantIterations, stepIn } from "./relevant-iterations.js";
 import { after, choosing, isPartial, type Use, uncertainIf, useOf } from "./use.js";
 
 export interface UseContext {
@@ -229,7 +229,10 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   const { keyName, valueName, collection, key, value, condition, grouping } = expression;
   const keepsKeys = key?.kind === "traversal" && key.traversal.root === keyName && key.traversal.steps.length === 0;
   const elementKey = keepsKeys ? (keyOf(step) ?? anyKey) : anyKey;
-  const element = key === undefined && condition === undefined ? positionOf(step) : elementKey;
+  const element =
+    key === undefined && condition === undefined
+      ? positionOf(step)
+      : (elementGiving(expression, step, outer.evaluations) ?? elementKey);
   const bind = ([at, held]: readonly [Value, Value] = [dynamicUnknown, dynamicUnknown]) =>
     new Map([[valueName, held], ...(keyName === undefined ? [] : [[keyName, at] as const])]);
   const iterations = iterate(outer.evaluations, collection, bind, (at, position, count) =>

@@ -1,8 +1,10 @@
 // A plan has no previous values of variables, so it cannot tell which origin has changed. It can tell which are unlikely to.
+
 import { asList, asMap, deepMarksOf, isSecret, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { leavesOf } from "@landform/plan";
 import { keyOf, type Selector } from "../evaluate/selector.js";
+import { documentIn } from "./data-files/data-tree.js";
 
 /** The old and the new value of what is being explained. Undefined where there is none. */
 export interface Compared {
@@ -47,7 +49,13 @@ export function lacksRemovedEntry(value: Value, selector: Selector, compared: Co
 }
 
 const wordsOf = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, " ").trim()} `;
-const wordsIn = memoize((value: Value): string => wordsOf(textOf(value)));
+const wordsIn = memoize((value: Value): string =>
+  wordsOf(
+    textsOf(value)
+      .map((text) => documentIn(text) ?? text)
+      .join("\0"),
+  ),
+);
 
 function hasWord(value: Value, text: string): boolean {
   return wordsIn(value).includes(wordsOf(text));

@@ -1,6 +1,8 @@
-import type { Expression, ForExpression, Scope } from "@landform/hcl";
+import { elementsOf, type Value } from "@landform/cty";
+import { groupBy, memoize } from "@landform/diagnostics";
+import { type Expression, type ForExpression, type Scope, traversalsIn } from "@landform/hcl";
 import { anyKey, keyOf, matches, type SelectorStep, stepOf } from "../evaluate/selector.js";
-import { type Evaluations, guessed, type Iteration, outcomeOf, truthOf } from "./evaluations.js";
+import { type Evaluations, guessed, type Iteration, maxIterations, outcomeOf, sizeOf, truthOf } from "./evaluations.js";
 import { indexOf } from "./rearranged-parts.js";
 
 /** The iterations of a `for` expression in which each of its parts bears on an element of the result. */
@@ -47,6 +49,39 @@ export function relevantIterations(
     ? { value: only, key: only, condition: only, isIndependent: true }
     : { ...all, value, key: [...only, ...kept.map(guessed)], condition: [...only, ...iterations.map(guessed)] };
 }
+
+/** The one element that gives the key `step`, in a loop that is too long to trace each iteration, as over a large table. */
+export function elementGiving(
+  loop: ForExpression,
+  step: SelectorStep,
+  [parent, other]: Evaluations,
+): SelectorStep | undefined {
+  const { key, keyName = "", valueName } = loop;
+  if (key === undefined || parent === undefined || other !== undefined || keyOf(step) === undefined) return undefined;
+  // The keys are cached by the collection, so they must depend on nothing else.
+  if (!traversalsIn(key).every(({ root }) => root === keyName || root === valueName)) return undefined;
+  const collection = outcomeOf(loop.collection, parent);
+  if (typeof collection === "string") return undefined;
+  const known = elementsByKey(collection);
+  if (!known.has(loop)) {
+    const elements = (sizeOf(collection) ?? 0) > maxIterations ? elementsOf(collection) : [];
+    const keyFor = ([at, value]: Element) =>
+      stepIn(key, {
+        parent,
+        variables: new Map([
+          [keyName, at],
+          [valueName, value],
+        ]),
+      });
+    known.set(loop, groupBy(elements, keyFor));
+  }
+  const [only, rival] = known.get(loop)?.get(step) ?? [];
+  return only && rival === undefined ? keyOf(stepOf(only[0])) : undefined;
+}
+
+type Element = readonly [key: Value, value: Value];
+
+const elementsByKey = memoize((_: Value) => new Map<ForExpression, ReadonlyMap<SelectorStep, readonly Element[]>>());
 
 /** The elements that `evaluations` are in the iterations of, with `anyKey` for those of a set. Undefined for all. */
 export function elementsIn(

@@ -14,7 +14,7 @@ const schema = {
   ]),
 };
 
-it.each(["ingress", "rule"])("has one row for each element of the set %s, without its secrets", (name) => {
+it.each(["ingress", "rule"])("pairs the elements of the set %s, without its secrets", (name) => {
   const [before, after] = [80, 81].map((port) => ({ [name]: [{ port, token: "hush" }] }));
   const sensitive = { [name]: [{ token: true }] };
   const change = {
@@ -30,8 +30,5 @@ it.each(["ingress", "rule"])("has one row for each element of the set %s, withou
   const rows = diffRows(item).map(
     (row) => `${row.action} ${row.path} ${(row.before ?? row.after).text.replace(/\s+/g, " ")}`,
   );
-  expect(rows).toEqual([
-    `delete ${name}[0] { port = 80 token = (sensitive value) }`,
-    `create ${name}[0] { port = 81 token = (sensitive value) }`,
-  ]);
+  expect(rows).toEqual([`update ${name}[0].port 80`, `no-op ${name}[0].token (sensitive value)`]);
 });

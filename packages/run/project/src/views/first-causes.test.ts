@@ -41,7 +41,7 @@ it("starts with the new range of a network, and names each consequence once", as
     Plan: 29 to add, 1 to change, 29 to destroy.
 
     Replace (1)
-    -/+ module.vpc.terraform_data.vpc
+    -/+ module.vpc.terraform_data.vpc: triggers_replace "10.1.0.0/16" → "10.2.0.0/16"
           triggers_replace can't be changed in place
             vpc/main.tf:3  triggers_replace = var.cidr
           causes 29 more changes:
@@ -74,19 +74,19 @@ it("puts what leads to a destruction first, and folds only what follows", async 
     Plan: 4 to add, 3 to change, 3 to destroy.
 
     Replace (1)
-    -/+ terraform_data.independent
+    -/+ terraform_data.independent: triggers_replace 1 → 2
           triggers_replace can't be changed in place
             main.tf:15  triggers_replace = var.round
 
-    Update (2)
+    Update (2), leading to Replace (1)
       main.tf:1  variable "round"
         ~ terraform_data.source: input 1 → 2
             causes 2 more changes:
               -/+ terraform_data.follower (only if triggers_replace changes)
-                ~ terraform_data.last: input
+                ~ terraform_data.last: input - "670ebf3c-4d8e-4ee9-a36a-0ffa25b97615", input - "01a37997-4fd0-41de-8358-fd7e73dbd17e", input + (known after apply)
         ~ terraform_data.alone: input 1 → 2
 
-    Create (1)
+    Create (1), leading to Replace (1)
       + terraform_data.new[0]
           causes 1 more change:
             -/+ terraform_data.user
@@ -97,19 +97,19 @@ it("puts what leads to a destruction first, and folds only what follows", async 
 
     **Replace (1)**
 
-    - \`terraform_data.independent\`
+    - \`terraform_data.independent\`: \`triggers_replace 1 → 2\`
       - \`triggers_replace\` can't be changed in place: \`main.tf:15  triggers_replace = var.round\`
 
-    **Update (2)**
+    **Update (2), leading to Replace (1)**
 
     - \`main.tf:1  variable "round"\`
       - \`terraform_data.source\`: \`input 1 → 2\`
         - causes 2 more changes:
           - Replace \`terraform_data.follower\` (only if triggers_replace changes)
-          - Update \`terraform_data.last\`: \`input\`
+          - Update \`terraform_data.last\`: \`input - "670ebf3c-4d8e-4ee9-a36a-0ffa25b97615"\`, \`input - "01a37997-4fd0-41de-8358-fd7e73dbd17e"\`, \`input + (known after apply)\`
       - \`terraform_data.alone\`: \`input 1 → 2\`
 
-    **Create (1)**
+    **Create (1), leading to Replace (1)**
 
     - \`terraform_data.new[0]\`
       - causes 1 more change:

@@ -70,7 +70,7 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
       fit(each) -
       (unchanged.get(textOf(each)) ?? []).reduce((most, { path }) => Math.max(most, agreement(each.path, path)), -1);
     const likeliest = best(
-      having.filter((each) => text !== "" && lead(each) >= 0),
+      having.filter((each) => text !== "" && lead(each) >= (fit(each) > 0 ? 0 : 1)),
       (each) => 2 * fit(each) + Number(!each.use.isChoice),
     );
     const isOnlyOne = new Set(likeliest.map(({ use, tree }) => `${use.read.path}:${tree.line}`)).size === 1;
@@ -84,7 +84,9 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
       const fresh = wordsOf(text).filter((word) => !wordsOf(old).includes(word));
       const isLiteral = (word: string): boolean => hasWords(source?.literal, word);
       if (source === undefined || ![text, ...fresh].some(isLiteral)) return [];
-      return { ...finding, isCertain: isCertain && source.isCertain && fresh.every(isLiteral) };
+      // The line may be as it was, and appear only because a variable has changed.
+      if (!source.isCertain) return candidateAt(use, each);
+      return { ...finding, isCertain: isCertain && fresh.every(isLiteral) };
     });
   });
 }
