@@ -22,7 +22,7 @@ const summary = `
 Plan: 1 to add, 4 to change, 1 to destroy.
 
 Replace (1)
--/+ terraform_data.base
+-/+ terraform_data.base: triggers_replace 1 → 2
       triggers_replace can't be changed in place
         main.tf:3  triggers_replace = var.round
         -var sets round

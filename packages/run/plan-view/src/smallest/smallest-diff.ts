@@ -31,8 +31,8 @@ function refine(node: DiffNode, outer: Comparing): DiffNode {
   if (node.kind !== "list" && node.kind !== "set")
     return withParts(node, new Map(Array.from(partsOf(node), ([key, part]) => [key, refine(part, comparing)])));
   const changed = node.elements.filter(({ action }) => action !== "no-op");
-  if (changed.some(({ kind }) => kind === "unknown")) return node;
-  if (changed.length === 1) return { ...node, elements: node.elements.map((each) => refine(each, comparing)) };
+  if (changed.length === 1 || changed.some(({ kind }) => kind === "unknown"))
+    return { ...node, elements: node.elements.map((each) => refine(each, comparing)) };
   const isSet = node.kind === "set";
   const sides = (action: "delete" | "create") =>
     (isSet ? changed : node.elements).flatMap((each) => sideOf(each, action) ?? []);

@@ -64,7 +64,10 @@ function entry({ path, name }: LeafPath, key: string): LeafPath {
 
 function elementLeaves(elements: readonly DiffNode[], isSet: boolean, place: LeafPath): readonly ChangedLeaf[] {
   const having = (wanted: DiffNode["action"]) => elements.filter(({ action }) => action === wanted);
-  const whole = [...wholeElements(having("delete"), "-"), ...wholeElements(having("create"), "+")];
+  const added = having("create").filter(({ kind }) => kind !== "unknown");
+  // An unknown element may turn out to be one of those that seem to be removed.
+  const removals = added.length < having("create").length ? [""] : wholeElements(having("delete"), "-");
+  const whole = [...removals, ...wholeElements(added, "+")];
   const isReordered = elements.some(({ movedFrom }) => movedFrom !== undefined);
   const remaining = elements.filter(({ action }) => action !== "delete");
   const byName = groupBy(remaining, nameOf);

@@ -83,7 +83,7 @@ it("puts what leads to a destruction first, and folds only what follows", async 
         ~ terraform_data.source: input 1 → 2
             causes 2 more changes:
               -/+ terraform_data.follower (only if triggers_replace changes)
-                ~ terraform_data.last: input - "670ebf3c-4d8e-4ee9-a36a-0ffa25b97615", input - "01a37997-4fd0-41de-8358-fd7e73dbd17e", input + (known after apply)
+                ~ terraform_data.last: input
         ~ terraform_data.alone: input 1 → 2
 
     Create (1), leading to Replace (1)
@@ -106,7 +106,7 @@ it("puts what leads to a destruction first, and folds only what follows", async 
       - \`terraform_data.source\`: \`input 1 → 2\`
         - causes 2 more changes:
           - Replace \`terraform_data.follower\` (only if triggers_replace changes)
-          - Update \`terraform_data.last\`: \`input - "670ebf3c-4d8e-4ee9-a36a-0ffa25b97615"\`, \`input - "01a37997-4fd0-41de-8358-fd7e73dbd17e"\`, \`input + (known after apply)\`
+          - Update \`terraform_data.last\`: \`input\`
       - \`terraform_data.alone\`: \`input 1 → 2\`
 
     **Create (1), leading to Replace (1)**
