@@ -33,8 +33,10 @@ export function diffRows(item: ReviewItem): readonly DiffRow[] {
 function rowsOf(node: DiffNode, outer: RowContext): readonly DiffRow[] {
   const rows = valueRows(node, outer);
   if (node.movedFrom === undefined) return rows;
-  const lines = [["folded", `(moved from index ${node.movedFrom})`]] as const;
-  return [{ path: outer.path, forces: outer.forces, action: "update", lines }, ...rows];
+  const onlyMoves = node.kind === "primitive" && jsonEqual(node.before, node.after);
+  const value: Lines = onlyMoves ? [["no-op", primitiveValue(node, node.after).text]] : [];
+  const lines: Lines = [...value, ["folded", `(moved from index ${node.movedFrom})`]];
+  return [{ path: outer.path, forces: outer.forces, action: "update", lines }, ...(onlyMoves ? [] : rows)];
 }
 
 function valueRows(node: DiffNode, outer: RowContext): readonly DiffRow[] {

@@ -22,7 +22,7 @@ const longestParsed = 1_000_000;
 
 /** The data in a JSON or YAML text, or else its lines. */
 export function treeOfText(text: string): DataTree {
-  const bytes = new TextEncoder().encode(text);
+  const bytes = new TextEncoder().encode(text.replace(/\r\n?/g, "\n"));
   const document =
     text.length > longestParsed ? undefined : (jsonDocument(bytes, "", false) ?? yamlDocument(bytes, ""));
   const tree = document && treeOfExpression(document);

@@ -26,6 +26,7 @@ function stepList(plan: Plan, steps: readonly CauseStep[]): HTMLElement {
 /** A value and the line that defines it share a row. */
 function stepView(plan: Plan, step: CauseStep): HTMLElement {
   const { text, address, steps = [] } = step;
+  if (step.isData) return html("li", {}, html("code", { class: "source" }, step.location), ` ${text}`);
   const source = [step, steps[0]].find((each) => each?.location);
   const below = steps.filter((each) => each !== source);
   const name = address ? [addressLink(plan, address), text.slice(address.length)] : text;
