@@ -126,7 +126,7 @@ describe("the summary", () => {
               main.tf:12  for_each = toset(var.round == 1 ? [var.hostile] : [])
 
       Replace (2)
-      -/+ terraform_data.base
+      -/+ terraform_data.base: triggers_replace 1 → 2
             triggers_replace can't be changed in place
               main.tf:5  triggers_replace = var.round
             causes 3 more changes:
@@ -137,7 +137,7 @@ describe("the summary", () => {
 
       Update (2)
         main.tf:1  variable "round"
-          ~ 2 module.app.terraform_data.config: input.policy.Round 1 → 2, input.script
+          ~ 2 module.app.terraform_data.config: input.policy.Round 1 → 2, input.script line 3 1 → 2
 
       Also: 1 output change.
 
