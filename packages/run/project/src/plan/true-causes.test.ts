@@ -230,7 +230,7 @@ it.each([
   ["merge({ l = var.b }, { k = var.a })", "a b"],
   ["[for i in range(201) : i < 0 ? var.b : var.a]", "a? b?"],
   ["[for i in range(200) : i < 0 ? var.b : var.a]", "a"],
-  ['{ for i in range(201) : "k${i}" => local.l[i % 2] }.k0', "a? b?"],
+  ['{ for i in range(201) : "k${i}" => local.l[i % 2] }.k0', "a"],
   ["[for v in local.m : v][0]", "a? b?"],
   ['[for v in local.l : 1 if v != ""][0]', "a"],
   ["{ for v in local.l : 0 => v... }[0][0]", "a? b?"],
