@@ -32,7 +32,6 @@ const tunedCommands = new Set([
   "show",
   "test",
   "validate",
-  "worker-job",
 ]);
 
 /** Whether this command line gains from `tuneV8`. */

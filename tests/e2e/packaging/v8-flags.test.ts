@@ -13,7 +13,6 @@ it.each([
   { line: "show -summary p", want: true },
   { line: "show -json", want: false },
   { line: "show -json p", want: true },
-  { line: "worker-job", want: true },
   { line: "test", want: true },
   { line: "plan -watch", want: false },
   { line: "plan --watch=true", want: false },
