@@ -140,17 +140,24 @@ function ballast() {
   };
 }
 
-/** Two minutes after the last fault: the runs that have not ended, have had no event for a minute, and do not say why. */
+/** Two minutes after the last fault. It looks twice, because nothing holds the lock in the moment between two runs of a line. */
 async function countUnexplained() {
   await sleep(patienceSeconds * 1000);
+  const first = await unexplainedRuns();
+  await sleep(5000);
+  const both = (await unexplainedRuns()).filter((id) => first.includes(id));
+  for (const id of both) console.error(`${id} waits, and does not say why`);
+  return both.length;
+}
+
+/** The IDs of the runs that have not ended, have had no event for a minute, and do not say why. */
+async function unexplainedRuns() {
   const still = await deployment.rows(`SELECT id FROM runs WHERE ended_at IS NULL AND hold_reason IS NULL
     AND NOT EXISTS (SELECT FROM run_events WHERE run_id = runs.id AND created_at > now() - interval '1 minute')`);
   const shown = await Promise.all(
     still.map(({ id }) => until(() => deployment.api(`/runs/${id}`).catch(() => undefined))),
   );
-  const silent = shown.filter(({ attributes }) => !attributes["waiting-for"]);
-  for (const { id, attributes } of silent) console.error(`${id} is ${attributes.status}, and does not say why`);
-  return silent.length;
+  return shown.filter(({ attributes }) => !attributes["waiting-for"]).map(({ id }) => id);
 }
 
 function startLossyBalancer() {
