@@ -39,7 +39,13 @@ export function isSettledByData({ steps }: CauseStep): boolean {
 
 /** A step that is shown without its chain has to state its own doubt. One in a data file already does. */
 export function withDoubt(step: CauseStep): CauseStep {
-  return step.isData ? step : { ...step, text: `${step.text} (may be the cause)`.trimStart() };
+  return step.isData || statesDoubt(step) ? step : { ...step, text: `${step.text} ${doubt}`.trimStart() };
+}
+
+const doubt = "(may be the cause)";
+
+export function statesDoubt({ text }: CauseStep): boolean {
+  return text.endsWith(doubt);
 }
 
 function changesInOtherRoots(steps: readonly CauseStep[] = []): readonly CauseStep[] {

@@ -11,15 +11,16 @@ import {
   firstSettings,
   isSettledByData,
   mainCauses,
+  statesDoubt,
   upstreamOf,
   withDoubt,
 } from "./first-causes.js";
 import {
   firstPlaces,
-  knownChanges,
   leafPhrases,
   type OutsideCause,
   outsideCauses,
+  replacingLeaves,
   sourcesOf,
 } from "./update-causes.js";
 
@@ -106,13 +107,6 @@ function explained(group: ChangeGroup, drifted: ReadonlySet<string>, tracesCreat
   const leaves = leafPhrases(items, isOfCode);
   const others = leaves.length === 0 ? [] : [{ text: "also changes", leaves, sources }];
   return { ...group, leaves: [], outside: [...outside, ...others] };
-}
-
-/** The known values that force a replacement, where all `items` have the same. */
-function replacingLeaves(items: readonly ReviewItem[]): readonly string[] {
-  const isForcing = ({ isDecisive = false, outside }: CauseStep): boolean => isDecisive && outside === undefined;
-  const [first = [], ...others] = items.map((item) => knownChanges(item, isForcing));
-  return first.filter((phrase) => others.every((phrases) => phrases.includes(phrase)));
 }
 
 function leavesOf(
@@ -211,8 +205,6 @@ function briefly({ text, steps = [] }: CauseStep): CauseStep {
   return { text, steps: steps.filter(({ location }) => location !== undefined).slice(0, 1) };
 }
 
-const mostSettings = 3;
-
 /** The causes of the group's first member, each followed by the places that set its variables in any member. */
 function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
   const all = items.map(mainCauses);
@@ -226,6 +218,7 @@ function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
     const settings = [...new Map(steps.map((step) => [JSON.stringify(step), step])).values()];
     const { text, steps: own = [] } = briefly(cause);
     if (inData.length > 0) return { text, steps: firstPlaces([...inData, ...own.map(withDoubt), ...settings]) };
-    return { text, steps: [...own, ...settings.slice(0, mostSettings)] };
+    const certainFirst = settings.toSorted((a, b) => Number(statesDoubt(a)) - Number(statesDoubt(b)));
+    return { text, steps: [...own, ...firstPlaces(certainFirst)] };
   });
 }

@@ -17,6 +17,7 @@ import {
   summarize,
 } from "./summarize.js";
 import { summarizeMany } from "./summarize-many.js";
+import { replacingLeaves } from "./update-causes.js";
 
 export interface SummaryOptions {
   readonly style: TextStyle;
@@ -92,12 +93,14 @@ function sourceLine({ location, text }: CauseStep, style: TextStyle): string {
 
 function groupLines(group: ChangeGroup, style: TextStyle): readonly string[] {
   const { kind, leaves, outside, causes, consequences } = group;
+  const valuesOf = (named: ChangeGroup["items"]): string =>
+    leafList(causes.length > 0 ? replacingLeaves(named) : leaves);
   const names = isDestructive(kind)
-    ? instanceNames(group, (address) => style.bold(address))
-    : [groupName(group, String)];
+    ? instanceNames(group, (address) => style.bold(address), valuesOf)
+    : [groupName(group, String) + leafList(leaves)];
   const symbol = symbolOf(kind, signOf(kind, group.items[0]), style);
   return [
-    ...names.map((name) => `${symbol} ${name}${leafList(leaves)}`),
+    ...names.map((name) => `${symbol} ${name}`),
     ...outside.flatMap((cause, index) => [
       `      ${index === 0 ? style.yellow(cause.text) : cause.text}${leafList(cause.leaves)}`,
       ...(isDestructive(kind) ? [] : cause.sources.map((source) => `        ${sourceLine(source, style)}`)),

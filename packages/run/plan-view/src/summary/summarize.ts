@@ -153,11 +153,17 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
 }
 
 /** The lines that name a destructive group: the first few instances of each block. `code` marks up an address. */
-export function instanceNames({ items }: ChangeGroup, code: (address: string) => string): readonly string[] {
+export function instanceNames(
+  { items }: ChangeGroup,
+  code: (address: string) => string,
+  detailOf: (named: ChangeGroup["items"]) => string = () => "",
+): readonly string[] {
   return [...groupBy(items, (item) => item.block + qualifierOf(item)).values()].flatMap((instances) => {
     const [block, condition] = [instances[0]?.block ?? "", qualifierOf(instances[0])];
     const { shown, more } = firstFew(instances.map(({ address }) => address));
-    return [...shown.map(code), ...(more === "" ? [] : [`${more} of ${code(block)}`])].map((name) => name + condition);
+    const lines = instances.slice(0, shown.length).map((item) => code(item.address) + condition + detailOf([item]));
+    if (more === "") return lines;
+    return [...lines, `${more} of ${code(block)}${condition}${detailOf(instances.slice(shown.length))}`];
   });
 }
 

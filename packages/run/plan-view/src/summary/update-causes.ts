@@ -3,7 +3,7 @@ import { formatCount, groupBy, memoize } from "@landform/diagnostics";
 import { allSteps, type CauseStep } from "../review/cause-step.js";
 import { type ReviewItem, withoutKeys } from "../review/review-items.js";
 import { type ChangedLeaf, changedLeaves } from "./changed-leaves.js";
-import { dataSources, firstSettings, isSettledByData, withDoubt } from "./first-causes.js";
+import { dataSources, firstSettings, isSettledByData, statesDoubt, withDoubt } from "./first-causes.js";
 
 /** What a change does to values that were changed outside, or what else it changes. */
 export interface OutsideCause {
@@ -45,12 +45,20 @@ export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: Caus
   });
 }
 
-/** As `leafPhrases` for one item, without the values that are unknown or hidden. */
-export function knownChanges(item: ReviewItem, isWanted: (cause: CauseStep) => boolean): readonly string[] {
-  const leaves = new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
-  return [...leaves].flatMap(({ name, change }) =>
-    ["", "(sensitive value)"].includes(change) ? [] : `${name} ${change}`,
-  );
+/** As `leafPhrases`, for the known values that force the replacement of `items`. */
+export function replacingLeaves(items: readonly ReviewItem[]): readonly string[] {
+  const [first = [], ...others] = items.map(forcingLeaves);
+  const allHave = (isAlike: (leaf: ChangedLeaf) => boolean): boolean => others.every((leaves) => leaves.some(isAlike));
+  const phrases = first.flatMap(({ name, change }) => {
+    if (allHave((leaf) => leaf.name === name && leaf.change === change)) return `${name} ${change}`;
+    return allHave((leaf) => leaf.name === name) ? name : [];
+  });
+  return [...new Set(phrases)];
+}
+
+function forcingLeaves(item: ReviewItem): readonly ChangedLeaf[] {
+  const forcing = item.causes().filter(({ isDecisive, outside }) => isDecisive && outside === undefined);
+  return forcing.flatMap((cause) => leavesOf(cause, item)).filter(({ change }) => change !== "");
 }
 
 const leavesOfItem = memoize((item: ReviewItem) =>
@@ -79,9 +87,22 @@ export function sourcesOf(items: readonly ReviewItem[], isWanted: (cause: CauseS
 
 /** The first few distinct `places`, and the number of the others. */
 export function firstPlaces(places: readonly CauseStep[]): readonly CauseStep[] {
-  const all = [...new Map(places.map((place) => [`${place.location} ${place.text}`, place])).values()];
+  const distinct = [...new Map(places.map((place) => [`${place.location} ${place.text}`, place])).values()];
+  const all = distinct.length <= mostSources + 1 ? distinct : foldedByFile(distinct);
   if (all.length <= mostSources + 1) return all;
   return [...all.slice(0, mostSources), { text: `and ${formatCount(all.length - mostSources)} more places` }];
+}
+
+/** The variables of one file that may each be the cause share a line. */
+function foldedByFile(places: readonly CauseStep[]): readonly CauseStep[] {
+  const variableOf = (place: CauseStep): string | undefined =>
+    place.isSetting && statesDoubt(place) ? /^sets (\S+)/.exec(place.text)?.[1] : undefined;
+  const byFile = groupBy(places, (place) => (variableOf(place) && place.location?.replace(/:\d+$/, "")) ?? place);
+  return [...byFile].flatMap(([location, alike]) => {
+    const names = [...new Set(alike.map(variableOf))];
+    if (typeof location !== "string" || names.length === 1) return alike;
+    return withDoubt({ location, text: `sets ${names.join(", ")}`, isSetting: true });
+  });
 }
 
 /**

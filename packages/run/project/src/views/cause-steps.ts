@@ -17,6 +17,7 @@ import type {
 } from "@landform/plan";
 import { formatRuleSettings } from "@landform/plan";
 import type { CauseStep } from "@landform/plan-view/review";
+import { withDoubtedSettings } from "./doubted-settings.js";
 import { likelyOrigins } from "./likely-origins.js";
 import { sourceExcerpt } from "./source-excerpt.js";
 
@@ -107,7 +108,10 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
     case "triggered":
       return step("replace_triggered_by names something that changes", at(cause.trigger));
     case "attribute":
-      return step(attributeWords(cause), writtenSteps(cause.written, cause.isSensitive ? noSources : sources));
+      return step(
+        attributeWords(cause),
+        withDoubtedSettings(writtenSteps(cause.written, cause.isSensitive ? noSources : sources)),
+      );
     case "sensitivity":
       return step("different attributes are now sensitive");
     case "computed":

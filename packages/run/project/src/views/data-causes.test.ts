@@ -11,12 +11,19 @@ const files = {
   "many.csv": `name,role\n${Array.from({ length: 300 }, (_, at) => `u${at},r${at % 2}\n`).join("")}`,
   "app.json": '{\n"debug": true,\n"cache": false,\n"small": 1,\n"large": 8,\n"zones": ["a", "b"]\n}',
   "run.tftpl": `#!/bin/sh\nstart --size \${size}\n%{ if size == "large" }\ngrow\n%{ endif }\nwait 5\n`,
-  "terraform.tfvars": 'size = "small"',
+  "init.tftpl": "ssh_keys: [${key}]\nfiles:\n  - content: |\n      Port 22\n      Forward yes\n",
+  "teams/dev.csv": "name\nann\n",
+  "teams/ops.csv": "name\nbob\n",
+  "terraform.tfvars": 'size = "small"\na = "one"\nb = "two"\nc = "three"\nkey = "rsa"',
 };
 
 const common = `
 variable "folder" { default = "nets" }
 variable "size" {}
+variable "a" {}
+variable "b" {}
+variable "c" {}
+variable "key" {}
 locals {
   nets = { for name in fileset(var.folder, "*.yaml") : trimsuffix(name, ".yaml") => yamldecode(file("\${var.folder}/\${name}")) }
   users = { for row in csvdecode(file("\${path.module}/users.csv")) : row.name => row }
@@ -105,4 +112,39 @@ it.each([
   const summary = await summaryAfter(body, name, ...edit);
   expect(summary).toContain(`${name}:`);
   expect(summary).not.toMatch(/^ +\S+\.(?:yaml|json|csv|tftpl)(?!.*may be the cause)/m);
+});
+
+const init = 'triggers_replace = templatefile("init.tftpl", { key = var.key })';
+const members = `for_each = toset(flatten([for name in fileset("teams", "*.csv") :
+  [for row in csvdecode(file("teams/\${name}")) : "\${trimsuffix(name, ".csv")}-\${row.name}"]]))`;
+
+it("doubts a variable that has nothing new, and shows the value of each replaced instance", async () => {
+  const body = 'count = 2\ntriggers_replace = "${var.a} ${var.b} ${count.index}"';
+  const summary = await summaryAfter(body, "terraform.tfvars", "two", "six");
+  expect(summary).toMatch(/sets b\n.*sets a \(may be the cause\)/);
+  expect(summary).toContain('a[1]: triggers_replace "one two 1" → "one six 1"');
+});
+
+it("names every variable of a file that may be behind a secret", async () => {
+  const body = 'triggers_replace = sensitive(join("", [var.size, var.a, var.b, var.c, var.key]))';
+  const summary = await summaryAfter(body, "terraform.tfvars", "rsa", "dsa");
+  expect(summary).toContain("triggers_replace (sensitive value)");
+  expect(summary).toContain("terraform.tfvars  sets size, a, b, c, key (may be the cause)");
+});
+
+it("names the pattern of a deleted file whose rows were instances", async () => {
+  expect(await summaryAfter(members, "teams/dev.csv")).toContain("teams/*.csv  (may be the cause)");
+});
+
+it("finds a new key only in the file that it is named after", async () => {
+  const summary = await summaryAfter(members, "teams/dev.csv", "ann", "ann\nbob");
+  expect(summary.match(/teams\S+/g)).toEqual(["teams/dev.csv:3"]);
+});
+
+it("finds a line inside a block of a YAML template", async () => {
+  expect(await summaryAfter(init, "init.tftpl", "yes", "no")).toContain("init.tftpl:5  has the new value");
+});
+
+it("does not take a word of a template's key for the new value", async () => {
+  expect(await summaryAfter(init, "terraform.tfvars", "rsa", "ssh-dsa")).not.toContain("init.tftpl:");
 });

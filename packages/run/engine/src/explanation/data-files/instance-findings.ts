@@ -28,17 +28,29 @@ export function instanceFindings(
       text: each.tree.kind === "scalar" ? each.tree.text : each.path.at(-1),
     })),
   );
+  const sharedWords = (text: string): number => wordsOf(key).filter((word) => hasWords(text, word)).length;
   if (keys.has(key)) {
     const inKey = best(
       entries.filter(({ text }) => hasWords(key, text)),
       ({ text = "" }) => text.length + (key.endsWith(text) ? key.length : 0),
     );
-    return inKey.map(({ use, entry }) => ({ ...candidateAt(use, entry), evidence: "key" }));
+    // The rest of a key often comes from the name of the file.
+    return best(inKey, ({ use }) => Number(isNamedIn(key, use.read.path))).map(({ use, entry }) => ({
+      ...candidateAt(use, entry),
+      evidence: "key",
+    }));
   }
-  const sharedWords = (text: string): number => wordsOf(key).filter((word) => hasWords(text, word)).length;
   const ranked = entries.map(({ use, text }) => ({ use, score: sharedWords(`${use.read.path} ${text}`) }));
   const likeliestFirst = new Set(ranked.sort((a, b) => b.score - a.score).map(({ use }) => use));
-  return Array.from(likeliestFirst, (use) => candidateAt(use));
+  // A deleted file is not read any more, so only the pattern can stand for it.
+  const patterns = uses.filter(
+    ({ read }) => read.kind === "listing" && !read.names.some((name) => isNamedIn(key, name)),
+  );
+  return [...patterns, ...likeliestFirst].map((use) => candidateAt(use));
+}
+
+function isNamedIn(key: string, path: string): boolean {
+  return hasWords(key, path.slice(path.lastIndexOf("/") + 1).replace(/\.\w+$/, ""));
 }
 
 /** The file of a listing that has the instance's name, or would have it if the other instances are named after files. */

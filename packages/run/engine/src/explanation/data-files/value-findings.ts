@@ -56,7 +56,8 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
     .flatMap(({ use, entry }) =>
       scalarsIn(entry).map((each): Scalar => ({ ...each, use, isSelected: each === entry })),
     );
-  const textOf = ({ tree }: Entry): string => tree.text?.toLowerCase() ?? "";
+  // The lines of a YAML block are indented in the file, and not in the value.
+  const textOf = ({ tree }: Entry): string => tree.text?.trim().toLowerCase() ?? "";
   const [inFiles, unchanged] = [groupBy(scalars, textOf), groupBy(kept, textOf)];
   const selected = scalars.filter(({ isSelected }) => isSelected);
   return added.slice(0, mostValues).flatMap((change) => {
@@ -83,9 +84,11 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
       const source = templateLineOf(use.read.template, use.read.text ?? "", tree.line);
       const fresh = wordsOf(text).filter((word) => !wordsOf(old).includes(word));
       const isLiteral = (word: string): boolean => hasWords(source?.literal, word);
-      if (source === undefined || ![text, ...fresh].some(isLiteral)) return [];
+      const isWhole = isLiteral(text) || fresh.every(isLiteral);
+      const telling = isWhole ? fresh : fresh.filter((word) => !hasWords(each.path.join(" "), word));
+      if (source === undefined || ![text, ...telling].some(isLiteral)) return [];
       // The line may be as it was, and appear only because a variable has changed.
-      if (!source.isCertain) return candidateAt(use, each);
+      if (!source.isCertain || !isWhole) return candidateAt(use, each);
       return { ...finding, isCertain: isCertain && fresh.every(isLiteral) };
     });
   });
