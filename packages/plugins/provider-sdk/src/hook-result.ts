@@ -5,14 +5,18 @@ import { withoutWriteOnly, writtenAs } from "./resource/plan-object.js";
 import type { Likeness, Model } from "./schema/model.js";
 import type { SchemaDefinition } from "./schema/view.js";
 
-/** The value of the object that a hook returned, without what is never stored, and written as in `like` where it is the same; undefined where it is none, which is reported. */
+/**
+ * The value to store for a hook's result, written as in `like` where it means the same. `completed` is the result with
+ * the omitted attributes that are kept. Reports a result that does not match the schema, and returns undefined.
+ */
 export function encodeResult<S extends SchemaDefinition>(
   model: Model<S>,
   result: unknown,
   report: Report,
   like?: Likeness,
+  completed: unknown = result,
 ): Value | undefined {
-  const encoded = model.encode(result, like && withoutChanges(model, like, Object(result), report));
+  const encoded = model.encode(completed, like && withoutChanges(model, like, Object(result), report));
   if (encoded.kind !== "encodeProblem") {
     warnOfOtherSpellings(Object(result), model.type, report);
     warnOfWrapper(Object(result), model.type, report);
@@ -26,6 +30,15 @@ export function encodeResult<S extends SchemaDefinition>(
   );
 }
 
+/** Warn of the computed attributes that a result omits, and whose stored values could not be kept. */
+export function warnOfLost(names: Iterable<string>, report: Report): void {
+  for (const name of names)
+    report.warning(
+      "Incomplete provider result",
+      `The result omits "${name}", so its stored value is cleared. The provider should return the prior value to keep it, or null to clear it.`,
+    );
+}
+
 /** The schema selects what is stored, so that a hook can return a service's answer. A member such as `createdAt` was meant to be kept. */
 function warnOfOtherSpellings(result: Readonly<Record<string, unknown>>, type: Type, report: Report): void {
   if (type.kind !== "object") return;
@@ -35,7 +48,7 @@ function warnOfOtherSpellings(result: Readonly<Record<string, unknown>>, type: T
     if (type.attributes.has(name) && result[name] === undefined)
       report.warning(
         "Incomplete provider result",
-        `The result has "${key}" but no "${name}", which is therefore null. This is a bug in the provider.`,
+        `The result has "${key}" but no "${name}", which is therefore not set. This is a bug in the provider.`,
       );
   }
 }
@@ -55,6 +68,6 @@ function warnOfWrapper(result: Readonly<Record<string, unknown>>, type: Type, re
   if (wrapper === undefined) return;
   report.warning(
     "Incomplete provider result",
-    `The result has attributes inside of "${wrapper}", which are therefore null. Return the object itself. This is a bug in the provider.`,
+    `The result has attributes inside of "${wrapper}", which are therefore not set. Return the object itself. This is a bug in the provider.`,
   );
 }

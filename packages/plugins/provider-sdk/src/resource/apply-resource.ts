@@ -1,14 +1,17 @@
 import { isWhollyKnown, nullValue, type Value } from "@landform/cty";
 import type { ApplyResourceRequest, ApplyResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
-import { encodeResult } from "../hook-result.js";
+import { encodeResult, warnOfLost } from "../hook-result.js";
 import type { CreateContext } from "../hooks.js";
 import { PrivateStore } from "../private-data.js";
 import { Report } from "../report.js";
+import { hasMembers } from "../schema/collection-types.js";
 import { attributeOf, type Likeness, type Model } from "../schema/model.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
 import { warnOfFilledBlocks } from "./filled-blocks.js";
+import { keepOmitted } from "./keep-omitted.js";
 import type { ResourceDefinition } from "./resource-definition.js";
+import { salvageResult } from "./salvage-result.js";
 
 export async function applyResource<S extends SchemaDefinition, Client>(
   model: Model<S>,
@@ -90,19 +93,46 @@ async function applyChange<S extends SchemaDefinition, Client>(
       ? create.call(definition, context)
       : update.call(definition, { ...context, prior: model.state(priorState) });
   });
-  const state = result ?? kept;
-  if (state !== undefined) {
-    const newState = encodeResult(model, state, report, like);
-    if (newState !== undefined && !report.hasErrors) warnOfFilledBlocks(model.block, request.config, newState, report);
-    return newState ?? priorState;
-  }
-  if (!report.hasErrors) report.error(`Missing Resource State After ${isNew ? "Create" : "Update"}`, noState(isNew));
-  return priorState;
+  const state = hasMembers(result) ? result : kept;
+  if (result !== undefined && result !== null && state !== result) encodeResult(model, result, report);
+  if (state !== undefined) return stateAfter(model, request, { state, kept, like }, report);
+  const hasFailed = report.hasErrors && (result === undefined || result === null);
+  if (hasFailed) return priorState;
+  // Without its computed attributes, such as an ID, `read` and `delete` could address the wrong object.
+  const isStored = isNew && isWhollyKnown(plannedState);
+  report.error(`Missing Resource State After ${isNew ? "Create" : "Update"}`, noState(isNew, isStored));
+  return isStored ? plannedState : priorState;
 }
 
-function noState(isNew: boolean): string {
+interface HookOutcome {
+  readonly state: unknown;
+  /** The last argument of `keep`. */
+  readonly kept: unknown;
+  readonly like: Likeness | undefined;
+}
+
+/** The state to store for an object that now exists, even if the hook has described it badly. */
+function stateAfter<S extends SchemaDefinition>(
+  model: Model<S>,
+  { config, priorState }: ApplyResourceRequest,
+  { state, kept, like }: HookOutcome,
+  report: Report,
+): Value {
+  const prior = priorState.kind === "null" ? undefined : model.state(priorState);
+  const omissions = { showsDrift: false, lost: new Set<string>() };
+  let completed = state;
+  for (const earlier of [like?.view, kept, prior])
+    completed = keepOmitted(model.definition, completed, earlier, omissions);
+  warnOfLost(omissions.lost, report);
+  const newState = encodeResult(model, state, report, like, completed);
+  if (newState === undefined) return salvageResult(model, completed, kept ?? prior ?? like?.view) ?? priorState;
+  if (!report.hasErrors) warnOfFilledBlocks(model.block, config, newState, report);
+  return newState;
+}
+
+function noState(isNew: boolean, isStored: boolean): string {
   const bug = `The provider's ${isNew ? "create" : "update"} returned neither an object nor an error. Report this to its authors.`;
-  return isNew
+  return isNew && !isStored
     ? `${bug} The object may exist without being in the state, so look for it and import it before you apply again.`
     : bug;
 }

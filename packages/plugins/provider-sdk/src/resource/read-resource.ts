@@ -2,11 +2,12 @@ import { nullValue } from "@landform/cty";
 import type { ReadResourceRequest, ReadResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { warnOfChanges } from "../changed-arguments.js";
-import { encodeResult } from "../hook-result.js";
+import { encodeResult, warnOfLost } from "../hook-result.js";
 import { PrivateStore } from "../private-data.js";
 import { Report } from "../report.js";
 import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
+import { keepOmitted } from "./keep-omitted.js";
 import type { ResourceDefinition } from "./resource-definition.js";
 
 export async function readResource<S extends SchemaDefinition, Client>(
@@ -26,7 +27,12 @@ export async function readResource<S extends SchemaDefinition, Client>(
     const prior = model.state(currentState);
     const result = await read.call(definition, { prior, private: store, error, warning, ...call });
     const given = { value: currentState, view: prior };
-    if (result !== undefined) return encodeResult(model, result, report, given);
+    if (result !== undefined) {
+      const lost = new Set<string>();
+      const completed = keepOmitted(model.definition, result, prior, { showsDrift: true, lost });
+      warnOfLost(lost, report);
+      return encodeResult(model, result, report, given, completed);
+    }
     if (report.hasErrors) return undefined;
     warnOfChanges(
       model,

@@ -202,7 +202,7 @@ export function define(record: Record<string, unknown>, key: string, value: unkn
 }
 
 /** A promise, a `Map` and `Headers` have no members of their own, and would be stored as empty. */
-function hasMembers(input: unknown): input is Readonly<Record<string, unknown>> {
+export function hasMembers(input: unknown): input is Readonly<Record<string, unknown>> {
   return (
     isRecord(input) && !(input instanceof Promise) && !(Symbol.iterator in input && Object.keys(input).length === 0)
   );

@@ -7,6 +7,7 @@ import {
   boolValue,
   dynamicNull,
   dynamicUnknown,
+  isWhollyKnown,
   numberFromBigInt,
   numberFromFloat64,
   numberToFloat64,
@@ -59,11 +60,23 @@ export function toPlain(value: Value): unknown {
   }
 }
 
+/** Whether any part of a view, as a hook receives it, is unknown. */
+export function holdsUnknown(view: unknown): boolean {
+  if (isUnknown(view)) return true;
+  if (isDynamicValue(view)) return !isWhollyKnown(view);
+  return typeof view === "object" && view !== null && Object.values(view).some(holdsUnknown);
+}
+
+/** In a view, only the results of `forHooks` have this method. */
+function isDynamicValue(view: unknown): view is Value {
+  return isRecord(view) && "type" in view && typeof view.toJSON === "function";
+}
+
 /** `value` for code that may take it for plain data. Its text and JSON are those of the data, and reading a member of that throws. */
 export function forHooks(value: Value): Value {
   // Members that are added to a spread copy would give each copy its own hidden class on Node 20.
   const copy = Object.defineProperties(Object.assign({}, value), {
-    toJSON: { value: () => toPlain(value) },
+    toJSON: { value: () => (value.kind === "unknown" ? undefined : toPlain(value)) },
     toString: { value: () => String(toPlain(value)) },
   });
   const isKeyed = value.kind === "known" && (value.type.kind === "map" || value.type.kind === "object");
