@@ -722,3 +722,20 @@ describe("the place of an edit", () => {
     expect(changes.map(({ place }) => placeIn(world, place))).toEqual(lines.map((line) => `${file}:${line}`));
   });
 });
+
+it.each([
+  ["2628000 * 12 * 3", 157680000, "157680000"],
+  ["60 * 60 * 24", 172800, "172800"],
+  ["30 + 5", 40, "40"],
+  ["60 * 5", 90, "90"],
+  ["60 * 60 * 3", 21600, "60 * 60 * 6"],
+  ["7 * 24 * 3600", 1209600, "14 * 24 * 3600"],
+  ["local.day * 7", 1209600, "local.day * 14"],
+])("edits %s to give %d as %s", async (old, size, want) => {
+  const code = (expression) => `locals {\n  day = 86400\n}\n${item(`  size = ${expression}`)}`;
+  const site = cloud({ "main.tf": code(old) });
+  await site.apply();
+  site.change({ a: { size } });
+  await site.drift();
+  expect(site.read("main.tf")).toBe(code(want));
+});

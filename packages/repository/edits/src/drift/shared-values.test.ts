@@ -24,6 +24,24 @@ const twoFiles = (main, variable, set) => ({
 
 const narrowed = [
   [
+    "a long name, without the words that another block has too",
+    { shop_priority_delivery_backlog_delay_item_warning: { size: 5 } },
+    prod,
+    twoFiles(
+      item(
+        "  size = «2¦var.priority_backlog_delay_warning_size»",
+        "shop_priority_delivery_backlog_delay_item_warning",
+      ) + item("  size = 2", "shop_bulk_delivery_backlog_delay_item_warning"),
+      added(
+        "priority_backlog_delay_warning_size",
+        "Sets size of acme_item.shop_priority_delivery_backlog_delay_item_warning",
+        "number",
+        2,
+      ),
+      "priority_backlog_delay_warning_size = 5\n",
+    ),
+  ],
+  [
     "a literal",
     { a: { size: 5 } },
     prod,
@@ -110,7 +128,7 @@ const narrowed = [
       item(
         '  size = 1«¦\n\n  dynamic "rule" {\n    for_each = var.a_extra_rule\n\n    content {\n      port = rule.value.port\n    }\n  }»',
       ),
-      added("a_extra_rule", "Added to rule of acme_item.a", "list(object({ port = number }))", "[]"),
+      added("a_extra_rule", "Added to rule of acme_item.a", "any", "[]"),
       "a_extra_rule = [\n  {\n    port = 22\n  },\n]\n",
     ),
   ],

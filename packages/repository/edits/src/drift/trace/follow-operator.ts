@@ -94,14 +94,30 @@ export function findEditsInBinaryOperation(
   if (!["+", "-", "*", "/", "%"].includes(operator))
     return deadEnd("condition", range, traversalsIn(binary).map(formatTraversal)[0]);
   if (patch.kind !== "set" || patch.path.length > 0) return deadEnd("computed", range);
-  // Edit the left operand unless only it is constant: in `var.days * 86400` and `7 * 86400` the right one is a unit.
-  const isLeft = !isConstant(left) || isConstant(right);
+  const [isLeftUnit, isRightUnit] = [left, right].map((each) => operator === "*" && isUnit(each, context));
+  const countsUnits = isLeftUnit !== isRightUnit;
+  // Nothing says which number of `730 * 12 * 3` to change, so the caller writes the plain value.
+  if (isConstant(binary) && !countsUnits) return deadEnd("computed", range);
+  const isLeft = countsUnits ? !isLeftUnit : !isConstant(left);
   const result = asNonNullNumber(patch.value);
   const other = asNonNullNumber(evaluateIn(isLeft ? right : left, context));
   const operand = result && other && solveForOperand(operator, result, other, isLeft);
   const isUsable = operand && result && (isInteger(asNumber(operand)) || !isInteger(asNumber(result)));
   if (!isUsable) return deadEnd("computed", range);
   return findEditsInOperand(isLeft ? left : right, operand, context);
+}
+
+/** The factors between units of time, and between units of size. */
+const unitFactors = ["24", "60", "365", "1000", "1024", "3600", "86400", "604800", "1048576"];
+const unitName = /^local\.(?:\w+_)?(?:minute|hour|day|week|month|year)(?:_in)?(?:_sec\w*)?$/;
+
+/** Whether `factor` only converts a unit, as `24 * 3600` and `local.seconds_per_day` do. */
+function isUnit(factor: Expression, context: TraceContext): boolean {
+  if (factor.kind === "parentheses") return isUnit(factor.inner, context);
+  if (factor.kind === "traversal") return unitName.test(formatTraversal(factor.traversal));
+  if (factor.kind === "binary")
+    return factor.operator === "*" && isUnit(factor.left, context) && isUnit(factor.right, context);
+  return isConstant(factor) && unitFactors.includes(primitiveText(evaluateIn(factor, context)) ?? "");
 }
 
 /**

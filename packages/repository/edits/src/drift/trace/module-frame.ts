@@ -162,11 +162,13 @@ export class ModuleFrame implements Frame {
     from: TraceContext,
   ) {
     const keys = patch.path.filter((step) => typeof step === "string").slice(-1);
+    const isPrefixed = name.startsWith(call.name);
     const naming = from.naming && {
       ...from.naming,
       address: `module.${call.name}`,
-      object: name.startsWith(call.name) ? "" : call.name,
+      object: isPrefixed ? "" : call.name,
       words: [name, ...keys],
+      shortWords: isPrefixed || keys.length > 0 ? undefined : (from.naming.shortWords ?? from.naming.words),
     };
     const context = caller.contextOf(call, this.#address.at(-1)?.key, { ...from, naming });
     return findEditsInArgument(call.body, name, patch, context, base);

@@ -43,7 +43,7 @@ export function overrideExpressions(override: Override, context: TraceContext): 
   const module = frame.values?.node.module;
   if (naming === undefined || module === undefined) return [];
   const old = override.oldCode ?? inlineLiteral(override.old, "hcl");
-  const name = variableName([naming.object, ...override.words], module);
+  const name = variableName(naming, override.words, module);
   const variable: NewVariable = {
     name,
     description: descriptionOf(override, naming.address),
@@ -88,7 +88,7 @@ function overrideByInstanceKey(single: NewVariable, override: Override, context:
   const variable = {
     name: single.name,
     description: `${single.description}, by the key of the instance`,
-    type: `map(${single.type})`,
+    type: single.type === "any" ? "any" : `map(${single.type})`,
     default: emptyObjectValue,
   };
   const lookup = `lookup(var.${single.name}, each.key, ${override.oldCode ?? inlineLiteral(override.old, "hcl")})`;

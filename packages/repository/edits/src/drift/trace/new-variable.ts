@@ -10,7 +10,7 @@ import { inlineLiteral } from "../text/literal.js";
 import { listOf, membersOf } from "../values/parts.js";
 import { patchSettingValue } from "../values/patch.js";
 import type { OwnCode } from "./own-code.js";
-import { syntaxOfFile } from "./trace-context.js";
+import { syntaxOfFile, type VariableNaming } from "./trace-context.js";
 
 export interface NewVariable {
   readonly name: string;
@@ -33,29 +33,71 @@ export function objectName({ type, name }: ResourceConfig, module: Module): stri
   return namesakes.length > 1 && !name.endsWith(noun) ? `${name}_${noun}` : name;
 }
 
-/** `words` in snake case, without a word that repeats the one before it, and with a number if the module has that name. */
-export function variableName(words: readonly string[], { variables }: Module): string {
-  const parts = words
-    .join("_")
-    .replace(/(?<=[a-z\d])(?=[A-Z])/g, "_")
-    .toLowerCase()
-    .split(/[^a-z\d]+/);
-  const base = parts.filter((part, at) => part !== "" && part !== parts[at - 1]).join("_");
+const longestName = 40;
+
+/** A name in snake case for the `argument` of an object, with a number if the module already has that name. */
+export function variableName(naming: VariableNaming, argument: readonly string[], module: Module): string {
+  const join = (parts: readonly string[]): string =>
+    parts
+      .flatMap(wordsOf)
+      .filter((word, at, all) => word !== all[at - 1])
+      .join("_");
+  const names = [
+    join([naming.object, ...argument]),
+    ...shorterNames(naming, module).map((object) => join([...object, ...(naming.shortWords ?? argument)])),
+  ];
+  const base = names.find(({ length }) => length <= longestName) ?? names.at(-1) ?? "";
   let name = base;
-  for (let number = 2; variables.has(name); number++) name = `${base}_${number}`;
+  for (let number = 2; module.variables.has(name); number++) name = `${base}_${number}`;
   return name;
 }
 
-/** The type of a variable for `value`. The elements of a list are objects, and other keyed values are maps. */
-export function typeText(value: Value | undefined, isElement = false): string {
-  const elements = listOf(value);
-  if (elements) return `list(${typeText(elements[0], true)})`;
-  const members = membersOf(value);
-  if (members === undefined) return value?.kind === "known" ? value.type.kind : "string";
-  const types = Array.from(members, ([name, member]) => ({ name, type: typeText(member) }));
-  const isUniform = types.every(({ type }) => type === types[0]?.type);
-  if (!isElement && isUniform) return `map(${types[0]?.type ?? "string"})`;
-  return `object({ ${types.map(({ name, type }) => `${name} = ${type}`).join(", ")} })`;
+/**
+ * The words of an object's name, and then ever fewer of them. Those that repeat its type go first, and then the leading
+ * ones. A word stays if the rest would fit one more block of that type.
+ */
+function shorterNames({ object, address }: VariableNaming, module: Module): readonly (readonly string[])[] {
+  const [type = ""] = address.split(".");
+  const resources = [...module.managedResources.values()].filter((each) => each.type === type);
+  const blocks = (type === "module" ? [...module.moduleCalls.values()] : resources).map(({ name }) => wordsOf(name));
+  const matches = (words: readonly string[]): number =>
+    blocks.filter((block) => words.every((word) => block.includes(word))).length;
+  const whole = wordsOf(object);
+  const own = whole.filter((word) => !wordsOf(type).includes(word));
+  let words = startsWithLetter(own) ? own : whole;
+  const names = [whole, words];
+  for (const dropped of words.slice(0, -1)) {
+    const rest = words.filter((word) => word !== dropped);
+    if (!startsWithLetter(rest) || matches(rest) > matches(words)) continue;
+    words = rest;
+    names.push(rest);
+  }
+  return names;
+}
+
+function startsWithLetter([first = ""]: readonly string[]): boolean {
+  return /^[a-z]/.test(first);
+}
+
+function wordsOf(name: string): readonly string[] {
+  return (
+    name
+      .replace(/(?<=[a-z\d])(?=[A-Z])/g, "_")
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? []
+  );
+}
+
+/**
+ * The type of a variable for `value`. It is `any` unless that is a primitive, or a list or map of like primitives: an
+ * object type would silently drop an attribute that somebody adds later.
+ */
+export function typeText(value: Value | undefined): string {
+  const parts = listOf(value) ?? membersOf(value)?.values();
+  if (parts === undefined) return value?.kind === "known" ? value.type.kind : "string";
+  const [element = "string", ...others] = new Set(Array.from(parts, typeText));
+  if (others.length > 0 || !["string", "number", "bool"].includes(element)) return "any";
+  return `${listOf(value) ? "list" : "map"}(${element})`;
 }
 
 /** Append the variable's block to the file that has the module's other variables, or else to `fallback`. */

@@ -60,6 +60,8 @@ export interface VariableNaming {
   readonly object: string;
   /** The name of the argument, and the key within it. */
   readonly words: readonly string[];
+  /** In a module call, the resource's own argument. It replaces `words` if the name would be too long. */
+  readonly shortWords?: readonly string[] | undefined;
   readonly isMapEntry: boolean;
 }
 
