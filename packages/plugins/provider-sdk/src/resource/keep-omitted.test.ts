@@ -31,6 +31,7 @@ it.each([
   ["a map", { map: { a, b } }, { map: { b: { name: "b" } } }, { map: { b } }, []],
   ["a reordered list", { list: [a, b] }, { list: [{ name: "b" }, { name: "a" }] }, { list: [b, a] }, []],
   ["a changed element", { list: [a] }, { list: [{ name: "a", role: "r" }] }, { list: [{ ...a, role: "r" }] }, []],
+  ["the only element", { list: [{ key: "A" }] }, { list: [{ role: "r" }] }, { list: [{ key: "A", role: "r" }] }, []],
   ["another element", { list: [a] }, { list: [{ name: "c" }] }, { list: [{ name: "c" }] }, ["key"]],
 ])("reads %s", (_, prior, result, want, wantLost) => {
   const lost = new Set();

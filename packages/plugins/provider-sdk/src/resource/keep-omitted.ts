@@ -74,10 +74,12 @@ function pairElements(
   const required = names.filter((name) => schema[name]?.kind === "attribute" && schema[name].schema.required);
   const pairs = new Map<Members, Members>();
   const unpaired = [...earlier];
+  const isOnlyElement = elements.length === 1 && earlier.length === 1;
   for (const keys of [["id"], names, required])
     for (const element of elements) {
       const given = keys.filter((name) => name in schema && hasValue(element[name]));
-      if (pairs.has(element) || given.length === 0) continue;
+      const isComparable = given.length > 0 || (isOnlyElement && keys === required);
+      if (pairs.has(element) || !isComparable) continue;
       const index = unpaired.findIndex((other) => isSameElement(element, other, given));
       const [found] = index < 0 ? [] : unpaired.splice(index, 1);
       if (found !== undefined) pairs.set(element, found);
