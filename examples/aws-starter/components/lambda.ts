@@ -1,0 +1,55 @@
+import { type ArgumentsOf, type Asset, component, type Input, type Ref, resource } from "landform/config";
+import { allow, type Link } from "./link.js";
+import { awsName } from "./names.js";
+
+export interface LambdaOptions {
+  /** The bundle of a module that exports `handler`. */
+  readonly code: Asset;
+  /** What the function may use, such as `[notes.read, inbox.send]`. */
+  readonly link?: readonly Link[];
+  readonly environment?: Readonly<Record<string, Input<string>>>;
+  readonly overrides?: Partial<ArgumentsOf<"aws_lambda_function">>;
+}
+
+export interface Lambda {
+  readonly name: Ref<string>;
+  readonly arn: Ref<string>;
+  readonly invokeArn: Ref<string>;
+}
+
+/** A Lambda function with its own role, which may only write its log and use its links. */
+export function lambda(name: string, { code, link = [], environment, overrides }: LambdaOptions): Lambda {
+  return component(name, () => {
+    const functionName = overrides?.function_name ?? awsName(name);
+    const log = resource("aws_cloudwatch_log_group", "function", {
+      name: `/aws/lambda/${functionName}`,
+      retention_in_days: 30,
+    });
+    const role = resource("aws_iam_role", "function", {
+      name: awsName(name),
+      assume_role_policy: allow({ Action: "sts:AssumeRole", Principal: { Service: "lambda.amazonaws.com" } }),
+    });
+    const policy = resource("aws_iam_role_policy", "function", {
+      name: "links",
+      role: role.id,
+      policy: allow(
+        { Action: ["logs:CreateLogStream", "logs:PutLogEvents"], Resource: `${log.arn}:*` },
+        ...link.map(({ actions, resources }) => ({ Action: actions, Resource: resources })),
+      ),
+    });
+    const variables = Object.assign({}, ...link.map((each) => each.environment), environment);
+    const created = resource("aws_lambda_function", "function", {
+      function_name: functionName,
+      role: role.arn,
+      runtime: "nodejs22.x",
+      handler: "index.handler",
+      timeout: 10,
+      filename: code.path,
+      source_code_hash: code.base64sha256,
+      environment: Object.keys(variables).length > 0 ? { variables } : undefined,
+      depends_on: [policy],
+      ...overrides,
+    });
+    return { name: created.function_name, arn: created.arn, invokeArn: created.invoke_arn };
+  });
+}

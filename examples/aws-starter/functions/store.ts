@@ -1,0 +1,11 @@
+import { DynamoDBClient, PutItemCommand } from "@aws-sdk/client-dynamodb";
+
+const dynamodb = new DynamoDBClient({});
+
+export async function handler(event: { Records: { body: string }[] }) {
+  for (const { body } of event.Records) {
+    const { id, text } = JSON.parse(body);
+    const Item = { id: { S: id }, text: { S: text } };
+    await dynamodb.send(new PutItemCommand({ TableName: process.env.NOTES_TABLE, Item }));
+  }
+}

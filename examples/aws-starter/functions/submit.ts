@@ -1,0 +1,11 @@
+import { randomUUID } from "node:crypto";
+import { SendMessageCommand, SQSClient } from "@aws-sdk/client-sqs";
+
+const sqs = new SQSClient({});
+
+export async function handler({ body, isBase64Encoded }: { body?: string; isBase64Encoded?: boolean }) {
+  if (!body) return { statusCode: 400, body: "The note is empty." };
+  const note = { id: randomUUID(), text: isBase64Encoded ? Buffer.from(body, "base64").toString() : body };
+  await sqs.send(new SendMessageCommand({ QueueUrl: process.env.INBOX_QUEUE_URL, MessageBody: JSON.stringify(note) }));
+  return { statusCode: 202, body: note.id };
+}

@@ -1,0 +1,1 @@
+protect_data = true

@@ -1,0 +1,15 @@
+import { declarationsOf } from "landform";
+import { expect, test } from "vitest";
+import { queue } from "../components/index.js";
+import { stack } from "../stack.js";
+
+test("the function that shows notes cannot change them", async () => {
+  const { resource } = await declarationsOf(() => stack({ protectData: true }));
+  expect(resource.aws_iam_role_policy.show_function.policy).toContain("dynamodb:GetItem");
+  expect(resource.aws_iam_role_policy.show_function.policy).not.toContain("dynamodb:PutItem");
+});
+
+test("a queue keeps the messages that fail", async () => {
+  const { resource } = await declarationsOf(() => queue("mail"));
+  expect(resource.aws_sqs_queue.mail_queue.redrive_policy).toContain("aws_sqs_queue.mail_failed.arn");
+});

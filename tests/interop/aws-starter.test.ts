@@ -1,0 +1,113 @@
+// @module-tag long
+
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { isOnPath } from "../kit/servers/loopback.mjs";
+import { haveMoto, startMoto } from "../kit/servers/moto.mjs";
+import { read } from "../manual/repository.js";
+import { librarySandbox, repository, runProgram } from "../support/library-program.js";
+import { haveTerraform, sandbox } from "../support/sandbox.js";
+import { manualFiles, typeErrors } from "../support/typescript-manual.js";
+import { unzip } from "../support/unzip.js";
+import { haveAws, providerMirror } from "./real-services.js";
+import { toolIn } from "./tools.js";
+
+/** A copy of the starter that has this repository's packages, with its state bucket in moto. */
+async function starterOnMoto() {
+  const moto = await startMoto();
+  onTestFinished(() => moto.close());
+  await moto.ask("/acme-state", { method: "PUT" });
+  const box = librarySandbox({
+    "cli.tfrc": `provider_installation {\n  filesystem_mirror {\n    path = "${providerMirror}"\n  }\n}\n`,
+    "functions/not-installed.d.ts": 'declare module "@aws-sdk/client-sqs";',
+    // Unlike an installed package, a linked one would be transformed.
+    "vitest.config.mjs": "export default { test: { server: { deps: { external: [/dist.lib/] } } } };",
+    "network.tf.ts": manualFiles()["aws/main.tf.ts"],
+    "test/routes.ts": `import { blocks, count, resource, t, variable } from "landform/config";
+      const names = variable("names", { type: t.list(t.string) });
+      resource("aws_route_table", "a", { count: 1, vpc_id: names[count.index], route: blocks({ cidr_block: "0.0.0.0/0" }) });`,
+  });
+  const at = (...names) => path.join(box.directory, ...names);
+  cpSync(path.join(repository, "examples", "aws-starter"), at(), { recursive: true });
+  for (const name of [".bin", "@aws-sdk", "@types", "vitest"])
+    symlinkSync(path.join(repository, "node_modules", name), at("node_modules", name));
+  const env = { ...moto.env, TF_CLI_CONFIG_FILE: at("cli.tfrc"), AWS_EC2_METADATA_DISABLED: "true" };
+  return { box, at, env, ours: toolIn(at(), "landform", env) };
+}
+
+/** Replace the directory of the components with their packed tarball. */
+async function installComponents({ box, at }) {
+  expect(await box.run(["pack", "--offline", "./components"], { program: "npm" })).toMatchObject({ code: 0 });
+  const installed = at("node_modules/@acme/components");
+  mkdirSync(installed, { recursive: true });
+  execFileSync("tar", ["-xf", at("acme-components-0.1.0.tgz"), "--strip-components=1", "-C", installed]);
+  rmSync(at("components"), { recursive: true });
+  box.write({
+    "components/index.ts": 'export * from "@acme/components";',
+    "test/mistake.ts": `import { queue } from "@acme/components";
+      // @ts-expect-error The package has the provider's types.
+      queue("a", { overrides: { no_such_argument: 1 } });`,
+  });
+}
+
+/** Run a function's archive with the variables that it was deployed with. */
+async function invoke({ box, at, env }, { filename, function_name, environment }, event) {
+  await unzip(at(filename), at(function_name));
+  const program = `import { handler } from "./${function_name}/index.mjs";
+    console.log(JSON.stringify(await handler(${JSON.stringify(event)}) ?? null));`;
+  const variables = { ...env, AWS_REGION: "eu-west-1", NODE_NO_WARNINGS: "1", ...environment[0].variables };
+  return JSON.parse((await runProgram(box, program, variables)).join());
+}
+
+it.skipIf(!haveAws || !haveMoto || !haveTerraform)(
+  "checks, packs and applies the starter and the manual's AWS file (needs the provider, moto_server and terraform)",
+  async () => {
+    const starter = await starterOnMoto();
+    const { box, at, env, ours } = starter;
+    await ours.succeed("init");
+    await ours.succeed("types");
+    expect.soft(await box.run(["test"], { program: "npm" })).toMatchObject({ code: 0 });
+    await installComponents(starter);
+    expect.soft(typeErrors(at())).toBe("");
+    await ours.succeed("init", "-all");
+    await ours.succeed("apply", "-all", "-root=@prod", "-auto-approve");
+
+    const { resources } = JSON.parse(await ours.succeed("-root=@prod", "state", "pull"));
+    const stored = (type, name) =>
+      resources.find((each) => each.type === type && each.name === name).instances[0].attributes;
+    expect(stored("aws_dynamodb_table", "notes_table")).toMatchObject({
+      name: "notes-prod-notes",
+      deletion_protection_enabled: true,
+    });
+    expect(JSON.parse(stored("aws_iam_role_policy", "submit_function").policy).Statement).toMatchObject([
+      { Resource: expect.stringContaining("/aws/lambda/notes-prod-submit") },
+      { Action: ["sqs:SendMessage"], Resource: [stored("aws_sqs_queue", "inbox_queue").arn] },
+    ]);
+    expect(stored("aws_security_group", "web").ingress).toHaveLength(2);
+
+    const call = (name, event) => invoke(starter, stored("aws_lambda_function", `${name}_function`), event);
+    await call("store", { Records: [{ body: '{ "id": "1", "text": "hello" }' }] });
+    expect(await call("show", { pathParameters: { id: "1" } })).toMatchObject({ statusCode: 200, body: "hello" });
+
+    await ours.succeed("synth");
+    const terraform = toolIn(at(), "terraform", { ...env, TF_WORKSPACE: "notes-prod" });
+    const plan = await terraform.succeed("plan", "-no-color", "-refresh=false", "-var-file=prod.tfvars");
+    // moto adds settings to a distribution, and white space to a redrive policy.
+    expect(plan.match(/\S+(?= (will|must) be )/g)).toEqual([
+      "aws_cloudfront_distribution.site_cdn",
+      "aws_sqs_queue.inbox_queue",
+    ]);
+  },
+);
+
+it.skipIf(!isOnPath("actionlint"))("has a workflow that fits the action (needs actionlint)", () => {
+  const workflow = read("examples/aws-starter/.github/workflows/landform.yml").replaceAll(/OWNER\/landform@\S+/g, "./");
+  const box = sandbox({
+    "action.yml": read("action.yml"),
+    ".github/workflows/landform.yml": workflow,
+    ".git/HEAD": "",
+  });
+  expect(spawnSync("actionlint", { cwd: box.directory, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
+});
