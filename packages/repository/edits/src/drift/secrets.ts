@@ -12,9 +12,15 @@ import { hasSensitive, markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
 import { toPlainJson, toPlainObject } from "../plain/data.js";
 import type { Planned } from "../proof/planned.js";
-import { looksSecret, type NamedText, nameOfMember, stringsWithKeyNames } from "../secrets/looks-secret.js";
+import {
+  looksSecret,
+  type NamedText,
+  nameOfElement,
+  nameOfMember,
+  stringsWithKeyNames,
+} from "../secrets/looks-secret.js";
 import { knownIdsOf } from "../secrets/outside-secrets.js";
-import { pathsWhere, primitiveText, type Step, valueAtPath } from "./values/parts.js";
+import { listOf, pathsWhere, primitiveText, type Step, valueAtPath } from "./values/parts.js";
 
 /** Shorter secrets are not searched for in other values, because ordinary names and sizes would match. */
 const leastLength = 6;
@@ -76,7 +82,10 @@ export class Secrets {
     const keys = leaf.path.map(plainKey);
     const steps = keys.map((key): Step => (typeof key === "string" ? key : { index: key }));
     const parent = valueAtPath(withoutMarksDeep(change.before).value, steps.slice(0, -1));
-    const name = nameOfMember(toPlainObject(parent), keys.findLast((key) => typeof key === "string") ?? "");
+    const member = nameOfMember(toPlainObject(parent), keys.findLast((key) => typeof key === "string") ?? "");
+    const last = keys.at(-1);
+    const name =
+      typeof last === "number" ? nameOfElement(listOf(parent)?.map(primitiveText) ?? [], last, member) : member;
     // If the old value is in plain code and also in a secret document, treat this attribute as a public part of that
     // document.
     const isPublicPart = leaf.planned && textsIn(leaf.planned).some((text) => this.#withParts.hasSecret(text));

@@ -4,6 +4,7 @@
 import { isRecord } from "@landform/diagnostics";
 import { hasSecretFormat } from "@landform/lint";
 import { type Data, parseDocument, textAt } from "../plain/data.js";
+import { hasPositionalSecret, isSecretArgument } from "./command-lines.js";
 import { randomWords } from "./random-text.js";
 import { matchesScannerRule } from "./scanner-rules.js";
 import { isNamedSecret, isNameOfPublicValue } from "./secret-names.js";
@@ -46,7 +47,8 @@ export function stringsWithKeyNames(data: unknown, name = ""): readonly NamedTex
     const document = parseDocument(data);
     return document === undefined ? [{ name, text: data }] : stringsWithKeyNames(document, name);
   }
-  if (Array.isArray(data)) return data.flatMap((each) => stringsWithKeyNames(each, name));
+  if (Array.isArray(data))
+    return data.flatMap((each, index) => stringsWithKeyNames(each, nameOfElement(data, index, name)));
   return isRecord(data)
     ? Object.keys(data).flatMap((key) => stringsWithKeyNames(data[key], nameOfMember(data, key)))
     : [];
@@ -62,6 +64,11 @@ export function nameOfMember(parent: Data, key: string): string {
     : key;
 }
 
+/** The name to judge an element by: that of its list, unless it is a password as in `["--password", "x"]`. */
+export function nameOfElement(list: readonly unknown[], index: number, name: string): string {
+  return isSecretArgument(list, index) ? "password" : name;
+}
+
 const base64 = /^[\w+/]{16,}={0,2}$/;
 
 /** Patterns of common credentials that secretlint's rules miss, and that need not be long or look random. */
@@ -69,11 +76,16 @@ const furtherForms = Object.values({
   awsAccessKey: /\b(?:AKIA|ASIA)[A-Z\d]{16}\b/,
   gitLabToken: /\bgl[a-z]{1,4}t-[\w-]{20}/,
   httpAuthorization: /^(?:Basic|Bearer) [\w.+/=-]{16,}$/,
-  curlWithPassword: /\bcurl\b.{0,200} (?:-u|--user) ["']?[^\s:]+:[^\s$]/,
+  curlWithPassword: /\bcurl\b.{0,200} (?:-u ?|--user[ =])["']?[^\s:]+:[^\s$]/,
 });
 
 function matchesKnownSecretFormat(text: string): boolean {
-  return hasSecretFormat(text) || furtherForms.some((form) => form.test(text)) || matchesScannerRule(text);
+  return (
+    hasSecretFormat(text) ||
+    furtherForms.some((form) => form.test(text)) ||
+    hasPositionalSecret(text) ||
+    matchesScannerRule(text)
+  );
 }
 
 /** Whether decoded base64 is readable text with spaces, and not the random bytes of a key. */
