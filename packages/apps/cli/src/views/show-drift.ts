@@ -48,7 +48,7 @@ function offeredDiff({ path: file, before = "", after }: FileChange): string {
   return unifiedDiff(before, after, relative(file), 0);
 }
 
-function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): string {
+function driftDocument({ changes, pending, files }: KeptDrift, isWritten: boolean): string {
   const placed = <Place extends { readonly file: string }>(place: Place | undefined) =>
     place ? { ...place, file: relative(place.file) } : null;
   const entries = changes.map(
@@ -79,11 +79,16 @@ function driftDocument({ changes, files }: KeptDrift, isWritten: boolean): strin
     diff: diffOf(file),
     ignored: file.isIgnored === true,
   }));
-  return formatDocument({ format_version: "1.0", changes: entries, edits, written: isWritten });
+  return formatDocument({ format_version: "1.0", changes: entries, pending, edits, written: isWritten });
 }
 
-function driftText({ terminal: { style } }: ViewContext, { changes, files }: KeptDrift, isWritten: boolean): string {
-  if (changes.length === 0) return "No drift. The next apply would undo nothing that was changed outside.\n";
+function driftText(
+  { terminal: { style } }: ViewContext,
+  { changes, pending, files }: KeptDrift,
+  isWritten: boolean,
+): string {
+  if (changes.length === 0)
+    return pending.length === 0 ? "No drift.\n" : `No drift since the state was last stored.\n${pendingText(pending)}`;
   const [kept, left] = [changes.filter((change) => !change.left), changes.filter((change) => change.left)];
   const section = (title: string, own: readonly DriftChange[]): readonly string[] =>
     own.length === 0 ? [] : [`${style.bold(title)}\n${objectLines(own).join("\n")}\n`];
@@ -103,8 +108,14 @@ function driftText({ terminal: { style } }: ViewContext, { changes, files }: Kep
     ...diffs,
     ...ignored,
     ...section("Changed outside, and left for you:", left),
+    ...(pending.length > 0 ? [pendingText(pending)] : []),
     `${style.bold([...(kept.length > 0 ? [edits] : []), ...rest].join(" "))}\n`,
   ].join("\n");
+}
+
+function pendingText(pending: KeptDrift["pending"]): string {
+  const names = escapeLine(abridge(pending.map(nameOf), 3).join(", "));
+  return `The plan still changes ${names}. Read it before you apply: an outside change that the state already has looks like a change of the code.\n`;
 }
 
 function objectLines(changes: readonly DriftChange[]): readonly string[] {
@@ -112,7 +123,7 @@ function objectLines(changes: readonly DriftChange[]): readonly string[] {
   return [...objects].flatMap(([name, own]) => [`  ${name}`, ...own.flatMap(changeLines)]).map(escapeLine);
 }
 
-function nameOf({ root, address }: DriftChange): string {
+function nameOf({ root, address }: Pick<DriftChange, "root" | "address">): string {
   return root === undefined ? address : `${root}:${address}`;
 }
 

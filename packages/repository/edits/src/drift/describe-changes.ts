@@ -4,12 +4,22 @@ import { isSameValue, undoneDrift } from "@landform/plan";
 import { explainPlan, hideKeys } from "@landform/project";
 import type { Draft, FileChange } from "../files/draft.js";
 import type { OtherEnvironments } from "../proof/other-environments.js";
+import type { Planned } from "../proof/planned.js";
 import { namesOf, settlingBlocks } from "../proof/reached.js";
+import type { DriftFilter } from "./drift-options.js";
 import { attributeText, type DriftedRoot, type DriftedValue, type ValueProgress } from "./drifted-root.js";
 import { ignoreRule } from "./ignore-rule.js";
 import { reasonValueWasNotKept } from "./left-reason.js";
 import { driftInComputedAttributes } from "./reported-changes.js";
-import type { DriftChange, DriftFile, DriftPlace, LeftDrift, StaleComment, WiderEdit } from "./result.js";
+import type {
+  DriftChange,
+  DriftFile,
+  DriftPlace,
+  LeftDrift,
+  PendingObject,
+  StaleComment,
+  WiderEdit,
+} from "./result.js";
 import { findWhereSecretIsSet } from "./secret-place.js";
 import { staleDescriptions } from "./stale-descriptions.js";
 import { inlineLiteral } from "./text/literal.js";
@@ -95,6 +105,21 @@ export async function describeChanges(
   }
   const order = ({ address, attribute = "" }: DriftChange): string => `${address} ${attribute}`;
   return [...changed, ...deleted].sort((a, b) => (order(a) < order(b) ? -1 : 1));
+}
+
+/** The selected objects that the plan changes, except those in `listed`. */
+export function pendingObjects(
+  root: string | undefined,
+  { plan, project }: Planned,
+  filter: DriftFilter,
+  listed: readonly DriftChange[] = [],
+): readonly PendingObject[] {
+  const changed = plan.changes.filter(
+    ({ address, change }) => !["no-op", "read"].includes(change.action) && filter(address, undefined),
+  );
+  const addresses = new Set(changed.map(({ address }) => hideKeys(formatAbsResourceInstance(address), project)));
+  for (const { address } of listed) addresses.delete(address);
+  return Array.from(addresses, (address) => ({ ...(root !== undefined && { root }), address }));
 }
 
 /** The comments on the lines that were edited for a value, and the prose in its object's block that states the old value. */

@@ -14,6 +14,7 @@ import { Secrets } from "./secrets.js";
 import { ParsedFiles } from "./text/parsed-files.js";
 import { writableVariableFiles } from "./trace/root-variables.js";
 import { isReadOnly } from "./values/arguments.js";
+import { isToolTimestamp } from "./values/timestamps.js";
 
 /** A value that the plan would undo or overwrite. */
 export interface DriftedValue {
@@ -106,10 +107,11 @@ export class DriftedRoot {
     }
   }
 
-  /** The values that the current plan would undo, except for secrets, which are never written. */
+  /** The values that the current plan would undo, except for secrets and tools' timestamps, which are never written. */
   keepableValues(): readonly DriftedValue[] {
     return this.driftedValuesUndoneBy(this.current).filter(
-      ({ change, outside }) => outside.fate === "undone" && !this.secrets.forbids("write", change, outside),
+      ({ change, outside }) =>
+        outside.fate === "undone" && !isToolTimestamp(outside) && !this.secrets.forbids("write", change, outside),
     );
   }
 

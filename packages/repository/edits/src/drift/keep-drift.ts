@@ -8,14 +8,14 @@ import { OtherEnvironments } from "../proof/other-environments.js";
 import { isPlanned } from "../proof/planned.js";
 import { withoutEdits } from "../proof/proved-draft.js";
 import type { EnvironmentOptions } from "../proof/repository-view.js";
-import { describeChanges } from "./describe-changes.js";
-import { type DriftSelection, planProblems } from "./drift-options.js";
+import { describeChanges, pendingObjects } from "./describe-changes.js";
+import { type DriftSelection, driftFilterOf, planProblems } from "./drift-options.js";
 import { DriftedRoot } from "./drifted-root.js";
 import { ignoredFiles } from "./ignored-files.js";
 import { Interrupted } from "./judge-plans.js";
 import { maskFile } from "./mask-files.js";
 import { verifyEditsByPlan } from "./prove-edits.js";
-import type { DriftChange, DriftReport, DriftResult } from "./result.js";
+import type { DriftChange, DriftReport, DriftResult, PendingObject } from "./result.js";
 import { addEditsWithSideEffects } from "./wider-edits.js";
 
 export interface DriftTarget {
@@ -44,6 +44,11 @@ export interface DriftOptions extends EnvironmentOptions {
 export interface KeptDrift extends DriftResult {
   /** The edited files, to pass to `writeDraft`. */
   readonly draft: ProvedDraft;
+  /**
+   * The objects that the plan still changes, and of which no drift is left. Either their code has changed, or a refresh has
+   * already stored an outside change. A plan cannot tell which.
+   */
+  readonly pending: readonly PendingObject[];
   /** At least one root could not be planned. Its errors went to `report`. */
   readonly hasFailed: boolean;
 }
@@ -72,6 +77,7 @@ export async function keepDrift(
   try {
     let draft = withoutEdits(options.draft);
     const changes: DriftChange[] = [];
+    const pending: PendingObject[] = [];
     const texts: string[] = [];
     const sources = new Map<string, Uint8Array>();
     const idTests: ((word: string) => boolean)[] = [];
@@ -83,7 +89,9 @@ export async function keepDrift(
       const group: { readonly target: DriftTarget; readonly root: DriftedRoot }[] = [];
       while (waiting.length > 0 && group.length < mostOpenRoots) {
         const next = waiting.splice(0, mostOpenRoots - group.length);
-        const opened = await Promise.all(next.map((target) => limiter.run(() => openRoot(target, draft, report))));
+        const opened = await Promise.all(
+          next.map((target) => limiter.run(() => openRoot(target, draft, report, pending))),
+        );
         group.push(...next.flatMap((target, at) => (opened[at] ? { target, root: opened[at] } : [])));
       }
       const roots = group.map(({ root }) => root);
@@ -96,7 +104,16 @@ export async function keepDrift(
         for (const [name, source] of first.project.sources) sources.set(name, source);
       }
       for (const { target, root } of group) {
-        changes.push(...(await describeChanges(root, draft, environments, mask)));
+        const described = await describeChanges(root, draft, environments, mask);
+        changes.push(...described);
+        pending.push(
+          ...pendingObjects(
+            root.name,
+            root.current,
+            root.filter,
+            described.filter(({ left }) => left),
+          ),
+        );
         await closeWatch(target, root.first, report);
       }
     }
@@ -109,7 +126,8 @@ export async function keepDrift(
       ...mask(file),
       ...(ignored.has(file.path) && { isIgnored: true }),
     }));
-    return { changes, files, draft, hasFailed };
+    pending.sort((a, b) => (`${a.root} ${a.address}` < `${b.root} ${b.address}` ? -1 : 1));
+    return { changes, pending, files, draft, hasFailed };
   } catch (error) {
     if (error instanceof Interrupted) return undefined;
     throw error;
@@ -119,8 +137,16 @@ export async function keepDrift(
   }
 }
 
-/** Make the first plan of a root. Returns undefined, and closes the watch, if the plan fails or nothing has drifted. */
-async function openRoot(target: DriftTarget, draft: Draft, report: DriftReport): Promise<DriftedRoot | undefined> {
+/**
+ * Make the first plan of a root. Returns undefined, and closes the watch, if the plan fails or nothing has drifted.
+ * Without drift, the objects that the plan changes are added to `pending`.
+ */
+async function openRoot(
+  target: DriftTarget,
+  draft: Draft,
+  report: DriftReport,
+  pending: PendingObject[],
+): Promise<DriftedRoot | undefined> {
   const { name, watch, selection = {} } = target;
   const first = target.planned ?? (await watch.plan(draft.files));
   if (first === undefined) throw new Interrupted();
@@ -129,8 +155,10 @@ async function openRoot(target: DriftTarget, draft: Draft, report: DriftReport):
     ...(first.plan ? planProblems(first.plan, selection, name === undefined) : []),
   ];
   report(name, problems, first.sources);
-  if (isPlanned(first) && !hasErrors(problems) && driftedObjects(first.plan).size > 0)
-    return DriftedRoot.open(name, watch, first, selection);
+  if (isPlanned(first) && !hasErrors(problems)) {
+    if (driftedObjects(first.plan).size > 0) return DriftedRoot.open(name, watch, first, selection);
+    pending.push(...pendingObjects(name, first, driftFilterOf(selection)));
+  }
   await closeWatch(target, first, report);
   return undefined;
 }

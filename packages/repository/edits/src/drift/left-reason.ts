@@ -3,6 +3,7 @@ import type { DriftedRoot, DriftedValue, Refusal, ValueProgress } from "./drifte
 import { type DriftPlace, deadEndReasons } from "./result.js";
 import type { PlanTracer } from "./trace/plan-tracer.js";
 import type { DeadEnd } from "./trace/trace-context.js";
+import { isToolTimestamp } from "./values/timestamps.js";
 
 /** The reason to report for a value that no edit keeps. `whereSet` finds the line on which a secret is set. */
 export function reasonValueWasNotKept(
@@ -31,6 +32,11 @@ export function reasonValueWasNotKept(
     return { reason: "secret", detail: "The value has the text of a sensitive value.", place };
   if (root.secrets.forbids("write", change, outside))
     return { reason: "secret", detail: "The value looks like a secret.", place, isScanned: true };
+  if (isToolTimestamp(outside))
+    return {
+      reason: "timestamp",
+      detail: "The value looks like a timestamp that a tool sets. Ignore it, because it will change again.",
+    };
   if (outside.planned?.kind === "unknown")
     return {
       reason: "reference",

@@ -10,6 +10,8 @@ export interface DriftResult {
   readonly files: readonly DriftFile[];
 }
 
+export type PendingObject = Pick<DriftChange, "root" | "address">;
+
 export interface DriftFile extends FileChange {
   /** Git ignores the file, so no commit will have the edit. */
   readonly isIgnored?: boolean;
@@ -119,9 +121,18 @@ export type DeadEndReason = (typeof deadEndReasons)[number];
  * - `pending`: the code has a change of this value that is not applied yet.
  * - `object`, `environment`: the edit would change another of these, or reaches an argument that the plan leaves unknown.
  * - `reported`: only a computed attribute shows the change.
+ * - `timestamp`: the value is a time that a tool records, so it should be ignored.
  * - `unproved`: the plan with the edit fails or is denied by a policy, or it still undoes the value.
  */
-export type LeftReason = DeadEndReason | "deleted" | "pending" | "object" | "environment" | "reported" | "unproved";
+export type LeftReason =
+  | DeadEndReason
+  | "deleted"
+  | "pending"
+  | "object"
+  | "environment"
+  | "reported"
+  | "timestamp"
+  | "unproved";
 
 /** Receives diagnostics as they occur. A root that has an error is missing from the result. */
 export type DriftReport = (root: string | undefined, diagnostics: readonly Diagnostic[], sources: SourceLookup) => void;
