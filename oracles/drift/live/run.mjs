@@ -218,13 +218,15 @@ function writeSample(seed) {
   });
   const chosen = new Set();
   while (chosen.size < Math.min(40, kept.length)) chosen.add(pick(kept));
-  const sections = [...chosen].map(({ name, address }, index) => {
+  const file = path.join(work, "sample.md");
+  writeFileSync(file, `# ${chosen.size} of ${kept.length} edits\n`);
+  for (const [index, { name, address }] of [...chosen].entries()) {
     const top = path.join(work, name);
     const { output, diff } = keepDrift(top, new Runner(top, stacks[name].first, "first"), "-no-color", address);
     const [summary] = output.split("\n\n");
-    return `## ${index + 1}. ${name}\n\n\`\`\`text\n${summary}\n\`\`\`\n\n\`\`\`diff\n${diff}\`\`\`\n`;
-  });
-  writeFileSync(path.join(work, "sample.md"), `# ${chosen.size} of ${kept.length} edits\n\n${sections.join("\n")}`);
+    const section = `\n## ${index + 1}. ${name}\n\n\`\`\`text\n${summary}\n\`\`\`\n\n\`\`\`diff\n${diff}\`\`\`\n`;
+    writeFileSync(file, section, { flag: "a" });
+  }
 }
 
 function judge(top, setup, first, second) {
