@@ -11,7 +11,7 @@ const others = String.raw`(?:[^\n|;&]|(?<=\\\r?)\n){0,200}?`;
 
 /** Short options mean something else in each program: `-p` is also a port, and an option of `mkdir`. */
 const passwordOptions = [
-  ["mysql[a-z]*|mariadb", `-p["']?(?![\\d.]+:\\d)`],
+  ["(?<!(?:lib|log|etc)/)mysql[a-z]*|mariadb", `-p["']?(?![\\d.]+:\\d)`],
   ["sshpass", `-p(?:${gap})?(?!\\d{1,5} )`],
   ["(?:docker|podman|buildah|skopeo|oras|registry|az|acr|oc|cf) login", `-p${gap}`],
   ["mongo(?:sh|dump|restore|import|export)?|cqlsh|useradd|usermod", `-p${gap}(?![\\d.]+:\\d)`],
@@ -20,6 +20,8 @@ const passwordOptions = [
   ["ldap[a-z]+", `-w${gap}`],
   ["htpasswd", `-[a-zA-Z]{0,4}b[a-zA-Z]{0,4} \\S+ \\S+${gap}`],
   ["rabbitmqctl", `(?:add_user|change_password) \\S+${gap}`],
+  ["openssl", "pass:"],
+  ["smbclient", String.raw`-U \S{1,80}%`],
   ["mysqladmin", `password${gap}`],
   ["sqlplus|expdp|impdp|rman", String.raw`\w+/(?![\w/]*\.sql)`],
 ].map(([programs, option]) => String.raw`\b(?:${programs})(?=[\s"])${others}[\s"']${option}${literal}`);
@@ -41,7 +43,8 @@ const positions = [...passwordOptions, ...otherPositions].map((source) => new Re
 const optionWithValue = new RegExp(String.raw`(?<![^\s"'])--?(\w[\w.-]{1,60})(?=${gap}(${literal}[^\s"']{0,40}))`, "g");
 
 /** Options that take no value, such as `--password-stdin`, or that take the name of a secret. */
-const takesNoSecret = /^(?:no|ask|skip|with|use|enable|disable|generate)-|-stdin$|^(?:.*-)?secrets$|^secret$/;
+const takesNoSecret =
+  /^(?:no|ask|skip|with|use|enable|disable|generate)-|-stdin$|^(?:.*-)?secrets$|^(?:secret|pass-credentials)$/;
 
 /** Whether `text` has a password in a command line or in the address of a database driver. */
 export function hasPositionalSecret(text: string): boolean {
