@@ -23,6 +23,7 @@ const flags = {
   name: flag.list(),
   tag: flag.list(),
   exclude: flag.list(),
+  "take-from": flag.list(),
   "not-secret": flag.list(),
   provider: flag.list(),
   var: flag.list(),
@@ -36,7 +37,7 @@ export const adopt: Command = {
     synopsis: "adopt [options] [TYPE | TYPE=ID]...",
     summary: "Import existing resources and write their code",
     description: [
-      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*", which leaves out content, such as files, and what a service makes for itself. If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
+      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*", which leaves out content, such as files, what a service makes for itself, and what another program owns. If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
       "Without types, looks for the objects that the plan would create although they exist, as after a lost state. Neither objects nor states are changed.",
     ],
     options: [
@@ -44,6 +45,7 @@ export const adopt: Command = {
       { flag: "-name=PATTERN", text: "Only objects with such a name or ID. If repeated, one must match." },
       { flag: "-tag=KEY=PATTERN", text: "Only objects with such a tag or label. If repeated, all must match." },
       { flag: "-exclude=TYPE[=ID]", text: "Leave out a type, a pattern of types, or one object. Can be repeated." },
+      { flag: "-take-from=OWNER", text: "Include what this program owns, such as cloudformation. Can be repeated." },
       {
         flag: "-not-secret=ADDRESS",
         text: "Write this new block's values although they look like secrets. Sensitive values stay hidden.",
@@ -63,13 +65,13 @@ export const adopt: Command = {
     if (parsed.error !== undefined) return usageError(given, adopt.usage, parsed.error);
     if (lateOption !== undefined) return usageError(given, adopt.usage, `Put ${lateOption} before the types.`);
     const { input, json, write, name: names, tag: tags, provider: providers, parallelism } = parsed.flags;
-    const { exclude, "not-secret": notSecret } = parsed.flags;
+    const { exclude, "take-from": takeFrom, "not-secret": notSecret } = parsed.flags;
     const { options: variables, diagnostics } = variableOptions(ordered, given);
     if (report(given, [...parallelismProblems(parsed.flags), ...diagnostics])) return 1;
     const interrupts = watchInterrupts(given, "reading");
     try {
       const context = { ...withVariablePrompts(given, input && !json, interrupts.graceful), variables };
-      const request = { types: parsed.args, names, tags, exclude, notSecret, providers, write };
+      const request = { types: parsed.args, names, tags, exclude, takeFrom, notSecret, providers, write };
       return await withRoot(context, interrupts, (root) =>
         adoptByTypes(context, interrupts, { ...root, parallelism }, request, json),
       );

@@ -18,7 +18,7 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
       "Left out:",
       skipped.map(({ type, address = type, name, reason }) => `${address} ${name}: ${reason}`),
     ),
-    passedOverLines(adoption),
+    [...passedOverLines(adoption), ...ownedLines(adoption)],
     unlistedLines(adoption),
     ...(written ? writtenParagraphs(objects, written, dialect) : []),
     ...(creations ? [...creationParagraphs(creations, dialect), closingLines(adoption, creations)] : []),
@@ -30,10 +30,11 @@ export function adoptionText(adoption: Adoption, dialect: Dialect): string {
     .join("\n");
 }
 
-function foundLine({ objects, managed, skipped, passedOver, unlisted, failedTypes }: Adoption): string {
+function foundLine({ objects, managed, skipped, passedOver, owned = [], unlisted, failedTypes }: Adoption): string {
   const others = managed === 0 ? "" : ` ${count(managed, "object is", "objects are")} managed already.`;
   if (objects.length === 0) {
-    if (skipped.length + passedOver.length > 0) return `Every unmanaged object that was found is left out.${others}`;
+    if (skipped.length + passedOver.length + owned.length > 0)
+      return `Every unmanaged object that was found is left out.${others}`;
     const isComplete = unlisted.length + failedTypes.length === 0;
     return `${isComplete ? "Found nothing to adopt" : "The lists that could be read have nothing to adopt"}.${others}`;
   }
@@ -96,6 +97,12 @@ function passedOverLines({ passedOver }: Adoption): readonly string[] {
   if (passedOver.length === 0) return [];
   const counts = passedOver.map(({ type, count: number, more }) => `${formatCount(number)}${more ? "+" : ""} ${type}`);
   return [`Left out as content or as made by a service (name a type to adopt it): ${counts.join(", ")}.`];
+}
+
+function ownedLines({ owned }: Adoption): readonly string[] {
+  if (owned === undefined) return [];
+  const counts = owned.map(({ owner, count: number }) => `${formatCount(number)} by ${owner}`);
+  return [`Left out as owned by another program (name an ID, or add -take-from=OWNER): ${counts.join(", ")}.`];
 }
 
 function unlistedLines({ unlisted }: Adoption): readonly string[] {

@@ -10,7 +10,7 @@ export interface AdoptSettings extends Omit<EvaluateOptions, "limits">, Omit<Ado
   readonly providerConfigs?: readonly string[] | undefined;
 }
 
-export const adoptKeys = ["names", "tags", "exclude", "notSecret", "providerConfigs", "write"] as const;
+export const adoptKeys = ["names", "tags", "exclude", "takeFrom", "notSecret", "providerConfigs", "write"] as const;
 
 export async function adopt(
   runner: Runner,
@@ -18,7 +18,7 @@ export async function adopt(
   types: readonly string[],
   options: AdoptSettings,
 ): Promise<Adoption> {
-  const { names, tags, exclude, notSecret, providerConfigs: providers, write, parallelism } = options;
+  const { names, tags, exclude, takeFrom, notSecret, providerConfigs: providers, write, parallelism } = options;
   const { memory, project: own } = runner.settings;
   if (!Array.isArray(types) || types.some((type) => typeof type !== "string"))
     call.fail("Invalid argument", 'The types to adopt must be an array of strings, such as ["aws_vpc"].');
@@ -48,7 +48,7 @@ export async function adopt(
         signal,
         parallelism,
       };
-      return call.take(await adoptTypes(root, { types, names, tags, exclude, notSecret, providers, write }));
+      return call.take(await adoptTypes(root, { types, names, tags, exclude, takeFrom, notSecret, providers, write }));
     }),
   );
 }

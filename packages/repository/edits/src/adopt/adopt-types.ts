@@ -18,6 +18,7 @@ import { Exclusions } from "./objects/exclusions.js";
 import { type FindInput, findObjects } from "./objects/find-objects.js";
 import { byTypeAndName, type FoundObject } from "./objects/found-object.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
+import { unknownOwnerErrors } from "./objects/owners.js";
 import { managedObjects } from "./objects/read-states.js";
 import { objectSearchesFor, type Search } from "./objects/searches.js";
 import { crashReason } from "./restarting-providers.js";
@@ -56,13 +57,14 @@ async function adoptInSession(
   const namesObjects =
     request.types.length > 0 || project.root.module.imports.some((each) => importsUndeclaredResource(project, each));
   if (!namesObjects) {
-    const isNarrowed = [request.names, request.tags, request.providers, request.exclude].some(
+    const isNarrowed = [request.names, request.tags, request.providers, request.exclude, request.takeFrom].some(
       (each = []) => each.length > 0,
     );
     if (!isNarrowed) return adoptPlannedCreations(session, request.write === true, diags);
     diags.add(missingTypes);
     return undefined;
   }
+  diags.addAll(unknownOwnerErrors(request.takeFrom));
   const exclusions = new Exclusions(request.exclude);
   const notSecret = (request.notSecret ?? []).flatMap((text) => parsePattern(text, diags) ?? []);
   const searches = await objectSearchesFor(session, request, exclusions, diags);
@@ -89,7 +91,7 @@ const missingTypes: Diagnostic = {
   severity: "error",
   summary: "No resource types",
   detail:
-    'Names, tags, providers and exclusions narrow a search for resource types. Add a type or a pattern, such as "aws_*".',
+    'Names, tags, providers, owners and exclusions narrow a search for resource types. Add a type or a pattern, such as "aws_*".',
 };
 
 async function adoptFoundObjects(
@@ -120,6 +122,7 @@ async function adoptFoundObjects(
       .map(({ type, name, reason }) => ({ type, name: shown(name), reason: shown(reason) }))
       .sort(byTypeAndName),
     passedOver: found.passedOver,
+    ...(found.owned.length > 0 && { owned: found.owned }),
     unlisted: found.unlisted,
     failedTypes: found.failedTypes,
     ...(code?.written && { written: code.written }),

@@ -11,6 +11,8 @@ export interface AdoptRequest {
   readonly tags?: readonly string[] | undefined;
   /** What not to adopt, even if `types` matches it: resource types, type patterns or `TYPE=ID`. */
   readonly exclude?: readonly string[] | undefined;
+  /** Programs such as `cloudformation`, whose objects are adopted like any other. */
+  readonly takeFrom?: readonly string[] | undefined;
   /** The addresses of new blocks, or patterns of them, whose values are written although they look like secrets. */
   readonly notSecret?: readonly string[] | undefined;
   /** Provider configurations such as `aws.west`, to use in place of the default ones. */
@@ -29,6 +31,8 @@ export interface Adoption {
   readonly skipped: readonly SkippedObject[];
   /** The objects that a type pattern matched but skips by default. Naming their type or ID adopts them. */
   readonly passedOver: readonly PassedOver[];
+  /** The objects that a type pattern skips because another program owns them. Set only if there are any. */
+  readonly owned?: readonly OwnedObjects[];
   readonly unlisted: readonly UnlistedType[];
   /** The types whose lists have failed, and so may lack objects. */
   readonly failedTypes: readonly string[];
@@ -58,6 +62,12 @@ export interface PassedOver {
   readonly count: number;
   /** Whether counting stopped at a limit, so that there may be more objects. */
   readonly more?: boolean;
+}
+
+export interface OwnedObjects {
+  /** The program's name, as `takeFrom` takes it. */
+  readonly owner: string;
+  readonly count: number;
 }
 
 export interface SkippedObject extends Pick<AdoptedObject, "type" | "name" | "address"> {
@@ -115,7 +125,7 @@ export interface WrittenCode {
 
 /** The document of `adopt -json`. */
 export function adoptionDocument(adoption: Adoption): object {
-  const { objects, managed, skipped, passedOver, unlisted, failedTypes, creations, written } = adoption;
+  const { objects, managed, skipped, passedOver, owned, unlisted, failedTypes, creations, written } = adoption;
   const { importCommands = [], ...code } = written ?? {};
   return {
     format_version: "1.0",
@@ -123,6 +133,7 @@ export function adoptionDocument(adoption: Adoption): object {
     managed,
     skipped,
     passed_over: passedOver,
+    ...(owned && { owned }),
     unlisted,
     failed_types: failedTypes,
     ...(creations && { creations }),

@@ -10,6 +10,12 @@ export interface TypeFacts {
   readonly content?: readonly string[];
   /** The arguments that only describe the content, besides those that are named like a checksum. They are never written. */
   readonly contentVersion?: readonly string[];
+  /** What a service or a deployment changes in ordinary use. A block ignores changes to it. */
+  readonly changing?: readonly Changing[];
+  /** Arguments that follow from the value at another path. They are left out if that path has a value. */
+  readonly followsFrom?: Readonly<Record<string, string>>;
+  /** An argument of the form `KIND/ID`, whose ID may look like an ordinary word. */
+  readonly prefixedId?: string;
   /** An object that meets one of these conditions was made by the service itself, so a pattern leaves it out. */
   readonly madeByService?: readonly Condition[];
   /**
@@ -31,6 +37,15 @@ export interface TypeFacts {
   readonly fixedIds?: readonly string[];
   /** The data source's arguments that find the corresponding object in any account, such as `default` for a VPC. */
   readonly foundBy?: readonly string[];
+}
+
+export interface Changing extends Pick<Condition, "where"> {
+  /** A path leads through the first block of each list. */
+  readonly paths: readonly string[];
+  /** The subject and verb of the comment in the code. */
+  readonly cause: string;
+  /** The present value is of no use to a new object, so it is left out. */
+  readonly isUnwritten?: true;
 }
 
 export interface Condition {
@@ -92,6 +107,13 @@ const inDefaultGroup: Owner = { type: "aws_security_group", id: "security_group_
 const serviceRole = "arn:*:iam::*:role/aws-service-role/*";
 const ofBucket = ["aws_s3_bucket.id"];
 
+const scaled = (...paths: readonly string[]): Changing => ({ paths, cause: "Scaling changes" });
+const deployed = (...paths: readonly string[]): Changing => ({ paths, cause: "Deployments change" });
+const upgraded = (...paths: readonly string[]): Changing => ({ paths, cause: "Automatic upgrades change" });
+const members = (...paths: readonly string[]): Changing => ({ ...scaled(...paths), isUnwritten: true });
+const ifSet = (path: string, fact: Changing): Changing => ({ ...fact, where: { [path]: "*" } });
+const minorVersion: Changing = { ...upgraded("engine_version"), where: { auto_minor_version_upgrade: "true" } };
+
 const aws: Readonly<Record<string, TypeFacts>> = {
   aws_dynamodb_table_item: { isContent: true, content: ["item"] },
   aws_s3_bucket_object: { isContent: true, content: ["source", "content", "content_base64"] },
@@ -136,7 +158,14 @@ const aws: Readonly<Record<string, TypeFacts>> = {
     listedIn: { source: "aws_network_acls", path: "ids", filter: { name: "default", values: ["false"] } },
   },
   aws_route_table_association: { madeByService: [{ where: { subnet_id: "", gateway_id: "" } }] },
-  aws_instance: { inline: ["root_block_device.volume_id", "ebs_block_device.volume_id"] },
+  aws_instance: {
+    inline: ["root_block_device.volume_id", "ebs_block_device.volume_id"],
+    followsFrom: { security_groups: "vpc_security_group_ids", ipv6_address_count: "ipv6_addresses" },
+  },
+  // Tasks and pods register by IP address.
+  aws_lb_target_group_attachment: { madeByService: [{ where: { target_id: "[0-9]*[.:]*" } }] },
+  // Only services can put an exclamation mark into a name, as in `rds!db-`.
+  aws_secretsmanager_secret: { madeByService: [{ where: { name: "*!*" } }] },
   aws_ebs_volume: { madeByService: [{ among: rootVolumes }, { among: volumesOfServers }] },
   aws_volume_attachment: {
     madeByService: [
@@ -181,10 +210,77 @@ const aws: Readonly<Record<string, TypeFacts>> = {
     ids: ["arn:*:kms:*:key/*"],
   },
 
-  aws_autoscaling_group: { listedIn: { source: "aws_autoscaling_groups", path: "names" } },
-  aws_db_instance: { listedIn: { source: "aws_db_instances", path: "instance_identifiers" } },
+  aws_autoscaling_group: {
+    listedIn: { source: "aws_autoscaling_groups", path: "names" },
+    changing: [scaled("desired_capacity")],
+    followsFrom: { availability_zones: "vpc_zone_identifier" },
+  },
+  aws_elb: { changing: [members("instances")], followsFrom: { availability_zones: "subnets" } },
+  aws_lb: { followsFrom: { subnets: "subnet_mapping.allocation_id" } },
+  aws_nat_gateway: { followsFrom: { secondary_private_ip_address_count: "secondary_private_ip_addresses" } },
+  aws_network_interface: {
+    followsFrom: {
+      private_ips_count: "private_ips",
+      ipv4_prefix_count: "ipv4_prefixes",
+      ipv6_address_count: "ipv6_addresses",
+      ipv6_prefix_count: "ipv6_prefixes",
+    },
+  },
+  aws_apigatewayv2_route: { prefixedId: "target" },
+  aws_api_gateway_stage: { changing: [deployed("deployment_id")] },
+  aws_apprunner_service: { changing: [deployed("source_configuration.image_repository.image_identifier")] },
+  aws_appstream_fleet: { changing: [scaled("compute_capacity.desired_instances")] },
+  aws_batch_compute_environment: { changing: [scaled("compute_resources.desired_vcpus")] },
+  aws_ec2_fleet: { changing: [scaled("target_capacity_specification.total_target_capacity")] },
+  aws_ecs_service: {
+    changing: [
+      scaled("desired_count"),
+      deployed("task_definition"),
+      { ...deployed("load_balancer"), where: { "deployment_controller.type": "CODE_DEPLOY" } },
+    ],
+  },
+  aws_ecs_task_set: { changing: [scaled("scale")] },
+  aws_eks_node_group: { changing: [scaled("scaling_config.desired_size")] },
+  aws_elastic_beanstalk_environment: { changing: [deployed("version_label")] },
+  aws_emr_instance_group: { changing: [scaled("instance_count")] },
+  aws_lambda_alias: { changing: [deployed("function_version", "routing_config")] },
+  aws_lambda_provisioned_concurrency_config: { changing: [scaled("provisioned_concurrent_executions")] },
+  aws_spot_fleet_request: { changing: [scaled("target_capacity")] },
+
+  aws_db_instance: {
+    listedIn: { source: "aws_db_instances", path: "instance_identifiers" },
+    changing: [minorVersion, ifSet("max_allocated_storage", scaled("allocated_storage"))],
+    followsFrom: { db_name: "replicate_source_db", username: "replicate_source_db" },
+  },
+  // A cluster does not show whether it is upgraded automatically: its instances decide that.
+  aws_rds_cluster: {
+    listedIn: { source: "aws_rds_clusters", path: "cluster_identifiers" },
+    changing: [upgraded("engine_version"), members("cluster_members")],
+  },
+  aws_docdb_cluster: { changing: [members("cluster_members")] },
+  aws_neptune_cluster: { changing: [upgraded("engine_version")] },
+  aws_rds_cluster_instance: { changing: [minorVersion] },
+  aws_neptune_cluster_instance: { changing: [minorVersion] },
+  aws_dms_replication_instance: { changing: [minorVersion] },
+  aws_memorydb_cluster: { changing: [minorVersion] },
+  aws_mq_broker: { changing: [minorVersion] },
+  aws_elasticache_cluster: { changing: [minorVersion] },
+  aws_elasticache_replication_group: {
+    changing: [
+      minorVersion,
+      { ...scaled("num_node_groups", "replicas_per_node_group"), where: { cluster_mode: "enabled" } },
+    ],
+    followsFrom: { num_cache_clusters: "cluster_enabled" },
+  },
+  aws_redshift_cluster: { changing: [ifSet("allow_version_upgrade", upgraded("cluster_version"))] },
+  aws_msk_cluster: { changing: [scaled("broker_node_group_info.storage_info.ebs_storage_info.volume_size")] },
+  // Inline indexes are a set, so their capacity cannot be ignored alone.
+  aws_dynamodb_table: {
+    changing: [ifSet("read_capacity", scaled("read_capacity", "write_capacity", "global_secondary_index"))],
+  },
+  aws_dynamodb_global_secondary_index: { changing: [scaled("provisioned_throughput")] },
+
   aws_ecs_cluster: { listedIn: { source: "aws_ecs_clusters", path: "cluster_arns" } },
-  aws_rds_cluster: { listedIn: { source: "aws_rds_clusters", path: "cluster_identifiers" } },
   aws_db_parameter_group: {
     namedIn: ["aws_db_instance.parameter_group_name"],
     madeByService: [{ where: { name: "default.*" } }],
@@ -206,7 +302,11 @@ const aws: Readonly<Record<string, TypeFacts>> = {
     madeByService: [{ owner: { type: "aws_vpc", id: "vpc_id", same: ["cidr_block", "cidr_block"] } }],
   },
   aws_apigatewayv2_integration: { composedIn: { type: "aws_apigatewayv2_route", template: "{api_id}/{target}" } },
-  aws_apigatewayv2_stage: { composedIn: { type: "aws_apigatewayv2_api", template: "{id}/$default" } },
+  aws_apigatewayv2_stage: {
+    composedIn: { type: "aws_apigatewayv2_api", template: "{id}/$default" },
+    changing: [deployed("deployment_id")],
+    followsFrom: { deployment_id: "auto_deploy" },
+  },
   aws_default_route_table: { namedIn: ["aws_vpc.id"], madeByService: [{}] },
   aws_security_group_rule: {
     idParts: [
@@ -241,6 +341,19 @@ const aws: Readonly<Record<string, TypeFacts>> = {
 };
 
 const azure: Readonly<Record<string, TypeFacts>> = {
+  azurerm_container_app: { changing: [deployed("template.container.image")] },
+  azurerm_kubernetes_cluster: {
+    changing: [
+      ifSet("default_node_pool.max_count", scaled("default_node_pool.node_count")),
+      ifSet("automatic_upgrade_channel", upgraded("kubernetes_version", "default_node_pool.orchestrator_version")),
+    ],
+  },
+  azurerm_kubernetes_cluster_node_pool: { changing: [ifSet("max_count", scaled("node_count"))] },
+  azurerm_linux_virtual_machine_scale_set: { changing: [scaled("instances")] },
+  azurerm_orchestrated_virtual_machine_scale_set: { changing: [scaled("instances")] },
+  azurerm_windows_virtual_machine_scale_set: { changing: [scaled("instances")] },
+  azurerm_postgresql_flexible_server: { changing: [ifSet("auto_grow_enabled", scaled("storage_mb"))] },
+  azurerm_service_plan: { changing: [scaled("worker_count")] },
   azurerm_key_vault_secret: { content: ["value"] },
   azurerm_storage_blob: { isContent: true, content: ["source", "source_content"] },
   azurerm_storage_share_file: { isContent: true, content: ["source"] },
@@ -250,6 +363,21 @@ const azure: Readonly<Record<string, TypeFacts>> = {
 };
 
 const google: Readonly<Record<string, TypeFacts>> = {
+  google_cloud_run_service: { changing: [deployed("template.spec.containers.image")] },
+  google_cloud_run_v2_service: { changing: [deployed("template.containers.image", "client", "client_version")] },
+  google_compute_instance_group_manager: { changing: [scaled("target_size")] },
+  google_compute_region_instance_group_manager: { changing: [scaled("target_size")] },
+  google_compute_target_pool: { changing: [members("instances")] },
+  google_container_cluster: { changing: [upgraded("node_version")] },
+  google_container_node_pool: {
+    changing: [
+      ifSet("autoscaling", scaled("node_count", "initial_node_count")),
+      ifSet("management.auto_upgrade", upgraded("version")),
+    ],
+  },
+  google_sql_database_instance: {
+    changing: [ifSet("settings.disk_autoresize", scaled("settings.disk_size")), upgraded("maintenance_version")],
+  },
   google_firestore_document: { isContent: true, content: ["fields"] },
   google_secret_manager_secret_version: { isContent: true, content: ["secret_data"] },
   google_storage_bucket_object: { isContent: true, content: ["source", "content"] },
@@ -261,7 +389,13 @@ const google: Readonly<Record<string, TypeFacts>> = {
   },
 };
 
+const workload: TypeFacts = { changing: [scaled("spec.replicas"), deployed("spec.template.spec.container.image")] };
+
 const kubernetes: Readonly<Record<string, TypeFacts>> = {
+  kubernetes_deployment: workload,
+  kubernetes_deployment_v1: workload,
+  kubernetes_stateful_set: workload,
+  kubernetes_stateful_set_v1: workload,
   kubernetes_secret: { content: ["data", "binary_data"] },
   kubernetes_secret_v1: { content: ["data", "binary_data"] },
 };

@@ -8,6 +8,7 @@ import { crashReason, hasCrashed } from "../restarting-providers.js";
 import type { Secrets } from "../secrets.js";
 import type { AdoptSession } from "../session.js";
 import { UniqueNames } from "./block-names.js";
+import { changingMembers, derivedMembers } from "./changing.js";
 import { type Content, contentArgumentsOf, ignoredMembers, membersMissingFromBlock } from "./content.js";
 import { blockNames } from "./distinct-names.js";
 import { type Body, bodyOf } from "./items.js";
@@ -76,7 +77,8 @@ export async function chooseBlocks({ session, objects, unwanted, managed, secret
     const name = address.slice(type.length + 1);
     const ignored = ignoredMembers(body, choices, content);
     const lacks = membersMissingFromBlock(body, choices, content);
-    return { ...each, type, name, address, provider: search.providerArgument, ignored, lacks };
+    const changing = changingMembers(object, body, choices);
+    return { ...each, type, name, address, provider: search.providerArgument, ignored, changing, lacks };
   };
   return {
     newBlocks: left.map(named),
@@ -95,8 +97,10 @@ async function pruneObject(
   const content = contentArgumentsOf(object.type, body);
   const trials = new Trials(object, read, body, content.unwritten, dialect);
   const unwritten = new Set(content.unwritten);
+  const derived = derivedMembers(object);
   const pruned = await pruneArguments({ ...body, items: body.items.filter((item) => !unwritten.has(item)) }, trials, {
-    ...members,
+    avoided: new Set([...members.avoided, ...derived]),
+    foreign: new Set([...members.foreign, ...derived]),
     identifying,
   });
   const choices = { ...pruned.choices, omitted: new Set([...pruned.choices.omitted, ...unwritten]) };

@@ -3,7 +3,9 @@ import { formatSource, formatValue, isValidIdentifier, quoteText } from "@landfo
 import { toPlainObject } from "../../plain/data.js";
 import { nameOfMember } from "../../secrets/looks-secret.js";
 import type { SecretTest } from "../secrets.js";
+import { type Changing, resourceTypeFacts } from "../type-facts.js";
 import { decodedText, formatHeredoc, type Template, withNewlineAfterHeredoc } from "./heredoc.js";
+import { innerIdentifiers } from "./inner-identifiers.js";
 import type { BlockChoices, Body, Item, Nested } from "./items.js";
 import { decodeJsonString, reencodeJson } from "./prune.js";
 import type { StringUse } from "./references.js";
@@ -27,18 +29,26 @@ export interface BlockToWrite {
   readonly choices: BlockChoices;
   /** The entries of the block's `ignore_changes`. */
   readonly ignored: readonly string[] | "all";
+  /** Further entries, which a comment explains. */
+  readonly changing: readonly Changing[];
 }
 
 /** A formatted `resource` block. */
 export function renderBlock(block: BlockToWrite, context: BlockContext): string {
-  const { type, name, provider, body, choices, ignored } = block;
-  const ignoring = ignored === "all" ? ignored : `[${ignored.join(", ")}]`;
+  const { type, name, provider, body, choices } = block;
   const paragraphs = [
     provider === undefined ? "" : `provider = ${provider}\n`,
-    new BodyWriter(choices, context).body(body),
-    ignored.length === 0 ? "" : `lifecycle {\nignore_changes = ${ignoring}\n}\n`,
+    new BodyWriter(type, choices, context).body(body),
+    lifecycleBlock(block),
   ];
   return formatSource(`resource "${type}" "${name}" ${wrapInBraces(paragraphs.filter(Boolean).join("\n"))}\n`);
+}
+
+function lifecycleBlock({ ignored, changing }: BlockToWrite): string {
+  if (ignored === "all") return "lifecycle {\nignore_changes = all\n}\n";
+  const entries = [...new Set([...ignored, ...changing.flatMap(({ paths }) => paths)])];
+  const comments = changing.map(({ cause, paths }) => `# ${cause} ${paths.join(", ")}.\n`);
+  return entries.length === 0 ? "" : `lifecycle {\n${comments.join("")}ignore_changes = [${entries.join(", ")}]\n}\n`;
 }
 
 function wrapInBraces(lines: string): string {
@@ -60,14 +70,13 @@ function argumentSortRank({ name, required }: Item): number {
 /** The most characters of a list, or of an object with one member, that is written on one line. */
 const widestInline = 80;
 
-/** Matches the pieces of text that may be or start with an identifier, such as an ARN, a URL or a path. */
-const identifierRuns = /[\w@+=.-]+(?:[:/]+[\w@+=.-]+)*/g;
-
 class BodyWriter {
+  readonly #type: string;
   readonly #choices: BlockChoices;
   readonly #context: BlockContext;
 
-  constructor(choices: BlockChoices, context: BlockContext) {
+  constructor(type: string, choices: BlockChoices, context: BlockContext) {
+    this.#type = type;
     this.#choices = choices;
     this.#context = context;
   }
@@ -173,20 +182,19 @@ class BodyWriter {
     return `var.${variable(shown, value.type, value, true)}`;
   }
 
+  #innerReference(id: string, text: string, item: Item): string | undefined {
+    const hasKind = resourceTypeFacts(this.#type).prefixedId === item.name && text.endsWith(`/${id}`);
+    if (!hasKind) return this.#context.innerReference(id, item);
+    return this.#context.reference(id, { names: text.split("/", 1), isArgument: true }, item);
+  }
+
   /** A template for `text` in which identifiers are interpolated, as in `"${aws_s3_bucket.logs.arn}/*"`. */
   #templateParts(text: string, item: Item): Template {
     const parts: { readonly literal: string; readonly expression?: string }[] = [];
     let copied = 0;
-    for (const { 0: run, index } of text.matchAll(identifierRuns)) {
-      const ends = [run.length, ...Array.from(run.matchAll(/[:/]/g), (each) => each.index).reverse()];
-      // Do not interpolate right after a dollar sign, which would turn `${` into an escape.
-      for (const end of text[index - 1] === "$" ? [] : ends) {
-        const expression = end === text.length ? undefined : this.#context.innerReference(run.slice(0, end), item);
-        if (expression === undefined) continue;
-        parts.push({ literal: text.slice(copied, index), expression });
-        copied = index + end;
-        break;
-      }
+    for (const { start, end, expression } of innerIdentifiers(text, (id) => this.#innerReference(id, text, item))) {
+      parts.push({ literal: text.slice(copied, start), expression });
+      copied = end;
     }
     parts.push({ literal: text.slice(copied) });
     return (escaped) =>

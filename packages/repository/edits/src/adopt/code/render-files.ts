@@ -63,9 +63,11 @@ export class CodeRenderer {
     const references = new References(targets);
     const taken = this.#session.project.root.module.dataResources.keys();
     const dataBlocks = new DataBlocks(taken, this.#secrets, (id) => references.has(id));
-    for (const { object: user, body, choices } of newBlocks) {
+    for (const { object: user, body, choices, changing } of newBlocks) {
       for (const item of itemsAtAllDepths(body, choices.omitted)) {
         if (item.kind !== "argument" || item.sensitive || choices.omitted.has(item)) continue;
+        // A lookup would fail once a deployment has deleted the object.
+        if (changing.some(({ paths }) => paths.includes(item.name))) continue;
         const argument = nounInArgumentName(item.name) === "" ? (item.names.at(-2) ?? "") : item.name;
         const ids = [toPlainJson(item.value)].flat().filter((each) => typeof each === "string");
         for (const id of this.#session.isAborted ? [] : ids) await dataBlocks.add({ user, argument, id });

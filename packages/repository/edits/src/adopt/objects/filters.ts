@@ -9,10 +9,12 @@ export function hasName(displayName: string, data: Data, { names = [] }: AdoptRe
 }
 
 export function hasTags(data: Data, { tags = [] }: AdoptRequest): boolean {
-  const own = tags.length === 0 ? undefined : tagsOf(data);
-  return tags.every((tag) => {
-    const [key = "", pattern = "*"] = tag.split(/=(.*)/s);
-    const text = own?.get(key);
-    return text !== undefined && matchesName(text, pattern);
-  });
+  return tags.every((tag) => hasTag(tagsOf(data), tag));
+}
+
+/** `tag` is `KEY` or `KEY=PATTERN`. */
+export function hasTag(tags: ReadonlyMap<string, string>, tag: string): boolean {
+  const [key = "", pattern = "*"] = tag.split(/=(.*)/s);
+  const text = tags.get(key);
+  return text !== undefined && matchesName(text, pattern);
 }

@@ -1,7 +1,7 @@
 import { type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
 import { hasSensitive } from "@landform/schema";
-import type { AdoptRequest, PassedOver, SkippedObject, UnlistedType } from "../adoption.js";
+import type { AdoptRequest, OwnedObjects, PassedOver, SkippedObject, UnlistedType } from "../adoption.js";
 import type { AdoptSession } from "../session.js";
 import type { Exclusions } from "./exclusions.js";
 import { hasName, hasTags } from "./filters.js";
@@ -10,6 +10,7 @@ import { ImportSources } from "./import-block.js";
 import { ServiceObjects } from "./made-by-service.js";
 import { formatManaged, type ManagedObjects } from "./managed-objects.js";
 import { canHaveTags, tagsOf } from "./object-names.js";
+import { Owners, ownedObjectsWarning } from "./owners.js";
 import { readObject } from "./read-object.js";
 import { isLeftOutAsContent, mostCounted, SearchRunner } from "./run-searches.js";
 import type { Search } from "./searches.js";
@@ -24,6 +25,7 @@ export interface FoundObjects {
   readonly managed: number;
   readonly skipped: readonly SkippedObject[];
   readonly passedOver: readonly PassedOver[];
+  readonly owned: readonly OwnedObjects[];
   readonly unlisted: readonly UnlistedType[];
   readonly failedTypes: readonly string[];
 }
@@ -45,7 +47,7 @@ type Omission = "managed" | "excluded" | PassedOver["reason"];
 export async function findObjects(input: FindInput, diags: DiagnosticSink): Promise<FoundObjects> {
   const { session, request, searches, providerOf, exclusions } = input;
   const runner = new SearchRunner(session, providerOf, diags);
-  const finder = new Finder(input);
+  const finder = new Finder(input, diags);
   const listed = await finder.add(await runner.run(searches));
   const named = await finder.add(await runner.namedIn(listed));
   const wanted = [...listed, ...named];
@@ -54,10 +56,12 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
   );
   const having = (...some: readonly (Omission | undefined)[]) =>
     wanted.filter((each) => some.includes(omissions.get(each)));
-  const chosen = having(undefined);
-  const objects = request.write
-    ? (await session.each("read", chosen, (each) => finder.resolveImportSource(each))).flat()
-    : chosen;
+  const chosen = await finder.withoutOwned(having(undefined), finder.seen.values());
+  const objects = request.write ? await finder.readForImport(chosen) : chosen;
+  const adopted = new Set(objects);
+  const contested = [...finder.owners].filter(([each]) => adopted.has(each));
+  if (contested.length > 0) diags.add(ownedObjectsWarning(contested));
+  const owned = [...finder.owners].filter(([{ search }]) => search.isMatched);
   for (const each of [...runner.problems(), ...exclusions.unusedWarnings()]) diags.add(each);
   for (const [partial, reason] of runner.unread) finder.skip(partial, reason);
   // Leave out public parameters, such as image IDs, which providers mark as sensitive although they are not secret.
@@ -74,11 +78,15 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
     );
   return {
     objects: objects.toSorted(byTypeAndName),
-    unwanted: having("excluded", "service"),
+    unwanted: [...having("excluded", "service"), ...owned.map(([each]) => each)],
     seen,
     managed: having("managed").length,
     skipped: finder.skipped,
     passedOver: [...counted("content"), ...counted("service")],
+    owned: Array.from(
+      groupBy(owned.map(([, owner]) => owner).sort(), (owner) => owner),
+      ([owner, { length: count }]) => ({ owner, count }),
+    ),
     unlisted: runner.unlisted(searches),
     failedTypes: runner.failedTypes,
   };
@@ -88,7 +96,10 @@ class Finder {
   /** All objects found so far, by `foundObjectKey`. If one is found twice, the first is kept. */
   readonly seen = new Map<string, FoundObject>();
   readonly skipped: SkippedObject[] = [];
+  /** The programs that own objects, except where the user has named the object's ID or its owner. */
+  readonly owners = new Map<FoundObject, string>();
   readonly #input: FindInput;
+  readonly #ownersOf: (provider: ConfiguredProvider) => Owners;
   readonly #servicesOf: (provider: ConfiguredProvider) => ServiceObjects;
   readonly #sourcesOf = memoize((provider: ConfiguredProvider) => new ImportSources(provider, this.#input.session));
   /**
@@ -101,9 +112,10 @@ class Finder {
     return Promise.all(exclusions.idsOf(search.type).map(async (id) => ({ id, read: await read(id) })));
   });
 
-  constructor(input: FindInput) {
+  constructor(input: FindInput, diags: DiagnosticSink) {
     const { dialect } = input.session.project;
     this.#input = input;
+    this.#ownersOf = memoize((provider) => new Owners(provider, dialect, diags));
     this.#servicesOf = memoize((provider) => new ServiceObjects(provider, dialect));
   }
 
@@ -134,7 +146,24 @@ class Finder {
     return search.isMatched && (await this.#servicesOf(provider).has(type, data)) ? "service" : undefined;
   }
 
-  async resolveImportSource(object: FoundObject): Promise<readonly FoundObject[]> {
+  /** Record the owners of `objects`, and drop the owned ones that only a pattern matches. */
+  async withoutOwned(objects: readonly FoundObject[], parents: Iterable<FoundObject>): Promise<readonly FoundObject[]> {
+    const { session, request } = this.#input;
+    for (const each of parents) this.#ownersOf(each.provider).remember(each);
+    await session.each(undefined, objects, async (each) => {
+      const owner = each.search.source ? undefined : await this.#ownersOf(each.provider).of(each.type, each.data);
+      if (owner !== undefined && !request.takeFrom?.includes(owner)) this.owners.set(each, owner);
+    });
+    return objects.filter((each) => !(each.search.isMatched && this.owners.has(each)));
+  }
+
+  /** Read the objects as their `import` blocks will. That may reveal an owner's tags, which some lists leave out. */
+  async readForImport(objects: readonly FoundObject[]): Promise<readonly FoundObject[]> {
+    const read = (await this.#input.session.each("read", objects, (each) => this.#resolveImportSource(each))).flat();
+    return this.withoutOwned(read, read);
+  }
+
+  async #resolveImportSource(object: FoundObject): Promise<readonly FoundObject[]> {
     const { type, provider, identity, value } = object;
     if (object.read !== undefined || identity === undefined) return [object];
     const read = await this.#sourcesOf(provider).find(type, identity, value);

@@ -1,12 +1,11 @@
 import { memoize } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
-import { matchesName } from "@landform/system";
 import { type Data, toPlainObject } from "../../plain/data.js";
 import { type Condition, type DataList, type Owner, resourceTypeFacts } from "../type-facts.js";
 import { readObject } from "./read-object.js";
 import { readIdsFromDataSource } from "./unlistable.js";
-import { textValuesAtPath } from "./value-paths.js";
+import { matchesAtPaths, textValuesAtPath } from "./value-paths.js";
 
 /** Recognizes the objects that a cloud service creates for itself, by the conditions in type-facts.ts. */
 export class ServiceObjects {
@@ -19,15 +18,17 @@ export class ServiceObjects {
     this.#dialect = dialect;
   }
 
-  async has(type: string, data: Data): Promise<boolean> {
-    for (const condition of resourceTypeFacts(type).madeByService ?? [])
-      if (await this.#meetsCondition(data, condition)) return true;
+  has(type: string, data: Data): Promise<boolean> {
+    return this.meetsAny(data, resourceTypeFacts(type).madeByService ?? []);
+  }
+
+  async meetsAny(data: Data, conditions: readonly Condition[]): Promise<boolean> {
+    for (const condition of conditions) if (await this.#meetsCondition(data, condition)) return true;
     return false;
   }
 
-  async #meetsCondition(data: Data, { where = {}, owner, among }: Condition): Promise<boolean> {
-    if (!Object.entries(where).every(([path, pattern]) => allMatch(textValuesAtPath(data, path), pattern)))
-      return false;
+  async #meetsCondition(data: Data, { where, owner, among }: Condition): Promise<boolean> {
+    if (!matchesAtPaths(data, where)) return false;
     if (among !== undefined && !(await this.#idsIn(among)).has(String(data.id))) return false;
     if (owner === undefined) return true;
     const [id] = textValuesAtPath(data, owner.id);
@@ -37,10 +38,6 @@ export class ServiceObjects {
       ownerData !== undefined && sharesValueWithOwner(data, ownerData, owner) && this.#meetsCondition(ownerData, owner)
     );
   }
-}
-
-function allMatch(texts: readonly string[], pattern: string): boolean {
-  return pattern === "" ? texts.length === 0 : texts.length > 0 && texts.every((text) => matchesName(text, pattern));
 }
 
 /** Whether both objects have the same value at the paths of `same`. The final dot of a DNS name is ignored. */

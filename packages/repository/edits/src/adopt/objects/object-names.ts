@@ -12,10 +12,13 @@ function objectAndItsMetadata(data: Data): readonly Data[] {
 
 /** Tags and labels, with those that the provider adds to every object. */
 export function tagsOf(data: Data): ReadonlyMap<string, string> {
-  const maps = objectAndItsMetadata(data).flatMap(({ tags_all, labels, tags }) =>
-    [tags_all, labels, tags].filter(isRecord),
+  const maps = objectAndItsMetadata(data).flatMap(({ tags_all, effective_labels, labels, tags }) =>
+    [tags_all, effective_labels, labels, tags].filter(isRecord),
   );
-  return new Map(maps.flatMap((map) => Object.entries(map).map(([key, text]) => [key, String(text)] as const)));
+  // A scaling group has a block for each tag.
+  const blocks = [data.tag].flat().filter(isRecord);
+  const entries = [...maps.flatMap((map) => Object.entries(map)), ...blocks.map(({ key, value }) => [key, value])];
+  return new Map(entries.map(([key, text]) => [String(key), String(text)]));
 }
 
 export function canHaveTags({ attributes, blockTypes }: BlockSchema): boolean {

@@ -1,4 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
+import { matchesName } from "@landform/system";
 import { parseDocument } from "../../plain/data.js";
 
 /**
@@ -10,6 +11,14 @@ export function textValuesAtPath(data: unknown, path: string): readonly string[]
     .split(".")
     .reduce<readonly unknown[]>((values, step) => values.flatMap((each) => valuesAtPathStep(each, step)), [data])
     .flatMap(textsIn);
+}
+
+/** Whether all values at each path match its pattern. An empty pattern requires that there is no value. */
+export function matchesAtPaths(data: unknown, patterns: Readonly<Record<string, string>> = {}): boolean {
+  return Object.entries(patterns).every(([path, pattern]) => {
+    const texts = textValuesAtPath(data, path);
+    return pattern === "" ? texts.length === 0 : texts.length > 0 && texts.every((text) => matchesName(text, pattern));
+  });
 }
 
 function valuesAtPathStep(data: unknown, step: string): readonly unknown[] {
