@@ -12,6 +12,7 @@ const required = attr.string({ required: true });
 const optional = attr.string({ optional: true });
 const chosen = attr.string({ optional: true, computed: true, useStateForUnknown: true });
 const secret = attr.string({ optional: true, sensitive: true });
+const tags = attr.map(types.string, { optional: true });
 
 const schemas = {
   s3_object: { key: required, source: optional, etag: chosen, content_type: chosen },
@@ -20,9 +21,17 @@ const schemas = {
   secretsmanager_secret_version: { secret_string: secret, version_stages: chosen },
   route53_zone: { name: required },
   route53_record: { zone_id: required, name: required, type: required },
-  security_group: { name: required, vpc_id: optional },
+  security_group: { name: required, vpc_id: optional, tags },
   instance: { name: required, iam_instance_profile: optional, network_id: optional },
   iam_instance_profile: { name: required },
+  vpc_security_group_ingress_rule: { security_group_id: required },
+  iam_role: { name: required, path: optional },
+  autoscaling_group: { desired_capacity: chosen, availability_zones: chosen, vpc_zone_identifier: chosen },
+  ecs_service: { desired_count: optional, task_definition: optional },
+  db_instance: { engine_version: chosen, auto_minor_version_upgrade: attr.bool({ optional: true }) },
+  elb: { instances: chosen },
+  apigatewayv2_integration: {},
+  apigatewayv2_route: { target: required },
   /** The table has no facts about these two. */
   blob: { name: required, content: optional, content_md5: optional, size: attr.number({ optional: true }) },
   login: {
@@ -69,6 +78,22 @@ async function accountWith(objects) {
       },
     }),
   );
+  const tagging = defineDataSource({
+    type: "aws_resourcegroupstaggingapi_resources",
+    schema: {
+      tag_filter: attr.list(types.object({ key: types.string, values: types.list(types.string) }), { optional: true }),
+      resource_tag_mapping_list: attr.list(
+        types.object({ resource_arn: types.string, tags: types.map(types.string) }),
+        { computed: true },
+      ),
+    },
+    read({ config }) {
+      if (objects.tagged === "denied") throw new Error("Access denied");
+      const found = (objects.tagged ?? []).filter((each) => config.tag_filter[0].key in each.tags);
+      return { ...config, resource_tag_mapping_list: found };
+    },
+  });
+  dataSources.push(tagging);
   mkdirSync(".git");
   writeFileSync("main.tf", 'terraform {\n  required_providers {\n    aws = { source = "example/aws" }\n  }\n}\n');
   const providers = { "example/aws": defineProvider({ name: "aws", version: "1.0.0", resources, dataSources }) };
@@ -119,6 +144,100 @@ describe("a pattern", () => {
     });
     await project.adopt(["aws_*"], { write: true });
     expect(code()).toContain("iam_instance_profile = aws_iam_instance_profile.web.name");
+  });
+});
+
+describe("what another program owns", () => {
+  const objects = {
+    security_group: [
+      { id: "sg-1", name: "a", tags: { "karpenter.sh/discovery": "shop", "kubernetes.io/cluster/shop": "owned" } },
+      { id: "sg-2", name: "b", tags: { "elbv2.k8s.aws/cluster": "shop" } },
+      { id: "sg-3", name: "c" },
+    ],
+    vpc_security_group_ingress_rule: [1, 2, 3].map((n) => ({ id: `rule-${n}`, security_group_id: `sg-${n}` })),
+    iam_role: [
+      { id: "sso", name: "Admin", path: "/aws-reserved/sso.amazonaws.com/eu-west-1/" },
+      { id: "generated", name: "shop-Role-1A2B3C4D5E6F" },
+      { id: "own", name: "shop-api-notification" },
+    ],
+    tagged: [{ resource_arn: "arn:aws:ec2:::security-group/sg-3", tags: { "aws:cloudformation:stack-name": "shop" } }],
+  };
+
+  it.each([
+    { asked: ["aws_*"], want: ["own", "sg-1", "rule-1"] },
+    { asked: ["aws_vpc_sec*"], want: ["rule-1"] },
+    { asked: ["aws_secu*", "aws_security_group=sg-2"], want: ["sg-1", "sg-2"] },
+    { asked: ["aws_*"], takeFrom: ["cloudformation"], want: ["generated", "own", "sg-1", "sg-3", "rule-1", "rule-3"] },
+  ])("is left out with its parts, unless it is asked for: $asked $takeFrom", async ({ asked, takeFrom, want }) => {
+    expect(idsOf(await (await accountWith(objects)).project.adopt(asked, { takeFrom }))).toEqual(want);
+  });
+
+  it("is counted by owner", async () => {
+    const { project } = await accountWith(objects);
+    expect((await project.adopt(["aws_*"], { write: true })).owned).toEqual([
+      { owner: "cloudformation", count: 3 },
+      { owner: "identity-center", count: 1 },
+      { owner: "kubernetes", count: 2 },
+    ]);
+    await expect(project.adopt(["aws_*"], { takeFrom: ["cfn"] })).rejects.toThrow("Unknown owner");
+  });
+
+  it.each([
+    { asked: "aws_security_group", tagged: objects.tagged, warning: "aws_security_group c: cloudformation" },
+    { asked: "aws_secu*", tagged: "denied", warning: "Cannot tell what other programs own" },
+  ])("is included only with a warning: $warning", async ({ asked, tagged, warning }) => {
+    const { project } = await accountWith({ ...objects, tagged });
+    const events = [];
+    expect(idsOf(await project.adopt([asked], { onEvent: (event) => events.push(event) }))).toContain("sg-3");
+    expect(JSON.stringify(events)).toContain(warning);
+  });
+});
+
+describe("what changes in ordinary use", () => {
+  const upgrade = { engine_version: "16.8" };
+
+  it.each([
+    { kind: "autoscaling_group", state: { desired_capacity: "2" }, later: { desired_capacity: "5" } },
+    { kind: "ecs_service", state: { task_definition: "a:1" }, later: { task_definition: "a:2", desired_count: "6" } },
+    { kind: "elb", state: { instances: "i-1" }, later: { instances: "i-2" } },
+    { kind: "db_instance", state: { engine_version: "16.3", auto_minor_version_upgrade: true }, later: upgrade },
+    { kind: "db_instance", state: { engine_version: "16.3" }, later: upgrade, isSetting: true },
+  ])("is kept by an apply, unlike a setting: $kind $state", async ({ kind, state, later, isSetting = false }) => {
+    const object = { id: "object-1", ...state };
+    const { project, updated } = await accountWith({ [kind]: [object] });
+    await project.adopt([`aws_${kind}`], { write: true });
+    Object.assign(object, later);
+    await project.apply();
+    expect(updated).toEqual(isSetting ? [kind] : []);
+    expect(/# .* change/.test(code())).toBe(!isSetting);
+  });
+});
+
+describe("code that creates the object again", () => {
+  it("has a group's subnets, and its zones only if it has none", async () => {
+    const { project } = await accountWith({
+      autoscaling_group: [
+        { id: "a", availability_zones: "east", vpc_zone_identifier: "private" },
+        { id: "b", availability_zones: "west" },
+      ],
+    });
+    await project.adopt(["aws_*"], { write: true });
+    expect(code().match(/\w+ = .*/g)).toEqual(['vpc_zone_identifier = "private"', 'availability_zones = "west"']);
+  });
+
+  it.each([
+    { id: "a1b2c3d", target: "integrations/a1b2c3d", want: "integrations/<id>" },
+    { id: "abcdefg", target: "integrations/abcdefg", want: "integrations/<id>" },
+    { id: "a1b2c3d", target: "https://a1b2c3d.example.com/?x=a1b2c3d", want: "https://<id>.example.com/?x=<id>" },
+    { id: "a1b2c3d", target: "a/old-a1b2c3d/b", want: "a/old-a1b2c3d/b" },
+    { id: "123456789012", target: "arn:aws:iam::123456789012:root", want: "arn:aws:iam::123456789012:root" },
+  ])("writes $target as $want", async ({ id, target, want }) => {
+    const { project } = await accountWith({
+      apigatewayv2_integration: [{ id }],
+      apigatewayv2_route: [{ id: "route", target }],
+    });
+    await project.adopt(["aws_*"], { write: true });
+    expect(code().replaceAll(/\$\{aws_apigatewayv2_integration\.\w+\.id\}/g, "<id>")).toContain(`"${want}"`);
   });
 });
 
