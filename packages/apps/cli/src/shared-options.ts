@@ -40,7 +40,7 @@ export async function allRootsCommand(
 }
 
 const withAllRoots =
-  /^(?:init|validate|fmt|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|fmt|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {

@@ -59,6 +59,8 @@ function locationLines(diagnostic: Diagnostic, options: RenderOptions): string[]
       for (const line of differenceLines(options)) lines.push(line);
     }
   }
+  for (const { filename, start } of diagnostic.subject?.callers ?? [])
+    lines.push(`  called from ${escapeLine(filename)} line ${start.line}`);
   if (diagnostic.subject !== undefined) lines.push("");
   return lines;
 }

@@ -10,6 +10,8 @@ export interface SourceRange {
   readonly filename: string;
   readonly start: SourcePosition;
   readonly end: SourcePosition;
+  /** In a program: the calls that led here, innermost first. */
+  readonly callers?: readonly SourceRange[] | undefined;
 }
 
 /** The place of what is written in no file, as the reference tools tell it. */

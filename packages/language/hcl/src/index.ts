@@ -123,7 +123,7 @@ export type {
   TupleExpression,
   UnaryExpression,
 } from "./syntax/expression.js";
-export { GeneratedRange, withAdvice } from "./syntax/generated-range.js";
+export { GeneratedRange, type Provenance, withAdvice } from "./syntax/generated-range.js";
 export { span } from "./syntax/span.js";
 export { startRange } from "./syntax/start-range.js";
 export type { Traversal, TraversalStep } from "./syntax/traversal.js";

@@ -108,7 +108,7 @@ export {
 } from "./plan/plan-origin.js";
 export { planSchemas } from "./plan/plan-schemas.js";
 export { checkPlanInputs, ignoredEnvironment, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
-export { programLoader, synthProject, writeProjectTypes } from "./programs/lazy-programs.js";
+export { programLoader, synthProject, writeProjectTypes, writeSharedTypes } from "./programs/lazy-programs.js";
 export { ownBackend, type Project, withBackend } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";
 export type { ProviderResolver, ResolvedProvider } from "./provider-resolver.js";

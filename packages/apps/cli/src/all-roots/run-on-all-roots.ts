@@ -7,11 +7,13 @@ import { fmt, graph, init, output, show, validate, why } from "./inspect-command
 import { upgradesOfAllRoots } from "./list-upgrades.js";
 import { modulesLockOfAllRoots } from "./lock-modules.js";
 import { moves } from "./moves-command.js";
+import { types } from "./types-command.js";
 import { backendBootstrap, render } from "./unit-commands.js";
 
 const commands: ReadonlyMap<string, Command> = new Map(
   Object.entries({
     init,
+    types,
     validate,
     plan,
     apply,

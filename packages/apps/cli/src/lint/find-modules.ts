@@ -1,6 +1,7 @@
 import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
+import { isProgramFile } from "@landform/config";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { isInnerWorktree, withSlashes } from "@landform/system";
 
@@ -27,6 +28,7 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): FoundM
   const { paths, recursive, excluded, onDirectory } = search;
   const modules = new Set<string>();
   const terragruntFiles = new Set<string>();
+  const skipped = new Set<string>();
   for (const given of paths) {
     const isDirectory = attempt(given, () => statSync(given).isDirectory(), diags);
     if (isDirectory === undefined) continue;
@@ -41,11 +43,19 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): FoundM
       entries.filter(({ name }) => terragruntNames.includes(name)).map(({ name }) => path.join(directory, name)),
     );
     for (const file of ofTerragrunt) terragruntFiles.add(withSlashes(file));
-    if (found.length + ofTerragrunt.length > 0 || !isDirectory) continue;
+    const programs = searched.flatMap(({ directory, entries }) =>
+      entries.filter(({ name }) => isProgramFile(name)).map(({ name }) => path.join(directory, name)),
+    );
+    for (const file of programs) skipped.add(withSlashes(file));
+    if (found.length + ofTerragrunt.length + programs.length > 0 || !isDirectory) continue;
     const detail = recursive
       ? `There are no .tf or .tofu files in or below "${given}".`
       : `There are no .tf or .tofu files in "${given}". To check the modules below it, add -recursive.`;
     diags.add({ severity: "error", summary: "No configuration files", detail });
+  }
+  if (skipped.size > 0) {
+    const detail = `Lint reads only HCL, so it skipped ${[...skipped].join(", ")}. Check TypeScript with "landform validate" and tsc.`;
+    diags.add({ severity: "warning", summary: "TypeScript files are not checked", detail });
   }
   return { modules: [...modules], terragruntFiles: [...terragruntFiles] };
 }

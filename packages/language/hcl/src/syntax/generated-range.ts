@@ -1,14 +1,26 @@
 import type { SourcePosition, SourceRange } from "@landform/diagnostics";
 
+/** What is known about the code that generated a value. */
+export interface Provenance {
+  readonly advice: string;
+  readonly callers: readonly SourceRange[];
+  /** The strings, numbers and booleans that are written in the arguments of one of `callers`. */
+  readonly literalsIn: (caller: SourceRange) => readonly { readonly text: string; readonly range: SourceRange }[];
+  /** The variables whose values the code had read. */
+  readonly knownVariables: readonly string[];
+  /** The value is written out here, so neither callers nor variables have a part in it. */
+  readonly isLiteral?: boolean;
+}
+
 /** The code that generated a JSON value. The value's text is not in the file, so its parts have no ranges of their own. */
 export class GeneratedRange implements SourceRange {
   readonly filename: string;
   readonly start: SourcePosition;
   readonly end: SourcePosition;
-  readonly #advice: string | undefined;
+  readonly #provenance: Provenance | undefined;
 
-  constructor({ filename, start, end }: SourceRange, advice?: string) {
-    this.#advice = advice;
+  constructor({ filename, start, end }: SourceRange, provenance?: Provenance) {
+    this.#provenance = provenance;
     this.filename = filename;
     this.start = start;
     this.end = end;
@@ -16,7 +28,16 @@ export class GeneratedRange implements SourceRange {
 
   /** What to write in the generating language if an access or a key fails here. */
   get advice(): string | undefined {
-    return this.#advice;
+    return this.#provenance?.advice;
+  }
+
+  get callers(): readonly SourceRange[] | undefined {
+    return this.#provenance?.callers;
+  }
+
+  /** Where else the value may come from. */
+  get inputs(): Provenance | undefined {
+    return this.#provenance?.isLiteral ? undefined : this.#provenance;
   }
 }
 

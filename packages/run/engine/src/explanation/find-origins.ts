@@ -22,6 +22,7 @@ import { type UseContext, usesIn } from "./find-uses.js";
 import { addsNothing, hasNewValue, lacksRemovedEntry, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
+import { withProgramOrigins } from "./program-origins.js";
 import { type FileUse, isPartial, type ReferenceUse, type Use, useOf } from "./use.js";
 import { namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
@@ -98,7 +99,10 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
 
 function follow(part: Part, place: ExpressionContext, trace: Trace): Written {
   const uses = usesIn(part.expression, part.selector, contextAt(place, trace));
-  const origins = originsOfAll(uses, place, { ...trace, isReference: part.expression.kind === "traversal" });
+  const referenced = originsOfAll(uses, place, { ...trace, isReference: part.expression.kind === "traversal" });
+  const origins = withProgramOrigins(part.expression.range, referenced, trace.compared, (known) =>
+    originsOfAll(known, place, trace),
+  );
   const mayBeSecret = handlesSecret(part.expression);
   const hideStrings = trace.depth > 0 || part.selector.length > 0;
   return {

@@ -1,4 +1,5 @@
 // What every run needs of configurations in TypeScript. The rest is loaded when a `*.tf.ts` file turns up.
+
 import path from "node:path";
 import {
   type ConfigFiles,
@@ -8,6 +9,7 @@ import {
   type LoadProgram,
 } from "@landform/config";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { dataDirectoryOf } from "@landform/installer";
 import type { Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import type { GeneratedFiles } from "./generated-files.js";
@@ -68,5 +70,14 @@ export async function synthProject(project: Project): Promise<WithDiagnostics<re
 export async function writeProjectTypes(project: Project): Promise<WithDiagnostics<readonly string[]>> {
   if (project.loadErrors.length > 0) return { value: [], diagnostics: project.loadErrors };
   const { writeTypes } = await import("./write-types.js");
-  return writeTypes(project);
+  return writeTypes([project], project);
+}
+
+/** Write one set of declarations for several projects, which have loaded without errors, into `directory`. */
+export async function writeSharedTypes(
+  projects: readonly Project[],
+  directory: string,
+): Promise<WithDiagnostics<readonly string[]>> {
+  const { writeTypes } = await import("./write-types.js");
+  return writeTypes(projects, { directory, dataDirectory: dataDirectoryOf(directory, {}) });
 }

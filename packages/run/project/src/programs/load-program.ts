@@ -9,9 +9,10 @@ import {
 import { type Diagnostic, noBytes } from "@landform/diagnostics";
 import { isGuard, type Program } from "@landform/typescript-config";
 import type { ProjectOptions } from "../project-options.js";
+import { knowsBackend } from "./knows-backend.js";
 import { ModuleProgram } from "./module-program.js";
 import { fileIn } from "./program-modules.js";
-import { bodyOf, runFiles, type Sources } from "./run-files.js";
+import { bodyOf, filesOf, runFiles, type Sources } from "./run-files.js";
 import { readSaved } from "./saved-programs.js";
 
 /** Runs each directory's program once, or reads its result if the files are those of a saved plan. */
@@ -26,7 +27,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
     const { declarations } = run.value;
     if (directory === rootDirectory) for (const source of run.value.allowed) allowed.add(source);
     const command = options.partialProgramsFor;
-    if (diagnostics.length > 0 && command !== "types" && !knowsBackend(run.value, sources))
+    if (diagnostics.length > 0 && command !== "types" && !(await knowsBackend(run, sources, request)))
       return { sources, diagnostics };
     if (diagnostics.length > 0 && command === undefined && !lacksValue)
       return withSettingsOnly(run.value, { directory, sources, diagnostics });
@@ -59,7 +60,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
 
 /** The text of the declarations' files in other directories, which a saved plan would otherwise lack. */
 function importedFiles({ declarations }: Program, directory: string, sources: Sources): Record<string, string> {
-  const names = [...new Set(declarations.map(({ file }) => file))].filter((name) => name.includes("/"));
+  const names = [...new Set(declarations.flatMap(filesOf))].filter((name) => name.includes("/"));
   const textOf = (name: string): string => Buffer.from(sources.get(fileIn(directory, name)) ?? noBytes).toString();
   return Object.fromEntries(names.map((name) => [name, textOf(name)]));
 }
@@ -79,14 +80,6 @@ function withSettingsOnly(
     sources,
     diagnostics: diagnostics.map((problem) => ({ ...problem, extra: { kind: "programFailure" } })),
   };
-}
-
-/** Whether the part of a program that has run says where the state is, or the rest cannot. */
-function knowsBackend({ declarations }: Program, sources: Sources): boolean {
-  const mentionsOne = (text: string): boolean => /\b(?:backend|cloud)\b/.test(text);
-  if (declarations.some(({ path, body }) => path[0] === "terraform" && mentionsOne(JSON.stringify(body)))) return true;
-  const texts = Array.from(sources.values(), (bytes) => Buffer.from(bytes).toString());
-  return !texts.some((text) => /\bterraform\s*\(/.test(text) && mentionsOne(text));
 }
 
 /** A module that may not run is usable if its authors ship the result of `synth`. */

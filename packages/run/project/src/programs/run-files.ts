@@ -45,6 +45,7 @@ export async function runFiles(request: ProgramRequest, options: ProjectOptions)
     inline,
     env: options.env ?? process.env,
     openLoader: (settings) => openLoader(env, withListener(settings, options.onProgramRead)),
+    onRead: options.onProgramRead,
     findKnown: known.find,
     timeoutMs: timeLimitMs(env),
   });
@@ -64,6 +65,11 @@ function withListener(settings: LoaderOptions, listener: LoaderOptions["onRead"]
 
 export function bodyOf(declarations: readonly Declaration[], directory: string, sources: Sources): Body {
   return programBody(declarations, userFiles(directory, sources));
+}
+
+/** The names of the files that a declaration points into. */
+export function filesOf({ file, callers = [] }: Declaration): readonly string[] {
+  return [file, ...callers.map((each) => each.file)];
 }
 
 /** Finds a file by its name in a `ProgramLine`. */

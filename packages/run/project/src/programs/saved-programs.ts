@@ -12,7 +12,7 @@ import type { ProjectOptions } from "../project-options.js";
 import { withInlineProgram } from "./lazy-programs.js";
 import { ModuleProgram } from "./module-program.js";
 import { fileIn, programModules } from "./program-modules.js";
-import { bodyOf, digestOf, readAll, runFiles } from "./run-files.js";
+import { bodyOf, digestOf, filesOf, readAll, runFiles } from "./run-files.js";
 
 /** The result of a program as a saved plan has it. Nothing runs. */
 export async function readSaved(request: ProgramRequest, options: ProjectOptions): Promise<LoadedProgram> {
@@ -23,10 +23,7 @@ export async function readSaved(request: ProgramRequest, options: ProjectOptions
     const detail = `The plan has no usable result of the TypeScript files in "${directory}". Create a new plan with this version of landform.`;
     return { sources: new Map(), diagnostics: [error("Failed to read configuration from plan file", detail)] };
   }
-  const names = new Set([
-    ...((await files.list(directory)) ?? programs),
-    ...record.declarations.map(({ file }) => file),
-  ]);
+  const names = new Set([...((await files.list(directory)) ?? programs), ...record.declarations.flatMap(filesOf)]);
   const paths = Array.from(names, (name) => fileIn(directory, name));
   const sources = new Map(await readAll(paths, files));
   for (const [name, text] of Object.entries(record.imported ?? {}))

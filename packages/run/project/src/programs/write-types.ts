@@ -2,23 +2,59 @@ import { existsSync, readdirSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { impliedProvider } from "@landform/addrs";
+import { formatProvider, impliedProvider } from "@landform/addrs";
 import { nodeConfigFiles } from "@landform/config";
 import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { providerRequirements } from "@landform/installer";
 import { installationProblems, installationUrl, replaceFile } from "@landform/system";
-import { formatDeclarations } from "@landform/typescript-config/types";
+import { formatDeclarations, type TypedProvider } from "@landform/typescript-config/types";
 import type { Project } from "../project.js";
 import { selectionProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import { hasPartialProgram } from "./partial-programs.js";
 import { programModules } from "./program-modules.js";
 
+type TypesPlace = Pick<Project, "directory" | "dataDirectory">;
+
 /**
- * Write the declarations for a project's programs into its data directory, with compiler settings that find them and
- * this installation's own. The project's `tsconfig.json` is created if there is none. The value lists the files.
+ * Write the declarations for the projects' programs into the data directory of `top`, with compiler settings that find them and
+ * this installation's own. Its `tsconfig.json` is created if there is none. The value lists the files.
  */
-export async function writeTypes(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+export async function writeTypes(
+  projects: readonly Project[],
+  top: TypesPlace,
+): Promise<WithDiagnostics<readonly string[]>> {
+  const providers = new Map<string, TypedProvider>();
+  for (const project of projects) {
+    const { value, diagnostics } = await typedProviders(project);
+    if (diagnostics.length > 0) return { value: [], diagnostics };
+    for (const each of value) providers.set(keyOf(each, project), each);
+  }
+  const unavailable = installationProblems();
+  if (unavailable.length > 0) return { value: [], diagnostics: unavailable };
+  const library = libraryDirectory();
+  if (library === undefined) return { value: [], diagnostics: [notBuilt] };
+
+  const nodes = new Set(projects.flatMap((project) => [project.root, ...programModules(project)]));
+  const directory = path.join(top.dataDirectory.path, "types");
+  const settingsFile = path.join(directory, "tsconfig.json");
+  const files = new Map([
+    [path.join(directory, "schemas.d.ts"), formatDeclarations([...providers.values()], [...nodes])],
+    [settingsFile, formatJson(compilerSettings(top.directory, directory))],
+    ...entryDeclarations(library, path.join(directory, "packages", "landform")),
+  ]);
+
+  const ownFile = path.join(top.directory, "tsconfig.json");
+  const own = await nodeConfigFiles.read(ownFile);
+  const base = relativePath(top.directory, settingsFile);
+  if (own === undefined) files.set(ownFile, formatJson({ extends: base }));
+  const isLinked = own === undefined || Buffer.from(own).includes(base);
+  const problems = await writeAll(files);
+  const listed = [...files.keys()].filter((file) => !file.startsWith(path.join(directory, "packages")));
+  return { value: listed, diagnostics: isLinked ? problems : [...problems, notExtended(ownFile, base)] };
+}
+
+async function typedProviders(project: Project): Promise<WithDiagnostics<readonly TypedProvider[]>> {
   const unselected = await selectionProblems(project);
   if (unselected.length > 0) return { value: [], diagnostics: unselected };
   const required = Array.from(providerRequirements(project.root, undefined).values(), ({ provider }) => provider);
@@ -29,32 +65,16 @@ export async function writeTypes(project: Project): Promise<WithDiagnostics<read
   const addresses = [impliedProvider("terraform", project.dialect.registryHost), ...required, ...locked];
   const catalog = await SchemaCatalog.load(project, addresses);
   if (catalog.problems.length > 0) return { value: [], diagnostics: catalog.problems };
-  const unavailable = installationProblems();
-  if (unavailable.length > 0) return { value: [], diagnostics: unavailable };
-  const library = libraryDirectory();
-  if (library === undefined) return { value: [], diagnostics: [notBuilt] };
-
   const providers = addresses.flatMap((provider) => {
     const schemas = catalog.get(provider);
     return schemas === undefined ? [] : [{ provider, schemas }];
   });
-  const nodes = new Set([project.root, ...programModules(project)]);
-  const directory = path.join(project.dataDirectory.path, "types");
-  const settingsFile = path.join(directory, "tsconfig.json");
-  const files = new Map([
-    [path.join(directory, "schemas.d.ts"), formatDeclarations(providers, [...nodes])],
-    [settingsFile, formatJson(compilerSettings(project.directory, directory))],
-    ...entryDeclarations(library, path.join(directory, "packages", "landform")),
-  ]);
+  return { value: providers, diagnostics: [] };
+}
 
-  const ownFile = path.join(project.directory, "tsconfig.json");
-  const own = await nodeConfigFiles.read(ownFile);
-  const base = relativePath(project.directory, settingsFile);
-  if (own === undefined) files.set(ownFile, formatJson({ extends: base }));
-  const isLinked = own === undefined || Buffer.from(own).includes(base);
-  const problems = await writeAll(files);
-  const listed = [...files.keys()].filter((file) => !file.startsWith(path.join(directory, "packages")));
-  return { value: listed, diagnostics: isLinked ? problems : [...problems, notExtended(ownFile, base)] };
+function keyOf({ provider }: TypedProvider, { lockFile }: Project): string {
+  const address = formatProvider(provider);
+  return JSON.stringify([address, lockFile.get(address)?.version]);
 }
 
 function compilerSettings(projectDirectory: string, directory: string): object {

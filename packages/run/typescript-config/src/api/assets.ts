@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
+import { locate, pathAdvice } from "./asset-path.js";
 import { encodeConstant, encodeExpression } from "./encode.js";
 import { failFunction } from "./function-names.js";
 import { placeholderFor } from "./placeholder.js";
@@ -22,7 +23,7 @@ export interface BundleOptions {
   /** Packages that the function's runtime provides. The default is `["@aws-sdk/*"]`. */
   readonly external?: readonly string[];
   /** Further files, directories and packages. A path is relative to the file that calls `bundle`. */
-  readonly include?: readonly string[];
+  readonly include?: readonly (string | URL)[];
   /** Make one small file with the esbuild that the project has installed. Packages in `include` stay whole beside it. */
   readonly minify?: boolean;
   /** Packages whose native code the function does not need, so that it gets no warning. `true` has no effect. */
@@ -32,14 +33,15 @@ export interface BundleOptions {
 }
 
 /** A file, relative to the file that calls this. */
-export function asset(file: string, ...extra: never[]): Asset {
+export function asset(file: string | URL, ...extra: never[]): Asset {
   checkArity("asset", extra);
   const found = locate(file);
+  collector().noteRead(found);
   return assetOf(found, path.basename(found));
 }
 
 /** Every file below a directory, sorted by name. The directory is relative to the file that calls this. */
-export function assets(directory: string, ...extra: never[]): readonly Asset[] {
+export function assets(directory: string | URL, ...extra: never[]): readonly Asset[] {
   checkArity("assets", extra);
   const base = locate(directory);
   return filesBelow(base, [])
@@ -49,6 +51,7 @@ export function assets(directory: string, ...extra: never[]): readonly Asset[] {
 
 /** Relative, with forward slashes. Links are followed. `above` has the real paths of the directories that have led here. */
 function filesBelow(directory: string, above: readonly string[]): string[] {
+  collector().noteRead(directory);
   const real = reading(directory, () => realpathSync(directory));
   if (above.includes(real))
     throw new Error(
@@ -58,12 +61,13 @@ function filesBelow(directory: string, above: readonly string[]): string[] {
     const file = path.join(directory, name);
     const stats = reading(file, () => statSync(file));
     if (stats.isDirectory()) return filesBelow(file, [...above, real]).map((each) => `${name}/${each}`);
+    collector().noteRead(file);
     return stats.isFile() ? name : [];
   });
 }
 
 /** A ZIP archive with a function's files and packages. Its `index.mjs`, or `index.js` for CommonJS, has the exports of `entry`. Equal code gives equal bytes. */
-export async function bundle(entry: string, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
+export async function bundle(entry: string | URL, options: BundleOptions = {}, ...extra: never[]): Promise<Asset> {
   checkArity("bundle", extra);
   const { external = ["@aws-sdk/*"], include = [], selfContained = [], architecture, minify, ...unknown } = options;
   const [name] = Object.keys(unknown);
@@ -77,14 +81,15 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
     entry: locate(entry),
     external: textsOf(external, "external"),
     include: textsOf(include, "include"),
-    base: locate("."),
+    base: path.resolve(collector().callerDirectory()),
     minify: encodeConstant(minify ?? false, 'The option "minify" of bundle') === true,
   };
   const settled = selfContained === true ? [] : textsOf(selfContained, "selfContained");
   const atCall = collector().fromThisLine();
   const directory = path.resolve(collector().directory, ".terraform", "assets");
   const { bundleFunction } = await import("./bundle/bundle-function.js");
-  const built = await collector().share(() => bundleFunction(request, directory));
+  const program = collector();
+  const built = await program.share(() => bundleFunction(request, directory, (file) => program.noteRead(file)));
   const fitsOne = architecture === undefined && built.foreign.arm64.length === 0;
   const checked = architecture ?? "x86_64";
   const foreign = fitsOne ? [] : built.foreign[checked].filter((each) => !settled.includes(each));
@@ -93,13 +98,11 @@ export async function bundle(entry: string, options: BundleOptions = {}, ...extr
   return assetOf(path.join(directory, built.name), built.name);
 }
 
-function textsOf(list: readonly string[], option: string): readonly string[] {
+function textsOf(list: readonly (string | URL)[], option: string): readonly string[] {
   if (!Array.isArray(list)) throw new Error(`The option "${option}" of bundle must be an array of strings.`);
-  return list.map((each) => String(encodeConstant(each, `The option "${option}" of bundle`)));
-}
-
-function locate(file: string): string {
-  return path.resolve(collector().callerDirectory(), String(encodeConstant(file, "The path of an asset")));
+  return list.map((each) =>
+    each instanceof URL ? locate(each) : String(encodeConstant(each, `The option "${option}" of bundle`)),
+  );
 }
 
 function assetOf(file: string, name: string): Asset {
@@ -137,6 +140,8 @@ function reading<T>(file: string, read: (file: string) => T): T {
   try {
     return read(file);
   } catch (error) {
-    throw new Error(`${fileProblem(error, file)}. An asset's path is relative to the file that names it.`);
+    throw new Error(
+      `${fileProblem(error, file)}. An asset's path is relative to the file that names it. ${pathAdvice}`,
+    );
   }
 }

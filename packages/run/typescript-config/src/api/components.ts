@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { types } from "node:util";
+import { type ComponentOptions, openComponent, rememberResult } from "./component-scope.js";
 import { encodeConstant } from "./encode.js";
 import { checkName } from "./meta-arguments.js";
 import { checkArity, currentScope, shared } from "./shared.js";
@@ -9,20 +10,25 @@ import { checkArity, currentScope, shared } from "./shared.js";
  * any text, such as a file's path.
  */
 export function component<Result>(key: string, build: () => Result): Result;
-export function component(key: unknown, build: () => unknown, ...extra: readonly unknown[]): unknown {
-  checkArity("component", extra);
+export function component<Result>(key: string, options: ComponentOptions, build: () => Result): Result;
+export function component(key: unknown, ...rest: readonly unknown[]): unknown {
+  const [options = {}, build, ...extra] = typeof rest[0] === "function" ? [{}, ...rest] : rest;
+  checkArity("component", extra, "Its options come before the function.");
   if ((typeof key !== "string" && typeof key !== "number") || typeof build !== "function") {
     encodeConstant(key, "The key of a component");
     throw new Error('component takes a key and a function: component("api", () => { ... }).');
   }
   const { collector, prefix, handOver } = currentScope();
   const text = String(encodeConstant(key, "The key of a component"));
-  const result = shared.scopes.run({ collector, handOver, prefix: `${prefix}${nameFor(text, prefix === "")}_` }, () =>
-    collector.call(build, []),
+  const opened = openComponent(options);
+  const result = shared.scopes.run(
+    { collector, handOver, component: opened, prefix: `${prefix}${nameFor(text, prefix === "")}_` },
+    () => collector.call(Object(build), []),
   );
   if (types.isGeneratorObject(result))
     throw new Error("A generator runs after component has returned, and so outside of it. Return a list instead.");
-  return result;
+  const remember = (value: unknown): unknown => rememberResult(value, opened, collector);
+  return types.isPromise(result) ? result.then(remember) : remember(result);
 }
 
 /** `name` as it is declared in the current component. */

@@ -1,4 +1,5 @@
 export { type Asset, asset, assets, type BundleOptions, bundle } from "./assets.js";
+export type { ComponentOptions } from "./component-scope.js";
 export { component } from "./components.js";
 export { compute, known } from "./compute.js";
 export { blocks, dynamic } from "./dynamic-blocks.js";

@@ -13,6 +13,9 @@ import type { Argument, Expr, Ref, Repeatable } from "./value-types.js";
 /** A reference to an object, or its address: `"aws_instance.web"`. */
 export type Address = Expr<unknown> | string;
 
+/** An address, or the object that a component has returned. */
+export type Dependency = Address | object;
+
 /** A provider configuration, for the arguments `provider` and `providers`. */
 export type ProviderRef = Expr<{ readonly providerConfiguration: true }>;
 
@@ -40,7 +43,7 @@ export type ForEach = object | undefined;
 export interface Repetition<C, F> {
   readonly count?: C;
   readonly for_each?: F & NoInfer<Repeatable<F>>;
-  readonly depends_on?: readonly Address[];
+  readonly depends_on?: readonly Dependency[];
 }
 
 /** One object, a list of them with `count`, or a map with `for_each`. */
@@ -90,8 +93,21 @@ export function addresses(value: unknown): Json {
   return Array.isArray(value) ? value.map(encodeAddress) : encodeAddress(value);
 }
 
+/** The addresses in `list`, where the result of a component stands for all that it has declared. */
+export function dependencies(list: readonly unknown[]): readonly string[] {
+  const { componentResults } = collector();
+  return list.flatMap((each) => {
+    if (typeof each === "string") collector().noteAddress(each);
+    return componentResults.get(Object(each)) ?? encodeAddress(each);
+  });
+}
+
+function dependsOn(value: unknown): Json {
+  return Array.isArray(value) ? dependencies(value) : addresses(value);
+}
+
 export const resourceEncoders: Encoders = {
-  depends_on: addresses,
+  depends_on: dependsOn,
   provider: addresses,
   lifecycle: (block) => encodeBlock(block, { ignore_changes: addresses, replace_triggered_by: addresses }),
 };
@@ -99,7 +115,7 @@ export const resourceEncoders: Encoders = {
 export const moduleEncoders: Encoders = {
   source: constant,
   version: constant,
-  depends_on: addresses,
+  depends_on: dependsOn,
   providers: (passed) => Object.fromEntries(entriesOf(passed).map(([name, value]) => [name, encodeAddress(value)])),
 };
 

@@ -1,4 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
+import { joinComponent } from "./component-scope.js";
 import { scopedName } from "./components.js";
 import { entriesOf, type JsonObject, withoutUndefined } from "./encode.js";
 import { assumePresent } from "./facts.js";
@@ -156,8 +157,8 @@ function declareResource(
 }
 
 function declareRepeatable(path: readonly string[], body: JsonObject): string {
-  collector().declare(path, body);
   const code = path.slice(path[0] === "resource" ? 1 : 0).join(".");
+  collector().declare(path, joinComponent(path, code, body));
   const canBeDisabled = isRecord(body.lifecycle) && "enabled" in body.lifecycle;
   const hasInstanceKeys = "for_each" in body && path[0] !== "module";
   collector().facts.set(code, {

@@ -98,6 +98,12 @@ export interface Collector {
   fromThisLine(): <Result>(action: () => Result) => Result;
   /** The directory of the file that is calling. */
   callerDirectory(): string;
+  /** The line that is running, and then the lines that led to it. */
+  callingLines(): readonly CallingLine[];
+  /** Report a path that was read for the program, so that a watch sees it change. */
+  noteRead(file: string): void;
+  /** The addresses that components have declared, by the objects that they returned. */
+  readonly componentResults: WeakMap<object, readonly string[]>;
   /** Do not end the program before `promise` has resolved. */
   waitFor(promise: Promise<void>): void;
   /** The same for `action`, whose processes other programs may go on using. */
@@ -119,7 +125,26 @@ export interface HandOver {
   readonly outer: HandOver | undefined;
 }
 
+export interface CallingLine {
+  readonly file: { readonly name: string; readonly text: string };
+  readonly realPath: string;
+  readonly line: number;
+}
+
+/** One call of `component`, with what it inherits from those around it. */
+export interface ComponentScope {
+  readonly outer: ComponentScope | undefined;
+  /** The addresses of provider configurations, by the providers' local names. */
+  readonly providers: Readonly<Record<string, string>>;
+  readonly dependsOn: readonly string[];
+  /** The call of `component`, and then the lines that led to it. An `await` would drop them from the stack. */
+  readonly lines: readonly CallingLine[];
+  /** The addresses of its resources, data sources and modules so far. */
+  readonly members: string[];
+}
+
 export interface Scope {
+  readonly component?: ComponentScope | undefined;
   readonly collector: Collector;
   /** Starts the names that are declared inside of components. */
   readonly prefix: string;

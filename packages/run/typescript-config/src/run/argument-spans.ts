@@ -48,6 +48,22 @@ export function argumentSpans(text: string, start: number): ReadonlyMap<string, 
   return spans;
 }
 
+export const literal = /^(?:"[^"]*"|'[^']*'|-?\d[\d._]*|true|false|null)$/;
+
+/** The literals of the statement that starts at `start`, without their quotes. */
+export function literalSpans(text: string, start: number): readonly { text: string; from: number; to: number }[] {
+  const found = [];
+  let depth = 0;
+  for (const { 0: token, index } of text.slice(start).matchAll(new RegExp(tokens))) {
+    if (token === "\n" && depth <= 0) break;
+    if ("({[".includes(token)) depth++;
+    else if (")}]".includes(token)) depth--;
+    else if (literal.test(token))
+      found.push({ text: token.replace(/^["']|["']$/g, ""), from: start + index, to: start + index + token.length });
+  }
+  return found;
+}
+
 function bracketIn(outer: Bracket | undefined, character: string): Bracket {
   const path = outer?.itemPath ?? "";
   return {

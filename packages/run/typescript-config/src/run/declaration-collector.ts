@@ -5,6 +5,7 @@ import { type Loader, type Operations, realPathOf } from "@landform/typescript-l
 import { addressInComponent, pathInComponent } from "../api/components.js";
 import { computeFunction } from "../api/function-names.js";
 import {
+  type CallingLine,
   type Collector,
   type Computation,
   type Facts,
@@ -14,10 +15,11 @@ import {
   shared,
 } from "../api/shared.js";
 import { functionName } from "../guard/rule-table.js";
-import { callerIn } from "./callers.js";
+import { callerIn, callingLines, isSameLine, passingLines } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
 import type { ComponentSource, Declaration, DeferredCall, Program, ProgramLine, ProgramWarning } from "./program.js";
+import { hasRequirements, mergeRequirements } from "./provider-requirements.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
 export type FindKnown = (code: string, declarations: readonly Declaration[]) => unknown;
@@ -27,6 +29,7 @@ interface Surroundings {
   readonly loader: Loader;
   readonly operations: Operations;
   readonly findKnown: FindKnown;
+  readonly onRead: ((file: string) => void) | undefined;
 }
 
 export interface Problem extends ProgramLine {
@@ -38,6 +41,7 @@ export class DeclarationCollector implements Collector {
   readonly directory: string;
   readonly facts = new Map<string, Facts>();
   readonly references = new Map<string, object>();
+  readonly componentResults = new WeakMap<object, readonly string[]>();
   readonly warnings: ProgramWarning[] = [];
   /** The file that is being loaded. */
   entry = "";
@@ -59,6 +63,7 @@ export class DeclarationCollector implements Collector {
   #isFinished = false;
   #knownAt: ProgramLine | undefined;
   #fixedPlace: ProgramLine | undefined;
+  #knownVariables: readonly string[] = [];
   #lastId = 0;
 
   constructor(surroundings: Surroundings) {
@@ -76,9 +81,33 @@ export class DeclarationCollector implements Collector {
       );
     }
     const checksBefore = this.#checks.complete.size;
-    const declaration = { path: blockPath, body, isRepeatable, checksBefore, ...this.place() };
+    const lines = this.callingLines();
+    const callers = passingLines(lines, shared.scopes.getStore()?.component).map((line) => this.#placeOf(line));
+    const declaration = {
+      path: blockPath,
+      body,
+      isRepeatable,
+      checksBefore,
+      ...(this.#fixedPlace ?? this.#placeOf(lines[0])),
+      ...(callers.length > 0 && { callers }),
+      ...(this.#knownVariables.length > 0 && { knownVariables: this.#knownVariables }),
+    };
     if (!isRepeatable) this.#checkUnique(declaration);
-    this.#declarations.push(declaration);
+    const first = hasRequirements(declaration) ? this.#declarations.find(hasRequirements) : undefined;
+    if (first === undefined) this.#declarations.push(declaration);
+    else this.#declarations.splice(this.#declarations.indexOf(first), 1, ...mergeRequirements(first, declaration));
+  }
+
+  callingLines(): readonly CallingLine[] {
+    const all = [
+      ...callingLines(this.#surroundings.loader.files),
+      ...(shared.scopes.getStore()?.component?.lines ?? []),
+    ];
+    return all.filter((line, index) => all.findIndex((each) => isSameLine(each, line)) === index);
+  }
+
+  noteRead(file: string): void {
+    this.#surroundings.onRead?.(file);
   }
 
   noteAddress(address: string): void {
@@ -154,6 +183,9 @@ export class DeclarationCollector implements Collector {
 
   known(code: string): unknown {
     this.#knownAt ??= this.place();
+    this.#knownVariables = [
+      ...new Set([...this.#knownVariables, ...(code.match(/(?<=\bvar\.)[\p{ID_Continue}-]+/gu) ?? [])]),
+    ];
     try {
       return this.#surroundings.findKnown(code, this.#declarations);
     } catch (error) {
@@ -203,8 +235,10 @@ export class DeclarationCollector implements Collector {
 
   /** The line that is running. */
   place(): ProgramLine {
-    if (this.#fixedPlace !== undefined) return this.#fixedPlace;
-    const caller = callerIn(this.#surroundings.loader.files);
+    return this.#fixedPlace ?? this.#placeOf(callerIn(this.#surroundings.loader.files));
+  }
+
+  #placeOf(caller: CallingLine | undefined): ProgramLine {
     const name = caller?.file.name ?? this.entry;
     const file = this.#relativeNames.get(name) ?? path.relative(this.directory, name).replaceAll(path.sep, "/");
     this.#relativeNames.set(name, file);

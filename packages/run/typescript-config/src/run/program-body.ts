@@ -1,9 +1,9 @@
 import { nowhere, type SourceRange } from "@landform/diagnostics";
-import { type Body, GeneratedRange, type JsonMember, type JsonNode, jsonBody } from "@landform/hcl";
+import { type Body, GeneratedRange, type JsonMember, type JsonNode, jsonBody, type Provenance } from "@landform/hcl";
 import type { UserFile } from "@landform/typescript-loader";
 import type { Json } from "../api/shared.js";
-import { argumentSpans } from "./argument-spans.js";
-import type { Declaration } from "./program.js";
+import { argumentSpans, literal, literalSpans } from "./argument-spans.js";
+import type { Declaration, ProgramLine } from "./program.js";
 
 const advice =
   'To do this by the rules of JavaScript, as for "?." or the length of a string, use compute(value, (real) => ...), or known(...) for a variable.';
@@ -18,9 +18,25 @@ interface CallSite {
 /** The declarations as a body of JSON syntax whose ranges are in the TypeScript files that `fileNamed` gives. */
 export function programBody(declarations: readonly Declaration[], fileNamed: (file: string) => UserFile): Body {
   const sites = new Map<string, CallSite>();
-  const members = declarations.flatMap(({ path, body, file, line }) => {
-    const key = `${line}:${file}`;
-    const site = sites.get(key) ?? callSite(fileNamed(file), line);
+  const callingFiles = new Map<string, UserFile>();
+  const rangeOfCall = ({ file, line }: ProgramLine): SourceRange => {
+    const found = fileNamed(file);
+    callingFiles.set(found.name, found);
+    return found.rangeOfLine(line);
+  };
+  const literalsIn: Provenance["literalsIn"] = ({ filename, start }) => {
+    const file = callingFiles.get(filename);
+    if (file === undefined) return [];
+    return literalSpans(file.text, file.startOfLine(start.line)).map(({ text, from, to }) => ({
+      text,
+      range: file.rangeOnLine(from, to),
+    }));
+  };
+  const members = declarations.flatMap(({ path, body, file, line, callers = [], knownVariables = [] }) => {
+    const key = JSON.stringify([file, line, callers, knownVariables.length]);
+    const site =
+      sites.get(key) ??
+      callSite(fileNamed(file), line, { advice, knownVariables, callers: callers.map(rangeOfCall), literalsIn });
     sites.set(key, site);
     const { range } = site;
     const block = path.reduceRight(
@@ -32,15 +48,22 @@ export function programBody(declarations: readonly Declaration[], fileNamed: (fi
   return jsonBody(objectNode(members, members[0]?.nameRange ?? nowhere));
 }
 
-function callSite(file: UserFile, line: number): CallSite {
+function callSite(file: UserFile, line: number, provenance: Provenance): CallSite {
   const properties = Array.from(argumentSpans(file.text, file.startOfLine(line)), ([path, span]) => {
-    const name = new GeneratedRange(file.rangeOnLine(span.nameStart, span.nameEnd), advice);
+    const name = new GeneratedRange(file.rangeOnLine(span.nameStart, span.nameEnd), provenance);
+    const isLiteral = literal.test(file.text.slice(span.valueStart, span.valueEnd));
     return [
       path,
-      { name, value: new GeneratedRange(file.rangeOnLine(span.valueStart, span.valueEnd), advice) },
+      {
+        name,
+        value: new GeneratedRange(
+          file.rangeOnLine(span.valueStart, span.valueEnd),
+          isLiteral ? { ...provenance, isLiteral } : provenance,
+        ),
+      },
     ] as const;
   });
-  return { range: new GeneratedRange(file.rangeOfLine(line), advice), properties: new Map(properties) };
+  return { range: new GeneratedRange(file.rangeOfLine(line), provenance), properties: new Map(properties) };
 }
 
 /** What is not written in the call itself gets the range of the value around it. */

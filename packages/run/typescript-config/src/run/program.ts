@@ -21,6 +21,10 @@ export interface Declaration extends ProgramLine {
   readonly isRepeatable: boolean;
   /** How many checks the program had made before, any of which may have decided it. Earlier releases did not store this. */
   readonly checksBefore?: number;
+  /** The calls of the components and functions that it is declared in, innermost first. */
+  readonly callers?: readonly ProgramLine[];
+  /** The variables that the program had read with `known` before. */
+  readonly knownVariables?: readonly string[];
 }
 
 export interface DeferredCall extends Computation, ProgramLine {

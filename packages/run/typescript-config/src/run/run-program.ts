@@ -30,6 +30,8 @@ export interface RunRequest {
   /** Makes a new loader, so that no file counts as evaluated already. */
   readonly openLoader: (options: LoaderOptions) => Promise<Loader>;
   readonly findKnown: FindKnown;
+  /** Called with the paths of assets, and of the sources of bundles. */
+  readonly onRead?: ((file: string) => void) | undefined;
   readonly timeoutMs: number;
 }
 
@@ -65,9 +67,9 @@ class Run {
   }
 
   async start(): Promise<ProgramRun> {
-    const { directory, findKnown, entries } = this.#request;
+    const { directory, findKnown, entries, onRead } = this.#request;
     const { loader, operations } = await this.#openLoader();
-    const collector = new DeclarationCollector({ directory, loader, operations, findKnown });
+    const collector = new DeclarationCollector({ directory, loader, operations, findKnown, onRead });
     this.#collector = collector;
     collector.entry = [...entries.keys()][0] ?? "";
     const stopWatching = watchStrayFailures({

@@ -8,8 +8,9 @@ export class SchemaInterfaces {
   readonly #namesByBody = new Map<string, string>();
   readonly #uses = new Map<string, number>();
 
+  /** The compiler writes out a private alias in a package's declarations, where it would import an interface from here. */
   get declarations(): readonly string[] {
-    return Array.from(this.#namesByBody, ([body, name]) => `interface ${name} ${body}`);
+    return Array.from(this.#namesByBody, ([body, name]) => `type ${name} = ${body};`);
   }
 
   /** What a program may write in a block. `owner` and `part` name the interface. */

@@ -51,8 +51,9 @@ export function findEditsInFunctionCall(
   const { name, args, range } = call;
   const [first, second, third] = args;
   if (first === undefined) return deadEnd("computed", range);
+  if (name === "landform::text") return context.follow(first, patch, context);
   const patches = jsonPatches(patch, current);
-  if (name === "jsonencode" && patches)
+  if ((name === "jsonencode" || name === "landform::json") && patches)
     return combineResults(patches.map((each) => context.follow(first, each, context)));
   if (name === "file" && patches) return findEditsInDataFile(call, "json", patches, context);
   if (name === "templatefile") return findEditsInTemplateFileCall(call, patch, current, context);

@@ -3,7 +3,7 @@
 
 import { isConstant, jsonToExpression } from "@landform/analysis";
 import { convert, dynamicNull, isConversionError, isSecret, type Value, withoutMarksDeep } from "@landform/cty";
-import type { Expression, TraversalStep } from "@landform/hcl";
+import { type Expression, GeneratedRange, type TraversalStep } from "@landform/hcl";
 import {
   isAbsent,
   isEquivalent,
@@ -23,6 +23,7 @@ import {
   findEditsInUnaryOperation,
   withConditionOverride,
 } from "./follow-operator.js";
+import { findEditsBehindConstant, findEditsInProgram } from "./follow-program.js";
 import { findEditsInHeredocJson, findEditsInTemplate } from "./follow-text.js";
 import { editsOverridingConstant, editsOverridingTemplate } from "./narrow-edits.js";
 import {
@@ -73,8 +74,12 @@ function findEditsByExpressionKind(
   const { range } = expression;
   switch (expression.kind) {
     case "literal":
-      return replaceConstant(expression, patch, current, context);
+      return [
+        ...findEditsBehindConstant(range, patch, current, context),
+        ...replaceConstant(expression, patch, current, context),
+      ];
     case "json": {
+      if (range instanceof GeneratedRange) return findEditsInProgram(expression.json, patch, context);
       const syntax = context.syntax ?? syntaxOfFile(range.filename);
       return follow(jsonToExpression(expression.json, syntax === "jsonTemplate"), patch, context);
     }

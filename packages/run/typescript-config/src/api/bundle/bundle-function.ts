@@ -30,16 +30,22 @@ export interface Bundle {
 }
 
 /** Write the archive to `directory`, unless it is there. Nothing in it depends on the time or the place of the build. */
-export async function bundleFunction(request: BundleRequest, directory: string): Promise<Bundle> {
+export async function bundleFunction(
+  request: BundleRequest,
+  directory: string,
+  onRead?: (file: string) => void,
+): Promise<Bundle> {
+  const disk = new Disk();
   try {
-    return await cachedBundle(request, directory);
+    return await cachedBundle(request, directory, disk);
   } catch (error) {
     throw new Error(`${path.basename(request.entry)} cannot be bundled: ${messageOf(error)}`);
+  } finally {
+    for (const file of disk.paths()) onRead?.(file);
   }
 }
 
-async function cachedBundle(request: BundleRequest, directory: string): Promise<Bundle> {
-  const disk = new Disk();
+async function cachedBundle(request: BundleRequest, directory: string, disk: Disk): Promise<Bundle> {
   if (!disk.isFile(request.entry) || !isCode(request.entry))
     throw new Error(
       `${request.entry} is not a file of JavaScript or TypeScript. Its path is relative to the file that names it.`,
@@ -51,7 +57,7 @@ async function cachedBundle(request: BundleRequest, directory: string): Promise<
   const minified = request.minify ? await minify(trace, [...request.external, ...whole]) : undefined;
   const record = path.join(directory, `${digestOf(JSON.stringify(request))}.json`);
   const builder = digestOf(builderStamp() + minified?.code);
-  const earlier = recorded(record, builder);
+  const earlier = recorded(record, builder, disk);
   if (earlier !== undefined) return earlier;
 
   const { packages, entry, base } = trace;
@@ -75,14 +81,16 @@ async function cachedBundle(request: BundleRequest, directory: string): Promise<
 }
 
 /** The result of an earlier build, if nothing that it has read has changed, and its archive is whole. */
-function recorded(record: string, builder: string): Bundle | undefined {
+function recorded(record: string, builder: string, disk: Disk): Bundle | undefined {
   try {
     const earlier: { version: number; builder: string; bundle: Bundle; answers: Answers } = JSON.parse(
       readFileSync(record, "utf8"),
     );
     if (earlier.version !== 2 || earlier.builder !== builder || !isCurrent(earlier.answers)) return undefined;
     const archive = readFileSync(path.join(path.dirname(record), earlier.bundle.name));
-    return `${digestOf(archive)}.zip` === earlier.bundle.name ? earlier.bundle : undefined;
+    if (`${digestOf(archive)}.zip` !== earlier.bundle.name) return undefined;
+    for (const [question, answer] of earlier.answers) disk.answers.set(question, answer);
+    return earlier.bundle;
   } catch {
     return undefined;
   }

@@ -60,6 +60,17 @@ export class Disk {
     return this.answers.get(question) as ReturnType<(typeof questions)[Name]>;
   }
 
+  /** The files that were asked about, and the directories that were listed. */
+  paths(): ReadonlySet<string> {
+    const paths = [...this.answers].flatMap(([question, answer]) => {
+      const [name, file = ""] = question.split("\0");
+      if (name === "list" && Array.isArray(answer))
+        return [file, ...answer.map((each) => path.join(file, path.dirname(each)))];
+      return name === "stamp" && answer !== "directory" ? [file] : [];
+    });
+    return new Set(paths);
+  }
+
   isFile = (file: string): boolean => !["none", "directory"].includes(this.ask("stamp", file));
   isExecutable = (file: string): boolean => (Number.parseInt(this.ask("stamp", file), 10) & 0o100) !== 0;
 

@@ -16,7 +16,12 @@ export async function minify({ entry, base, disk }: Trace, external: readonly st
       ...{ bundle: true, minify: true, keepNames: true, platform: "node", target: "node20", format },
       ...{ write: false, metafile: true },
     });
-  const asModule = await buildAs("esm");
+  const noteRead = (file: string): unknown => disk.ask("stamp", path.resolve(path.dirname(entry), file));
+  const asModule = await buildAs("esm").catch((failure: Partial<esbuild.BuildFailure>) => {
+    for (const { location } of failure.errors ?? []) if (location) noteRead(location.file);
+    throw failure;
+  });
+  for (const file of Object.keys(asModule.metafile.inputs)) noteRead(file);
   const isModule = asModule.metafile.inputs[path.basename(entry)]?.format !== "cjs";
   const code = (isModule ? asModule : await buildAs("cjs")).outputFiles[0]?.text ?? "";
   const globals = isModule ? globalsCode(["require", "__dirname", "__filename"]) : "";
