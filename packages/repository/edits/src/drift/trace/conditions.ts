@@ -31,7 +31,10 @@ export function decidesCondition(
   const part = valueAtPath(old, patch.path);
   const isUnset = patch.kind === "remove" ? part?.type.kind !== "bool" : isEmpty(patch.value);
   if (isEmpty(part) || isUnset) return false;
+  // A program's own conditions cannot be seen. It is taken to branch on all that it reads with `known`, except numbers.
+  const isKnownNumber = part?.type.kind === "number" && values.node.module.program?.usesKnown === true;
   return tests.some((test) => {
+    if (isKnownNumber && isCheckOfKnown(test)) return false;
     const names = traversalsIn(test).flatMap((each) => (each.root === root ? (firstAttributeName(each) ?? []) : []));
     const resultWith = (value: Value): string | undefined => {
       const members = new Map(names.map((each) => [each, each === name ? value : valueFor(each)]));
@@ -39,6 +42,14 @@ export function decidesCondition(
     };
     return resultWith(old) !== resultWith(patched);
   });
+}
+
+/** `known` has the engine compare the variable with the value that the program got. */
+function isCheckOfKnown(test: Expression): boolean {
+  return (
+    test.kind === "binary" &&
+    [test.left, test.right].every((side) => side.kind === "call" && side.name === "jsonencode")
+  );
 }
 
 /** The first reference in `operand` that the module also uses elsewhere, not counting validations. */

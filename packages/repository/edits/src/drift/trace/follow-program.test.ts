@@ -3,7 +3,6 @@ import { cloud } from "../testdata/cloud.js";
 
 it.each([
   ["team", "blue"],
-  ["known(team)", "blue"],
   ["team + '-x'", "blue-x"],
 ])("edits the variable file behind %s", async (value, drifted) => {
   const program = `import { known, resource, t, variable } from "landform/config";
@@ -28,4 +27,18 @@ it("names the line that passes a constant to a component", async () => {
   root.change({ a: { tags: { team: "blue" } } });
   const { changes } = await root.drift();
   expect(changes).toMatchObject([{ left: { reason: "program" }, place: { line: 4 } }]);
+});
+
+it("edits a number that is read with known, but no text, on which the program may branch", async () => {
+  const root = cloud({
+    "main.tf.ts": `import { known, resource, variable } from "landform/config";
+      const [size, stage] = [known(variable("size")), known(variable("stage"))];
+      resource("acme_item", "a", { name: "a", size, tags: { stage } });`,
+    "terraform.tfvars": 'size  = 1\nstage = "prod"\n',
+  });
+  await root.apply();
+  root.change({ a: { size: 2, tags: { stage: "dev" } } });
+  const { changes } = await root.drift();
+  expect(root.read("terraform.tfvars")).toBe('size  = 2\nstage = "prod"\n');
+  expect(changes.flatMap(({ left }) => left?.detail ?? [])).toEqual([expect.stringContaining("var.stage")]);
 });

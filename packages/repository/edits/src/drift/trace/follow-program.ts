@@ -6,7 +6,7 @@ import type { SourceRange } from "@landform/diagnostics";
 import { GeneratedRange, type JsonNode, parseTemplate } from "@landform/hcl";
 import { isEquivalent, primitiveText } from "../values/parts.js";
 import type { ValuePatch } from "../values/patch.js";
-import { candidatesIn, deadEnd, evaluateIn, type TraceContext, type TraceResults } from "./trace-context.js";
+import { deadEnd, evaluateIn, type TraceContext, type TraceResults } from "./trace-context.js";
 
 /** Follow a value that a program has declared. The parts of its templates are in no file, so they get the value's place. */
 export function findEditsInProgram(json: JsonNode, patch: ValuePatch, context: TraceContext): TraceResults {
@@ -30,7 +30,9 @@ export function findEditsBehindConstant(
   const edits = (inputs?.knownVariables ?? []).flatMap((name) => {
     const variable = parseTemplate(`\${var.${name}}`, "").value;
     const value = evaluateIn(variable, context);
-    return value && isEquivalent(value, current) ? candidatesIn(context.follow(variable, patch, context)) : [];
+    if (value === undefined || !isEquivalent(value, current)) return [];
+    if (value.type.kind === "number") return context.follow(variable, patch, context);
+    return deadEnd("reference", range, `var.${name}, on which the program may branch`);
   });
   return passed && others.length === 0 ? [...edits, ...deadEnd("program", passed.range)] : edits;
 }
