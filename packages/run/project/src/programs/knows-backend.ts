@@ -1,7 +1,7 @@
 import type { ProgramRequest } from "@landform/config";
 import type { ProgramRun } from "@landform/typescript-config";
 import { fileIn } from "./program-modules.js";
-import { readAll, type Sources } from "./run-files.js";
+import { type FilesRun, readAll, type Sources } from "./run-files.js";
 
 const mentionsBackend = (text: string): boolean => /\b(?:backend|cloud)\b/.test(text);
 const otherImport = /\b(?:from|import)\s*["'](?!landform\b|node:)/;
@@ -10,7 +10,7 @@ const backendBlock = /(?:^|\{)\s*(?:backend\s+"?\w+"?|cloud)\s*\{/m;
 /** Whether the part of a failed program that has run says where the state is, or the rest cannot. */
 export async function knowsBackend(
   run: ProgramRun,
-  sources: Sources,
+  { sources, lacksValue }: Pick<FilesRun, "sources" | "lacksValue">,
   { directory, files }: ProgramRequest,
 ): Promise<boolean> {
   const { declarations } = run.value;
@@ -20,7 +20,7 @@ export async function knowsBackend(
   if (texts.some((text) => /\bterraform\s*\(/.test(text) && mentionsBackend(text))) return false;
   const mayHaveUnreadCode =
     run.diagnostics.some(({ summary }) => summary === "Import not found") ||
-    (declarations.length === 0 && texts.some((text) => otherImport.test(text)));
+    (!lacksValue && declarations.length === 0 && texts.some((text) => otherImport.test(text)));
   if (!mayHaveUnreadCode) return true;
   const names = ((await files.list(directory)) ?? []).filter((name) => /\.(?:tf|tofu)$/.test(name));
   const paths = names.map((name) => fileIn(directory, name));

@@ -27,7 +27,7 @@ export function createProgramLoader(options: ProjectOptions): LoadProgram {
     const { declarations } = run.value;
     if (directory === rootDirectory) for (const source of run.value.allowed) allowed.add(source);
     const command = options.partialProgramsFor;
-    if (diagnostics.length > 0 && command !== "types" && !(await knowsBackend(run, sources, request)))
+    if (diagnostics.length > 0 && command !== "types" && !(await knowsBackend(run, { sources, lacksValue }, request)))
       return { sources, diagnostics };
     if (diagnostics.length > 0 && command === undefined && !lacksValue)
       return withSettingsOnly(run.value, { directory, sources, diagnostics });
