@@ -599,16 +599,19 @@ describe("drift and its limits", () => {
   it.each([
     { text: '  description = "Up to 60 jobs"', isStale: true },
     { text: '  description = "In a 1-minute period"', isStale: true },
+    { text: '  kind = <<X\n{\n"description": "Keep 60"\n}\nX', isStale: true, line: 7 },
     { text: "  # Never below 60.", isStale: true },
     { text: "  # See ticket 600.", isStale: false },
     { text: '  description = "Counts 5xx of ${lower("60")}"', isStale: false },
-  ])("points to prose that states the old value: $text", async ({ text, isStale }) => {
+  ])("points to prose that states the old value: $text", async ({ text, isStale, line = 5 }) => {
     const main = `resource "acme_item" "a" {\n  name = "a"\n  size = var.n\n\n${text}\n}\n${variable("n", 1)}`;
     const world = cloud({ "main.tf": main, "terraform.tfvars": "n = 60\n" });
     await world.apply();
     world.change({ a: { size: 120 } });
     const { changes } = await world.drift();
-    expect(changes[0].comments?.map((place) => placeIn(world, place))).toEqual(isStale ? ["main.tf:5"] : undefined);
+    expect(changes[0].comments?.map((place) => placeIn(world, place))).toEqual(
+      isStale ? [`main.tf:${line}`] : undefined,
+    );
   });
 
   it("masks the secrets beside an edit", async () => {

@@ -10,6 +10,7 @@ import { decodedJson, primitiveText, valueAtPath } from "./values/parts.js";
 import { patchesBetween } from "./values/patch.js";
 
 const commentLine = /^\s*(?:#|\/\/)/;
+const descriptionInJson = /^\s*"description"\s*:/i;
 const interpolation = /\$\{[^}]*\}/g;
 
 /**
@@ -29,12 +30,14 @@ export function staleDescriptions(
   const namesOldValue = (text: string): boolean =>
     oldValues.some((old) => spacePaddedWords(text).includes(spacePaddedWords(old)));
   const mayConvertUnits = (text: string): boolean => oldValues.some(isNumber) && wordsOf(text).some(isNumber);
-  const inComments = code
+  const inLines = code
     .textAt(block.body.range)
     .split("\n")
-    .flatMap((text, index) =>
-      commentLine.test(text) && namesOldValue(text) ? { file, line: start.line + index } : [],
-    );
+    .flatMap((text, index) => {
+      const isDescription = descriptionInJson.test(text);
+      const isStale = (isDescription || commentLine.test(text)) && namesOldValue(text);
+      return isStale ? { file, line: start.line + index, ...(isDescription && { isDescription }) } : [];
+    });
   const inDescriptions = contentOf(block.body)
     .attributes.filter(({ name, expression }) => name.endsWith("description") && expression.range.filename === filename)
     .filter(({ expression }) => {
@@ -42,7 +45,7 @@ export function staleDescriptions(
       return expression.kind !== "call" && (namesOldValue(text) || mayConvertUnits(text));
     })
     .map(({ expression }) => ({ file, line: expression.range.start.line, isDescription: true }));
-  return [...inComments, ...inDescriptions].sort((a, b) => a.line - b.line);
+  return [...inLines, ...inDescriptions].sort((a, b) => a.line - b.line);
 }
 
 /** The strings and numbers that the change replaces or removes, also inside a JSON document. */
