@@ -8,8 +8,8 @@ export interface Program {
   readonly name: string;
   /** Tags or labels, each as `KEY` or `KEY=PATTERN`. */
   readonly tags?: readonly string[];
-  /** A tag that the AWS provider removes from objects, and the types that can have it, if not all. */
-  readonly systemTag?: { readonly key: string; readonly types?: readonly string[] };
+  /** A tag that the AWS provider removes from objects, because it starts with `aws:`. */
+  readonly systemTag?: { readonly key: string };
   /** The form of the names that the program makes up. Its group must be the value of `systemTag` on some object. */
   readonly generatedName?: RegExp;
   readonly conditions?: Readonly<Record<string, readonly Condition[]>>;
@@ -18,7 +18,9 @@ export interface Program {
 const having = (path: string, ...patterns: readonly string[]): readonly Condition[] =>
   patterns.map((pattern) => ({ where: { [path]: pattern } }));
 const named = (...patterns: readonly string[]): readonly Condition[] => having("name", ...patterns);
-const servers = ["aws_instance"];
+const serversTagged = (key: string): readonly Condition[] => [
+  { among: { source: "aws_instances", path: "ids", filter: { name: "tag-key", values: [key] } } },
+];
 const stackTag = "aws:cloudformation:stack-name";
 const forKubernetesService = having("description", '{"*kubernetes.io/service-name"*');
 
@@ -79,15 +81,17 @@ export const programs: readonly Program[] = [
   { name: "databricks", tags: ["Vendor=Databricks"] },
   { name: "deployment-manager", tags: ["goog-dm"] },
   { name: "elastic-beanstalk", tags: ["elasticbeanstalk:environment-id"] },
-  { name: "emr", systemTag: { key: "aws:elasticmapreduce:job-flow-id", types: servers } },
+  { name: "emr", conditions: { aws_instance: serversTagged("aws:elasticmapreduce:job-flow-id") } },
   { name: "batch", tags: ["AWSBatchServiceTag"], conditions: { aws_launch_template: named("Batch-lt-*") } },
   {
     name: "auto-scaling",
-    systemTag: { key: "aws:autoscaling:groupName", types: servers },
-    conditions: { aws_cloudwatch_metric_alarm: having("alarm_name", "TargetTracking-*-*-*") },
+    conditions: {
+      aws_instance: serversTagged("aws:autoscaling:groupName"),
+      aws_cloudwatch_metric_alarm: having("alarm_name", "TargetTracking-*-*-*"),
+    },
   },
-  { name: "ec2-fleet", systemTag: { key: "aws:ec2:fleet-id", types: servers } },
-  { name: "spot-fleet", systemTag: { key: "aws:ec2spot:fleet-request-id", types: servers } },
+  { name: "ec2-fleet", conditions: { aws_instance: serversTagged("aws:ec2:fleet-id") } },
+  { name: "spot-fleet", conditions: { aws_instance: serversTagged("aws:ec2spot:fleet-request-id") } },
   {
     name: "identity-center",
     conditions: { aws_iam_role: having("path", "/aws-reserved/sso.amazonaws.com/*") },

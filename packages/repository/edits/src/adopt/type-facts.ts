@@ -29,6 +29,8 @@ export interface TypeFacts {
   readonly composedIn?: IdTemplate;
   /** For a type that cannot be listed: where all its import IDs are. */
   readonly listedIn?: DataList;
+  /** For a type that is listed within a parent which cannot be listed: the list's argument, and its values. */
+  readonly listedWithin?: DataList & { readonly argument: string };
   /** For a type that cannot be listed: the arguments that its import ID consists of, with `_` between their values. */
   readonly idParts?: readonly string[];
   /** Patterns that the IDs and ARNs of this type match. They tell which `data` block can look up an ID. */
@@ -105,6 +107,7 @@ const defaultDhcpOptions: Condition = {
 };
 const inDefaultGroup: Owner = { type: "aws_security_group", id: "security_group_id", where: { name: "default" } };
 const serviceRole = "arn:*:iam::*:role/aws-service-role/*";
+const ecsClusters: DataList = { source: "aws_ecs_clusters", path: "cluster_arns" };
 const ofBucket = ["aws_s3_bucket.id"];
 
 const scaled = (...paths: readonly string[]): Changing => ({ paths, cause: "Scaling changes" });
@@ -233,6 +236,7 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   aws_batch_compute_environment: { changing: [scaled("compute_resources.desired_vcpus")] },
   aws_ec2_fleet: { changing: [scaled("target_capacity_specification.total_target_capacity")] },
   aws_ecs_service: {
+    listedWithin: { ...ecsClusters, argument: "cluster" },
     changing: [
       scaled("desired_count"),
       deployed("task_definition"),
@@ -280,7 +284,7 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   },
   aws_dynamodb_global_secondary_index: { changing: [scaled("provisioned_throughput")] },
 
-  aws_ecs_cluster: { listedIn: { source: "aws_ecs_clusters", path: "cluster_arns" } },
+  aws_ecs_cluster: { listedIn: ecsClusters },
   aws_db_parameter_group: {
     namedIn: ["aws_db_instance.parameter_group_name"],
     madeByService: [{ where: { name: "default.*" } }],

@@ -2,7 +2,9 @@ import { stringValue, type Value } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
 import { textAt, toPlainObject } from "../../plain/data.js";
+import { resourceTypeFacts } from "../type-facts.js";
 import { type ListedObject, listObjects, requiredListArguments } from "./list-objects.js";
+import { readIdsFromDataSource } from "./unlistable.js";
 
 /** A type whose objects supply the arguments for listing another, and the attribute for each argument. */
 interface Parent {
@@ -33,7 +35,8 @@ export class TypeLists {
 
   canList(type: string): boolean {
     const needed = requiredListArguments(this.#provider, type);
-    return needed !== undefined && (needed.length === 0 || this.#parentOf(type, []) !== undefined);
+    if (needed === undefined) return false;
+    return needed.length === 0 || (resourceTypeFacts(type).listedWithin ?? this.#parentOf(type, [])) !== undefined;
   }
 
   /** All objects of a type, with their values if the provider sends them. After errors, the list is incomplete. */
@@ -49,24 +52,38 @@ export class TypeLists {
   }
 
   async #list(type: string, limit?: number): Promise<WithDiagnostics<readonly ListedObject[]>> {
-    const parent = this.#parentOf(type, []);
-    if (parent === undefined) return this.#search(type, new Map(), limit);
-    const parents = await this.list(parent.type);
+    const searches = await this.#argumentsOfSearches(type);
     const found: ListedObject[] = [];
-    const diagnostics: Diagnostic[] = [...parents.diagnostics];
-    const searched = new Set<string>();
-    for (const { identity, value } of parents.value) {
+    const diagnostics: Diagnostic[] = [...searches.diagnostics];
+    for (const given of searches.value) {
       if (this.#signal?.aborted || found.length === limit) break;
-      const data = { ...toPlainObject(value), ...toPlainObject(identity) };
-      const texts = Array.from(parent.attributes, ([name, attribute]) => [name, textAt(data, attribute)] as const);
-      if (texts.some(([, text]) => text === undefined) || searched.has(texts.join())) continue;
-      searched.add(texts.join());
-      const given = new Map(texts.map(([name, text = ""]) => [name, stringValue(text)]));
       const listed = await this.#search(type, given, limit && limit - found.length);
       for (const each of listed.value) found.push(each);
       diagnostics.push(...listed.diagnostics);
     }
     return { value: found, diagnostics };
+  }
+
+  /** The arguments of one search for each parent, or of a single search if the type needs none. */
+  async #argumentsOfSearches(type: string): Promise<WithDiagnostics<readonly ReadonlyMap<string, Value>[]>> {
+    const { listedWithin } = resourceTypeFacts(type);
+    if (listedWithin && requiredListArguments(this.#provider, type)?.includes(listedWithin.argument)) {
+      const ids = await readIdsFromDataSource(this.#provider, listedWithin);
+      if (ids) return { value: ids.map((id) => new Map([[listedWithin.argument, stringValue(id)]])), diagnostics: [] };
+      const detail = `The data source ${listedWithin.source} cannot be read.`;
+      return { value: [], diagnostics: [{ severity: "error", summary: "Type cannot be listed", detail }] };
+    }
+    const parent = this.#parentOf(type, []);
+    if (parent === undefined) return { value: [new Map()], diagnostics: [] };
+    const { value: parents, diagnostics } = await this.list(parent.type);
+    const searches = new Map<string, ReadonlyMap<string, Value>>();
+    for (const { identity, value } of parents) {
+      const data = { ...toPlainObject(value), ...toPlainObject(identity) };
+      const texts = Array.from(parent.attributes, ([name, attribute]) => [name, textAt(data, attribute)] as const);
+      if (texts.every(([, text]) => text !== undefined))
+        searches.set(texts.join(), new Map(texts.map(([name, text = ""]) => [name, stringValue(text)])));
+    }
+    return { value: [...searches.values()], diagnostics };
   }
 
   /**

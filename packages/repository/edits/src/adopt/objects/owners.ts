@@ -50,7 +50,7 @@ export class Owners {
       const isMarked =
         (tags.size > 0 && program.tags?.some((tag) => hasTag(tags, tag))) ||
         (conditions && (await this.#conditions.meetsAny(data, conditions))) ||
-        (type.startsWith("aws_") && (await this.#hasSystemTag(type, data, program)));
+        (type.startsWith("aws_") && (await this.#hasSystemTag(data, program)));
       if (isMarked) return program.name;
     }
     for (const [argument, parentType] of Object.entries(parentTypesOf(type))) {
@@ -71,8 +71,8 @@ export class Owners {
     return parent;
   }
 
-  async #hasSystemTag(type: string, data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
-    if (systemTag === undefined || systemTag.types?.includes(type) === false) return false;
+  async #hasSystemTag(data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
+    if (systemTag === undefined) return false;
     const { ids, values } = await this.#taggedWith(systemTag);
     const name = textAt(data, "name") ?? textAt(data, "id") ?? "";
     return (
@@ -104,7 +104,7 @@ const unreadTags: Diagnostic = {
   severity: "warning",
   summary: "Cannot tell what other programs own",
   detail:
-    "The tags that AWS sets could not be read, so the objects may include those of CloudFormation stacks and scaling groups. Check that the credentials allow tag:GetResources.",
+    "The tags that AWS sets could not be read, so the objects may include those of CloudFormation stacks. Check that the credentials allow tag:GetResources.",
 };
 
 /** An error for each name in `-take-from` that is not a known program. */
