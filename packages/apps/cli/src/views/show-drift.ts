@@ -99,8 +99,12 @@ function driftText(
     isIgnored ? `Git ignores ${escapeLine(relative(file))}, so other checkouts will not get its edits.\n` : [],
   );
   const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;
+  const next =
+    left.length === 0
+      ? "Run apply next, even if the plan is empty, so that the state has the new values."
+      : "Settle the others before you apply, because an apply undoes them.";
   const edits = isWritten
-    ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}. Run apply next, even if the plan is empty, so that the state has the new values.`
+    ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}. ${next}`
     : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
   const rest = left.length === 0 ? [] : [`${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left.`];
   return [

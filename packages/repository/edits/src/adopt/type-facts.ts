@@ -115,6 +115,10 @@ const deployed = (...paths: readonly string[]): Changing => ({ paths, cause: "De
 const upgraded = (...paths: readonly string[]): Changing => ({ paths, cause: "Automatic upgrades change" });
 const members = (...paths: readonly string[]): Changing => ({ ...scaled(...paths), isUnwritten: true });
 const ifSet = (path: string, fact: Changing): Changing => ({ ...fact, where: { [path]: "*" } });
+const templateVersion: Changing = {
+  ...deployed("launch_template.version"),
+  where: { "launch_template.version": "[0-9]*" },
+};
 const minorVersion: Changing = { ...upgraded("engine_version"), where: { auto_minor_version_upgrade: "true" } };
 
 const aws: Readonly<Record<string, TypeFacts>> = {
@@ -215,7 +219,7 @@ const aws: Readonly<Record<string, TypeFacts>> = {
 
   aws_autoscaling_group: {
     listedIn: { source: "aws_autoscaling_groups", path: "names" },
-    changing: [scaled("desired_capacity")],
+    changing: [scaled("desired_capacity"), templateVersion],
     followsFrom: { availability_zones: "vpc_zone_identifier" },
   },
   aws_elb: { changing: [members("instances")], followsFrom: { availability_zones: "subnets" } },
@@ -244,9 +248,10 @@ const aws: Readonly<Record<string, TypeFacts>> = {
     ],
   },
   aws_ecs_task_set: { changing: [scaled("scale")] },
-  aws_eks_node_group: { changing: [scaled("scaling_config.desired_size")] },
+  aws_eks_node_group: { changing: [scaled("scaling_config.desired_size"), templateVersion] },
   aws_elastic_beanstalk_environment: { changing: [deployed("version_label")] },
   aws_emr_instance_group: { changing: [scaled("instance_count")] },
+  aws_launch_template: { changing: [deployed("default_version", "image_id")] },
   aws_lambda_alias: { changing: [deployed("function_version", "routing_config")] },
   aws_lambda_provisioned_concurrency_config: { changing: [scaled("provisioned_concurrent_executions")] },
   aws_spot_fleet_request: { changing: [scaled("target_capacity")] },
