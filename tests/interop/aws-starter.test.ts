@@ -63,6 +63,7 @@ async function invoke({ box, at, env }, { filename, function_name, environment }
 
 it.skipIf(!haveAws || !haveMoto || !haveTerraform)(
   "checks, packs and applies the starter and the manual's AWS file (needs the provider, moto_server and terraform)",
+  { timeout: 900_000 },
   async () => {
     const starter = await starterOnMoto();
     const { box, at, env, ours } = starter;

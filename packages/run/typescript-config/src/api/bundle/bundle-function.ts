@@ -48,7 +48,7 @@ export async function bundleFunction(
 async function cachedBundle(request: BundleRequest, directory: string, disk: Disk): Promise<Bundle> {
   if (!disk.isFile(request.entry) || !isCode(request.entry))
     throw new Error(
-      `${request.entry} is not a file of JavaScript or TypeScript. Its path is relative to the file that names it.`,
+      `${request.entry} is not a file of JavaScript or TypeScript. Its path is relative to the file that names it. For another language, build the archive yourself, and pass it to asset().`,
     );
   const trace = new Trace(disk.ask("real", request.entry), disk.ask("real", request.base), request.external, disk);
   const isFile = (name: string): boolean => disk.ask("stamp", path.resolve(request.base, name)) !== "none";
