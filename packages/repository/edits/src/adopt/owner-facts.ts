@@ -10,8 +10,11 @@ export interface Program {
   readonly tags?: readonly string[];
   /** A tag that the AWS provider removes from objects, because it starts with `aws:`. */
   readonly systemTag?: { readonly key: string };
-  /** The form of the names that the program makes up. Its group must be the value of `systemTag` on some object. */
-  readonly generatedName?: RegExp;
+  /**
+   * The form of the names that the program makes up. Its group must be the value of `systemTag` on some object, or a name
+   * that the data source finds.
+   */
+  readonly generatedName?: { readonly form: RegExp; readonly source: string };
   readonly conditions?: Readonly<Record<string, readonly Condition[]>>;
 }
 
@@ -125,7 +128,10 @@ export const programs: readonly Program[] = [
     name: "cloudformation",
     systemTag: { key: stackTag },
     // STACK-LogicalId-RANDOM. Roles and some other types get no system tags.
-    generatedName: /^(.+)-[A-Za-z\d]+-(?=.*[A-Z].*[A-Z])[A-Za-z\d]{12,13}$/,
+    generatedName: {
+      form: /^(.+)-[A-Za-z\d]+-(?=.*[A-Z].*[A-Z])[A-Za-z\d]{12,13}$/,
+      source: "aws_cloudformation_stack",
+    },
     conditions: {
       aws_iam_role: named("cdk-hnb659fds-*", "stacksets-exec-*"),
       aws_autoscaling_group: [

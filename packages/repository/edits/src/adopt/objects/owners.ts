@@ -1,4 +1,4 @@
-import { objectValue, stringValue, tupleValue } from "@landform/cty";
+import { objectValue, stringValue, tupleValue, type Value } from "@landform/cty";
 import { abridge, type Diagnostic, type DiagnosticSink, memoize } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ConfiguredProvider } from "@landform/engine";
@@ -27,6 +27,7 @@ export class Owners {
   readonly #diags: DiagnosticSink;
   readonly #conditions: ServiceObjects;
   readonly #known = new Map<string, Data | Promise<Data>>();
+  readonly #stacks = new Map<string, Promise<Value | undefined>>();
   readonly #taggedWith = memoize(({ key }: { readonly key: string }) => this.#readTagged(key));
 
   constructor(provider: ConfiguredProvider, dialect: Dialect, diags: DiagnosticSink) {
@@ -50,7 +51,7 @@ export class Owners {
       const isMarked =
         (tags.size > 0 && program.tags?.some((tag) => hasTag(tags, tag))) ||
         (conditions && (await this.#conditions.meetsAny(data, conditions))) ||
-        (type.startsWith("aws_") && (await this.#hasSystemTag(data, program)));
+        (type.startsWith("aws_") && (await this.#isInStack(data, program)));
       if (isMarked) return program.name;
     }
     for (const [argument, parentType] of Object.entries(parentTypesOf(type))) {
@@ -71,14 +72,17 @@ export class Owners {
     return parent;
   }
 
-  async #hasSystemTag(data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
+  async #isInStack(data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
     if (systemTag === undefined) return false;
     const { ids, values } = await this.#taggedWith(systemTag);
-    const name = textAt(data, "name") ?? textAt(data, "id") ?? "";
-    return (
-      identifierNames.some((each) => ids.has(textAt(data, each) ?? "")) ||
-      values.has(generatedName?.exec(name)?.[1] ?? "")
-    );
+    if (identifierNames.some((each) => ids.has(textAt(data, each) ?? ""))) return true;
+    const stack = generatedName?.form.exec(textAt(data, "name") ?? textAt(data, "id") ?? "")?.[1];
+    if (generatedName === undefined || stack === undefined) return false;
+    if (values.has(stack)) return true;
+    const query = new Map([["name", stringValue(stack)]]);
+    const lookup = this.#stacks.get(stack) ?? readDataSource(this.#provider, generatedName.source, query);
+    this.#stacks.set(stack, lookup);
+    return (await lookup) !== undefined;
   }
 
   async #readTagged(key: string): Promise<Tagged> {
