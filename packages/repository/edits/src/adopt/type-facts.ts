@@ -33,6 +33,8 @@ export interface TypeFacts {
   readonly listedWithin?: DataList & { readonly argument: string };
   /** For a type that cannot be listed: the arguments that its import ID consists of, with `_` between their values. */
   readonly idParts?: readonly string[];
+  /** The attributes whose names make up the import ID, with `/` between them. For types where a wrong guess takes minutes. */
+  readonly idPath?: readonly string[];
   /** Patterns that the IDs and ARNs of this type match. They tell which `data` block can look up an ID. */
   readonly ids?: readonly string[];
   /** Patterns of IDs that are the same in every account, and so stay literal. */
@@ -240,6 +242,7 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   aws_batch_compute_environment: { changing: [scaled("compute_resources.desired_vcpus")] },
   aws_ec2_fleet: { changing: [scaled("target_capacity_specification.total_target_capacity")] },
   aws_ecs_service: {
+    idPath: ["cluster", "name"],
     listedWithin: { ...ecsClusters, argument: "cluster" },
     changing: [
       scaled("desired_count"),

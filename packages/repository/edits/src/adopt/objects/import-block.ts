@@ -3,7 +3,9 @@ import type { ConfiguredProvider } from "@landform/engine";
 import { formatSource, formatValue } from "@landform/hcl";
 import { type Data, identifierNames, normalizedIdentityPart, textAt, toPlainObject } from "../../plain/data.js";
 import type { AdoptSession } from "../session.js";
+import { resourceTypeFacts } from "../type-facts.js";
 import { type ImportSource, type ReadObject, readObject, type Unread } from "./read-object.js";
+import { nameInArn } from "./value-paths.js";
 
 /** `to` is the address of an instance. `provider` is needed only for a resource that has that argument. */
 export function importBlock(to: string, source: ImportSource, provider?: string): string {
@@ -63,6 +65,8 @@ export class ImportSources {
     const first = value === undefined ? await byIdentity() : undefined;
     if (first !== undefined && first.kind !== "read") return first;
     const parts = this.#attributesUsableInId(type, identity, first?.value ?? value);
+    const knownId = resourceTypeFacts(type).idPath?.map((name) => nameInArn(textAt(parts, name) ?? ""));
+    if (knownId !== undefined) return readObject(this.#provider, type, { id: knownId.join("/") }, dialect);
     const tried = new Set<string>();
     let spent = 0;
     const attempt = async (formats: Iterable<IdFormat>): Promise<readonly [ReadObject, IdFormat] | undefined> => {
