@@ -1,5 +1,6 @@
 // Fills moto from other people's templates, adopts the account with 'aws_*', and lets Terraform judge the code.
-// Usage: node oracles/adopt/accounts.mjs cluster|serverless [STEP...]   (steps: fill, adopt, plan, use, rebuild; all by default)
+// Usage: node oracles/adopt/accounts.mjs cluster|serverless [STEP...]
+// The steps are fill, start, stacks, adopt, plan, use, operate and rebuild. All run by default.
 // It needs moto_server, boto3, and Terraform 1.15 as LANDFORM_TERRAFORM_1_15. TF_CLI_CONFIG_FILE names a mirror with the AWS
 // provider 6.46, archive, external, local, null and random. LANDFORM_PUBLIC_MODULES has the clones that cases.mjs lists.
 // To run steps apart, LANDFORM_MOTO_URL names a running moto and LANDFORM_WORK a directory to keep.
@@ -8,22 +9,42 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { accounts } from "./cases.mjs";
 import { accountStep, fill } from "./fill.mjs";
-import { landform, plannedChanges, root, run, terraform, timeOf, withMoto } from "./moto.mjs";
+import { here, landform, plannedChanges, root, run, terraform, timeOf, withMoto } from "./moto.mjs";
 import { rebuild } from "./rebuild.mjs";
 
 const [account, ...given] = process.argv.slice(2);
-const steps = given.length > 0 ? given : ["fill", "adopt", "plan", "use", "rebuild"];
+const steps = given.length > 0 ? given : ["fill", "start", "stacks", "adopt", "plan", "use", "operate", "rebuild"];
 const readJson = (...parts) => JSON.parse(readFileSync(path.join(...parts), "utf8"));
 const share = (part, whole) => `${part} of ${whole} (${((100 * part) / whole).toFixed(1)} %)`;
+const workloads = (top, step) => JSON.parse(run(top, "python3", [path.join(here, "workloads.py"), step]).stdout);
+const changedNames = ({ before, after }) =>
+  Object.keys(before ?? after).filter((name) => JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]));
+
+/** Without -take-from, no object of a stack should be offered. moto puts a stack's tags only on objects of EC2. */
+function stacks(top) {
+  const { objects, owned } = JSON.parse(run(root(top, "listed"), landform, ["adopt", "-json", "aws_*"]).stdout);
+  const made = readJson(top, "made.json").filter(({ type }) => type.startsWith("AWS::"));
+  const offered = made.filter(({ id }) => objects.some((each) => each.id === id || each.name === id));
+  console.log(`${share(offered.length, made.length)} objects of stacks are offered. Left out:`, owned);
+  for (const { type, id } of offered) console.log(`  offered ${type} ${id}`);
+}
 
 function adopt(top) {
   const directory = root(top, "adopted");
-  const result = run(directory, landform, ["adopt", "-write", "-json", "-no-color", "aws_*"]);
+  const result = run(directory, landform, [
+    "adopt",
+    "-write",
+    "-json",
+    "-no-color",
+    "-take-from=cloudformation",
+    "aws_*",
+  ]);
   writeFileSync(path.join(top, "adoption.json"), result.stdout);
   writeFileSync(path.join(top, "adoption.log"), result.stderr);
-  const { objects, skipped } = JSON.parse(result.stdout);
+  const { objects, skipped, owned = [] } = JSON.parse(result.stdout);
   console.log(`adopt: ${timeOf(result)}, ${objects.length} blocks`);
   for (const { type, name, reason } of skipped) console.log(`  left out ${type} ${name}: ${reason}`.slice(0, 200));
+  for (const { owner, count } of owned) console.log(`  left ${count} to ${owner}`);
   const addresses = new Set(objects.map(({ address }) => address));
   const counted = [...addresses].filter((each) => /_\d+$/.test(each) && addresses.has(each.replace(/_\d+$/, "")));
   console.log(`${share(counted.length, addresses.size)} names end in a counter`);
@@ -86,8 +107,7 @@ function plan(top, directory) {
   const changing = changes.filter(({ change }) => !change.importing || change.actions[0] !== "no-op");
   console.log(`${share(changes.length - changing.length, changes.length)} blocks are imported unchanged`);
   for (const { address, change } of changing) {
-    const differs = (name) => JSON.stringify(change.before[name]) !== JSON.stringify(change.after[name]);
-    const names = Object.keys(change.before).filter(differs).join(", ");
+    const names = changedNames(change).join(", ");
     console.log(`  ${change.actions.join(", ")} ${address}: ${names || "only its sensitivity"}`);
   }
 }
@@ -106,13 +126,30 @@ function use(directory) {
   }
 }
 
+/** Scale, deploy, upgrade and replace. Whatever Terraform plans only afterwards would undo some of that. */
+function operate(top, directory) {
+  const differences = (changes) =>
+    changes.flatMap(({ address, change }) => changedNames(change).map((name) => `${address}.${name}`));
+  const earlier = new Set(differences(readJson(top, "changes.json")));
+  const { objects } = readJson(top, "adoption.json");
+  for (const address of ["aws_autoscaling_group.shop", "aws_ecs_service.shop", "aws_db_instance.shop"])
+    if (!objects.some((each) => each.address === address)) console.log(`${address} was not adopted`);
+  const done = workloads(top, "operate");
+  const undone = differences(plannedChanges(directory)).filter((each) => !earlier.has(each));
+  console.log(`After ${done.length} changes (${done.join(", ")}), the plan undoes ${undone.length} values`);
+  for (const each of undone) console.log(`  ${each}`);
+}
+
 await withMoto(async (top) => {
   const directory = path.join(top, "adopted");
   if (steps.includes("fill"))
     writeFileSync(path.join(top, "made.json"), JSON.stringify(await fill(top, accounts[account])));
+  if (steps.includes("start")) workloads(top, "start");
+  if (steps.includes("stacks")) stacks(top);
   if (steps.includes("adopt")) adopt(top);
   if (steps.includes("plan")) plan(top, directory);
   if (steps.includes("use")) use(directory);
+  if (steps.includes("operate")) operate(top, directory);
   if (steps.includes("rebuild"))
     await rebuild(directory, readJson(top, "changes.json"), () => accountStep(directory, "outside"));
 });
