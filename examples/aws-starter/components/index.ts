@@ -1,3 +1,4 @@
+export { type Bucket, type BucketOptions, bucket } from "./bucket.js";
 export { type HttpApi, type HttpApiOptions, httpApi } from "./http-api.js";
 export { type Lambda, type LambdaOptions, lambda } from "./lambda.js";
 export { allow, type Link } from "./link.js";

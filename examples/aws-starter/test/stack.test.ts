@@ -1,6 +1,6 @@
 import { declarationsOf } from "landform";
 import { expect, test } from "vitest";
-import { queue } from "../components/index.js";
+import { bucket, queue } from "../components/index.js";
 import { stack } from "../stack.js";
 
 test("the function that shows notes cannot change them", async () => {
@@ -12,4 +12,9 @@ test("the function that shows notes cannot change them", async () => {
 test("a queue keeps the messages that fail", async () => {
   const { resource } = await declarationsOf(() => queue("mail"));
   expect(resource.aws_sqs_queue.mail_queue.redrive_policy).toContain("aws_sqs_queue.mail_failed.arn");
+});
+
+test("a queue accepts events only from its own bucket", async () => {
+  const { resource } = await declarationsOf(() => bucket("uploads").notify(queue("scans")));
+  expect(resource.aws_sqs_queue_policy.uploads_events_bucket.policy).toContain("aws_s3_bucket.uploads_bucket.arn");
 });

@@ -1,0 +1,69 @@
+import { type ArgumentsOf, component, type Ref, resource } from "landform/config";
+import type { Lambda } from "./lambda.js";
+import { allow, type Link } from "./link.js";
+import { awsName, variableName } from "./names.js";
+import type { Queue } from "./queue.js";
+
+export interface BucketOptions {
+  readonly overrides?: Partial<ArgumentsOf<"aws_s3_bucket">>;
+}
+
+export interface Bucket {
+  readonly name: Ref<string>;
+  readonly arn: Ref<string>;
+  readonly read: Link;
+  readonly write: Link;
+  /** Report each new file to a function or a queue. Call it once. A queue has one policy, so it serves one bucket. */
+  notify(target: Lambda | Queue): void;
+}
+
+const events = ["s3:ObjectCreated:*"];
+
+/** A private S3 bucket. A linked function finds its name in `<NAME>_BUCKET`. */
+export function bucket(name: string, { overrides }: BucketOptions = {}): Bucket {
+  return component(name, (): Bucket => {
+    const { bucket, arn } = resource("aws_s3_bucket", "bucket", { bucket_prefix: `${awsName(name)}-`, ...overrides });
+    const files = { environment: { [variableName(name, "BUCKET")]: bucket }, resources: [`${arn}/*`] };
+    return {
+      name: bucket,
+      arn,
+      read: { ...files, actions: ["s3:GetObject"] },
+      write: { ...files, actions: ["s3:PutObject"] },
+      notify: (target) =>
+        component(`${name}_events`, () =>
+          "url" in target ? notifyQueue(bucket, arn, target) : notifyFunction(bucket, arn, target),
+        ),
+    };
+  });
+}
+
+function notifyFunction(bucket: Ref<string>, bucketArn: Ref<string>, target: Lambda): void {
+  const permission = resource("aws_lambda_permission", "bucket", {
+    action: "lambda:InvokeFunction",
+    function_name: target.name,
+    principal: "s3.amazonaws.com",
+    source_arn: bucketArn,
+  });
+  resource("aws_s3_bucket_notification", "bucket", {
+    bucket,
+    lambda_function: [{ lambda_function_arn: target.arn, events }],
+    depends_on: [permission],
+  });
+}
+
+function notifyQueue(bucket: Ref<string>, bucketArn: Ref<string>, target: Queue): void {
+  const policy = resource("aws_sqs_queue_policy", "bucket", {
+    queue_url: target.url,
+    policy: allow({
+      Action: "sqs:SendMessage",
+      Principal: { Service: "s3.amazonaws.com" },
+      Resource: target.arn,
+      Condition: { ArnEquals: { "aws:SourceArn": bucketArn } },
+    }),
+  });
+  resource("aws_s3_bucket_notification", "bucket", {
+    bucket,
+    queue: [{ queue_arn: target.arn, events }],
+    depends_on: [policy],
+  });
+}
