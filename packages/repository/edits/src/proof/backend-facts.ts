@@ -15,13 +15,20 @@ export async function workspacesInUse(project: Project): Promise<readonly string
   return isUnused ? others : [project.workspace, ...others].sort();
 }
 
-async function locateState(project: Project): Promise<Pick<BackendFacts, "isChosenAtInit" | "stateKey">> {
+async function locateState(
+  project: Project,
+): Promise<Pick<BackendFacts, "isChosenAtInit" | "stateKey" | "stateKeyOf">> {
   const declared = (await declaredBackend(project, [])).value;
   const used = (await settingsInUse(project)).value;
   if (declared === undefined || used?.type.name !== declared.type.name) return { isChosenAtInit: false };
-  const locationWith = (config: Value) => stateLocation({ ...project, type: used.type.name, config });
+  const locationWith = (config: Value, workspace: string = project.workspace) =>
+    stateLocation({ ...project, workspace, type: used.type.name, config });
   const location = locationWith(used.config);
-  return { isChosenAtInit: locationWith(declared.config)?.key !== location?.key, stateKey: location?.key };
+  return {
+    isChosenAtInit: locationWith(declared.config)?.key !== location?.key,
+    stateKey: location?.key,
+    stateKeyOf: (workspace) => locationWith(used.config, workspace)?.key,
+  };
 }
 
 /**

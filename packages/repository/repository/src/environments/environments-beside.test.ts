@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { writeFiles } from "../../../../../tests/kit/directories.mjs";
 import { findSiblingEnvironments } from "./environments-beside.js";
 import { openRepository } from "./open-repository.js";
 
@@ -102,4 +103,27 @@ it.each([
   );
   const nameOf = (file) => path.relative(path.join(top, "vars"), file).replace(".tfvars", "");
   expect(others.map(({ files = [], doubt }) => files.map(nameOf).join(" ") + (doubt ? "?" : ""))).toEqual(want);
+});
+
+it.each([
+  { name: "another root has its state", isShared: true, want: [] },
+  { name: "another root only has its name", isShared: false, want: ["workspace web-dev"] },
+])("judges a workspace if $name", async ({ isShared, want }) => {
+  const top = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-beside-")));
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const code = 'terraform {\n  backend "s3" {\n    bucket = "b"\n    key = "k"\n  }\n}\n';
+  writeFiles(top, {
+    "landform.roots.hcl": 'root "*" {\n  for_each = ["dev"]\n  workspace = "${root.name}-${each.key}"\n}\n',
+    "app/main.tf": code,
+    "web/main.tf": code,
+  });
+  const repository = openRepository({ directory: top, env: {} });
+  const { key } = (await (await repository.picture()).stateOf("web@dev")).value;
+  const directory = path.join(top, "app");
+  const { others } = await findSiblingEnvironments(
+    { directory, workspace: "app-dev", instance: "app@dev", variableFiles: [], variablesWithoutFile: [], env: {} },
+    { otherWorkspaces: ["web-dev"], isChosenAtInit: false, stateKeyOf: () => (isShared ? key : "another") },
+    repository,
+  );
+  expect(others.map(({ name }) => name)).toEqual(want);
 });

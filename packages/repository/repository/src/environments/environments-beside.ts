@@ -38,6 +38,8 @@ export interface BackendFacts {
   readonly isChosenAtInit: boolean;
   /** The key of the state's location, if it is known. */
   readonly stateKey?: string | undefined;
+  /** The same for another workspace. */
+  readonly stateKeyOf?: (workspace: string) => string | undefined;
 }
 
 /** One of the repository's environments, or a variant of it with another workspace or other variable files. */
@@ -85,9 +87,10 @@ export async function findSiblingEnvironments(
   if (described.length === 0) return besideUndescribedRoot(invocation, backend, here, repository);
   const self = await findOwnEnvironment(invocation, backend, described, repository);
   const base = (self ?? first).name;
-  const ofWorkspaces = backend.otherWorkspaces
-    .filter((name) => !described.some(({ workspace }) => workspace === name))
-    .flatMap((workspace) => variantsForUnlistedWorkspace(invocation, workspace, self, described));
+  const unlisted = backend.otherWorkspaces.filter((name) => !described.some(({ workspace }) => workspace === name));
+  const ofWorkspaces = (await withoutThoseOfOtherRoots(unlisted, backend, repository)).flatMap((workspace) =>
+    variantsForUnlistedWorkspace(invocation, workspace, self, described),
+  );
   const listsBackends = first.origin === "unit" || hasInstances(described) || (await namesBackend(base, repository));
   const ofBackends =
     backend.isChosenAtInit && !listsBackends ? await variantsForOtherBackends(invocation, base, [], repository) : [];
@@ -133,6 +136,21 @@ async function findOwnEnvironment(
   const states = await Promise.all(matching.map(({ name }) => picture.stateOf(name)));
   const owners = matching.filter((_, at) => states[at]?.kind === "known" && states[at].value.key === stateKey);
   return owners.length === 1 ? owners[0] : undefined;
+}
+
+/** Roots that share a backend see each other's workspaces. One whose state another root declares belongs to that root. */
+async function withoutThoseOfOtherRoots(
+  workspaces: readonly string[],
+  { stateKeyOf }: BackendFacts,
+  repository: Repository,
+): Promise<readonly string[]> {
+  const remaining = new Set(workspaces);
+  for (const { name, workspace } of (await repository.environments()).filter(isDefinedInFiles)) {
+    if (workspace === undefined || !remaining.has(workspace)) continue;
+    const state = await (await repository.picture()).stateOf(name);
+    if (state.kind === "known" && state.value.key === stateKeyOf?.(workspace)) remaining.delete(workspace);
+  }
+  return [...remaining];
 }
 
 /** Whether the roots file gives an environment its backend settings. */
