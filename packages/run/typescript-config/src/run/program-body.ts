@@ -12,7 +12,14 @@ const advice =
 interface CallSite {
   readonly range: SourceRange;
   /** By the paths of `argumentSpans`. */
-  readonly properties: ReadonlyMap<string, { readonly name: SourceRange; readonly value: SourceRange }>;
+  readonly properties: ReadonlyMap<string, Property>;
+}
+
+interface Property {
+  readonly name: SourceRange;
+  readonly value: SourceRange;
+  /** Its source, if it is a literal in a function, whose caller may replace it through a spread. */
+  readonly replaceable: string | undefined;
 }
 
 /** The declarations as a body of JSON syntax whose ranges are in the TypeScript files that `fileNamed` gives. */
@@ -51,11 +58,13 @@ export function programBody(declarations: readonly Declaration[], fileNamed: (fi
 function callSite(file: UserFile, line: number, provenance: Provenance): CallSite {
   const properties = Array.from(argumentSpans(file.text, file.startOfLine(line)), ([path, span]) => {
     const name = new GeneratedRange(file.rangeOnLine(span.nameStart, span.nameEnd), provenance);
-    const isLiteral = literal.test(file.text.slice(span.valueStart, span.valueEnd));
+    const source = file.text.slice(span.valueStart, span.valueEnd);
+    const isLiteral = literal.test(source);
     return [
       path,
       {
         name,
+        replaceable: isLiteral && provenance.callers.length > 0 ? source : undefined,
         value: new GeneratedRange(
           file.rangeOnLine(span.valueStart, span.valueEnd),
           isLiteral ? { ...provenance, isLiteral } : provenance,
@@ -77,11 +86,19 @@ function nodeOf(json: Json, path: string, range: SourceRange, site: CallSite): J
     return { kind: "array", elements, range, openRange: range };
   }
   const members = Object.entries(json).map(([name, value]) => {
-    const written = site.properties.get(`${path}.${name}`);
+    const property = site.properties.get(`${path}.${name}`);
+    const written = property && isReplaced(property, value) ? undefined : property;
     const node = nodeOf(value, `${path}.${name}`, written?.value ?? range, site);
     return { name, nameRange: written?.name ?? range, value: node };
   });
   return objectNode(members, range);
+}
+
+function isReplaced({ replaceable }: Property, value: Json): boolean {
+  if (replaceable === undefined) return false;
+  if (typeof value === "number") return Number(replaceable.replaceAll("_", "")) !== value;
+  const hasEscapes = /\\|[$%]\{/.test(replaceable);
+  return !hasEscapes && replaceable.replace(/^["']|["']$/g, "") !== String(value);
 }
 
 function objectNode(members: readonly JsonMember[], range: SourceRange): JsonNode {

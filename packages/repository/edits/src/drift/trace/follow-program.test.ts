@@ -42,3 +42,14 @@ it("edits a number that is read with known, but no text, on which the program ma
   expect(root.read("terraform.tfvars")).toBe('size  = 2\nstage = "prod"\n');
   expect(changes.flatMap(({ left }) => left?.detail ?? [])).toEqual([expect.stringContaining("var.stage")]);
 });
+
+it("names the caller's value, and not the default that it replaces", async () => {
+  const root = cloud({
+    "main.tf.ts": `import { component, resource } from "landform/config";
+      const item = (overrides) => component("x", () => resource("acme_item", "a", { name: "a", size: 1, ...overrides }));
+      item({ size: 5 });`,
+  });
+  await root.apply();
+  root.change({ a: { size: 6 } });
+  expect((await root.drift()).changes).toMatchObject([{ left: { reason: "program" }, place: { line: 3 } }]);
+});

@@ -10,9 +10,9 @@ import { deadEnd, evaluateIn, type TraceContext, type TraceResults } from "./tra
 
 /** Follow a value that a program has declared. The parts of its templates are in no file, so they get the value's place. */
 export function findEditsInProgram(json: JsonNode, patch: ValuePatch, context: TraceContext): TraceResults {
-  return context.follow(jsonToExpression(json, true), patch, context).map((result) => {
+  return context.follow(jsonToExpression(json, true), patch, context).flatMap((result) => {
     if (result.kind !== "deadEnd" || result.range.filename !== "") return result;
-    return { ...result, reason: result.reason === "generated" ? "program" : result.reason, range: json.range };
+    return deadEnd(result.reason === "generated" ? "program" : result.reason, json.range, result.name);
   });
 }
 

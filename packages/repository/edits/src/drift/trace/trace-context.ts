@@ -129,7 +129,9 @@ export function evaluateIn(expression: Expression, { frame, names }: TraceContex
 export const noEditNeeded: TraceResults = [{ kind: "edits", edits: [] }];
 
 export function deadEnd(reason: DeadEnd["reason"], range: SourceRange, name?: string): TraceResults {
-  return [{ kind: "deadEnd", reason, range, ...(name !== undefined && { name }) }];
+  // Nobody edits an installed component, so name the line that calls it.
+  const own = [range, ...(range.callers ?? [])].find(({ filename }) => !filename.split("/").includes("node_modules"));
+  return [{ kind: "deadEnd", reason, range: own ?? range, ...(name !== undefined && { name }) }];
 }
 
 /** An edit in the file of `range`, or a dead end if that file is not the user's to edit. */
