@@ -29,7 +29,7 @@ export async function cancelAndImport({ deployment, cloud, runs }, workspace, is
   runs.get(canceled).isCanceled = true;
   // Another fault may have interrupted the apply, and a run that waits can only be discarded.
   const actions = new Set(["cancel", ...(isForced ? ["force-cancel"] : []), "discard"]);
-  if (!isForced) setTimeout(sendReply, 5000);
+  if (!isForced) setTimeout(() => sendReply(), 5000);
   await until(async () => {
     for (const action of actions)
       await deployment.api(`/runs/${canceled}/actions/${action}`, {}).then(() => actions.delete(action), ignore);

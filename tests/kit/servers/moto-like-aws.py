@@ -2,6 +2,7 @@
 import json
 import uuid
 
+from moto.ec2.models.elastic_block_store import Volume
 from moto.ec2.models.instances import Instance
 from moto.rds.models import DBInstance, DBParameterGroup
 from moto.server import main
@@ -35,6 +36,18 @@ def update_user_parameters(group, parameters):
     update_parameters(group, [{**each, "Source": "user"} for each in parameters])
 
 
+volume_filter_value = Volume.get_filter_value
+
+
+def filter_value_with_termination(volume, name, *args):
+    """moto deletes a volume with its server, but lacks EC2's filter for such volumes."""
+    if name != "attachment.delete-on-termination" or not volume.attachment:
+        return volume_filter_value(volume, name, *args)
+    device = volume.attachment.instance.block_device_mapping[volume.attachment.device]
+    return str(bool(device.delete_on_termination)).lower()
+
+
+Volume.get_filter_value = filter_value_with_termination
 DBInstance.__init__ = create_database_with_own_id
 DBParameterGroup.update_parameters = update_user_parameters
 # Without this, no plan of an instance with an `enclave_options` block is empty.

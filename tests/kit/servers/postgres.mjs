@@ -27,7 +27,7 @@ export function postgresProgram(name) {
  * `isDurable`. `creation` has further arguments of `initdb`, and its messages are appended to `logFile`.
  * With `primary`, it is a standby of that server.
  */
-export async function startPostgres({ isDurable = false, creation = [], logFile = "", primary = undefined } = {}) {
+export async function startPostgres({ isDurable = false, creation = [], logFile = "", primary } = {}) {
   const directory = temporaryDirectory();
   const data = path.join(directory, "data");
   if (isRoot) chownSync(directory, Number(user), Number(user));
