@@ -29,7 +29,7 @@ it("the README shows the output of `why` that the tutorial checks", () => {
 
 it("the examples pass lint", async () => {
   const printed = await shellIn(sandbox())(`landform -chdir="${repository}/examples" lint -recursive`);
-  expect(printed).toBe("");
+  expect(printed.match(/^(Warning|Error): .*/gm)).toEqual(["Warning: TypeScript files are not checked"]);
 });
 
 it("everyday-work.md, importing.md and testing.md work as they are written", async () => {

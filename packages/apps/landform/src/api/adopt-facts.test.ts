@@ -27,7 +27,8 @@ const schemas = {
   vpc_security_group_ingress_rule: { security_group_id: required },
   iam_role: { name: required, path: optional },
   autoscaling_group: { desired_capacity: chosen, availability_zones: chosen, vpc_zone_identifier: chosen },
-  ecs_service: { desired_count: optional, task_definition: optional },
+  launch_template: { default_version: chosen, image_id: optional },
+  ecs_service: { cluster: required, name: required, desired_count: optional, task_definition: optional },
   db_instance: { engine_version: chosen, auto_minor_version_upgrade: attr.bool({ optional: true }) },
   elb: { instances: chosen },
   apigatewayv2_integration: {},
@@ -198,7 +199,16 @@ describe("what changes in ordinary use", () => {
 
   it.each([
     { kind: "autoscaling_group", state: { desired_capacity: "2" }, later: { desired_capacity: "5" } },
-    { kind: "ecs_service", state: { task_definition: "a:1" }, later: { task_definition: "a:2", desired_count: "6" } },
+    {
+      kind: "ecs_service",
+      state: { id: "shop/web", cluster: "shop", name: "web", task_definition: "a:1" },
+      later: { task_definition: "a:2", desired_count: "6" },
+    },
+    {
+      kind: "launch_template",
+      state: { default_version: "1", image_id: "a" },
+      later: { default_version: "2", image_id: "b" },
+    },
     { kind: "elb", state: { instances: "i-1" }, later: { instances: "i-2" } },
     { kind: "db_instance", state: { engine_version: "16.3", auto_minor_version_upgrade: true }, later: upgrade },
     { kind: "db_instance", state: { engine_version: "16.3" }, later: upgrade, isSetting: true },
