@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
-import { gunzip, gzip } from "node:zlib";
+import { constants, gunzip, gzip } from "node:zlib";
 import { SetupError } from "../errors.js";
 
 interface Key {
@@ -37,7 +37,10 @@ export class Keyring {
   async seal(place: string, data: Uint8Array | string): Promise<Buffer> {
     const nonce = randomBytes(nonceBytes);
     const cipher = createCipheriv("aes-256-gcm", this.#current.encryption, nonce).setAAD(Buffer.from(place));
-    const encrypted = [cipher.update(await promisify(gzip)(data, { level: 1 })), cipher.final()];
+    const encrypted = [
+      cipher.update(await promisify(gzip)(data, { level: 1, chunkSize: chunkSizeFor(data) })),
+      cipher.final(),
+    ];
     return Buffer.concat([Buffer.of(formatVersion), this.#current.id, nonce, ...encrypted, cipher.getAuthTag()]);
   }
 
@@ -48,7 +51,8 @@ export class Keyring {
     const dataStart = headerBytes + nonceBytes;
     const decipher = createDecipheriv("aes-256-gcm", key.encryption, sealed.subarray(headerBytes, dataStart));
     decipher.setAAD(Buffer.from(place)).setAuthTag(sealed.subarray(-tagBytes));
-    return promisify(gunzip)(Buffer.concat([decipher.update(sealed.subarray(dataStart, -tagBytes)), decipher.final()]));
+    const zipped = Buffer.concat([decipher.update(sealed.subarray(dataStart, -tagBytes)), decipher.final()]);
+    return promisify(gunzip)(zipped, { chunkSize: chunkSizeFor(zipped) });
   }
 
   /** Identifies the keys without revealing them. The current one comes first. */
@@ -70,6 +74,11 @@ export class Keyring {
   #keyOf(sealed: Buffer): Key | undefined {
     return this.#all.find(({ id }) => sealed[0] === formatVersion && id.equals(sealed.subarray(1, headerBytes)));
   }
+}
+
+/** Each chunk is a round trip to a thread, and a large state would have a thousand of the default size. */
+function chunkSizeFor({ length }: Uint8Array | string): number {
+  return Math.min(Math.max(length, constants.Z_DEFAULT_CHUNK), 2 * 1024 * 1024);
 }
 
 function deriveKey(secret: string): Key {

@@ -44,7 +44,7 @@ export interface ApiDocument extends ApiResource {
   readonly included: readonly ApiResource[];
 }
 
-const pollDelay = { firstMs: 100, growth: 1.4, longestMs: 2000 };
+const pollDelay = { firstMs: 100, growth: 1.15, longestMs: 2000 };
 
 /** Requests that throw a `RunFailure`, also when `signal` aborts. `action` completes the summary "Failed to ...". */
 export class RunApi {
