@@ -16,6 +16,7 @@ export {
   remainderOf,
   standingLines,
   withUnresolvedOf,
+  writerExcerptOf,
 } from "@landform/project";
 export { failedPlans } from "./api/failed-plan.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";

@@ -4,8 +4,11 @@ import type { StateFile } from "./state.js";
 
 /** Where the snapshots of one workspace are kept. One instance serves one run. */
 export interface StateStore {
-  /** The latest snapshot as stored; undefined or empty when there is none. */
-  read(): Promise<WithDiagnostics<Uint8Array | undefined>>;
+  /**
+   * The latest snapshot as stored; undefined or empty when there is none. With `onlyForWriter`, a store may give an excerpt
+   * that only shows which tool has written it.
+   */
+  read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>>;
   /** Replace the snapshot atomically and durably. After an error the old one remains. */
   write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]>;
   /**

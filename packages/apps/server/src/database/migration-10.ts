@@ -2,6 +2,8 @@
 export const migration10: string = `
   ALTER TABLE runs ADD pool_names text[] NOT NULL DEFAULT '{}', ADD worker_ids text[] NOT NULL DEFAULT '{}';
 
+  ALTER TABLE state_versions ADD writer_excerpt text;
+
   -- The pieces of a token worker's large request.
   CREATE TABLE job_pieces (
     job_id text NOT NULL REFERENCES jobs (id) ON DELETE CASCADE,

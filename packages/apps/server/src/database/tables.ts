@@ -339,6 +339,7 @@ export interface Tables {
     createdBy: string;
     createdAt: Generated<Date>;
     secretSpans: Generated<readonly number[]>;
+    writerExcerpt: string | null;
   };
   teamAccess: {
     id: string;

@@ -7,7 +7,7 @@ import type { RunOptions } from "../job/protocol.js";
 import { type Configuration, currentConfiguration, findConfiguration } from "../store/configurations.js";
 import { findRun, insertRun, type Run, type RunVariables, readRunVariables } from "../store/runs.js";
 import { toolOfState } from "../store/state-file.js";
-import { readState } from "../store/state-versions.js";
+import { readWriterExcerpt } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { compareWorkspaces } from "./behind/compare.js";
@@ -121,6 +121,6 @@ async function fallbackDialect(
   applied: RunOptions | undefined,
   ofClient: DialectName | undefined,
 ): Promise<DialectName | undefined> {
-  const last = applied?.dialect ?? toolOfState(await readState(store, stateVersionId)) ?? ofClient;
+  const last = applied?.dialect ?? toolOfState(await readWriterExcerpt(store, stateVersionId)) ?? ofClient;
   return ofClient && last && dialectNamed(ofClient)?.name === dialectNamed(last)?.name ? ofClient : last;
 }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { writerExcerptOf } from "landform/internal";
 import type { Store } from "../database/database.js";
 import type { Keyring } from "../security/keyring.js";
 import { countRows } from "./count-rows.js";
@@ -22,6 +23,8 @@ export interface StateVersion {
   readonly restoredFrom: string | null;
   /** See secret-spans.ts. */
   readonly secretSpans: readonly number[];
+  /** Null if an earlier release has stored the version. */
+  readonly writerExcerpt: string | null;
   readonly createdBy: string;
   readonly createdAt: Date;
 }
@@ -29,6 +32,7 @@ export interface StateVersion {
 /** A state that is ready to be stored. */
 export interface SealedState
   extends Pick<StateVersion, "id" | "serial" | "lineage" | "md5" | "size" | "resourceCount" | "secretSpans"> {
+  readonly writerExcerpt: string;
   readonly content: Buffer;
   readonly summary: StateSummary;
 }
@@ -49,6 +53,7 @@ const selected = [
   "resourceCount",
   "restoredFrom",
   "secretSpans",
+  "writerExcerpt",
   "createdBy",
   "createdAt",
 ] as const;
@@ -90,6 +95,12 @@ export async function readState(store: Store, id: string | null): Promise<Buffer
   return row?.content ? store.keys.open(`state ${id}`, row.content) : undefined;
 }
 
+/** As much of a state as shows which tool has written it. */
+export async function readWriterExcerpt(store: Store, id: string | null): Promise<Buffer | undefined> {
+  const { writerExcerpt } = (await findStateVersion(store, id)) ?? {};
+  return writerExcerpt ? Buffer.from(writerExcerpt) : readState(store, id);
+}
+
 export async function sealState(
   keys: Keyring,
   id: string,
@@ -107,6 +118,7 @@ export async function sealState(
     resourceCount,
     summary,
     secretSpans: locateSecrets(content, secrets),
+    writerExcerpt: writerExcerptOf(content.toString("latin1")),
     content: await keys.seal(`state ${id}`, content),
   };
 }
@@ -126,6 +138,7 @@ export function saveStateVersion(
         lineage: eb.ref("excluded.lineage"),
         size: eb.ref("excluded.size"),
         resourceCount: eb.ref("excluded.resourceCount"),
+        writerExcerpt: eb.ref("excluded.writerExcerpt"),
         createdAt: eb.ref("excluded.createdAt"),
       })),
     )

@@ -117,7 +117,7 @@ async function read(backend: Backend, workspace: string): Promise<StoredText | u
 
 /** Undefined if the state cannot be read. */
 export async function readWorkspace(backend: Backend, workspace: string): Promise<StoredText | undefined> {
-  const stored = await (await backend.open(workspace)).value?.read();
+  const stored = await (await backend.open(workspace)).value?.read({ onlyForWriter: true });
   if (stored === undefined || hasErrors(stored.diagnostics)) return undefined;
   const { value: bytes } = stored;
   return {

@@ -6,11 +6,21 @@ export interface StateWriter {
   readonly version: string | undefined;
 }
 
+const versionMember = /"terraform_version":\s*"(\d+\.\d+\.\d+)/;
+const encryptedMember = '"encrypted_data"';
+const providerOf = (tool: Tool): string => `provider[\\"${dialects[tool].registryHost}/`;
+
 /** `text` may be only the start of the file. Undefined if it tells nothing. */
 export function writerOf(text: string): StateWriter | undefined {
-  const version = /"terraform_version":\s*"(\d+\.\d+\.\d+)/.exec(text)?.[1];
+  const version = versionMember.exec(text)?.[1];
   const tool = toolOfState(text, version);
   return tool === undefined && version === undefined ? undefined : { tool, version };
+}
+
+/** The few parts of a state that `writerOf` looks at. A server stores them, so that nobody loads a large state for them. */
+export function writerExcerptOf(text: string): string {
+  const marks = [providerOf("tofu"), providerOf("terraform"), encryptedMember].filter((mark) => text.includes(mark));
+  return [text.startsWith('{"') ? '{"' : "{", versionMember.exec(text)?.[0], ...marks].join(" ");
 }
 
 export function namesProviders(text: string): boolean {
@@ -27,8 +37,8 @@ export function toolOfRelease(version: string | undefined): Tool | undefined {
 
 /** Neither tool writes its name, and both have releases such as 1.9.1. */
 function toolOfState(text: string, version: string | undefined): Tool | undefined {
-  const uses = (tool: Tool): boolean => text.includes(`provider[\\"${dialects[tool].registryHost}/`);
-  if (uses("tofu") || (version === undefined && text.includes('"encrypted_data"'))) return "tofu";
+  const uses = (tool: Tool): boolean => text.includes(providerOf(tool));
+  if (uses("tofu") || (version === undefined && text.includes(encryptedMember))) return "tofu";
   // Configurations for OpenTofu may name Terraform's registry for all of their providers.
   if (toolOfRelease(version) === "tofu") return "tofu";
   if (uses("terraform")) return "terraform";

@@ -37,7 +37,7 @@ export class TfeStateStore implements StateStore {
     return checkUse(use, this.#workspace, this.#connection);
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  async read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const version = await this.#request("GET", "current-state-version");
     if (isTfeError(version)) {
       if (version.status !== 404) return unreadable(`error retrieving state: ${version.message}`, version);
@@ -45,6 +45,8 @@ export class TfeStateStore implements StateStore {
       if (isHidden) return unreadable("the workspace has a state, but the token may not read it", version);
       return { value: undefined, diagnostics: [] };
     }
+    const excerpt = options?.onlyForWriter ? textOf(version, "writer-excerpt-v1") : "";
+    if (excerpt !== "") return { value: Buffer.from(excerpt, "latin1"), diagnostics: [] };
     const url = textOf(version, "hosted-state-download-url");
     if (url === "") return unreadable("the server gave no address for the state", { status: 403 });
     const response = await this.#connection.client.download(url);
