@@ -39,7 +39,7 @@ function watchStore(store: StateStore, watchdog: Watchdog): StateStore {
   /** Set while a write that timed out could still arrive, and replace a later one. */
   let abandoned: readonly Diagnostic[] | undefined;
   return overrideStore(store, {
-    read: () => watchdog.watch(() => store.read(), withoutValue),
+    read: (options) => watchdog.watch(() => store.read(options), withoutValue),
     async write(snapshot, details) {
       if (abandoned !== undefined) return abandoned;
       const cancel = new AbortController();

@@ -14,7 +14,7 @@ export function overrideStore(
     get snapshotIntervalMs() {
       return store.snapshotIntervalMs ?? 0;
     },
-    read: () => store.read(),
+    read: (options) => store.read(options),
     write: (snapshot, details) => store.write(snapshot, details),
     ...(checkUse && { checkUse: checkUse.bind(store) }),
     ...(checkWritable && { checkWritable: checkWritable.bind(store) }),
