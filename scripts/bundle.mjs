@@ -26,6 +26,12 @@ const libraries = [
   "yazl",
 ];
 
+/** Our own modules of which one copy serves all groups, with their folders. They share no state with their callers. */
+const sharedModules = {
+  "bundle-function": "packages/run/typescript-config/src/api/bundle",
+  "secure-context": "packages/storage/http/src",
+};
+
 /**
  * Vendors' libraries, and LGPL code, which must stay replaceable. Each specifier that our code imports becomes a file
  * `vendor.SPECIFIER.cjs`. Those of one vendor share their common code, and with it their classes.
@@ -103,11 +109,7 @@ export async function bundleCommandLine(root, outdir) {
     ["main", path.join(sources, "main.ts")],
     ...groups.map((file) => [path.basename(file, ".ts"), path.join(sources, "groups", file)]),
     ...libraries.map((name) => [name, name]),
-    // It shares no state with the code that calls it, so one copy serves all groups.
-    [
-      "bundle-function",
-      path.join(root, "packages", "run", "typescript-config", "src", "api", "bundle", "bundle-function.ts"),
-    ],
+    ...Object.entries(sharedModules).map(([name, folder]) => [name, path.join(root, folder, `${name}.ts`)]),
   ];
   const imported = new Set();
   const plugins = [
@@ -239,7 +241,13 @@ const isServersGroup = (specifier, importer = "") =>
 const otherBundles = {
   name: "other-bundles",
   resolveId: {
-    filter: { id: [/\/groups\/[a-z-]+\.js$/, /\/bundle-function\.js$/, new RegExp(`^(${libraries.join("|")})$`)] },
+    filter: {
+      id: [
+        /\/groups\/[a-z-]+\.js$/,
+        new RegExp(`/(${Object.keys(sharedModules).join("|")})\\.js$`),
+        new RegExp(`^(${libraries.join("|")})$`),
+      ],
+    },
     handler: (specifier, importer, { isEntry }) =>
       isEntry || isServersGroup(specifier, importer)
         ? undefined

@@ -1,12 +1,13 @@
 import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import https from "node:https";
 import type { Duplex } from "node:stream";
-import { type ConnectionOptions, connect, createSecureContext, type SecureContext, TLSSocket } from "node:tls";
+import { type ConnectionOptions, connect, TLSSocket } from "node:tls";
 import { codeOf } from "@landform/diagnostics";
 import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpoint.js";
 import type { HttpClientOptions } from "./http-request.js";
 import { proxyFor } from "./proxy-for.js";
 import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
+import { secureContextFor } from "./secure-context.js";
 import { handshakeOptions } from "./tls-handshake.js";
 import { trustedCertificates } from "./trusted-certificates.js";
 import { credentialsHeader } from "./url-credentials.js";
@@ -93,9 +94,6 @@ export class Transport {
   }
 }
 
-/** Parsing a system's certificates takes over 100 ms, and a command or a server makes many clients that trust the same ones. */
-let lastContext: { readonly settings: string; readonly context: SecureContext } | undefined;
-
 async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<ConnectionOptions> {
   const { ca, certificate, key, verifies } = tls;
   const options = {
@@ -106,9 +104,7 @@ async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<Connect
     ...(certificate !== undefined && { cert: certificate }),
     ...(key !== undefined && { key }),
   };
-  const settings = JSON.stringify(options);
-  if (lastContext?.settings !== settings) lastContext = { settings, context: createSecureContext(options) };
-  return { secureContext: lastContext.context, rejectUnauthorized: verifies !== false };
+  return { secureContext: secureContextFor(options), rejectUnauthorized: verifies !== false };
 }
 
 function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> {

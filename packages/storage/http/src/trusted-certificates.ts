@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
@@ -56,8 +57,16 @@ async function inDirectories(directories: readonly string[]): Promise<readonly s
   const texts: string[] = [];
   for (const directory of directories.filter((one) => one !== "")) {
     const names = await readdir(directory).catch(() => []);
-    const files = names.map((name) => readFile(path.join(directory, name), "utf8").catch(() => ""));
-    texts.push(...(await Promise.all(files)));
+    texts.push(...names.map((name) => textOf(path.join(directory, name))));
   }
   return texts;
+}
+
+/** Empty if it cannot be read. A system has hundreds of these small files, and asynchronous reads take several times as long. */
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, "utf8");
+  } catch {
+    return "";
+  }
 }
