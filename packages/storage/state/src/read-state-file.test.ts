@@ -124,3 +124,13 @@ describe("readStateFile", () => {
     ]);
   });
 });
+
+it("parses the same bytes once, unless their buffer or the dialect has changed", () => {
+  const bytes = Buffer.from('{"version":4,"serial":1}');
+  const first = readStateFile(bytes, terraformDialect).value;
+  expect(readStateFile(bytes, terraformDialect).value).toBe(first);
+  bytes.write("2", bytes.indexOf("1"));
+  const second = readStateFile(bytes, terraformDialect).value;
+  expect([first.serial, second.serial]).toEqual([1, 2]);
+  expect(readStateFile(bytes, { ...terraformDialect }).value).not.toBe(second);
+});

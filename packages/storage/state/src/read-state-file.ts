@@ -24,16 +24,30 @@ import type { StateFile } from "./state.js";
 export function readStateFile(source: Uint8Array, dialect: Dialect): WithDiagnostics<StateFile | undefined> {
   if (source.length === 0) return { value: undefined, diagnostics: [] };
   if (source.length > limits.stateBytes) return { value: undefined, diagnostics: [tooLarge] };
-  const diags = new DiagnosticList();
   const bytes = plainUtf8(source);
-  const value = readText(new TextDecoder().decode(bytes), dialect, diags);
+  const text = new TextDecoder().decode(bytes);
+  const earlier = cleanReads.get(source);
+  if (earlier?.dialect === dialect && earlier.text === text) return { value: earlier.value, diagnostics: [] };
+  const diags = new DiagnosticList();
+  const value = readText(text, dialect, diags);
   const invalid = diags.hasErrors ? undefined : firstInvalidByte(bytes);
   if (invalid !== undefined) {
     const detail = `The state is not valid UTF-8 at byte offset ${invalid}, so its invalid bytes are read as U+FFFD. If an editor saved it in Windows-1252 or a similar encoding, convert it to UTF-8 before the next apply.`;
     diags.add({ severity: "warning", summary: "Invalid character encoding", detail });
   }
+  if (value !== undefined && diags.items.length === 0) cleanReads.set(source, { dialect, text, value });
   return { value: diags.hasErrors ? undefined : value, diagnostics: diags.items };
 }
+
+interface CleanRead {
+  readonly dialect: Dialect;
+  /** Shows whether the buffer has been reused. It takes no memory, because the objects' attributes are slices of it. */
+  readonly text: string;
+  readonly value: StateFile;
+}
+
+/** A store that keeps its snapshot in memory gives the same bytes to `init` and to the plan that follows. */
+const cleanReads = new WeakMap<Uint8Array, CleanRead>();
 
 const tooLarge: Diagnostic = {
   severity: "error",

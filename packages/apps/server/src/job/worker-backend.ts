@@ -4,8 +4,8 @@ import { type JobRequest, marksName, type Task } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 /** The workspace's state and journal, which the worker keeps in the database. */
-export function workerBackend(channel: WorkerChannel, { workspace, isUnlocked }: Task): Backend {
-  const store = isUnlocked ? privateCopy(channel) : lockedStore(channel);
+export function workerBackend(channel: WorkerChannel, { action, workspace, isUnlocked }: Task): Backend {
+  const store = isUnlocked ? privateCopy(channel) : lockedStore(channel, action);
   return {
     hasWorkspaces: true,
     workspaces: async () => ({ value: [workspace], diagnostics: [] }),
@@ -15,20 +15,33 @@ export function workerBackend(channel: WorkerChannel, { workspace, isUnlocked }:
 }
 
 /** The run took the lock before this job started. The worker refuses every write once the job has lost the run. */
-function lockedStore(channel: WorkerChannel): StateStore {
+function lockedStore(channel: WorkerChannel, action: Task["action"]): StateStore {
   const attempt = <T>(request: JobRequest, read: (reply: Buffer) => T, body?: Uint8Array) =>
     channel.request(request, body).then(
       (reply) => ({ kind: "done", value: read(reply) }) as const,
       (error: unknown) => ({ kind: "failed", message: messageOf(error) }) as const,
     );
   const nothing = (): void => undefined;
+  // Choosing the dialect, `init` and a plan share one copy, with whose version the plan is recorded. An apply reads anew.
+  let snapshot: Uint8Array | undefined;
+  let isShared = true;
   return {
     writesUnchanged: false,
     writesConditionally: true,
-    read: async () => ({ value: await channel.request({ kind: "readState" }), diagnostics: [] }),
-    write: (snapshot) => channel.request({ kind: "writeState" }, snapshot).then(() => []),
+    async read() {
+      if (snapshot === undefined || !isShared) snapshot = await channel.request({ kind: "readState" });
+      return { value: snapshot, diagnostics: [] };
+    },
+    async write(next) {
+      isShared = false;
+      await channel.request({ kind: "writeState" }, next);
+      return [];
+    },
     locking: {
-      tryLock: async ({ id }) => ({ kind: "locked", id, diagnostics: [] }),
+      async tryLock({ id }) {
+        if (action !== "plan") isShared = false;
+        return { kind: "locked", id, diagnostics: [] };
+      },
       unlock: async () => ({ kind: "unlocked" }),
       confirm: async () => ((await attempt({ kind: "confirmLock" }, nothing)).kind === "done" ? "held" : "lost"),
     },
