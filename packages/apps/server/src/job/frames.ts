@@ -1,4 +1,4 @@
-import type { Readable } from "node:stream";
+import type { Readable, Writable } from "node:stream";
 import { limits } from "../limits.js";
 
 /** On the wire: the two lengths as 32-bit integers, the header as JSON, and the body. */
@@ -10,11 +10,23 @@ export interface Frame {
 const prefixBytes = 8;
 
 export function encodeFrame(message: object, body: Uint8Array = new Uint8Array()): Buffer {
+  return Buffer.concat([frameStart(message, body), body]);
+}
+
+/** Unlike `encodeFrame`, this does not copy the body, which may be a whole state. */
+export function writeFrame(output: Writable, message: object, body: Uint8Array = new Uint8Array()): void {
+  output.cork();
+  output.write(frameStart(message, body));
+  output.write(body);
+  output.uncork();
+}
+
+function frameStart(message: object, body: Uint8Array): Buffer {
   const header = Buffer.from(JSON.stringify(message));
   const prefix = Buffer.alloc(prefixBytes);
   prefix.writeUInt32BE(header.length);
   prefix.writeUInt32BE(body.length, 4);
-  return Buffer.concat([prefix, header, body]);
+  return Buffer.concat([prefix, header]);
 }
 
 /** Up to `limits.batchMessages` whole frames from the start of `bytes`, and the rest. Throws at a frame that is too large. */

@@ -1,6 +1,6 @@
 import type { Readable, Writable } from "node:stream";
 import { formatSize, limits } from "../limits.js";
-import { encodeFrame, readFrames } from "./frames.js";
+import { readFrames, writeFrame } from "./frames.js";
 import type { JobMessage, JobRequest, Task, WorkerMessage } from "./protocol.js";
 
 /** A job's end of the connection to its worker. */
@@ -40,7 +40,7 @@ export class WorkerChannel {
     // Requests that are made together reach the worker together, and so share one round trip to the server.
     this.#output.cork();
     setImmediate(() => this.#output.uncork());
-    this.#output.write(encodeFrame(message, body));
+    writeFrame(this.#output, message, body);
     return new Promise((resolve, reject) => {
       this.#waiting.set(message.id, (error, reply) =>
         error === undefined ? resolve(reply) : reject(new Error(error)),

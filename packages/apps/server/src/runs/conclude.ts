@@ -4,8 +4,8 @@ import type { Outcome } from "../job/protocol.js";
 import { may } from "../security/access.js";
 import { recordAutomaticApply } from "../store/audit-events.js";
 import { findConfiguration } from "../store/configurations.js";
+import { keepJobArtifacts } from "../store/jobs.js";
 import { isOverdue } from "../store/people.js";
-import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
 import { recordEvent } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { findRun } from "../store/runs.js";
@@ -28,7 +28,6 @@ import { standsInForTrigger, triggerRuns } from "./trigger-runs.js";
 export interface JobResult {
   /** Undefined if the process died. */
   readonly outcome: Outcome | undefined;
-  readonly artifacts: readonly SealedArtifact[];
   /** The state version that the job last read or wrote. */
   readonly stateId: string | null;
 }
@@ -42,6 +41,7 @@ type Planned = Extract<Outcome, { kind: "planned" }>;
 export async function concludeJob(change: RunChange, result: JobResult): Promise<void> {
   const { outcome } = result;
   const { kind, status, cancellation } = change.run;
+  if (outcome !== undefined) await keepArtifacts(change, outcome);
   await change.endClaim();
   if (outcome === undefined) return;
   if (outcome.kind === "applied" && status === "applying") {
@@ -51,9 +51,6 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
     await triggerRuns(change);
     return change.end("applied");
   }
-  if (status === "applying" && (cancellation !== null || outcome.kind === "failed"))
-    for (const artifact of result.artifacts.filter(({ name }) => name === "standing"))
-      await saveArtifact(change.transaction, artifact);
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":
@@ -65,14 +62,22 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
       return concludePlan(change, outcome, result);
     case "applied":
     case "failed":
-      for (const artifact of result.artifacts.filter(({ name }) => name === "review" && status === "planning"))
-        await saveArtifact(change.transaction, artifact);
       await recoverRun(change);
       await change.end("errored");
       return kind === "drift" ? recordDrift(change, undefined) : undefined;
     default:
       return unreachable(outcome);
   }
+}
+
+/** Only a finished plan may replace what a person approves. Any other job can only say what went wrong. */
+async function keepArtifacts({ transaction, run }: RunChange, { kind }: Outcome): Promise<void> {
+  const isCanceled = run.cancellation !== null;
+  const isIncomplete = kind === "failed" || (isCanceled && kind !== "applied");
+  if (kind === "planned" && !isCanceled) return keepJobArtifacts(transaction, run.id);
+  if (run.status === "applying" && isIncomplete) return keepJobArtifacts(transaction, run.id, "standing");
+  if (run.status === "planning" && kind === "failed" && !isCanceled)
+    return keepJobArtifacts(transaction, run.id, "review");
 }
 
 /** The group resumes the run. It keeps its place in the workspace's line, which cannot deadlock: see `startGroup`. */
@@ -87,10 +92,9 @@ async function pause(change: RunChange): Promise<void> {
   await wakeGroup(transaction, member.groupId);
 }
 
-async function concludePlan(change: RunChange, outcome: Planned, { artifacts, stateId }: JobResult): Promise<void> {
+async function concludePlan(change: RunChange, outcome: Planned, { stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
   const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, plannedStateId, options } = change.run;
-  for (const artifact of artifacts) await saveArtifact(change.transaction, artifact);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
   if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
   if (outcome.remainder ?? options.round) {

@@ -52,7 +52,9 @@ export class Keyring {
     const decipher = createDecipheriv("aes-256-gcm", key.encryption, sealed.subarray(headerBytes, dataStart));
     decipher.setAAD(Buffer.from(place)).setAuthTag(sealed.subarray(-tagBytes));
     const zipped = Buffer.concat([decipher.update(sealed.subarray(dataStart, -tagBytes)), decipher.final()]);
-    return promisify(gunzip)(zipped, { chunkSize: chunkSizeFor(zipped) });
+    // A gzip file ends with the size of its content. With room for all of that, no chunks have to be joined.
+    const size = zipped.readUInt32LE(zipped.length - 4);
+    return promisify(gunzip)(zipped, { chunkSize: size + constants.Z_MIN_CHUNK });
   }
 
   /** Identifies the keys without revealing them. The current one comes first. */

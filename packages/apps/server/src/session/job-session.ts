@@ -15,7 +15,6 @@ import {
   addProgressBytes,
   type Job,
   jobOfRun,
-  listJobArtifacts,
   lockRunOfJob,
   type RunOfJob,
   readTask,
@@ -87,8 +86,7 @@ export class JobSession implements Session {
   end({ outcome, log }: JobReport): Promise<void> {
     return this.#change(async (change) => {
       if (log !== "") await appendToLog(change.transaction, change.run, log);
-      const artifacts = await listJobArtifacts(change.transaction, this.#job);
-      await concludeJob(change, { outcome, artifacts, stateId: await this.#stateId(change.transaction) });
+      await concludeJob(change, { outcome, stateId: await this.#stateId(change.transaction) });
     });
   }
 
@@ -271,10 +269,11 @@ async function appendToLog(
   text: string,
 ): Promise<void> {
   const address = { runId: run.id, phase: currentPhase(run) };
-  const room = limits.logBytes - (await logLength(transaction, address));
+  const length = await logLength(transaction, address);
+  const room = limits.logBytes - length;
   if (room <= 0) return;
   const shown = escapeLog(text);
   const notice = `\n[The log ends here, at its limit of ${formatSize(limits.logBytes)}. The run continues.]\n`;
   const fitting = Buffer.byteLength(shown) < room ? shown : Buffer.from(shown).toString("utf8", 0, room) + notice;
-  await appendLog(transaction, address, fitting);
+  await appendLog(transaction, address, fitting, length);
 }

@@ -134,8 +134,22 @@ export async function saveJobArtifact(transaction: Transaction, artifact: Sealed
     .execute();
 }
 
-export function listJobArtifacts(store: Store, { runId }: Job): Promise<readonly SealedArtifact[]> {
-  return store.query.selectFrom("jobArtifacts").selectAll().where("runId", "=", runId).execute();
+/** Make the artifacts of a run's job those of the run, or `only` one of them. The others are deleted with the job. */
+export async function keepJobArtifacts(
+  transaction: Transaction,
+  runId: string,
+  only?: SealedArtifact["name"],
+): Promise<void> {
+  const columns = ["runId", "name", "content"] as const;
+  const all = transaction.query.selectFrom("jobArtifacts").select(columns).where("runId", "=", runId);
+  await transaction.query
+    .insertInto("runArtifacts")
+    .columns(columns)
+    .expression(only === undefined ? all : all.where("name", "=", only))
+    .onConflict((conflict) =>
+      conflict.columns(["runId", "name"]).doUpdateSet((eb) => ({ content: eb.ref("excluded.content") })),
+    )
+    .execute();
 }
 
 /**

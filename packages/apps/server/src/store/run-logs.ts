@@ -7,10 +7,15 @@ export interface LogAddress {
   readonly phase: Phase;
 }
 
-/** The transaction must have locked the run's row. */
-export async function appendLog(transaction: Transaction, log: LogAddress, text: string): Promise<void> {
+/** The transaction must have locked the run's row. `length` is the log's, if the caller has read it. */
+export async function appendLog(
+  transaction: Transaction,
+  log: LogAddress,
+  text: string,
+  length?: number,
+): Promise<void> {
   if (text === "") return;
-  const endOffset = (await logLength(transaction, log)) + Buffer.byteLength(text);
+  const endOffset = (length ?? (await logLength(transaction, log))) + Buffer.byteLength(text);
   const sealed = await transaction.keys.seal(placeOf(log, endOffset), text);
   await transaction.query
     .insertInto("runLogs")

@@ -3,7 +3,7 @@ import process from "node:process";
 import type { Readable } from "node:stream";
 import { messageOf } from "@landform/diagnostics";
 import { type ProcessUser, type RunningProgram, startProgram } from "@landform/system";
-import { encodeFrame, readFrames } from "../job/frames.js";
+import { readFrames, writeFrame } from "../job/frames.js";
 import type { Task, WorkerMessage } from "../job/protocol.js";
 import { parseRequest, type Session } from "../session/session.js";
 import { memoryUse } from "./memory-use.js";
@@ -112,7 +112,7 @@ export class JobProcess {
   }
 
   #send(message: WorkerMessage, body?: Buffer): void {
-    if (this.#child.stdin?.writable === true) this.#child.stdin.write(encodeFrame(message, body));
+    if (this.#child.stdin?.writable === true) writeFrame(this.#child.stdin, message, body);
   }
 
   /** What provisioners have left running in the background. */
