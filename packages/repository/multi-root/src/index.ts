@@ -73,11 +73,10 @@ export { lockRootModules } from "./run/lock-modules.js";
 export { openPerRootPlanFiles } from "./run/open-own-plans.js";
 export { type OwnPlanFiles, planFileOf } from "./run/own-plan-files.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
-export {
-  type OtherWorkspaces,
-  type PlannedWorkspace,
-  planWorkspace,
-  type WorkspaceDependency,
+export type {
+  OtherWorkspaces,
+  PlannedWorkspace,
+  WorkspaceDependency,
 } from "./run/plan-workspace.js";
 export { otherEnvironmentErrors } from "./run/planned-environment.js";
 export { adviceOnMissingBlocks } from "./run/removal-remains.js";
@@ -85,7 +84,6 @@ export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from
 export { OwnPlanSaver } from "./run/save-own-plans.js";
 export { encodeRootsPlan, isRootsPlanFile, openRootsPlan } from "./run/saved-roots-plan.js";
 export { maskDependencySecrets } from "./run/shown-outputs.js";
-export { optionsMaskingSecrets } from "./secrets/other-states.js";
 export type { Component, Components } from "./select/find-components.js";
 export { findComponents, validateComponents } from "./select/on-demand.js";
 export { splitRootAddress } from "./select/root-addresses.js";

@@ -124,7 +124,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(environment && { instance: environment.instance }),
     ...(program && { program }),
     ...(log && { log }),
-    ...(variables && (await import("@landform/multi-root")).optionsMaskingSecrets({ variables, outputs })),
+    ...(variables && (await import("@landform/multi-root/other-states")).optionsMaskingSecrets({ variables, outputs })),
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base, environment };

@@ -198,7 +198,7 @@ async function run(
   };
   const others = otherWorkspaces.get(options);
   const ended = others
-    ? await (await import("@landform/multi-root")).planWorkspace(request, allHooks, others)
+    ? await (await import("@landform/multi-root/plan-workspace")).planWorkspace(request, allHooks, others)
     : { result: await runInRounds(request, allHooks), project: start.project };
   if (ended.result.kind === "failed" && ended.result.standing !== undefined) {
     call.standing = ended.result.standing;
