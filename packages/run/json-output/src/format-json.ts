@@ -13,15 +13,16 @@ export type JsonLayout = "compact" | "indented";
  * (undefined) left out. No final line break. Takes what our documents are made of: see `Json`.
  */
 export function formatJson(document: unknown, layout: JsonLayout = "compact"): string {
-  return formatPlainJson(document, layout).replace(htmlCharacters, escapeCharacter);
+  return htmlCharacters.reduce(escapeAll, formatPlainJson(document, layout));
 }
 
 /** As `formatJson`, without HTML escapes: for the lines of the `-json` user interface. */
 export function formatPlainJson(document: unknown, layout: JsonLayout = "compact"): string {
   // By far the fastest way, and right but for two things that are rare.
   const quick = JSON.stringify(document, undefined, layout === "compact" ? 0 : 2);
+  if (typeof document === "string") return lineSeparators.reduce(escapeAll, quick);
   const text = hasIndexNames.test(quick) ? carefully(document, layout) : quick.replace(exactNumbers, "$1");
-  return text.replace(lineSeparators, escapeCharacter);
+  return lineSeparators.reduce(escapeAll, text);
 }
 
 /** A document as commands print it: one line with its end. */
@@ -30,11 +31,12 @@ export function formatDocument(document: unknown): string {
 }
 
 /** These can only be in strings, so there is no need to look where they are. */
-const htmlCharacters = /[<>&]/g;
-const lineSeparators = /[\u2028\u2029]/g;
+const htmlCharacters = ["<", ">", "&"];
+const lineSeparators = ["\u2028", "\u2029"];
 
-function escapeCharacter(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+/** A search for one character is many times faster than a pattern for several. */
+function escapeAll(text: string, character: string): string {
+  return text.replaceAll(character, `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 /** As `ExactNumber` gives itself to `JSON.stringify`. */

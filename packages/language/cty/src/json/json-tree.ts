@@ -34,22 +34,13 @@ export function parseJsonTree(text: string): JsonNode | JsonSyntaxError {
 }
 
 const number = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
-const stringPart = /[^"\\\u0000-\u001f]*/y;
+const stringPart = /[^"\\\u0000-\u001f]+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4}/y;
+const partialEscape = /\\(?:u[0-9a-fA-F]*)?/y;
 const notPlain = /[\\\u0000-\u001f]/;
 const loneSurrogates = /[\ud800-\udfff]/gu;
 const nullNode: JsonNode = { kind: "null" };
 const trueNode: JsonNode = { kind: "bool", value: true };
 const falseNode: JsonNode = { kind: "bool", value: false };
-const escapes: ReadonlyMap<string, string> = new Map([
-  ['"', '"'],
-  ["\\", "\\"],
-  ["/", "/"],
-  ["b", "\b"],
-  ["f", "\f"],
-  ["n", "\n"],
-  ["r", "\r"],
-  ["t", "\t"],
-]);
 
 /** A place in a text. Methods that find a problem keep it and return undefined. */
 class JsonParser {
@@ -146,48 +137,20 @@ class JsonParser {
   }
 
   #string(): string | undefined {
-    this.#position++;
-    const end = this.#text.indexOf('"', this.#position);
-    const plain = end < 0 ? "\\" : this.#text.slice(this.#position, end);
-    if (!notPlain.test(plain)) {
-      this.#position = end + 1;
-      return plain;
-    }
-    let text = "";
-    for (;;) {
-      text += this.#take(stringPart);
-      const next = this.#text.charAt(this.#position);
-      if (next === "\\") {
-        const escaped = this.#escape();
-        if (escaped === undefined) return undefined;
-        text += escaped;
-      } else if (next === '"') {
-        this.#position++;
-        return text.replace(loneSurrogates, "\ufffd");
-      } else {
-        return this.#unexpected(" in string literal");
-      }
-    }
+    const start = this.#position++;
+    const end = closingQuote(this.#text, this.#position);
+    const text = end < 0 ? undefined : decodeString(this.#text.slice(start, end + 1));
+    if (text === undefined) return this.#failInString();
+    this.#position = end + 1;
+    return text;
   }
 
-  #escape(): string | undefined {
-    this.#position++;
-    const letter = this.#text.charAt(this.#position);
-    if (letter !== "u") {
-      const character = escapes.get(letter);
-      if (character === undefined) return this.#unexpected(" in string escape code");
-      this.#position++;
-      return character;
-    }
-    this.#position++;
-    const start = this.#position;
-    while (this.#position < start + 4) {
-      if (!/^[0-9a-fA-F]$/.test(this.#text.charAt(this.#position))) {
-        return this.#unexpected(" in \\u hexadecimal character escape");
-      }
-      this.#position++;
-    }
-    return String.fromCharCode(Number.parseInt(this.#text.slice(start, this.#position), 16));
+  /** Move to what makes the string invalid, and say what it is. */
+  #failInString(): undefined {
+    while (this.#take(stringPart) !== "");
+    const started = this.#take(partialEscape);
+    if (started === "") return this.#unexpected(" in string literal");
+    return this.#unexpected(started === "\\" ? " in string escape code" : " in \\u hexadecimal character escape");
   }
 
   #array(depth: number): JsonNode | undefined {
@@ -233,6 +196,27 @@ class JsonParser {
     if (this.peek() === "") this.#fail("EOF");
     else this.#unexpected(context);
     return false;
+  }
+}
+
+/** The position of the first quote from `start` on that is not escaped, or -1. */
+function closingQuote(text: string, start: number): number {
+  for (let quote = text.indexOf('"', start); quote >= 0; quote = text.indexOf('"', quote + 1)) {
+    let backslashes = 0;
+    while (text.charAt(quote - backslashes - 1) === "\\") backslashes++;
+    if (backslashes % 2 === 0) return quote;
+  }
+  return -1;
+}
+
+/** `literal` includes its quotes. Undefined if it is invalid. */
+function decodeString(literal: string): string | undefined {
+  if (!notPlain.test(literal)) return literal.slice(1, -1);
+  try {
+    const text: string = JSON.parse(literal);
+    return text.replace(loneSurrogates, "\ufffd");
+  } catch {
+    return undefined;
   }
 }
 

@@ -14,6 +14,7 @@ export const minWordLength = 4;
 const maxEncodings = 6;
 /** Up to this number, a search for each prefix is faster than a look-up at each position. */
 const fewPrefixes = 64;
+const maxNeedleLength = 32;
 const longPieces = /[^\ufffd]{8,}/g;
 const literals: ReadonlySet<string> = new Set(["", "true", "false", "null"]);
 
@@ -49,11 +50,14 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
 
 /** Spellings are indexed by their first characters, so the search does not slow down with the number of secrets. */
 function spellingFinder(spellings: ReadonlySet<string>): (text: string) => readonly Span[] {
+  const groups = groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength));
+  // The longer a needle is, the more of a text the search skips.
+  const needles = Array.from(groups.values(), commonStart).filter(({ length }) => length >= minWordLength);
   const lengthsByPrefix = new Map(
-    Array.from(
-      groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength)),
-      ([prefix, group]) => [prefix, [...new Set(group.map(({ length }) => length))].sort((a, b) => b - a)],
-    ),
+    Array.from(groups, ([prefix, group]) => [
+      prefix,
+      [...new Set(group.map(({ length }) => length))].sort((a, b) => b - a),
+    ]),
   );
   const lengths = new Set([...lengthsByPrefix.values()].flat());
   return (text) => {
@@ -69,12 +73,17 @@ function spellingFinder(spellings: ReadonlySet<string>): (text: string) => reado
       for (let start = 0; start + minWordLength <= text.length; start++) tryAt(start);
       return spans;
     }
-    for (const prefix of lengthsByPrefix.keys()) {
-      if (prefix.length < minWordLength) continue;
-      for (let start = text.indexOf(prefix); start >= 0; start = text.indexOf(prefix, start + 1)) tryAt(start);
-    }
+    for (const needle of needles)
+      for (let start = text.indexOf(needle); start >= 0; start = text.indexOf(needle, start + 1)) tryAt(start);
     return spans;
   };
+}
+
+function commonStart([first = "", ...others]: readonly string[]): string {
+  let length = 0;
+  while (length < Math.min(first.length, maxNeedleLength) && others.every((other) => other[length] === first[length]))
+    length++;
+  return first.slice(0, length);
 }
 
 /** Whether a secret could also be a word of a sentence or an ordinary name. */

@@ -17,10 +17,12 @@ const namedEscapes: ReadonlyMap<string, string> = new Map(
 
 /** What `text` was before the last `jsonencode` or `yamlencode`, and before the last `urlencode`, where that differs. */
 export function unescapedForms(text: string): readonly Unescaped[] {
+  // Most texts have no escapes, and `includes` shows that many times faster than a pattern.
+  const isFolded = text.includes("\n ");
   const forms = [
-    replaced(text, backslashEscapes, fromBackslash),
-    replaced(text, yamlEscapes, (sequence) => sequence.charAt(0)),
-    replaced(text, urlEscapes, fromUrl),
+    isFolded || text.includes("\\") ? replaced(text, backslashEscapes, fromBackslash) : undefined,
+    isFolded || text.includes("''") ? replaced(text, yamlEscapes, (sequence) => sequence.charAt(0)) : undefined,
+    text.includes("%") || text.includes("+") ? replaced(text, urlEscapes, fromUrl) : undefined,
   ];
   return forms.filter((form) => form !== undefined);
 }
